@@ -1,12 +1,12 @@
-# For a chart that has this one as a dependency, whose `condition` can be `paxos-operator.enabled`.
+# Lets a parent chart switch this one off, with `condition: paxos-operator.enabled`.
 enabled: true
 
 image:
-  # The operator's image. A published chart names its registry; with any other, name your own.
+  # The operator's image. When you install the chart from source, add your registry.
   repository: paxos-operator
   # The image's tag. If it is empty, the chart's appVersion is used.
   tag: ""
-  # When a host pulls the image: `IfNotPresent`, `Always` or `Never`.
+  # The image pull policy: `IfNotPresent`, `Always` or `Never`.
   pullPolicy: IfNotPresent
   # Names of Secrets for the registry.
   pullSecrets: []
@@ -23,7 +23,7 @@ secrets: true
 crds:
   # Whether the chart installs the custom resource definitions. If there are several releases in a cluster, the first one owns them.
   enabled: true
-  # Whether they stay when the chart is uninstalled. If they do not, every PaxosCluster is deleted with them.
+  # Keeps the CRDs when the chart is uninstalled. If false, every PaxosCluster is deleted with them.
   keep: true
 
 # The user of the operator's pods, and of clusters that do not set one. `Image` is the image's user, 10001. `Platform` is the user that the
@@ -36,12 +36,12 @@ serviceAccount:
 
 resources:
   requests:
-    # The processor time that is reserved for the operator.
+    # The operator's CPU request.
     cpu: 20m
-    # The memory that is reserved for it.
+    # The operator's memory request.
     memory: 96Mi
   limits:
-    # Its memory limit.
+    # The operator's memory limit.
     memory: 128Mi
 
 logging:
@@ -52,26 +52,26 @@ logging:
 
 # Labels of the hosts on which the operator may run.
 nodeSelector: {}
-# Tolerations of its pod.
+# Tolerations of the operator's pod.
 tolerations: []
-# The affinity of its pod.
+# The affinity of the operator's pod.
 affinity: {}
-# Further labels of its pod.
+# Additional labels for the operator's pod.
 podLabels: {}
-# Further annotations of its pod.
+# Additional annotations for the operator's pod.
 podAnnotations: {}
 
 monitoring:
-  # Whether there is a PodMonitor for the operator, and one for all nodes without TLS. It needs the Prometheus operator.
+  # Creates a PodMonitor for the operator, and one for all nodes without TLS. It needs the Prometheus operator.
   podMonitor: false
-  # The clusters with TLS, as `NAMESPACE/NAME`. With `podMonitor`, each gets one in its namespace, where its CA and its password are.
+  # The clusters with TLS, as `NAMESPACE/NAME`. With `podMonitor`, each gets its own PodMonitor, next to its CA and password.
   tlsClusters: []
-  # Whether there is a PrometheusRule with the alerts. Those on disks also need the kubelets' metrics.
+  # Creates a PrometheusRule with the alerts. The disk alerts also need the kubelets' metrics.
   prometheusRule: false
   # The URL at which your team reads the manual's folder `docs`. Alerts link their runbooks there. If it is empty, the links are paths in
   # the repository.
   manualUrl: ""
-  # Whether there is a ConfigMap with a dashboard for Grafana's sidecar.
+  # Creates a ConfigMap with a dashboard for Grafana's sidecar.
   grafanaDashboard: false
   # Labels of these objects, by which Prometheus and Grafana select them.
   labels: {}

@@ -251,7 +251,7 @@ internal sealed class Paxosctl
         action.MaxWidth = environment.Columns ?? int.MaxValue;
         foreach (var option in globals.Security.All)
         {
-            option.Hidden |= offlineCommands.Any(verb => parsed.GetResult(verb) is not null);
+            option.Hidden |= offlineCommands.Any(child => parsed.GetResult(child) is not null);
         }
 
         using var help = new StringWriter { NewLine = "\n" };

@@ -1,4 +1,4 @@
-# Made of operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 regenerates it.
+# Generated from operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 regenerates it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -23,7 +23,7 @@ spec:
     - name: Cluster
       type: string
       jsonPath: ".spec.cluster"
-      description: "Whose backup it is."
+      description: "The cluster that is backed up."
     - name: Phase
       type: string
       jsonPath: ".status.phase"
@@ -31,7 +31,7 @@ spec:
     - name: Backup
       type: string
       jsonPath: ".status.backup"
-      description: "Its name in the archive."
+      description: "The backup's name in the archive."
     - name: Revision
       type: integer
       jsonPath: ".status.revision"
@@ -39,31 +39,31 @@ spec:
     - name: Bytes
       type: integer
       jsonPath: ".status.bytes"
-      description: "Its size before compression."
+      description: "The backup's uncompressed size."
     - name: Verified
       type: date
       jsonPath: ".status.verified"
-      description: "How long ago it was verified."
+      description: "The time since the backup was last verified."
     - name: Age
       type: date
       jsonPath: ".status.date"
-      description: "The age of its state."
+      description: "The age of the data in the backup."
     - name: Message
       type: string
       jsonPath: ".status.message"
-      description: "What it waits for."
+      description: "Why the backup is waiting or has failed."
       priority: 1
     subresources:
       status: {}
     schema:
       openAPIV3Schema:
-        description: "A backup of a PaxosCluster. Create one to make a backup now; the others are listed as this kind too."
+        description: "A backup of a PaxosCluster. Create one to take a backup now. The operator also creates one for each automatic backup."
         type: object
         required:
         - spec
         properties:
           spec:
-            description: "Which backup is wanted."
+            description: "The requested backup."
             type: object
             required:
             - cluster
@@ -74,7 +74,7 @@ spec:
                 pattern: "^[a-z]([-a-z0-9]*[a-z0-9])?$"
                 maxLength: 40
               deletionPolicy:
-                description: "A backup outlives its resource, until the cluster's spec.backup.keep has passed: later restores need it."
+                description: "Deleting this resource keeps the backup until the cluster's spec.backup.keep has passed, because point-in-time recovery needs it."
                 type: string
                 enum:
                 - Retain
@@ -83,11 +83,11 @@ spec:
             - rule: "self.cluster == oldSelf.cluster"
               message: "spec.cluster cannot be changed. Create another PaxosBackup."
           status:
-            description: "What the operator sees."
+            description: "The backup's observed state."
             type: object
             properties:
               phase:
-                description: "Expired once the archive has deleted it. Failed is final."
+                description: "The backup's phase. Expired means that retention has deleted it from the archive. Failed is final."
                 type: string
                 enum:
                 - Pending
@@ -96,16 +96,16 @@ spec:
                 - Expired
                 - Failed
               message:
-                description: "What it waits for, or why it failed."
+                description: "Why the backup is waiting or has failed."
                 type: string
               backup:
-                description: "Its name in the archive, for spec.bootstrap.fromBackup.name."
+                description: "The backup's name in the archive, for spec.bootstrap.fromBackup.name."
                 type: string
               clusterId:
-                description: "The id of the cluster that made it."
+                description: "The ID of the cluster that was backed up."
                 type: string
               slot:
-                description: "The last slot in it; while it runs, the least."
+                description: "The last log slot in the backup. While it is running, the lowest slot that it must include."
                 type: integer
                 format: int64
               revision:
@@ -113,15 +113,15 @@ spec:
                 type: integer
                 format: int64
               date:
-                description: "When this state was the store's."
+                description: "The point in time that the backup represents."
                 type: string
                 format: date-time
               bytes:
-                description: "Its size before compression. In bytes."
+                description: "The backup's uncompressed size. In bytes."
                 type: integer
                 format: int64
               verified:
-                description: "When it was last verified with success."
+                description: "When the backup last passed verification."
                 type: string
                 format: date-time
               conditions:
@@ -132,38 +132,38 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 items:
-                  description: "One of them."
+                  description: "An item of the list."
                   type: object
                   required:
                   - type
                   - status
                   properties:
                     type:
-                      description: "What it is about."
+                      description: "The type of the condition."
                       type: string
                     status:
-                      description: "Whether it is so."
+                      description: "The status of the condition."
                       type: string
                       enum:
                       - "True"
                       - "False"
                       - Unknown
                     reason:
-                      description: "Why, in one word for programs."
+                      description: "A machine-readable reason in CamelCase."
                       type: string
                       default: ""
                     message:
-                      description: "Why, for people, with the next step where one is needed."
+                      description: "A human-readable explanation, with the next step if one is needed."
                       type: string
                       default: ""
                     observedGeneration:
-                      description: "The generation of the spec that it was found for."
+                      description: "The metadata.generation that the condition is based on."
                       type: integer
                       format: int64
                     lastTransitionTime:
-                      description: "When its status changed last."
+                      description: "When the condition's status last changed."
                       type: string
                       format: date-time
             default:
               phase: Pending
-              message: "Waits for a running PaxosCluster of the name in spec.cluster, which must have spec.backup."
+              message: "Waiting for the PaxosCluster named in spec.cluster. It must be running and have spec.backup."

@@ -1,4 +1,4 @@
-# The default topology of ten nodes, on its usual ports: pages on 8001-8010, applications on 6001 and 6002.
+# The default topology of ten nodes, on its usual ports: web UI on 8001-8010, applications on 6001 and 6002.
 apiVersion: paxos.dev/v1alpha1
 kind: PaxosCluster
 metadata:
@@ -27,7 +27,7 @@ spec:
     resources:
       limits:
         memory: 1Gi
-  # At most a third of that, or writes are refused before the quota is reached; see docs/operate/sizing.md.
+  # At most a third of the learners' memory, or writes are refused before the quota is reached; see docs/operate/sizing.md.
   consensus:
     quotaMebibytes: 256
   clients:

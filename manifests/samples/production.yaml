@@ -24,7 +24,7 @@ spec:
       limits: {memory: 512Mi}
   learners:
     replicas: 3
-    # Room for value files, two snapshots and the log after them.
+    # Space for value files, two snapshots and the log after them.
     storage:
       size: 50Gi
       storageClassName: fast
@@ -32,7 +32,7 @@ spec:
     resources:
       requests: {cpu: 500m, memory: 2Gi}
       limits: {memory: 4Gi}
-  # With small values at most a third of that. With values of 10 KB it may be 16384; see docs/operate/sizing.md.
+  # With small values, at most a third of the memory limit. With values of 10 KB it may be 16384; see docs/operate/sizing.md.
   consensus:
     quotaMebibytes: 1024
   clients:
@@ -47,7 +47,7 @@ spec:
   backup:
     destination:
       s3: {bucket: example-backups, prefix: production, credentialsSecret: production-s3}
-  # Applied anew after a disaster, this restores the newest state. On the first day the archive is empty, and so is the store.
+  # Applied again after a disaster, this restores the newest state. On the first day the archive is empty, and so is the store.
   bootstrap:
     fromBackup:
       destination:

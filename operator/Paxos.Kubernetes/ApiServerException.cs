@@ -37,7 +37,7 @@ internal sealed class ApiServerException(string message, Exception? inner) : Exc
     {
         var text = await response.Content.ReadAsStringAsync(cancellationToken);
         var hint = IsWithoutCredentials(response)
-            ? " No credentials were sent: everybody on the way to an http address could read them."
+            ? " No credentials were sent, because an http address is not encrypted."
             : "";
         return From(request, response.StatusCode, ParseStatus(text), text, response.Headers.RetryAfter?.Delta, hint);
     }
@@ -49,7 +49,7 @@ internal sealed class ApiServerException(string message, Exception? inner) : Exc
         return From(request, (HttpStatusCode)code, status, status.ToJsonString(), null);
     }
 
-    // Without the hint, users would look for a mistake in their kubeconfig's credentials.
+    // Without the hint, users would look for an error in their kubeconfig's credentials.
     private static bool IsWithoutCredentials(HttpResponseMessage response) => response.StatusCode == HttpStatusCode.Unauthorized
         && response.RequestMessage is { Headers.Authorization: null, RequestUri.Scheme: "http" };
 

@@ -45,7 +45,7 @@ internal sealed class KubernetesApi(k8s.Kubernetes connection, TimeProvider time
                 ?? throw ApiServerException.NoResponse(request.ToString(), "the response is not an object", null),
         cancellationToken);
 
-    /// <summary>Like <see cref="SendAsync"/>, but returns null where the object does not exist.</summary>
+    /// <summary>Like <see cref="SendAsync"/>, but returns null if the object does not exist.</summary>
     public async Task<JsonObject?> SendUnlessMissingAsync(ApiRequest request, CancellationToken cancellationToken)
     {
         try

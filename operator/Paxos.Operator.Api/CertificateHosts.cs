@@ -17,7 +17,7 @@ public static class CertificateHosts
         }
         catch (ArgumentException)
         {
-            // It begins with xn-- and is no international name.
+            // The name starts with xn-- but is not valid Punycode.
             return false;
         }
     }

@@ -14,10 +14,10 @@ public static class ClusterLabels
 
     public const string Version = $"{Prefix}version";
 
-    /// <summary>On nodes with certificates: <c>moving</c> while all their ports also take plaintext, and <c>enabled</c> after.</summary>
+    /// <summary>On nodes with certificates: <c>moving</c> while all their ports also accept plaintext, and <c>enabled</c> after.</summary>
     public const string Tls = $"{Prefix}tls";
 
-    /// <summary>Merges labels or annotations, in their order. Where both have a key, the value of the second counts.</summary>
+    /// <summary>Merges labels or annotations, in their order. The second overrides the first.</summary>
     public static OrderedDictionary<string, string> Merge(
         IEnumerable<KeyValuePair<string, string>> first, IEnumerable<KeyValuePair<string, string>> second)
     {

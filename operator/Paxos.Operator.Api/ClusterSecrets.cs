@@ -17,7 +17,7 @@ public sealed record ClusterSecrets(string Cluster)
     /// <summary>In <see cref="Trust"/>: the CAs that the peer port trusts.</summary>
     public const string NodesTrustKey = "nodes-ca.crt";
 
-    /// <summary>In <see cref="Trust"/>: the CAs whose certificates name users.</summary>
+    /// <summary>In <see cref="Trust"/>: the CAs that issue users' client certificates.</summary>
     public const string ClientsTrustKey = "clients-ca.crt";
 
     /// <summary>In <see cref="Trust"/>: the server certificates of other CAs, which the operator accepts as they are.</summary>
@@ -45,7 +45,7 @@ public sealed record ClusterSecrets(string Cluster)
     /// <summary>The trusted certificates, without any key.</summary>
     public string Trust => $"{Cluster}-trust";
 
-    /// <summary>Name and password of root. It exists while the operator keeps users switched on.</summary>
+    /// <summary>Name and password of root. It exists while the operator keeps authentication enabled.</summary>
     public string Root => $"{Cluster}-root";
 
     /// <summary>Name and password for the web port.</summary>

@@ -5,6 +5,6 @@ namespace Paxos.Operator.Api;
 /// <summary>Reads the values of Secrets, which people often create from files as their editors saved them.</summary>
 public static class SecretText
 {
-    /// <summary>Returns the text in any encoding; null if the value is not a text.</summary>
+    /// <summary>Decodes the value, detecting its encoding; null if it is binary.</summary>
     public static string? Decode(byte[] value) => TextFile.TryRead(value, out var text, out _) ? text : null;
 }

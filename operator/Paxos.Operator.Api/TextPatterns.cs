@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Paxos.Operator.Api;
 
-/// <summary>Patterns that several fields share. The texts describe them, as the end of "it must be …".</summary>
+/// <summary>Patterns that several fields share. The Text constants describe them, as the end of "it must be …".</summary>
 public static class TextPatterns
 {
     public const int LabelLengthMax = 63;

@@ -4,18 +4,18 @@ using static Paxos.Operator.Api.Resource.PaxosBackupStatus;
 
 namespace Paxos.Operator.Planning;
 
-/// <summary>What a learner says about the archive.</summary>
+/// <summary>The archive's state, as reported by a learner.</summary>
 /// <param name="Obstacle">Why no backup can be made now; null if one can.</param>
-/// <param name="Backups">The newest ones, oldest first, each as the status of a resource.</param>
-/// <param name="IsWhole">Whether those are all.</param>
-/// <param name="WantedSlot">The slot that the backup includes which was just asked for; 0 if none was.</param>
+/// <param name="Backups">The most recent backups, oldest first.</param>
+/// <param name="IsWhole">Whether the list is complete.</param>
+/// <param name="WantedSlot">The log slot that the backup just requested must include; 0 if none was requested.</param>
 public sealed record ArchiveListing(
     string ClusterId, string? Obstacle, IReadOnlyList<PaxosBackupStatus> Backups, bool IsWhole, long WantedSlot)
 {
     public DateTimeOffset ListedAt { get; init; }
 }
 
-/// <summary>Keeps a cluster's PaxosBackups equal to its archive, as a pure function.</summary>
+/// <summary>Computes a cluster's PaxosBackup resources from its archive, as a pure function.</summary>
 public static class BackupPlanner
 {
     private const string Complete = "Complete";
@@ -27,7 +27,7 @@ public static class BackupPlanner
     /// <summary>A backup also fails when it is not complete after this time.</summary>
     private static readonly TimeSpan RunningMax = TimeSpan.FromHours(12);
 
-    /// <summary>The slot to ask a backup for: 0 for all that is written; null if no resource waits for one.</summary>
+    /// <summary>Returns the log slot that a requested backup must include: 0 for the latest; null if no PaxosBackup is waiting.</summary>
     public static long? FindRequest(IReadOnlyList<PaxosBackup> present, string clusterId)
     {
         if (present.Where(IsWaiting).ToList() is not [_, ..] waiting)
@@ -43,7 +43,7 @@ public static class BackupPlanner
         return 0;
     }
 
-    /// <summary>The resources that there should be. One that is missing here is deleted.</summary>
+    /// <summary>Returns the desired PaxosBackups. The caller deletes all others.</summary>
     public static IReadOnlyList<PaxosBackup> Plan(string cluster, IReadOnlyList<PaxosBackup> present, ArchiveListing archive)
     {
         var asked = present.Where(backup => backup.Scheduled is null).Select(backup => backup with { Status = Follow(backup, archive) })
@@ -53,7 +53,7 @@ public static class BackupPlanner
             Scheduled = status.Backup,
         });
 
-        // A learner that has just started, or only stands by, may not know the newest ones yet.
+        // A learner that has just started, or is not the uploader, may not know the newest backups yet.
         var unknown = present.Where(backup => backup.Scheduled is not null && !IsOlderThanListed(backup.Status, archive));
         var others = scheduled.Concat(unknown).DistinctBy(backup => backup.Name)
             .Where(backup => !asked.Exists(own => own.Status.Backup == backup.Scheduled || own.Name == backup.Name));
@@ -86,7 +86,7 @@ public static class BackupPlanner
             return $"No backup was possible for {BlockedMax.TotalMinutes} minutes: {obstacle.TrimEnd('.')}.";
         }
 
-        return FalseFor(Complete) >= RunningMax ? $"It was not complete after {RunningMax.TotalHours} hours." : null;
+        return FalseFor(Complete) >= RunningMax ? $"The backup did not complete within {RunningMax.TotalHours} hours." : null;
 
         TimeSpan? FalseFor(string type) =>
             archive.ListedAt - status.Conditions?.FirstOrDefault(one => one.Type == type && one.Status == "False")?.LastTransitionTime;
@@ -103,7 +103,11 @@ public static class BackupPlanner
     {
         if (!IsWaiting(backup))
         {
-            var expired = backup.Status with { Phase = Expired, Message = "The archive has deleted it, as spec.backup.keep says." };
+            var expired = backup.Status with
+            {
+                Phase = Expired,
+                Message = "The backup was deleted from the archive after the retention period, spec.backup.keep.",
+            };
             return archive.Backups.FirstOrDefault(listed => listed.Backup == backup.Status.Backup)
                 ?? (archive.IsWhole && IsOlderThanListed(backup.Status, archive) ? expired : backup.Status);
         }
@@ -122,7 +126,7 @@ public static class BackupPlanner
         return new PaxosBackupStatus
         {
             Phase = slot is null ? Pending : Running,
-            Message = archive.Obstacle ?? "A learner writes and uploads it.",
+            Message = archive.Obstacle ?? "A learner is writing and uploading the backup.",
             ClusterId = archive.ClusterId,
             Slot = slot,
         };

@@ -22,10 +22,10 @@ public enum ManagementStep
 public sealed record ConfirmationState(bool IsPending, DateTimeOffset Since);
 
 /// <summary>
-/// Decides which of several operators manages a cluster: the first one, for as long as it runs. Without this, two operators of different
-/// versions would replace all pods in turn, for ever. The status names the managing operator. An operator on standby adds a request to that
-/// name. The managing operator overwrites it at its next reconciliation, and a request that stays shows that it has stopped. So operators
-/// need no further permissions, and with a single operator an idle cluster causes no writes.
+/// Decides which of several operator installations manages a cluster: the first one, as long as it runs. Otherwise two operator versions
+/// would keep replacing each other's pods. The status names the managing operator, and a standby appends a confirmation request to that
+/// name. The managing operator clears it at its next reconciliation; if it does not, the standby takes over. This needs no extra
+/// permissions, and causes no writes with a single operator.
 /// </summary>
 public static class ManagingOperator
 {

@@ -19,7 +19,7 @@ internal sealed class Leadership(OperatorSettings settings, TimeProvider time)
     {
         if (!isLeading)
         {
-            throw new LeadershipLostException($"{settings.Identity} does not lead.");
+            throw new LeadershipLostException($"{settings.Identity} is not the leading operator instance.");
         }
 
         if (IsExpired)

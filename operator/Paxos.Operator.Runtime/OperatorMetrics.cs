@@ -32,7 +32,7 @@ internal sealed class OperatorMetrics
         ["paxos_operator_watch_restarts_total"] = "Watches that had to be opened again, by resource and reason.",
     };
 
-    /// <summary>Counts a request. Writes are also counted by themselves.</summary>
+    /// <summary>Counts a request. Writes are also counted separately.</summary>
     public void RecordRequest(ApiRequest request, HttpStatusCode code)
     {
         var verb = request.Method.Method;

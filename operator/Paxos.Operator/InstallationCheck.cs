@@ -13,7 +13,7 @@ namespace Paxos.Operator;
 /// <param name="settings">Name the namespaces whose clusters are listed.</param>
 internal sealed class InstallationCheck(KubernetesClient client, HttpClient web, OperatorSettings settings, TimeProvider time)
 {
-    /// <summary>A new operator needs time for its first lists, and its service's name for becoming known to DNS.</summary>
+    /// <summary>A new operator needs time for its first lists, and for its Service to appear in DNS.</summary>
     public const int AttemptsMax = 30;
 
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
@@ -53,8 +53,8 @@ internal sealed class InstallationCheck(KubernetesClient client, HttpClient web,
             using var response = await web.GetAsync(path, cancellationToken);
             var text = (await response.Content.ReadAsStringAsync(cancellationToken)).TrimEnd();
             return (response.IsSuccessStatusCode, response.IsSuccessStatusCode
-                ? $"The operator is ready: {path} says {text}."
-                : $"The operator is not ready: {path} says {(int)response.StatusCode}: {text}.");
+                ? $"The operator is ready: {path} returned {text}."
+                : $"The operator is not ready: {path} returned {(int)response.StatusCode}: {text}.");
         }
         catch (Exception failure) when (failure is HttpRequestException
             || (failure is OperationCanceledException && !cancellationToken.IsCancellationRequested))
@@ -84,7 +84,7 @@ internal sealed class InstallationCheck(KubernetesClient client, HttpClient web,
         }
         catch (ApiServerException failure)
         {
-            var advice = failure.IsNotFound ? " The definition is not there; crds.enabled of the chart makes it." : "";
+            var advice = failure.IsNotFound ? " The CRD is missing; install the chart with crds.enabled=true." : "";
             return (false, $"The API server does not serve PaxosClusters {where}: {failure.Message}{advice}");
         }
     }

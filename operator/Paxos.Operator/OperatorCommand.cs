@@ -26,14 +26,14 @@ internal sealed partial class OperatorCommand
     private readonly Option<int> port = new("--health-port")
     {
         HelpName = "PORT",
-        Description = "Where /livez, /readyz and /metrics are served, 0 to 65535; 0 for any free port.",
+        Description = "The port for /livez, /readyz and /metrics, 0 to 65535; 0 for any free port.",
         DefaultValueFactory = _ => 8080,
         Validators = { CheckPort },
     };
 
     private readonly Option<bool> withoutLeaderElection = new("--no-leader-election")
     {
-        Description = "Act without a lease. Only for a single instance during development.",
+        Description = "Disables leader election. Only for a single instance during development.",
     };
 
     private readonly Argument<Uri> address = new("URL")
@@ -47,26 +47,26 @@ internal sealed partial class OperatorCommand
     {
         this.environment = environment;
         kubeconfig = Text(
-            "--kubeconfig", "FILE", "How to reach the API server; else $KUBECONFIG, ~/.kube/config or the pod's own account.", null);
+            "--kubeconfig", "FILE", "The kubeconfig file. Defaults to $KUBECONFIG, ~/.kube/config or the pod's service account.", null);
         watched = Names(
-            "--watch-namespace", "a namespace", "The only namespaces whose clusters are managed, with commas between them; else all.",
+            "--watch-namespace", "a namespace", "The namespaces to manage, separated by commas. Defaults to all.",
             "WATCH_NAMESPACE");
         ownNamespace = Names(
-            "--namespace", "a namespace", "The operator's own namespace, where its lease is; else default.", "POD_NAMESPACE");
-        lease = Names("--lease", "a name", "The lease that the instances of one installation share; else paxos-operator.", "LEASE_NAME");
+            "--namespace", "a namespace", "The operator's own namespace, which holds its Lease. Defaults to 'default'.", "POD_NAMESPACE");
+        lease = Names("--lease", "a name", "The name of the Lease for leader election. Defaults to paxos-operator.", "LEASE_NAME");
         podUser = Choice("--pod-user", "What assigns the user ID of the clusters' pods.", "POD_USER", "Image", "Platform");
-        identity = Text("--identity", "NAME", "This instance's name in the lease; else the host's name.", "POD_NAME");
+        identity = Text("--identity", "NAME", "This instance's identity in leader election. Defaults to the host name.", "POD_NAME");
         level = Choice("--log-level", "The lowest level that is logged.", "LOG_LEVEL", "information", "debug", "warning", "error");
-        format = Choice("--log-format", "How log lines are written.", "LOG_FORMAT", "json", "text");
+        format = Choice("--log-format", "The log format.", "LOG_FORMAT", "json", "text");
         (kubeconfig.Recursive, watched.Recursive) = (true, true);
     }
 
     /// <param name="run">Runs the operator and returns the exit code.</param>
-    /// <param name="check">Runs the verb <c>check</c> with the address of an operator and returns the exit code.</param>
+    /// <param name="check">Runs the command <c>check</c> with the address of an operator and returns the exit code.</param>
     public RootCommand Create(
         Func<OperatorOptions, CancellationToken, Task<int>> run, Func<OperatorOptions, Uri, CancellationToken, Task<int>> check)
     {
-        var checking = new Command("check", "Asks whether an operator is ready and PaxosClusters can be listed, for half a minute at most.")
+        var checking = new Command("check", "Checks that an operator is ready and PaxosClusters can be listed. Waits up to 30 seconds.")
         {
             address,
         };
@@ -95,7 +95,7 @@ internal sealed partial class OperatorCommand
         Enum.Parse<LogLevel>(parsed.GetValue(level)!, ignoreCase: true),
         parsed.GetValue(format) == "json");
 
-    // The verb check has the options of the connection only.
+    // The check command has only the connection options.
     private OperatorOptions ReadConnection(ParseResult parsed) => new(
         new OperatorSettings { WatchedNamespaces = SplitNamespaces(parsed.GetValue(watched)) },
         new PlatformDefaults(),

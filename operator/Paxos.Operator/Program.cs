@@ -56,7 +56,7 @@ static async Task<IHost?> HostAsync(OperatorOptions options)
     }
     catch (Exception failure) when (failure is KubeConfigException or IOException or UnauthorizedAccessException)
     {
-        await Console.Error.WriteLineAsync($"paxos-operator: no way to an API server: {failure.Message}");
+        await Console.Error.WriteLineAsync($"paxos-operator: cannot configure the API server connection: {failure.Message}");
         return null;
     }
 
@@ -77,5 +77,5 @@ static KubernetesClientConfiguration Connection(IReadOnlyList<FileInfo> files)
 
     return KubernetesClientConfiguration.IsInCluster()
         ? KubeconfigConnection.CreateInPod()
-        : throw new KubeConfigException("there is no --kubeconfig, no $KUBECONFIG, no ~/.kube/config, and no account of a pod.");
+        : throw new KubeConfigException("there is no --kubeconfig, no $KUBECONFIG, no ~/.kube/config, and no pod service account.");
 }

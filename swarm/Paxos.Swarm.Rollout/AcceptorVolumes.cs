@@ -3,12 +3,12 @@ using Paxos.Swarm.Rollout.Docker;
 namespace Paxos.Swarm.Rollout;
 
 /// <summary>
-/// A manager can neither list nor empty the volumes of other hosts, so an acceptor whose volume has a removed disk gets a volume of another
-/// name. A label of its host records that name, because the service that has it is removed by <c>docker stack rm</c>.
+/// Tracks the name of each acceptor's volume. A Swarm manager cannot empty a volume on another host, so an acceptor that rejoins after its
+/// removal gets a volume with a new name. A host label records that name, because it must survive <c>docker stack rm</c>.
 /// </summary>
 internal static class AcceptorVolumes
 {
-    /// <summary>A service that does not run yet, with the volume that it had last on its host.</summary>
+    /// <summary>Returns a new service with the volume name that is recorded on its host.</summary>
     public static ServicePlan Recall(ServicePlan service, SwarmHosts hosts) =>
         service.OnVolume(HostOf(service, hosts)?.Labels.GetValueOrDefault(LabelOf(service)));
 

@@ -5,11 +5,11 @@ using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout;
 
-/// <summary>What a service's labels record of its certificates, because Swarm gives no secret back.</summary>
-/// <param name="Folder">Where they came from.</param>
+/// <summary>Certificate metadata that is stored in a service's labels, because Swarm secrets cannot be read back.</summary>
+/// <param name="Folder">The folder that the certificates came from.</param>
 /// <param name="Issuers">Fingerprints of the CAs that signed them.</param>
 /// <param name="Trusted">Fingerprints of the CAs that the node trusts.</param>
-/// <param name="Due">When the first one has two thirds of its life behind it.</param>
+/// <param name="Due">When the first certificate is due for renewal, at two thirds of its lifetime.</param>
 /// <param name="End">When the first one expires.</param>
 internal sealed record CertificateLabels(string Folder, string[] Issuers, string[] Trusted, DateTimeOffset Due, DateTimeOffset End)
 {

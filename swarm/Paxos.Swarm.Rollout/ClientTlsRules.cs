@@ -7,7 +7,7 @@ namespace Paxos.Swarm.Rollout;
 /// <summary>Keeps a change of <c>spec.tls</c> from cutting applications off.</summary>
 internal static class ClientTlsRules
 {
-    private const string Otherwise = "No service was changed. If they may fail: --allow-downtime.";
+    private const string Otherwise = "No service was changed. To proceed although applications will fail, pass --allow-downtime.";
 
     /// <exception cref="CommandFailure">Applications would have no time to change, or have not changed yet.</exception>
     public static async Task CheckAsync(
@@ -19,8 +19,8 @@ internal static class ClientTlsRules
             || (wanted == TlsStage.Off && running.Contains(TlsStage.Required)))
         {
             var (from, to) = wanted == TlsStage.Off ? ("TLS", "plaintext") : ("plaintext", "TLS");
-            throw CommandFailure.Rejected($"The stack takes only {from} and the resource only {to}, and applications need time to change. "
-                + $"Deploy spec.tls: {{source: Operator, clients: Optional}} first. {Otherwise}");
+            throw CommandFailure.Rejected($"The stack accepts only {from} and the resource allows only {to}, so applications would have no "
+                + $"time to switch. Deploy spec.tls: {{source: Operator, clients: Optional}} first. {Otherwise}");
         }
 
         foreach (var client in clients.Where(client => wanted == TlsStage.Required && client.Tls != wanted))

@@ -9,7 +9,7 @@ namespace Paxos.Swarm.Rollout;
 /// <summary>What a rolling update changes about the nodes of a stack.</summary>
 internal interface IRollingUpdateTarget
 {
-    /// <summary>The wanted state, as the end of the sentence <c>learner1 does not run …</c>.</summary>
+    /// <summary>The desired state, as the end of the sentence <c>learner1 does not run …</c>.</summary>
     public string Goal { get; }
 
     public bool IsCurrent(StackService service, IReadOnlyList<StackService> all, SwarmHosts hosts);
@@ -63,8 +63,9 @@ internal sealed class RollingUpdate(
             {
                 progress.End();
                 throw CommandFailure.Rejected(
-                    $"{next.Name} was changed {ChangesMax} times and is still not as wanted: {target.Describe(service)}. Something else "
-                    + $"seems to change it back. No further node is replaced. Compare: docker service inspect {service.Name}");
+                    $"{next.Name} was changed {ChangesMax} times and still differs from the desired state: {target.Describe(service)}. "
+                    + "Something else seems to change it back. The rolling update has stopped. Compare: docker service inspect "
+                    + $"{service.Name}");
             }
 
             if (next.IsLeader)
@@ -100,8 +101,8 @@ internal sealed class RollingUpdate(
                     throw CommandFailure.Rejected(rejection.Reason);
                 case RollingUpdateStep.Wait wait when clock.Elapsed > timeout:
                     progress.End();
-                    throw CommandFailure.Rejected($"No further node is replaced: {wait.Reason} {members.Failure}".TrimEnd()
-                        + " Repair that and run the same command again.");
+                    throw CommandFailure.Rejected($"The rolling update has stopped: {wait.Reason} {members.Failure}".TrimEnd()
+                        + " Fix that and run the same command again.");
                 case RollingUpdateStep.Wait wait:
                     progress.Show($"Waiting: {wait.Reason}");
                     break;
@@ -169,7 +170,7 @@ internal sealed class RollingUpdate(
         progress.End();
         var when = now.UpdatePaused ? "and Swarm has paused its update" : $"after {timeout.TotalSeconds:0} s";
         return CommandFailure.Unreachable(
-            $"{now.Node} does not run {target.Goal} {when}: {now.Task.State}. {now.Task.Error} No further node is replaced. Repair "
-            + $"it and run the same command again, or go back: docker service rollback {now.Name}");
+            $"{now.Node} does not run {target.Goal} {when}: {now.Task.State}. {now.Task.Error} The rolling update has stopped. Fix the "
+            + $"node and run the same command again, or roll back: docker service rollback {now.Name}");
     }
 }

@@ -26,7 +26,8 @@ internal static partial class Scaling
         var cluster = await ResourceFile.ReadAsync(context, file, cancellationToken);
         if (cluster.Spec.IsCombined && role != "acceptors")
         {
-            throw CommandFailure.Usage($"{file} has the layout Combined, whose acceptors have all roles. Use acceptors=N for {change}.");
+            throw CommandFailure.Usage(
+                $"{file} uses the Combined layout, in which the acceptors have all roles. Use acceptors=N instead of {change}.");
         }
 
         var scaled = cluster with { Spec = WithReplicas(cluster.Spec, role, number) };
@@ -49,21 +50,21 @@ internal static partial class Scaling
         var acceptors = services.Count(service => service.Role == NodeNames.Acceptor);
         if (role != "acceptors" && acceptors != cluster.Spec.Acceptors.Replicas)
         {
-            throw CommandFailure.Rejected($"Scaling the {role} never changes the acceptors, and {file} has "
-                + $"{cluster.Spec.Acceptors.Replicas} where the stack has {acceptors}. Correct spec.acceptors.replicas first.");
+            throw CommandFailure.Rejected($"Scaling the {role} must not change the number of acceptors, but {file} has "
+                + $"{cluster.Spec.Acceptors.Replicas} and the stack has {acceptors}. Correct spec.acceptors.replicas first.");
         }
 
         if (services.Any(service => (service.Tls != TlsStage.Off && !cluster.Spec.Tls.IsEnabled)
             || (service.LabelOf(ServicePlan.AuthLabel) is not null && !cluster.Spec.Auth.Enabled)))
         {
             throw CommandFailure.Rejected(
-                $"Scaling never switches TLS or users off, and {file} would. Correct spec.tls and spec.auth, or deploy the file first.");
+                $"Scaling with {file} would disable TLS or authentication. Correct spec.tls and spec.auth, or deploy the file first.");
         }
 
         StackFile.Generate(context, file, scaled);
         var access = new StackAccess(cluster.Metadata.Name, options, file);
         await new StackDeployment(context, docker, scaled, access, allowDowntime).RunAsync(timeout, cancellationToken);
-        context.Printer.PrintMessage($"Set spec.{role}.replicas to {number} in {file}, or its next deployment takes this back.");
+        context.Printer.PrintMessage($"Set spec.{role}.replicas to {number} in {file}, or the next deployment will revert this change.");
     }
 
     private static (string Role, int Number) Parse(string change)
@@ -72,7 +73,7 @@ internal static partial class Scaling
         if (!match.Success || !int.TryParse(match.Groups[2].Value, CultureInfo.InvariantCulture, out var number))
         {
             throw CommandFailure.Usage(
-                $"A change of scale must be ROLE=NUMBER with proposers, acceptors, learners or clients. It is '{change}'.");
+                $"The argument must be ROLE=NUMBER where ROLE is proposers, acceptors, learners or clients. It is '{change}'.");
         }
 
         return (match.Groups[1].Value, number);

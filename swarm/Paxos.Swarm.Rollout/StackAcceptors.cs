@@ -10,8 +10,8 @@ using Paxos.Swarm.Rollout.Docker;
 namespace Paxos.Swarm.Rollout;
 
 /// <summary>
-/// Brings the acceptors of a running stack to the number and the hosts that the resource says. A service exists before its acceptor joins,
-/// and until its disk is needed no more. Each step follows from what Swarm and the leader report, so a second run finishes the first.
+/// Reconciles the number and hosts of a running stack's acceptors with the resource. A service is created before its acceptor joins, and
+/// removed once its disk is no longer needed. Each step is derived from the current state, so an interrupted run can be repeated.
 /// </summary>
 /// <param name="services">The services as they are at the start.</param>
 /// <param name="timeout">The longest time for each step.</param>
@@ -28,7 +28,7 @@ internal sealed class StackAcceptors(
 
     private IReadOnlyList<StackService> Surplus => change.SurplusAcceptors(services);
 
-    /// <summary>Returns false, with nothing done, where no leader can be asked and the deployment can do without.</summary>
+    /// <summary>Returns false without changes if no leader is reachable and the deployment does not need one.</summary>
     /// <exception cref="CommandFailure">A change is refused, needs a leader, or does not end in time.</exception>
     public async Task<bool> TryRunAsync(StackAccess access, string version, bool allowDowntime, CancellationToken cancellationToken)
     {
@@ -38,7 +38,8 @@ internal sealed class StackAcceptors(
         {
             state = VersionSettings.ChangesAcceptors(version)
                 ? await members.ReadAcceptorsAsync(cancellationToken)
-                : throw CommandFailure.Rejected($"That takes version 0.3.0, and the nodes have {version}: paxosctl swarm upgrade.");
+                : throw CommandFailure.Rejected(
+                    $"This requires version 0.3.0 or later, and the nodes run {version}. Run paxosctl swarm upgrade first.");
         }
         catch (CommandFailure failure)
         {
@@ -53,8 +54,9 @@ internal sealed class StackAcceptors(
         ];
         if (moving.Length > 0 && wanted.Length < 3 && !allowDowntime)
         {
-            throw CommandFailure.Rejected($"{Join(moving)} would move to an empty volume, and of {wanted.Length} acceptors none can be "
-                + "spared. Scale to 3 acceptors first; or stop it, copy its volume to the new host, and add --allow-downtime.");
+            throw CommandFailure.Rejected($"{Join(moving)} would move to an empty volume, but with {wanted.Length} acceptors the quorum "
+                + "needs all of them. Scale to 3 acceptors first; or stop the node, copy its volume to the new host, and add "
+                + "--allow-downtime.");
         }
 
         try
@@ -76,7 +78,7 @@ internal sealed class StackAcceptors(
         return true;
     }
 
-    // Services that are only missing may be made again: the cluster may have no leader without them.
+    // Missing services may be recreated without a leader, because the cluster may need them to elect one.
     private void CheckWithoutLeader(CommandFailure failure, bool allowDowntime)
     {
         var isGrowing = wanted.Any(acceptor => ServiceOf(acceptor) is null)
@@ -90,8 +92,8 @@ internal sealed class StackAcceptors(
 
         if (!allowDowntime && wanted.Where(acceptor => Moves(acceptor) && ServiceOf(acceptor)!.Task.Runs).ToArray() is [_, ..] moving)
         {
-            throw new CommandFailure(failure.ExitCode, $"{Join(moving)} would move to an empty volume, which only the cluster's leader "
-                + $"can admit. {failure.Message} If the new host has the acceptor's disk: --allow-downtime.");
+            throw new CommandFailure(failure.ExitCode, $"{Join(moving)} would move to an empty volume, which only the cluster's leader can "
+                + $"admit. {failure.Message} If the new host has the acceptor's volume, pass --allow-downtime.");
         }
     }
 
@@ -122,11 +124,11 @@ internal sealed class StackAcceptors(
         {
             await HandOverAsync(members, Surplus, cancellationToken);
             await change.RemoveAsync(Surplus, cancellationToken);
-            Say($"Removed {string.Join(", ", Surplus.Select(service => service.Node))}. The volumes stay, and may be deleted.");
+            Say($"Removed {string.Join(", ", Surplus.Select(service => service.Node))}. Their volumes are kept; you can delete them.");
         }
     }
 
-    // Acceptors that have the other roles too may lead, and may have the only snapshots of what is trimmed.
+    // A combined node may be the leader, and may hold the only snapshot of the trimmed log.
     private async Task HandOverAsync(StackMembers members, IReadOnlyList<StackService> leaving, CancellationToken cancellationToken)
     {
         var staying = wanted.Select(acceptor => acceptor.Name).Except(leaving.Select(service => service.Node)).ToList();
@@ -141,7 +143,8 @@ internal sealed class StackAcceptors(
             async () =>
             {
                 copies = await members.FindCopiesAsync(staying, clock.Elapsed, cancellationToken);
-                return copies.Count > staying.Count / 2 ? null : $"the whole store is not on {string.Join(", ", staying.Except(copies))}";
+                return copies.Count > staying.Count / 2 ? null : "there is no complete copy of the store on "
+                    + $"{string.Join(", ", staying.Except(copies))}";
             },
             cancellationToken);
         foreach (var service in leaving)
@@ -161,7 +164,7 @@ internal sealed class StackAcceptors(
             {
                 var state = await leader.ReadCompleteAsync(timeout, cancellationToken);
                 return state.Names.FirstOrDefault(name => name != acceptor.Name && state.DiskOf(name) is not { Answers: true }) is { } away
-                    ? $"{acceptor.Name} moves only while all other acceptors vote, and {away} does not"
+                    ? $"{acceptor.Name} can move only while all other acceptors vote, and {away} does not"
                     : null;
             },
             cancellationToken);
@@ -204,8 +207,8 @@ internal sealed class StackAcceptors(
         {
             foreach (var acceptor in used)
             {
-                Say($"The volume {acceptor.Cluster}_{acceptor.Volume} has a removed disk, and may be deleted. "
-                    + $"{acceptor.Name} gets a new one.");
+                Say($"The volume {acceptor.Cluster}_{acceptor.Volume} belongs to a removed member, and can be deleted. {acceptor.Name} "
+                    + "gets a new volume.");
             }
 
             await StartAsync([.. used.Select(acceptor => acceptor.OnNewVolume(state.Epoch + 1))], cancellationToken);
@@ -238,7 +241,7 @@ internal sealed class StackAcceptors(
             {
                 state = await leader.ReadCompleteAsync(timeout, cancellationToken);
                 return joining.FirstOrDefault(acceptor => !fits(state, acceptor)) is { } late
-                    ? $"the leader hears no blank disk of {late.Name} (docker service logs {late.Cluster}_{late.Name})"
+                    ? $"{late.Name} has not contacted the leader with an empty disk (docker service logs {late.Cluster}_{late.Name})"
                     : null;
             },
             cancellationToken);
@@ -252,8 +255,8 @@ internal sealed class StackAcceptors(
         {
             if (clock.Elapsed > timeout)
             {
-                throw CommandFailure.Unreachable($"After {timeout.TotalSeconds:0} s: {obstacle}. Repair that and run the same command "
-                    + "again, or deploy the former resource.");
+                throw CommandFailure.Unreachable($"Timed out after {timeout.TotalSeconds:0} s: {obstacle}. Fix that and run the same "
+                    + "command again, or deploy the previous resource.");
             }
 
             progress.Show($"Waiting: {obstacle}.");
@@ -269,7 +272,7 @@ internal sealed class StackAcceptors(
         progress.End();
     }
 
-    // Members that run outside the stack, under names that it never gives, stay.
+    // Keep members that run outside the stack, which have names that it never generates.
     private IEnumerable<string> NamesFor(AcceptorsState state) => wanted.Select(acceptor => acceptor.Name)
         .Concat(state.Names.Where(name => name[..^1] != NodeNames.Acceptor || !char.IsAsciiDigit(name[^1])));
 

@@ -15,7 +15,9 @@ internal sealed class StackAccess(string stack, AccessOptions given, string file
 {
     private TlsFolder? found;
 
-    /// <summary>The folder that is given; else the one that the services name, if it is here; else the default one.</summary>
+    /// <summary>
+    /// Opens the TLS folder: the one from the option, else the one in the services' labels if it exists, else the default.
+    /// </summary>
     /// <exception cref="CommandFailure">Services have certificates, and there is no folder: new CAs would cut them off.</exception>
     public TlsFolder OpenFolder(params IReadOnlyList<StackService> services)
     {
@@ -29,14 +31,16 @@ internal sealed class StackAccess(string stack, AccessOptions given, string file
         found ??= new TlsFolder(Path.TrimEndingDirectorySeparator(Path.GetFullPath(path)), TimeProvider.System);
         return found.Exists || services.All(service => service.Tls == TlsStage.Off) ? found : throw CommandFailure.Rejected(
             $"The stack '{stack}' has TLS, and its certificates are not in '{found.Root}'. Name their folder with --tls-folder. If it is "
-            + $"lost, make new CAs, which applications need too: paxosctl tls create {ShellWord.Quote(found.Root)} --cluster-name {stack}; "
-            + "then deploy with --allow-downtime.");
+            + $"lost, create new CAs, which applications must then trust: paxosctl tls create {ShellWord.Quote(found.Root)} --cluster-name "
+            + $"{stack}; then deploy with --allow-downtime.");
     }
 
     /// <summary>Null for a node without TLS. All nodes' certificates name localhost, whereas a host's address may be new.</summary>
     public ClientTls? TlsFor(StackService service) =>
         service.Tls == TlsStage.Off ? null : OpenFolder(service).ConnectAs(TlsFolder.RootUser, serverName: "localhost");
 
-    /// <summary>Root's certificate; or, in plaintext, the given user, where users were switched on by hand.</summary>
+    /// <summary>
+    /// Returns root's certificate or, for a plaintext stack with manually enabled authentication, the user from the option.
+    /// </summary>
     public ClientSettings SettingsFor(StackService client) => TlsFor(client) is { } tls ? new(tls) : new(Credentials: given.Credentials);
 }

@@ -9,10 +9,12 @@ using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout;
 
-/// <summary>Changes what a resource says about the store's content, through the stack's client ports.</summary>
+/// <summary>Applies the resource's users and quotas through the stack's client ports.</summary>
 internal sealed class StackCalls(CommandContext context, StackAccess access, SwarmHosts hosts, TimeSpan timeout)
 {
-    /// <summary>Repeats a change until the cluster serves. Every attempt must compare again, because a response may be lost.</summary>
+    /// <summary>
+    /// Retries a change until the cluster is available. Each attempt must read the state again, because a response may be lost.
+    /// </summary>
     /// <param name="what">Such as "users".</param>
     /// <param name="field">The field of the resource.</param>
     /// <param name="change">Gets a connection, and a function that prints a step.</param>

@@ -15,7 +15,7 @@ namespace Paxos.Swarm.Rollout;
 /// <summary>Issues a stack's certificates into their folder, and gives them to its services as secrets.</summary>
 internal sealed class StackCertificates(CommandContext context, PaxosCluster cluster, TlsFolder folder)
 {
-    /// <summary>The server certificate names so many client nodes at least, because a further name would restart every node.</summary>
+    /// <summary>The server certificate covers at least this many client nodes, because adding a name later restarts every node.</summary>
     private const int ClientNamesMin = 9;
 
     private string Name => cluster.Metadata.Name;
@@ -38,7 +38,7 @@ internal sealed class StackCertificates(CommandContext context, PaxosCluster clu
         }
         catch (CommandFailure failure)
         {
-            context.WriteWarning($"an old secret stays: {failure.Message}");
+            context.WriteWarning($"could not remove an old secret: {failure.Message}");
         }
     }
 
@@ -82,14 +82,14 @@ internal sealed class StackCertificates(CommandContext context, PaxosCluster clu
     /// <exception cref="CommandFailure">A node with the folder's files could not talk to those that run.</exception>
     public void CheckRollable(StackPlan stack, IReadOnlyList<StackService> services)
     {
-        const string AtOnce = "restart all nodes at once: --allow-downtime.";
+        const string AtOnce = "restart all nodes at once with --allow-downtime.";
         CertificateLabels[] wanted = [.. stack.Services.Select(service => CertificateLabels.Of(folder, service.Name))];
         foreach (var (node, running) in services.Select(service => (service.Node, CertificateLabels.Of(service))))
         {
             if (running?.End < DateTimeOffset.UtcNow)
             {
                 throw CommandFailure.Rejected($"A certificate of {node} expired at {running.End:u}, so a restarted node could not reach "
-                    + $"it. No service was changed. To go on, {AtOnce}");
+                    + $"it. No service was changed. To proceed, {AtOnce}");
             }
 
             if (running is not null && !wanted.All(running.CanTalkTo))

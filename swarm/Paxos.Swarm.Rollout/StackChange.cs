@@ -15,7 +15,7 @@ internal sealed class StackChange(DockerCli docker, StackPlan stack, string imag
 
     public StackPlan Stack => stack;
 
-    public string Goal => "as the resource says";
+    public string Goal => "up to date";
 
     /// <summary>The acceptors' services that the resource no longer has.</summary>
     public IReadOnlyList<StackService> SurplusAcceptors(IEnumerable<StackService> services) =>
@@ -31,7 +31,7 @@ internal sealed class StackChange(DockerCli docker, StackPlan stack, string imag
 
     public string Describe(StackService service)
     {
-        // A dozen variables and labels come and go with the secrets.
+        // Many variables and labels change together with the secrets, so they are not listed.
         var fields = string.Join(", ", Differences(service).Select(difference => IsOfTls(difference.Field) ? "TLS" : difference.Field)
             .Distinct());
         if (Find(service) is null)
@@ -92,7 +92,7 @@ internal sealed class StackChange(DockerCli docker, StackPlan stack, string imag
 
     private ServicePlan? Find(StackService service) => stack.Services.FirstOrDefault(wanted => wanted.Name == service.Node);
 
-    // A host that has one node more than another is as even as it can be.
+    // A difference of one node between hosts counts as balanced.
     private static bool IsCrowded(StackService service, IReadOnlyList<StackService> all, SwarmHosts hosts)
     {
         var others = service.HostsOfOthers(all);

@@ -43,7 +43,7 @@ internal sealed class StackDeployment(
         WarnOfOtherBuild(services, image, pinned);
         await StackLayout.RecordAsync(docker, cluster, stack, hosts, cancellationToken);
 
-        // The last quotas are removed first, because the deployment removes the label.
+        // If the spec no longer has quotas, remove them first: the deployment deletes the label that records them.
         var calls = new StackCalls(context, access, hosts, timeout);
         var quotas = cluster.Spec.Quotas;
         if (!Renews && quotas.Count == 0 && services.Any(service => service.LabelOf(ServicePlan.QuotasLabel) is not null))
@@ -62,7 +62,7 @@ internal sealed class StackDeployment(
         await new StackReadiness(context, docker, Name, access).PrintAsync(services, hosts, cancellationToken);
     }
 
-    // Each stage follows from what the services are, so a second run finishes the first.
+    // Each stage is derived from the services' current state, so an interrupted run can be repeated.
     private async Task<IReadOnlyList<StackService>> ApplyWithTlsAsync(
         StackPlan stack,
         string image,
@@ -95,7 +95,7 @@ internal sealed class StackDeployment(
             certificates.Renew();
         }
 
-        // Users are switched off first: the deployment removes the label, and may end TLS, which root's certificate needs.
+        // Disable authentication first: the deployment removes its label, and may disable TLS, which root's certificate needs.
         if (!cluster.Spec.Auth.Enabled && services.Any(service => service.LabelOf(ServicePlan.AuthLabel) is not null))
         {
             await users.ApplyAsync(services, cancellationToken);
@@ -103,7 +103,7 @@ internal sealed class StackDeployment(
 
         if (ServiceTls.MustMove(services.Select(service => service.Tls), wanted))
         {
-            context.WriteWarning("TLS: moving. Every node restarts twice, and takes both TLS and plaintext in between.");
+            context.WriteWarning("TLS: moving. Every node restarts twice, and accepts both TLS and plaintext in between.");
             services = await ApplyAsync(certificates.Secure(stack, TlsStage.Moving), image, services, hosts, timeout, cancellationToken);
         }
 
@@ -155,7 +155,7 @@ internal sealed class StackDeployment(
 
         if (!await ChangeAsync(change, services, hosts, timeout, cancellationToken) && !acceptors.HasChanged)
         {
-            context.WriteWarning("Every service is as the resource says.");
+            context.WriteWarning("All services are up to date.");
         }
 
         var isOpen = !areSettled && VersionSettings.ChangesAcceptors(cluster.Spec.Version);
@@ -177,7 +177,7 @@ internal sealed class StackDeployment(
         }
     }
 
-    // Nodes that run keep the ports of their pages, even when the number of other nodes changes.
+    // Running nodes keep their web ports, even when the number of other nodes changes.
     private async Task<StackPlan> PlanAsync(IReadOnlyList<StackService> services, CancellationToken cancellationToken)
     {
         var pages = services.Where(service => service.Ports.ContainsKey(NodeImage.WebPort))
@@ -186,7 +186,7 @@ internal sealed class StackDeployment(
             .AdaptTo(await docker.LoggingDriverAsync(cancellationToken), await docker.MajorVersionAsync(cancellationToken));
     }
 
-    // The stack as the resource wants it, with what its services keep from earlier changes of the acceptors.
+    // The stack as the resource wants it, with what its services keep from earlier membership changes.
     private StackChange ChangeTo(StackPlan stack, string image, IReadOnlyList<StackService> services, SwarmHosts hosts)
     {
         var kept = stack.Services.Select(wanted => services.FirstOrDefault(service => service.Node == wanted.Name) is { } running
@@ -195,14 +195,14 @@ internal sealed class StackDeployment(
         return new StackChange(docker, stack with { Services = [.. kept] }, image);
     }
 
-    // The resource may be older than the running stack, so a deployment never changes the image by the way.
+    // The resource may be older than the running stack, so a deployment never changes the image as a side effect.
     private void CheckImage(IReadOnlyList<StackService> services, string image)
     {
         if (services.FirstOrDefault(service => !ImageName.IsSame(service.NamedImage, image)) is { } other)
         {
             throw CommandFailure.Rejected(
-                $"The stack '{Name}' runs {other.NamedImage} ({other.Node}), and the resource says {image}. Upgrade the nodes first: "
-                + $"paxosctl swarm upgrade --stack {Name} --image {image}; or set spec.version to what runs.");
+                $"The stack '{Name}' runs {other.NamedImage} ({other.Node}), and the resource specifies {image}. Upgrade the nodes first: "
+                + $"paxosctl swarm upgrade --stack {Name} --image {image}; or set spec.version to the running version.");
         }
     }
 
@@ -217,9 +217,9 @@ internal sealed class StackDeployment(
             if (wanted != found)
             {
                 throw CommandFailure.Rejected(
-                    $"The network {name} has the option {option}={found ?? "(none)"}, and the resource wants {wanted ?? "none"}. Swarm "
-                    + "cannot change a network. Remove the stack and deploy it again; the data stays in volumes, and the cluster does not "
-                    + $"serve meanwhile: docker stack rm {stack.Cluster}");
+                    $"The network {name} has the option {option}={found ?? "(none)"}, and the resource specifies {wanted ?? "none"}. Swarm "
+                    + "cannot change a network. Remove the stack and deploy it again; the data stays in volumes, and the cluster is "
+                    + $"unavailable meanwhile: docker stack rm {stack.Cluster}");
             }
         }
     }
@@ -230,7 +230,7 @@ internal sealed class StackDeployment(
             && services.Any(service => ImageName.IsPinned(service.Image) && !ImageName.IsSame(service.Image, pinned)))
         {
             context.WriteWarning(
-                $"{image} now means another build than the one that runs, which stays. To upgrade the nodes to the new build: "
+                $"{image} now points to a different build; the nodes keep running the old one. To upgrade the nodes to the new build: "
                 + $"paxosctl swarm upgrade --stack {Name} --image {image}");
         }
     }
@@ -290,8 +290,8 @@ internal sealed class StackDeployment(
             if (all - 1 < needed)
             {
                 throw CommandFailure.Rejected(
-                    $"{string.Join(", ", role.Select(service => service.Node))} must restart, and of {all} {role.Key}s {needed} must "
-                    + "run: nothing can be written until it is back. If that may be: --allow-downtime.");
+                    $"{string.Join(", ", role.Select(service => service.Node))} must restart, but {needed} of the {all} {role.Key}s must "
+                    + "be running to accept writes. To accept the outage, pass --allow-downtime.");
             }
         }
     }

@@ -7,7 +7,7 @@ namespace Paxos.Swarm.Rollout;
 /// <summary>Makes the stack of a PaxosCluster that was read from a file, and writes it.</summary>
 internal static class StackFile
 {
-    /// <summary>What Swarm cannot do fails the command, and warnings go to standard error.</summary>
+    /// <summary>Generates the stack. Unsupported fields fail the command, and warnings go to standard error.</summary>
     public static StackPlan Generate(CommandContext context, string file, PaxosCluster cluster)
     {
         var stack = StackGenerator.Generate(cluster);

@@ -22,7 +22,7 @@ internal static class StackLayout
             throw CommandFailure.Rejected($"spec.layout is {wanted}, and the stack '{name}' has the other one. {LayoutRules.ChangeRule}");
         }
 
-        // Only the layout Separate has learners with volumes of their own.
+        // Only the Separate layout has learners with volumes of their own.
         var label = cluster.Spec.IsCombined ? SwarmRules.PlacementLabel(cluster, NodeNames.NameOf(NodeNames.Learner, 1)) : LabelOf(cluster);
         if (services.Count == 0 && hosts.All.FirstOrDefault(host => host.Labels.ContainsKey(label)) is { } marked)
         {

@@ -31,11 +31,11 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
     /// <summary>Why the latest request for a node's status failed; null if it did not.</summary>
     public string? Failure { get; private set; }
 
-    /// <summary>Only through the stack's own ports: any other endpoint may belong to another cluster.</summary>
+    /// <summary>Connects only through the stack's own ports: any other endpoint may belong to another cluster.</summary>
     /// <exception cref="CommandFailure">The stack has no such port.</exception>
     public StoreConnection OwnConnection => services.Any(IsPublished)
         ? Connection
-        : throw CommandFailure.Rejected("No client node has a published port to ask it through: deploy spec.publish.clientFrom first.");
+        : throw CommandFailure.Rejected("No client node has a published port. Set spec.publish.clientFrom and deploy first.");
 
     /// <inheritdoc cref="OwnConnection"/>
     public AcceptorsConnection Acceptors => field ??= new AcceptorsConnection(OwnConnection, context.Environment);
@@ -71,14 +71,13 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
     }
 
     /// <summary>
-    /// Asks a leader to transfer its leadership, and repeats it, because a transfer fails when the other proposer needs longer than a
-    /// second. When all attempts fail the leader is stopped all the same: it tries once more while it shuts down, and otherwise its
-    /// successor is elected, which briefly delays writes.
+    /// Requests a leadership transfer, with retries, because a transfer times out after a second. If all attempts fail, the leader is
+    /// stopped anyway. It tries once more during shutdown; failing that, an election briefly delays writes.
     /// </summary>
     /// <param name="target">The next leader; empty for any.</param>
     public async Task TransferLeadershipAsync(string leader, string target, ProgressLine progress, CancellationToken cancellationToken)
     {
-        progress.Show($"{leader} leads and transfers its leadership.");
+        progress.Show($"Transferring leadership away from {leader}.");
         var clock = Stopwatch.StartNew();
         do
         {
@@ -91,7 +90,7 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
             }
             catch (CommandFailure failure)
             {
-                progress.Show($"{leader} does not transfer its leadership: {failure.Message}");
+                progress.Show($"{leader} failed to transfer its leadership: {failure.Message}");
             }
 
             if (await HasTransferredAsync(leader, cancellationToken))
@@ -102,7 +101,7 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
         while (clock.Elapsed < TransferTimeout);
     }
 
-    /// <summary>A node's status.json; null where it does not respond.</summary>
+    /// <summary>A node's status.json; null if it does not respond.</summary>
     public async Task<JsonNode?> ReadStatusAsync(string node, CancellationToken cancellationToken)
     {
         try
@@ -121,7 +120,7 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
         }
     }
 
-    /// <summary>Returns those of the nodes that are ready and have the whole store on their disks.</summary>
+    /// <summary>Returns the nodes that are ready and have a complete copy of the store on disk.</summary>
     /// <param name="waited">How long the caller has waited for that.</param>
     public async Task<IReadOnlyList<string>> FindCopiesAsync(
         IEnumerable<string> nodes, TimeSpan waited, CancellationToken cancellationToken)

@@ -21,9 +21,7 @@ internal sealed class StackReadiness(CommandContext context, DockerCli docker, s
     /// <summary>A probe with its connection and TLS takes up to four round trips, which is 2.4 s to a distant region.</summary>
     private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(4);
 
-    /// <summary>
-    /// Hosts ask a registry again when it was briefly unreachable; an image that is still missing then stays missing.
-    /// </summary>
+    /// <summary>How long a missing image is waited for, because hosts retry a registry that was briefly unreachable.</summary>
     private static readonly TimeSpan ImageTimeout = TimeSpan.FromSeconds(30);
 
     /// <param name="admit">Runs once, when only running acceptors are left to wait for: they may need the leader to admit them.</param>
@@ -97,7 +95,7 @@ internal sealed class StackReadiness(CommandContext context, DockerCli docker, s
         var files = access.OpenFolder(client);
         var root = files.User(TlsFolder.RootUser);
         return $"""
-            The pages ask for the user paxos and the password in {Word(files.WebPasswordFile)}.
+            The web UI asks for the user paxos and the password in {Word(files.WebPasswordFile)}.
             Try:
               {ShellCommands.Program} --endpoints {new Endpoint(hosts.AddressOf(client.Task.Host), port)} put colour blue \
                 --cacert {Word(files.ClientsAuthority.TrustFile)} --cert {Word(root.CertificateFile)} --key {Word(root.KeyFile)}
@@ -106,7 +104,7 @@ internal sealed class StackReadiness(CommandContext context, DockerCli docker, s
         static string Word(string path) => ShellWord.Quote(new[] { path, Path.GetRelativePath(".", path) }.MinBy(one => one.Length)!);
     }
 
-    // A node that publishes no page counts as ready when its container is healthy.
+    // A node that publishes no web port counts as ready when its container is healthy.
     private async Task<string?> ReadNotReadyReasonAsync(StackService service, SwarmHosts hosts, CancellationToken cancellationToken)
     {
         if (!service.Task.Runs)

@@ -31,7 +31,7 @@ internal sealed class StackStatus(CommandContext context, DockerCli docker, stri
         Print(services, await ReadMembersAsync(services, hosts, cancellationToken), hosts);
     }
 
-    /// <summary>Prints a stack that has just become ready, once gossip has brought that to the client node that responds.</summary>
+    /// <summary>Prints a stack that has just become ready, after waiting for gossip to update the responding client node.</summary>
     public async Task PrintReadyAsync(IReadOnlyList<StackService> services, SwarmHosts hosts, CancellationToken cancellationToken)
     {
         var clock = Stopwatch.StartNew();
@@ -73,7 +73,8 @@ internal sealed class StackStatus(CommandContext context, DockerCli docker, stri
             context.Printer.PrintMessage($"TLS: {stage}. The certificates are valid until {first.End:u}.");
             if (first.Due < DateTimeOffset.UtcNow)
             {
-                context.WriteWarning($"the certificates have been due since {first.Due:u}. Renew them: paxosctl swarm renew -f FILE");
+                context.WriteWarning(
+                    $"the certificates have been due for renewal since {first.Due:u}. Renew them: paxosctl swarm renew -f FILE");
             }
         }
     }

@@ -23,15 +23,15 @@ internal sealed class StackUpgrade(CommandContext context, DockerCli docker, str
         new PlacementLabels(context, docker, hosts, stack).Check(services.SelectMany(service => service.Constraints));
         if (ImageName.Tag(image) is { } tag && !VersionSettings.HasTls(tag) && services.Any(service => service.Tls != TlsStage.Off))
         {
-            throw CommandFailure.Rejected($"The stack '{stack}' has TLS, which no version before 0.4.0 knows. {image} is older: choose a "
-                + "later image, or deploy the resource without spec.tls first.");
+            throw CommandFailure.Rejected($"The stack '{stack}' uses TLS, which requires version 0.4.0 or later. {image} is older: choose "
+                + "a later image, or deploy the resource without spec.tls first.");
         }
 
         if (ImageName.Tag(image) is { } version && !VersionSettings.ChangesAcceptors(version)
             && await ReadEpochAsync(services, hosts, cancellationToken) is > 0 and var epoch)
         {
-            throw CommandFailure.Rejected($"The acceptors of '{stack}' have changed (epoch {epoch}), and no version before 0.3.0 can read "
-                + $"its data since. {image} is older: choose a later image, or restore a snapshot into a new stack.");
+            throw CommandFailure.Rejected($"The acceptors of '{stack}' have changed (epoch {epoch}), so versions before 0.3.0 cannot read "
+                + $"its data. {image} is older: choose a later image, or restore a snapshot into a new stack.");
         }
 
         pinned = await new ImageResolver(context, docker, hosts).ResolveAsync(image, cancellationToken);
@@ -73,7 +73,7 @@ internal sealed class StackUpgrade(CommandContext context, DockerCli docker, str
             cancellationToken);
     }
 
-    // Going back must stay possible for a cluster that does not respond.
+    // A rollback must remain possible when the cluster does not respond.
     private async Task<uint?> ReadEpochAsync(IReadOnlyList<StackService> services, SwarmHosts hosts, CancellationToken cancellationToken)
     {
         using var members = new StackMembers(context, services, hosts, access);

@@ -10,7 +10,7 @@ using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout;
 
-/// <summary>Makes the users and roles of a stack as its resource says, by root's certificate.</summary>
+/// <summary>Reconciles a stack's users and roles with the resource, authenticating with root's certificate.</summary>
 internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAccess access, SwarmHosts hosts, TimeSpan timeout)
 {
     /// <summary>bcrypt ignores the rest, so nodes refuse more.</summary>
@@ -52,7 +52,7 @@ internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAcc
                 await client.ApplyAsync(change, cancellationToken);
             }
 
-            // A user who was added without a password ignores a new one. The second look finds that, and adds the user again.
+            // A user who was added without a password ignores a new one. The second pass detects that, and adds the user again.
             string[] set = [.. changes.OfType<SetPassword>().Select(change => change.User)];
             return justSet.Length > 0 || set.Length == 0 || await ChangeAsync(channel, say, set);
         }

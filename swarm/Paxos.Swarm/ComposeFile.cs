@@ -14,7 +14,7 @@ internal static class ComposeFile
     /// <summary>The stack's own network, by which the nodes reach each other.</summary>
     public const string Network = "nodes";
 
-    /// <summary>The engine's usual logging driver.</summary>
+    /// <summary>Docker's usual logging driver.</summary>
     public const string LogDriver = "json-file";
 
     /// <summary>Every engine since 20.10 reads this version of the format; without a version the older ones read nothing.</summary>
@@ -163,6 +163,6 @@ internal static class ComposeFile
 
     private static JsonArray Texts(IReadOnlyList<string> texts) => texts.Select(Escape).ToJsonArray();
 
-    // The engine's client replaces a dollar and the name behind it by an environment variable; two dollars stand for one.
+    // The docker CLI interpolates $NAME in stack files; $$ escapes it.
     private static string Escape(string text) => text.Replace("$", "$$", StringComparison.Ordinal);
 }

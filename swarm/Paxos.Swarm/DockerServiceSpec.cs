@@ -7,7 +7,7 @@ namespace Paxos.Swarm;
 /// <summary>A service as <c>docker service inspect</c> shows it once <c>docker stack deploy</c> has read the stack file.</summary>
 internal static class DockerServiceSpec
 {
-    /// <summary>The label by which the engine knows a stack's services.</summary>
+    /// <summary>The label by which Docker knows a stack's services.</summary>
     public const string StackLabel = "com.docker.stack.namespace";
 
     public static JsonObject FromPlan(ServicePlan service) => new()

@@ -1,12 +1,12 @@
 namespace Paxos.Swarm;
 
-/// <summary>An image's name as people write it and as the engine keeps it: with the digest from a registry, or as an id.</summary>
+/// <summary>Parses and compares image references, which may have a tag, a digest, or only an image ID.</summary>
 internal static class ImageName
 {
     private const string IdPrefix = "sha256:";
     private const string DefaultTag = "latest";
 
-    /// <summary>Prefixes that the engine adds to names without a registry.</summary>
+    /// <summary>Prefixes that Docker adds to names without a registry.</summary>
     private static readonly string[] DefaultPrefixes = ["docker.io/library/", "index.docker.io/library/", "docker.io/", "index.docker.io/"];
 
     public static bool IsId(string image) => image.StartsWith(IdPrefix, StringComparison.Ordinal);
@@ -37,7 +37,7 @@ internal static class ImageName
     }
 
     /// <summary>
-    /// Whether a running image is the wanted one. A digest counts only where it is wanted, because Docker and deployments add one.
+    /// Whether a running image is the desired one. A digest counts only where it is desired, because Docker and deployments add one.
     /// </summary>
     public static bool IsSame(string running, string wanted)
     {

@@ -3,14 +3,14 @@ using Paxos.Operator.Api.Nodes;
 
 namespace Paxos.Swarm;
 
-/// <summary>What a service has from the history of its cluster's acceptors and not from the resource. A deployment leaves it so.</summary>
+/// <summary>Service settings that result from earlier membership changes, not from the resource. A deployment preserves them.</summary>
 internal static class KeptSettings
 {
     public const string JoinOnly = "PAXOS_JOIN_ONLY";
 
     private const string Seeds = "PAXOS_ACCEPTORS";
 
-    /// <summary>The wanted service with the volume, the ban on forming and the list of acceptors of the running one.</summary>
+    /// <summary>Returns the desired service with the running one's volume, join-only setting and list of acceptors.</summary>
     /// <param name="running">The service's <c>Spec</c> as <c>docker service inspect</c> shows it.</param>
     public static ServicePlan Keep(this ServicePlan wanted, JsonNode running)
     {
@@ -30,13 +30,13 @@ internal static class KeptSettings
         return ServiceComparison.Compare(kept, running).Any(difference => difference.Restarts) ? wanted : kept;
     }
 
-    /// <summary>Whether a running service was made for so many acceptors.</summary>
+    /// <summary>Whether a running service is configured with this number of acceptors.</summary>
     public static bool ListsAcceptors(JsonNode running, int count) => VariableOf(running, Seeds)?.Split(',').Length == count;
 
     /// <summary>An acceptor that never forms a new cluster, even when its volume is empty.</summary>
     public static ServicePlan AsJoining(this ServicePlan acceptor) => acceptor.With(JoinOnly, "true");
 
-    /// <summary>An acceptor with an empty volume, named for the epoch that it is to join: a repetition makes no further one.</summary>
+    /// <summary>Returns the acceptor with a new volume. It is named after the epoch to join, so a retry reuses it.</summary>
     public static ServicePlan OnNewVolume(this ServicePlan acceptor, uint epoch) => acceptor with { Volume = $"{Prefix(acceptor)}{epoch}" };
 
     /// <summary>An acceptor with a volume of <see cref="OnNewVolume"/>; any other name changes nothing.</summary>

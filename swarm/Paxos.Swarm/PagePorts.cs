@@ -4,12 +4,12 @@ using Paxos.Operator.Api.Resource;
 namespace Paxos.Swarm;
 
 /// <summary>
-/// The port of each node's page on its host, counted up over all nodes. Nodes that run keep their ports, and a new node takes the next free
-/// one, so that scaling one role restarts no node of another.
+/// Assigns consecutive published web UI ports. Running nodes keep theirs and a new node gets the next free one, so that scaling one role
+/// does not restart the others.
 /// </summary>
 internal static class PagePorts
 {
-    /// <summary>Gives each node a port; none where no page is published.</summary>
+    /// <summary>Returns each node's port; empty if the web UI is not published.</summary>
     /// <param name="nodes">The names of all nodes, in their order.</param>
     /// <param name="running">The ports of nodes that run already.</param>
     public static IReadOnlyDictionary<string, int> Assign(

@@ -3,14 +3,14 @@ using Paxos.Operator.Api.Nodes;
 namespace Paxos.Swarm;
 
 /// <summary>A node of a running stack.</summary>
-/// <param name="IsCurrent">Whether its service already is as wanted.</param>
+/// <param name="IsCurrent">Whether its service is up to date.</param>
 /// <param name="Runs">Whether its container runs and is healthy.</param>
 internal sealed record RunningNode(string Name, string Role, bool IsCurrent, bool Runs, bool IsReady, bool IsLeader);
 
 /// <summary>The next step of a rolling update.</summary>
 internal abstract record RollingUpdateStep
 {
-    /// <summary>Every node is as wanted and ready.</summary>
+    /// <summary>Every node is up to date and ready.</summary>
     public sealed record Finish : RollingUpdateStep;
 
     /// <summary>Replaces a node's container; a leader transfers its leadership first.</summary>
@@ -19,7 +19,7 @@ internal abstract record RollingUpdateStep
     /// <summary>No node may be taken down now.</summary>
     public sealed record Wait(string Reason) : RollingUpdateStep;
 
-    /// <summary>The update cannot go on, however long it waits.</summary>
+    /// <summary>The update cannot continue, however long it waits.</summary>
     public sealed record Reject(string Reason) : RollingUpdateStep;
 }
 
@@ -61,7 +61,7 @@ internal static class RollingUpdatePlan
         if (!allowDowntime && acceptors - 1 < quorum && nodes.Any(node => node.Role == NodeNames.Acceptor && !node.IsCurrent))
         {
             return new RollingUpdateStep.Reject(
-                $"Of {acceptors} acceptors {quorum} must run, so writes stop while one of them is replaced. If that may be: "
+                $"The quorum needs {quorum} of {acceptors} acceptors, so writes stop while one restarts. To accept the outage, pass "
                 + "--allow-downtime.");
         }
 
@@ -74,7 +74,7 @@ internal static class RollingUpdatePlan
         var names = string.Join(", ", missing);
         var running = nodes.Count(node => node.Role == NodeNames.Acceptor && node != next && !missing.Contains(node.Name));
         return next.Role == NodeNames.Acceptor && running < quorum
-            ? $"without {next.Name} only {running} acceptors would run, and {quorum} must; not ready: {names}."
+            ? $"without {next.Name} only {running} acceptors would run, and the quorum needs {quorum}; not ready: {names}."
             : $"not ready: {names}.";
     }
 }

@@ -4,11 +4,11 @@ using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Swarm;
 
-/// <summary>Makes the service of one node.</summary>
+/// <summary>Builds the Swarm service of one node.</summary>
 internal static class ServiceBuilder
 {
     /// <param name="number">Its number within the role, from 1.</param>
-    /// <param name="webPort">The port of its page on the host; null where none is published.</param>
+    /// <param name="webPort">The published web UI port; null if there is none.</param>
     public static ServicePlan Build(PaxosCluster cluster, string role, int number, int? webPort)
     {
         var spec = cluster.Spec;

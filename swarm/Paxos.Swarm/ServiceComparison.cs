@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 namespace Paxos.Swarm;
 
 /// <summary>A field of a running service that differs from what the resource wants.</summary>
-/// <param name="Field">The name of a node's variable, or the engine's name, such as <c>Resources.Limits.MemoryBytes</c>.</param>
+/// <param name="Field">The name of a node's variable, or Docker's name, such as <c>Resources.Limits.MemoryBytes</c>.</param>
 /// <param name="Restarts">Whether Swarm replaces the container when the field changes.</param>
 internal sealed record ServiceDifference(string Field, bool Restarts);
 
@@ -28,7 +28,7 @@ internal static class ServiceComparison
     /// <summary>Prefixes that are left out when a field is shown; the longest first.</summary>
     private static readonly string[] HiddenPrefixes = [Environment, Container, Task];
 
-    /// <summary>Fields that the engine or <c>docker stack deploy</c> sets by itself.</summary>
+    /// <summary>Fields that Docker or <c>docker stack deploy</c> sets by itself.</summary>
     private static readonly string[] IgnoredFields =
     [
         "Name",
@@ -78,7 +78,7 @@ internal static class ServiceComparison
         return fields;
     }
 
-    // The engine adds platforms when it asks a registry, and the ids of networks and secrets.
+    // Docker adds platforms when it asks a registry, and the ids of networks and secrets.
     private static bool IsIgnored(string field) => IgnoredFields.Contains(field)
         || field.StartsWith($"{Placement}Platforms", StringComparison.Ordinal)
         || (field.StartsWith(Container + Secrets, StringComparison.Ordinal) && field.EndsWith(".SecretID", StringComparison.Ordinal))

@@ -4,16 +4,16 @@ using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Swarm;
 
-/// <summary>The service of one node. What all services have in common are its constants.</summary>
+/// <summary>The desired Swarm service of one node. The constants apply to all services.</summary>
 internal sealed record ServicePlan
 {
     /// <summary>The service's label that names the image when the container runs it by its id.</summary>
     public const string ImageLabel = "paxos.dev/image";
 
-    /// <summary>The service's label that says that the resource has switched users on, and so may switch them off.</summary>
+    /// <summary>Marks that the resource enabled authentication, so a later deployment may disable it.</summary>
     public const string AuthLabel = "paxos.dev/auth";
 
-    /// <summary>The service's label that says that the resource has listed quotas, and so may have to remove some.</summary>
+    /// <summary>Marks that the resource set quotas, so a later deployment may have to remove them.</summary>
     public const string QuotasLabel = "paxos.dev/quotas";
 
     public const string RestartCondition = "any";
@@ -29,8 +29,8 @@ internal sealed record ServicePlan
     public static readonly TimeSpan RestartDelay = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// Longer than any shutdown of a node: it transfers leadership and drains open calls in a second each, and writes out its queues. The
-    /// engine kills the container afterwards.
+    /// Longer than any shutdown of a node: it transfers leadership and drains open calls in a second each, and writes out its queues.
+    /// Docker kills the container afterwards.
     /// </summary>
     public static readonly TimeSpan StopGracePeriod = TimeSpan.FromSeconds(20);
 
@@ -40,7 +40,7 @@ internal sealed record ServicePlan
 
     public required string Cluster { get; init; }
 
-    /// <summary>The role that the node is named for.</summary>
+    /// <summary>The node's primary role, which is part of its name.</summary>
     public required string Role { get; init; }
 
     public required IReadOnlyList<string> Roles { get; init; }
@@ -48,13 +48,13 @@ internal sealed record ServicePlan
     /// <summary>The node's name, which is also the name of its service, and in DNS.</summary>
     public required string Name { get; init; }
 
-    /// <summary>The name of its volume within the stack: the node's, unless that volume has a removed disk.</summary>
+    /// <summary>The volume's name within the stack. It is the node's name, unless the node rejoined with a new volume.</summary>
     public string Volume { get => field ?? Name; init; }
 
     /// <summary>The image as the resource names it.</summary>
     public required string Image { get; init; }
 
-    /// <summary>The exact build to run: the image with its digest, or its id; null: whatever the image's name means by then.</summary>
+    /// <summary>The exact build to run, by digest or image ID; null to use the tag.</summary>
     public string? PinnedImage { get; init; }
 
     public required IReadOnlyDictionary<string, string> Environment { get; init; }
@@ -68,7 +68,7 @@ internal sealed record ServicePlan
 
     public required IReadOnlyList<PublishedPort> Ports { get; init; }
 
-    /// <summary>What the service's name leads to: <c>dnsrr</c> or <c>vip</c>.</summary>
+    /// <summary>Swarm's endpoint mode: <c>dnsrr</c> or <c>vip</c>.</summary>
     public required string EndpointMode { get; init; }
 
     /// <summary>Conditions that a host must meet to run the node, such as <c>node.hostname == n1</c>.</summary>
@@ -97,15 +97,15 @@ internal sealed record ServicePlan
 internal sealed record PublishedPort(int Target, int Published, string Mode);
 
 /// <summary>
-/// Checks liveness, not readiness: the engine kills a container that it calls unhealthy, and a node that waits for a quorum must not be
-/// killed. Swarm also gives a service its name in DNS only once its container is healthy, so nodes that had to be ready first would wait
-/// for each other's names for ever.
+/// Checks liveness, not readiness: Docker kills a container that it calls unhealthy, and a node that waits for a quorum must not be killed.
+/// Swarm also gives a service its name in DNS only once its container is healthy, so nodes that had to be ready first would wait for each
+/// other's names for ever.
 /// </summary>
 /// <param name="Interval">
 /// Each check starts a process in the container: with a check every three seconds an idle stack keeps a third of a processor busy.
 /// </param>
 /// <param name="StartInterval">
-/// The interval until the first success; null where the engine has no such setting. The name in DNS waits for that first check.
+/// The interval until the first success; null if Docker has no such setting. The name in DNS waits for that first check.
 /// </param>
 internal sealed record LivenessCheck(TimeSpan Interval, TimeSpan? StartInterval)
 {

@@ -5,15 +5,15 @@ using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Swarm;
 
-/// <summary>How far a node is on the way from plaintext to TLS. Only <see cref="Moving"/> can talk to nodes of every stage.</summary>
+/// <summary>A node's stage in the migration from plaintext to TLS. Only <see cref="Moving"/> can talk to nodes of every stage.</summary>
 internal enum TlsStage
 {
     Off,
 
-    /// <summary>Every port takes TLS and plaintext.</summary>
+    /// <summary>Every port accepts TLS and plaintext.</summary>
     Moving,
 
-    /// <summary>Only the client port takes plaintext as well.</summary>
+    /// <summary>Only the client port accepts plaintext as well.</summary>
     Optional,
     Required,
 }
@@ -21,7 +21,7 @@ internal enum TlsStage
 /// <summary>A file that a node gets as a Swarm secret.</summary>
 /// <param name="Setting">The node's setting that names the file, which is also its name in the container.</param>
 /// <param name="Name">The secret's name. A secret cannot change, so other content must have another name.</param>
-/// <param name="File">Where the engine's client reads it; null for a secret that the user has created.</param>
+/// <param name="File">Where Docker's client reads it; null for a secret that the user has created.</param>
 internal sealed record ServiceSecret(string Setting, string Name, string? File)
 {
     public string Path => $"/run/secrets/{Setting}";
@@ -65,7 +65,7 @@ internal static partial class ServiceTls
     public static bool MustMove(IEnumerable<TlsStage> running, TlsStage wanted) =>
         running.Any(stage => stage != TlsStage.Moving && (stage == TlsStage.Off) != (wanted == TlsStage.Off));
 
-    /// <summary>Whether every node of a role has this variable exactly when it has certificates.</summary>
+    /// <summary>Whether this environment variable is set if and only if the node has certificates.</summary>
     public static bool IsVariable(string name) => Variable().IsMatch(name);
 
     public static ServicePlan WithTls(this ServicePlan service, TlsStage stage, IReadOnlyList<ServiceSecret> secrets)

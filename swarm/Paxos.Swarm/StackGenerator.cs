@@ -5,13 +5,13 @@ using Paxos.Operator.Api.Validation;
 
 namespace Paxos.Swarm;
 
-/// <summary>Makes the stack of a resource. Pure: equal resources give equal stacks, byte for byte.</summary>
+/// <summary>Generates a Swarm stack from a PaxosCluster. Pure: equal resources give equal stacks, byte for byte.</summary>
 /// <remarks>Certificates are files, so the caller adds them with <see cref="ServiceTls"/>.</remarks>
 internal static class StackGenerator
 {
     private static readonly IReadOnlyDictionary<string, int> NoPages = new Dictionary<string, int>();
 
-    /// <summary>Makes the stack of a resource that keeps every rule of <see cref="ClusterRules"/>.</summary>
+    /// <summary>Generates the stack of a resource that passes every rule of <see cref="ClusterRules"/>.</summary>
     /// <param name="runningPages">The published web ports of nodes that run already; those nodes keep them.</param>
     /// <exception cref="ArgumentException">The resource breaks a rule.</exception>
     public static StackPlan Generate(PaxosCluster cluster, IReadOnlyDictionary<string, int>? runningPages = null)
@@ -52,8 +52,8 @@ internal static class StackGenerator
 
 /// <summary>A PaxosCluster as a stack, with one service for each node. <see cref="ComposeFile"/> writes it down.</summary>
 /// <param name="Cluster">The resource's name, which is also the stack's.</param>
-/// <param name="Services">None where Swarm cannot do what the resource asks for; the findings then have errors.</param>
-/// <param name="NetworkOptions">Every option that the stack's network can have; null where the resource does not want it.</param>
+/// <param name="Services">Empty if the resource needs something that Swarm does not support; the findings then have errors.</param>
+/// <param name="NetworkOptions">Every option that the stack's network can have; null if the resource does not want it.</param>
 /// <param name="Findings">Errors, and warnings about fields that have no effect in Swarm.</param>
 internal sealed record StackPlan(
     string Cluster,
@@ -61,11 +61,11 @@ internal sealed record StackPlan(
     IReadOnlyList<(string Name, string? Value)> NetworkOptions,
     IReadOnlyList<Finding> Findings)
 {
-    /// <summary>The first engine that can check a new container more often than one that runs already.</summary>
+    /// <summary>The first Docker version that supports a health check's start interval.</summary>
     private const int StartIntervalEngine = 27;
 
-    /// <summary>Adapts the stack to the engine that is going to run it.</summary>
-    /// <param name="loggingDriver">The engine's default driver.</param>
+    /// <summary>Adapts the stack to the Docker engine that will run it.</summary>
+    /// <param name="loggingDriver">Docker's default driver.</param>
     public StackPlan AdaptTo(string loggingDriver, int engineMajor) => this with
     {
         Services =

@@ -13,10 +13,11 @@ internal sealed class SwarmRules(PaxosCluster cluster)
 {
     private const string PlacementRule = "swarm-pin";
     private const string IgnoredRule = "swarm-ignores";
-    private const string DomainsText = "Swarm knows hosts and no other failure domains";
-    private const string PublishText = "spec.publish says how applications come in";
-    private const string AccountText = "there are no service accounts; give a credentialsSecret, or give the hosts a role";
-    private const string LossText = "nothing watches a stack; a blank volume joins after spec.consensus.replaceAfterSeconds";
+    private const string DomainsText = "hosts are the only failure domain";
+    private const string PublishText = "use spec.publish to expose the cluster";
+    private const string AccountText = "there are no service accounts; set credentialsSecret, or give the hosts an IAM role";
+    private const string LossText =
+        "there is no operator; an acceptor with an empty volume rejoins after spec.consensus.replaceAfterSeconds";
 
     private readonly FindingList findings = new();
 
@@ -60,7 +61,7 @@ internal sealed class SwarmRules(PaxosCluster cluster)
                 "swarm-spread",
                 "spec.placement.acceptorSpread",
                 "spec.placement.acceptorSpread must not be Required for Swarm unless spec.placement.acceptorNodes names a host for each "
-                    + "acceptor: Swarm cannot keep services apart. It is Required, and no host is named.");
+                    + "acceptor: Swarm has no anti-affinity between services. It is Required, and no host is named.");
         }
 
         WarnWithoutHosts("spec.placement.acceptorNodes", placement.AcceptorNodes, NodeNames.Acceptor, cluster.Spec.Acceptors.Replicas);
@@ -75,8 +76,8 @@ internal sealed class SwarmRules(PaxosCluster cluster)
                 findings.AddWarning(
                     PlacementRule,
                     path,
-                    $"{path} is not given, so a label says on which host each {role} and its disk stay. It waits until one host, and no "
-                        + $"other, has it: docker node update --label-add {first}=true HOST (labels: {all}).");
+                    $"{path} is not set, so host labels pin each {role} and its volume to a host. A node starts once exactly one host has "
+                        + $"its label: docker node update --label-add {first}=true HOST (labels: {all}).");
             }
         }
     }
@@ -90,8 +91,8 @@ internal sealed class SwarmRules(PaxosCluster cluster)
                 findings.AddError(
                     "swarm-selector",
                     path,
-                    $"A label in {path} must for Swarm have a key of two characters or more without a slash, and a value. "
-                        + $"It is '{key}: {value}'.");
+                    $"On Swarm, a label in {path} must have a value, and a key of at least two characters without a slash. It is '{key}: "
+                        + $"{value}'.");
             }
         }
     }
@@ -103,7 +104,7 @@ internal sealed class SwarmRules(PaxosCluster cluster)
             findings.AddWarning(
                 "swarm-unpublished",
                 "spec.publish.clientFrom",
-                "spec.publish.clientFrom is not given: applications reach the client nodes only from inside the stack's own network.");
+                "spec.publish.clientFrom is not set: applications reach the client nodes only from inside the stack's own network.");
         }
     }
 
@@ -119,21 +120,21 @@ internal sealed class SwarmRules(PaxosCluster cluster)
         if (spec.Tls.ServerSecret is { } secret)
         {
             findings.AddError("swarm-tls", "spec.tls.serverSecret",
-                $"spec.tls.serverSecret must not be given for Swarm, whose secrets cannot be read. It is {secret}. List the names that "
+                $"spec.tls.serverSecret must not be set for Swarm, whose secrets cannot be read. It is {secret}. List the names that "
                     + "applications use in spec.tls.serverNames.");
         }
 
         if (spec.Auth.Enabled && spec.Publish.ClientFrom is null)
         {
             findings.AddError("swarm-auth", "spec.auth.enabled",
-                "spec.auth.enabled needs spec.publish.clientFrom in Swarm, because paxosctl creates the users through that port. It is "
-                    + "not given; set it, to 6001 for instance.");
+                "spec.auth.enabled needs spec.publish.clientFrom in Swarm, because paxosctl creates the users through that port. It is not "
+                    + "set; set it, to 6001 for instance.");
         }
 
         if (spec.Quotas.Count > 0 && spec.Publish.ClientFrom is null)
         {
             findings.AddError("swarm-quotas", "spec.quotas",
-                "spec.quotas needs spec.publish.clientFrom in Swarm, because paxosctl sets the quotas through that port. It is not given; "
+                "spec.quotas needs spec.publish.clientFrom in Swarm, because paxosctl sets the quotas through that port. It is not set; "
                     + "set it, to 6001 for instance.");
         }
     }
@@ -156,39 +157,40 @@ internal sealed class SwarmRules(PaxosCluster cluster)
     private void CheckImage(ImageSpec image)
     {
         Ignore("spec.image.pullPolicy", Unless(PullPolicy.IfNotPresent, image.PullPolicy),
-            "a host pulls the image when it has not the very build that was deployed");
+            "a host pulls the image only if it lacks the deployed digest");
         Ignore("spec.image.pullSecrets", Joined(image.PullSecrets),
-            "hosts get the credentials of 'docker login' by 'paxosctl swarm deploy', or by 'docker stack deploy --with-registry-auth'");
+            "'paxosctl swarm deploy' and 'docker stack deploy --with-registry-auth' send the credentials of 'docker login' to the hosts");
     }
 
     private void CheckStorage(string path, StorageSpec storage, Quantity? size)
     {
-        Ignore($"{path}.size", size, "a local volume takes what its host's disk has, and nothing keeps that much free");
-        Ignore($"{path}.maxSize", storage.MaxSize, "a local volume has no size that could grow");
-        Ignore($"{path}.storageClassName", storage.StorageClassName, "every volume is a local one");
+        Ignore($"{path}.size", size, "local volumes have no size limit and reserve no space");
+        Ignore($"{path}.maxSize", storage.MaxSize, "local volumes have no size limit");
+        Ignore($"{path}.storageClassName", storage.StorageClassName, "all volumes are local");
         Ignore($"{path}.reclaimPolicy", Unless(ReclaimPolicy.Retain, storage.ReclaimPolicy),
             "'docker stack rm' leaves volumes; 'docker volume rm' on their hosts deletes them");
     }
 
     private void CheckMetadata(ClusterMetadata metadata)
     {
-        Ignore("metadata.namespace", metadata.Namespace, "Swarm has no namespaces; the stack's name keeps clusters apart");
-        Ignore("metadata.labels", Keys(metadata.Labels), "Swarm keeps no resource; podTemplate.labels go on services and containers");
-        Ignore("metadata.annotations", Keys(metadata.Annotations), "Swarm keeps no resource");
+        Ignore("metadata.namespace", metadata.Namespace, "there are no namespaces; the stack name identifies the cluster");
+        Ignore("metadata.labels", Keys(metadata.Labels),
+            "the resource is not stored; use podTemplate.labels to label services and containers");
+        Ignore("metadata.annotations", Keys(metadata.Annotations), "the resource is not stored");
     }
 
     private void CheckTemplate(string path, PodTemplateSpec template)
     {
-        Ignore($"{path}.tolerations", template.Tolerations, "hosts have no taints; labels and nodeSelector choose among them");
-        Ignore($"{path}.priorityClassName", template.PriorityClassName, "no container gives way to another");
-        Ignore($"{path}.affinity", template.Affinity, "spec.placement says where nodes run");
+        Ignore($"{path}.tolerations", template.Tolerations, "hosts have no taints; select hosts with nodeSelector");
+        Ignore($"{path}.priorityClassName", template.PriorityClassName, "there is no priority or preemption");
+        Ignore($"{path}.affinity", template.Affinity, "use spec.placement to select hosts");
         Ignore($"{path}.securityContext", template.SecurityContext, "a node runs as the image's user, without capabilities");
-        Ignore($"{path}.volumes", template.Volumes, "a node has its own volume only");
-        Ignore($"{path}.volumeMounts", template.VolumeMounts, "a node has its own volume only");
-        Ignore($"{path}.annotations", Keys(template.Annotations), "Swarm has labels only");
+        Ignore($"{path}.volumes", template.Volumes, "additional volumes are not supported");
+        Ignore($"{path}.volumeMounts", template.VolumeMounts, "additional volumes are not supported");
+        Ignore($"{path}.annotations", Keys(template.Annotations), "there are no annotations; use labels");
         foreach (var variable in (template.Env?.ToJson().AsArray() ?? []).Where(variable => variable!["valueFrom"] is not null))
         {
-            Ignore($"{path}.env", variable!["name"], "a stack file has no variables with valueFrom; give a value");
+            Ignore($"{path}.env", variable!["name"], "valueFrom is not supported; set value");
         }
     }
 
@@ -198,8 +200,8 @@ internal sealed class SwarmRules(PaxosCluster cluster)
         Ignore("spec.placement.topologyKey", Unless(new PlacementSpec().TopologyKey, spec.Placement.TopologyKey), DomainsText);
         Ignore("spec.placement.zoneSpread", spec.Placement.ZoneSpread, DomainsText);
         Ignore("spec.podUser", spec.PodUser, "a node runs as the image's user");
-        Ignore("spec.network.ipFamilyPolicy", spec.Network.IpFamilyPolicy, "the stack's network has IPv4");
-        Ignore("spec.network.ipFamilies", Joined(spec.Network.IpFamilies), "the stack's network has IPv4");
+        Ignore("spec.network.ipFamilyPolicy", spec.Network.IpFamilyPolicy, "the stack's network is IPv4 only");
+        Ignore("spec.network.ipFamilies", Joined(spec.Network.IpFamilies), "the stack's network is IPv4 only");
         Ignore("spec.clients.service.loadBalancerClass", service.LoadBalancerClass, PublishText);
         Ignore("spec.clients.service.loadBalancerSourceRanges", Joined(service.LoadBalancerSourceRanges), PublishText);
         Ignore("spec.clients.service.externalTrafficPolicy", service.ExternalTrafficPolicy, PublishText);
@@ -209,11 +211,11 @@ internal sealed class SwarmRules(PaxosCluster cluster)
         Ignore("spec.clients.service.annotations", Keys(service.Annotations), "there is no Kubernetes service");
         Ignore("spec.clients.service.type", Unless(ServiceType.ClusterIP, service.Type), PublishText);
         Ignore("spec.networkPolicy.enabled", spec.NetworkPolicy.Enabled ? null : "false",
-            "the stack's own network keeps others out all the same");
+            "the stack's overlay network always isolates the nodes");
         var loss = spec.Acceptors.OnDataLoss;
         Ignore("spec.acceptors.onDataLoss.policy", Unless(DataLossPolicy.Replace, loss.Policy), LossText);
         Ignore("spec.acceptors.onDataLoss.nodeLossDelay", Unless(new DataLossSpec().NodeLossDelay, loss.NodeLossDelay), LossText);
-        Ignore("spec.paused", spec.Paused ? "true" : null, "nothing watches a stack, so nothing is paused; deploying it changes it");
+        Ignore("spec.paused", spec.Paused ? "true" : null, "there is no operator to pause, and a deployment always applies its changes");
     }
 
     /// <summary>Warns that a field has no effect. A field that is not given has the value null and needs no warning.</summary>

@@ -3,7 +3,7 @@ using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Swarm;
 
-/// <summary>Settings that exist since some version of the node: an older node refuses to start with them.</summary>
+/// <summary>Adapts a node's settings to its version, because a node refuses to start with a setting that it does not know.</summary>
 internal static class VersionSettings
 {
     /// <summary>A version that knows every setting.</summary>
@@ -28,11 +28,11 @@ internal static class VersionSettings
         return ([.. added], [.. removed]);
     }
 
-    /// <summary>Whether nodes of a version can follow a change of the acceptors. A tag that is no version is trusted.</summary>
+    /// <summary>Whether a version supports membership changes. A tag that is not a version number is assumed to.</summary>
     public static bool ChangesAcceptors(string version) =>
         !Version.TryParse(version.Split('-')[0], out _) || NodeVersion.CanReconfigure(version);
 
-    /// <summary>Whether nodes of a version have TLS and users. A tag that is no version is trusted.</summary>
+    /// <summary>Whether a version supports TLS and users. A tag that is not a version number is assumed to.</summary>
     public static bool HasTls(string version) => IsAtLeast(version, NodeVersion.Security);
 
     private static bool IsAtLeast(string version, string minimum) =>

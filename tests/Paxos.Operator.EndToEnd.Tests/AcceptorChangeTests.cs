@@ -18,9 +18,9 @@ public sealed class AcceptorChangeTests(ITestOutputHelper output) : TestbedTests
         await using var workload = await Workload.StartAsync(cluster, "change");
 
         await cluster.KubectlAsync("delete", "pvc", $"{Name}-acceptor3-g1", "--wait=false");
-        Assert.Contains("It still votes.", await cluster.UntilConditionAsync("Degraded", "True", "VolumeLost"), StringComparison.Ordinal);
+        Assert.Contains("still votes.", await cluster.UntilConditionAsync("Degraded", "True", "VolumeLost"), StringComparison.Ordinal);
         await MeasureAsync(cluster, "lost claim", () => cluster.DeletePodAsync($"{Name}-acceptor3-0"), 1, 2, 3);
-        await cluster.UntilEventAsync("Warning", "DiskReplaced", $"The empty claim {Name}-acceptor3-g2 takes its place.");
+        await cluster.UntilEventAsync("Warning", "DiskReplaced", $"The empty claim {Name}-acceptor3-g2 replaces it.");
         await MeasureAsync(cluster, "3 to 5", () => ResizeAsync(cluster, 5), 1, 2, 3, 4, 5);
         await MeasureAsync(cluster, "5 to 3", () => ResizeAsync(cluster, 3), 1, 2, 3);
 

@@ -18,7 +18,7 @@ public sealed class CrashingVersionTests : TestbedTests
 
         await cluster.PatchAsync($$"""{"version": "{{Versions.Crashing}}"}""");
         var message = await cluster.UntilConditionAsync("Degraded", "True", "PodCrashes");
-        Assert.Contains($"learner1 crashes: kubectl logs {Name}-learner-1 --previous shows why.", message, StringComparison.Ordinal);
+        Assert.Contains($"learner1 keeps crashing: kubectl logs {Name}-learner-1 --previous shows why.", message, StringComparison.Ordinal);
         await cluster.UntilEventAsync("Warning", "PodCrashes", "Revert the last change of the spec");
         var meanwhile = await cluster.PodsAsync();
         Assert.Equal(

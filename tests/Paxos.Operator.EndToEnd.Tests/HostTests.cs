@@ -68,7 +68,7 @@ public sealed class HostTests : TestbedTests
         await cluster.KubectlAsync("cordon", "--selector", "kubernetes.io/hostname");
         await cluster.PatchAsync("""{"acceptors": {"replicas": 5}}""");
         await cluster.UntilAsync("the new acceptors wait for hosts", resource =>
-            resource["status"]!["conditions"]!.ToJsonString().Contains("has no suitable host", StringComparison.Ordinal));
+            resource["status"]!["conditions"]!.ToJsonString().Contains("cannot be scheduled", StringComparison.Ordinal));
         await cluster.PatchAsync("""{"acceptors": {"replicas": 3}}""");
         await cluster.UntilReadyAsync();
         await cluster.KubectlAsync("uncordon", "--selector", "kubernetes.io/hostname");

@@ -35,7 +35,7 @@ public sealed class HealthServerTests
 
         var (code, text) = await Get(client, "livez");
         Assert.Equal(HttpStatusCode.ServiceUnavailable, code);
-        Assert.StartsWith("widgets.test.dev was not listed for 6", text, StringComparison.Ordinal);
+        Assert.StartsWith("widgets.test.dev has not been listed for 6", text, StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.OK, (await Get(client, "readyz")).Code);
     }
 

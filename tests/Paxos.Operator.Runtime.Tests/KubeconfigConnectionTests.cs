@@ -34,14 +34,14 @@ public sealed class KubeconfigConnectionTests : IDisposable
     [InlineData("insecure-skip-tls-verify: maybe", "token: a", "insecure-skip-tls-verify must be true or false, and is 'maybe' (line ")]
     [InlineData("proxy-url: somewhere", "token: a", "proxy-url must be an address with http, https or socks5. It is 'somewhere'.")]
     [InlineData("certificate-authority-data: \"-\"", "token: a", "The context 'here' cannot be used: ")]
-    [InlineData("certificate-authority-data: bm8=", "token: a", "must hold a certificate as PEM. It holds none.")]
+    [InlineData("certificate-authority-data: bm8=", "token: a", "must contain a PEM certificate. None was found.")]
     [InlineData("certificate-authority: none.crt", "token: a", "none.crt")]
     [InlineData("proxy-url: null", "tokenFile: none", "/none'")]
     [InlineData("proxy-url: null", "tokenFile: kubeconfig-empty", "/kubeconfig-empty' must hold a token, and is empty.")]
-    [InlineData("proxy-url: null", "token: a\n    as: somebody", "The user 'me' acts as 'somebody' (as), which only kubectl itself can do.")]
-    [InlineData("proxy-url: null", "client-certificate: a.crt", "must have its client-key or client-key-data, too.")]
+    [InlineData("proxy-url: null", "token: a\n    as: somebody", "The user 'me' impersonates 'somebody' (field 'as'), which is not supported.")]
+    [InlineData("proxy-url: null", "client-certificate: a.crt", "but no client-key or client-key-data.")]
     [InlineData("proxy-url: null", "auth-provider: {name: gcp}", "The auth-provider 'gcp' of the user 'me' is no longer supported")]
-    [InlineData("proxy-url: null", "exec: {apiVersion: v1, command: ./none, installHint: Get it.}", "/none', which gives the credentials (exec), cannot be run: ")]
+    [InlineData("proxy-url: null", "exec: {apiVersion: v1, command: ./none, installHint: Get it.}", "/none' (exec) cannot be run: ")]
     public void An_unsupported_kubeconfig_is_rejected(string cluster, string user, string expected)
     {
         File.WriteAllText(Path.Combine(folder, "kubeconfig-empty"), "\n");

@@ -16,8 +16,8 @@ public sealed class LoggingTests
         var script = new ProbeScript { Act = (_, _) => throw new InvalidOperationException("planned") };
         await using var instance = await TestOperator.StartAsync(space, script: script, logs: logs);
 
-        var first = await logs.NextAsync($"{space.Name}/one is tried again: planned");
-        var second = await logs.NextAsync($"{space.Name}/one is tried again: planned");
+        var first = await logs.NextAsync($"Reconciling {space.Name}/one failed and will be retried: planned");
+        var second = await logs.NextAsync($"Reconciling {space.Name}/one failed and will be retried: planned");
 
         Assert.Equal(($"{space.Name}/one", "2"), (first["Cluster"], first["Generation"]));
         Assert.NotEqual(first["ReconcileId"], second["ReconcileId"]);

@@ -53,7 +53,7 @@ public sealed class RollingUpdatePlanTests
 
         var wait = Assert.IsType<RollingUpdateStep.Wait>(RollingUpdatePlan.Next(nodes, allowDowntime: false));
 
-        Assert.Equal("without acceptor2 only 1 acceptors would run, and 2 must; not ready: acceptor1.", wait.Reason);
+        Assert.Equal("without acceptor2 only 1 acceptors would run, and the quorum needs 2; not ready: acceptor1.", wait.Reason);
     }
 
     [Fact]
@@ -82,8 +82,8 @@ public sealed class RollingUpdatePlanTests
     }
 
     [Theory]
-    [InlineData(1, "Of 1 acceptors 1 must run")]
-    [InlineData(2, "Of 2 acceptors 2 must run")]
+    [InlineData(1, "The quorum needs 1 of 1 acceptors")]
+    [InlineData(2, "The quorum needs 2 of 2 acceptors")]
     public void Too_few_acceptors_are_rejected_before_the_first_node_is_replaced(int acceptors, string words)
     {
         var refusal = Assert.IsType<RollingUpdateStep.Reject>(RollingUpdatePlan.Next(Nodes(1, acceptors, 1, 1), allowDowntime: false));

@@ -66,7 +66,7 @@ needs_a_server() {
   "${RUN[@]}" "$IMAGE" > "$work/said" 2>&1
   status=$?
   cat "$work/said"
-  [[ $status -eq 2 ]] && grep -q 'no way to an API server' "$work/said"
+  [[ $status -eq 2 ]] && grep -q 'cannot configure the API server connection' "$work/said"
 }
 
 start_server() {

@@ -52,7 +52,7 @@ moves_after_an_interruption() {
 
 test_move() {
   check "a plaintext stack starts" deploys
-  check "it does not demand TLS in one step" without_restart refuses 'applications need time' deploys "$REQUIRED"
+  check "it does not demand TLS in one step" without_restart refuses 'no time to switch' deploys "$REQUIRED"
   check_under_load "it moves to TLS after an interruption, and keeps plaintext while writers use it" moves_after_an_interruption
   check "no node takes or has a plaintext link" all_report '.allowPlain - ["client"] == [] and .plainConnections.peer == 0'
   use_tls

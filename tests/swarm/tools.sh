@@ -137,7 +137,7 @@ has_new_container() {
 
 has_nothing_to_do() {
   without_restart control swarm deploy -f "$1" 2>&1 | tee "$work/deployed"
-  [[ ${PIPESTATUS[0]} -eq 0 ]] && grep -q 'Every service is as the resource says' "$work/deployed"
+  [[ ${PIPESTATUS[0]} -eq 0 ]] && grep -q 'All services are up to date' "$work/deployed"
 }
 
 # Arguments: the epoch, and the number of acceptors that vote and that have a service.

@@ -12,7 +12,7 @@ groups:
     labels: {severity: critical}
     annotations:
       runbook_url: docs/operate/runbooks.md#paxosstoredown
-      summary: The store {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} takes no writes.
+      summary: The store {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} does not accept writes.
       description: >-
         "kubectl paxos status {{ $labels.paxos_dev_cluster }} -n {{ $labels.namespace }}" names what is missing and what to do next. Most
         often a majority of acceptors does not run: look for hosts that are down, and for pods and claims that wait. Delete no claim.
@@ -49,11 +49,11 @@ groups:
       runbook_url: docs/operate/runbooks.md#paxoswithoutleader
       summary: No proposer leads the store {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }}.
       description: >-
-        Nothing can be written. Look whether a proposer runs and a majority of acceptors is ready: "kubectl paxos status
+        Nothing can be written. Check that a proposer runs and a majority of acceptors is ready: "kubectl paxos status
         {{ $labels.paxos_dev_cluster }} -n {{ $labels.namespace }}". Elections that never end are caused by slow disks or a slow
         network: the proposers' logs have the ballots.
   - alert: PaxosLeasesNotExpiring
-    # As all learners report it: time stands still also for one that is cut off.
+    # As all learners report it: time has stalled also for one that is cut off.
     expr: min by (namespace, paxos_dev_cluster) (paxos_learner_lease_overdue_seconds) > 30
     for: 1m
     labels: {severity: critical}
@@ -62,7 +62,7 @@ groups:
       summary: Leases in {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} do not expire, because cluster time stands still.
       description: >-
         A lease has been due for {{ $value | humanizeDuration }}, so a holder that has died keeps its locks. "kubectl paxos status
-        {{ $labels.paxos_dev_cluster }} -n {{ $labels.namespace }}" says whether the store takes writes. If it does, restart the leader.
+        {{ $labels.paxos_dev_cluster }} -n {{ $labels.namespace }}" says whether the store accepts writes. If so, restart the leader.
   - alert: PaxosNodeNotReady
     expr: paxos_ready == 0
     for: 10m
@@ -81,7 +81,7 @@ groups:
       summary: The store {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} is at its limit and rejects writes that enlarge it.
       description: >-
         Delete keys that are not needed, remove old revisions with "paxosctl compaction REVISION", or raise spec.consensus.quotaMebibytes
-        together with the learners' memory. Then clear the alarm with "paxosctl alarm disarm": it does not end by itself.
+        together with the learners' memory. Then clear the alarm with "paxosctl alarm disarm": it never clears by itself.
   - alert: PaxosPrefixNearQuota
     expr: max by (namespace, paxos_dev_cluster) (paxos_quota_fullest_ratio) >= 0.8
     for: 5m
@@ -90,7 +90,7 @@ groups:
       runbook_url: docs/operate/runbooks.md#paxosprefixnearquota
       summary: A prefix in {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} uses {{ $value | humanizePercentage }} of its quota.
       description: >-
-        At 100% the writes that enlarge it are refused, and all others go on. "paxosctl quota list" names the prefix, "paxosctl du PREFIX"
+        At 100% the writes that enlarge it are refused, and all others succeed. "paxosctl quota list" names the prefix, "paxosctl du PREFIX"
         shows what fills it, and "paxosctl top" who writes.
   - alert: PaxosStoreCorrupt
     expr: max by (namespace, paxos_dev_cluster) (paxos_alarm{alarm="CORRUPT"}) > 0
@@ -100,7 +100,7 @@ groups:
       summary: The store {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} has the alarm CORRUPT, and refuses reads and writes.
       description: >-
         A person or a tool has raised it through etcd's API. Find out why, compare the learners with "paxosctl endpoint hashkv --cluster",
-        and end the alarm with "paxosctl alarm disarm" if they agree.
+        and clear the alarm with "paxosctl alarm disarm" if they agree.
   - alert: PaxosValuesLost
     expr: paxos_learner_values_lost > 0
     for: 5m
@@ -153,8 +153,8 @@ groups:
       runbook_url: docs/operate/runbooks.md#paxoscertificateending
       summary: The {{ $labels.pair }} certificate of {{ $labels.pod }} in {{ $labels.namespace }} is in the last third of its life.
       description: >-
-        After its end new connections fail. "kubectl paxos status {{ $labels.paxos_dev_cluster }} -n {{ $labels.namespace }}" says why it
-        is not renewed. The operator must run, spec.paused must be false, and a given certificate must be renewed in its Secret.
+        Once it expires, new connections fail. "kubectl paxos status {{ $labels.paxos_dev_cluster }} -n {{ $labels.namespace }}" says why it
+        is not renewed. The operator must run, spec.paused must be false, and your own certificates must be renewed in its Secret.
   - alert: PaxosCertificateRefused
     expr: paxos_certificate_refused > 0
     for: 10m
@@ -218,8 +218,8 @@ groups:
       runbook_url: docs/operate/runbooks.md#paxosclaimlost
       summary: The claim {{ $labels.persistentvolumeclaim }} in {{ $labels.namespace }} has lost its volume.
       description: >-
-        Delete a learner's claim with its pod: the other learners fill it again. Delete an acceptor's claim only once the operator has
-        replaced it and labelled it paxos.dev/retired. Otherwise "kubectl paxos status" says why not: put the volume back then.
+        Delete a learner's claim with its pod: the other learners rebuild it. Delete an acceptor's claim only once the operator has
+        replaced it and labelled it paxos.dev/retired. Otherwise "kubectl paxos status" says why not: then restore the volume.
   - alert: PaxosArchiveBehind
     expr: max by (namespace, paxos_dev_cluster) (paxos_archive_healthy) == 0
     for: 10m
@@ -237,7 +237,7 @@ groups:
       runbook_url: docs/operate/runbooks.md#paxosarchivegap
       summary: The archive of {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} has a gap, damage or a new timeline.
       description: >-
-        The moments in the gap cannot be restored; "paxosctl backup list" shows which. If the archive was away, give the learners larger
+        Points in time in the gap cannot be restored; "paxosctl backup list" shows which. If the archive was down, give learners larger
         disks, and raise archive-backlog-mebibytes.
   - alert: PaxosArchiveDamaged
     expr: max by (namespace, paxos_dev_cluster) (paxos_archive_damaged) == 1
@@ -246,7 +246,7 @@ groups:
       runbook_url: docs/operate/runbooks.md#paxosarchivedamaged
       summary: The newest state in the archive of {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} needs a damaged object.
       description: >-
-        The uploader makes a backup that needs nothing older, and then this alert resolves. "paxosctl backup verify" names the objects.
+        The uploader takes a new base backup, and then this alert resolves. "paxosctl backup verify" names the objects.
   - alert: PaxosArchiveNotVerified
     # The second half is for learners before 0.6.0.
     expr: >-
@@ -292,4 +292,4 @@ groups:
       runbook_url: docs/operate/runbooks.md#paxosoperatorfailing
       summary: The operator has failed to reconcile a PaxosCluster for a quarter of an hour.
       description: >-
-        "kubectl get pxc -A -o wide" shows which one, and "kubectl paxos status" what to do; the operator's log has each try.
+        "kubectl get pxc -A -o wide" shows which one, and "kubectl paxos status" what to do; the operator's log has each attempt.

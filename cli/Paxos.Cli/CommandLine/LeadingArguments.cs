@@ -101,7 +101,7 @@ internal sealed class LeadingArguments(RootCommand root, GlobalOptions globals)
     }
 
     private string Hint(string word) =>
-        Synonyms.TryGetValue(word, out var verb) ? $" Did you mean '{verb}'?"
+        Synonyms.TryGetValue(word, out var synonym) ? $" Did you mean '{synonym}'?"
         : WordSuggestion.Suggest(word, CommandNames);
 
     private static bool IsRootOption(string argument) => argument is "--help" or "-h" or "-?" or "--version";

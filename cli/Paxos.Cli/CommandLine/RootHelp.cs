@@ -37,7 +37,7 @@ internal static class RootHelp
     {
         var start = help.LastIndexOf(Commands, StringComparison.Ordinal) + Commands.Length;
         var entries = Entries(help[start..].Split('\n', StringSplitOptions.RemoveEmptyEntries));
-        var groups = Groups.Select(group => $"{group.Title}\n{string.Concat(group.Names.Select(verb => TakeEntry(entries, root, verb)))}");
+        var groups = Groups.Select(group => $"{group.Title}\n{string.Concat(group.Names.Select(word => TakeEntry(entries, root, word)))}");
         return $"{help[..start]}\n{string.Join('\n', groups)}{string.Concat(entries)}\n{Examples.ReplaceLineEndings("\n")}\n";
     }
 
@@ -60,11 +60,11 @@ internal static class RootHelp
         return entries;
     }
 
-    private static string TakeEntry(List<string> entries, Command root, string verb)
+    private static string TakeEntry(List<string> entries, Command root, string word)
     {
-        var command = root.Subcommands.Single(command => command.Name == verb);
+        var command = root.Subcommands.Single(command => command.Name == word);
         var index = entries.FindIndex(entry =>
-            entry.Trim().Split(' ', ',')[0] is var name && (name == verb || command.Aliases.Contains(name)));
+            entry.Trim().Split(' ', ',')[0] is var name && (name == word || command.Aliases.Contains(name)));
         var entry = entries[index];
         entries.RemoveAt(index);
         return entry;

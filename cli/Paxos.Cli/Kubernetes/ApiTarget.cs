@@ -29,8 +29,8 @@ internal sealed record ApiTarget(KubernetesClientConfiguration Connection, strin
             return KubernetesClientConfiguration.IsInCluster() && context is null
                 ? InPod(@namespace)
                 : throw CommandFailure.Usage(
-                    "Nothing says which Kubernetes is meant: "
-                    + $"no --kubeconfig, no {Kubeconfig.Variable}, no ~/.kube/config, and this is no pod.");
+                    $"No Kubernetes cluster is configured. Pass --kubeconfig, set {Kubeconfig.Variable}, create ~/.kube/config, or run "
+                    + "inside a pod.");
         }
 
         var names = string.Join(Path.PathSeparator, files.Select(one => one.FullName));
@@ -40,7 +40,7 @@ internal sealed record ApiTarget(KubernetesClientConfiguration Connection, strin
         }
         catch (Exception failure) when (failure is KubeConfigException or FormatException)
         {
-            throw CommandFailure.Usage($"{names} is no usable kubeconfig: {failure.Message}");
+            throw CommandFailure.Usage($"{names} is not a usable kubeconfig: {failure.Message}");
         }
     }
 
@@ -50,7 +50,7 @@ internal sealed record ApiTarget(KubernetesClientConfiguration Connection, strin
         var chosen = context ?? loaded.CurrentContext;
         if (string.IsNullOrEmpty(chosen))
         {
-            throw CommandFailure.Usage($"{names} has no current context; --context chooses one of {string.Join(", ", known)}.");
+            throw CommandFailure.Usage($"{names} has no current context. Pass --context with one of {string.Join(", ", known)}.");
         }
 
         if (!known.Contains(chosen, StringComparer.Ordinal))
@@ -76,7 +76,7 @@ internal sealed record ApiTarget(KubernetesClientConfiguration Connection, strin
         {
             return File.Exists(given)
                 ? [new FileInfo(given)]
-                : throw CommandFailure.Usage($"--kubeconfig must name a file. There is none at '{given}'.");
+                : throw CommandFailure.Usage($"--kubeconfig must name a file. '{given}' does not exist.");
         }
 
         try
@@ -109,12 +109,12 @@ internal sealed class ClusterArguments
 
     private readonly Option<string?> kubeconfig = new("--kubeconfig")
     {
-        Description = "The kubeconfig. [KUBECONFIG, which may name several files; default: ~/.kube/config, or the pod's own account]",
+        Description = "The kubeconfig. [KUBECONFIG, which may name several files; default: ~/.kube/config, or the pod's service account]",
         HelpName = "FILE",
     };
 
-    public Command CreateCommand(string verb, string description, Option option) =>
-        new(verb, description) { name, @namespace, context, kubeconfig, option };
+    public Command CreateCommand(string commandName, string description, Option option) =>
+        new(commandName, description) { name, @namespace, context, kubeconfig, option };
 
     public string Name(ParseResult parsed) => parsed.GetRequiredValue(name);
 
@@ -127,7 +127,7 @@ internal sealed class ClusterArguments
         "-n", target.Namespace,
     ];
 
-    /// <summary>The same for a shell.</summary>
+    /// <summary>The result of <see cref="KubectlWords"/>, quoted for a shell.</summary>
     public string Kubectl(ParseResult parsed, ApiTarget target) => string.Join(' ', KubectlWords(parsed, target).Select(ShellWord.Quote));
 
     /// <exception cref="CommandFailure">Usage: no API server is configured, or the kubeconfig is invalid.</exception>

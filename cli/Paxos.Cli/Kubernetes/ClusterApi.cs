@@ -8,14 +8,14 @@ using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Cli.Kubernetes;
 
-/// <summary>Calls one API server. It writes only for verbs that change something.</summary>
+/// <summary>The Kubernetes API client of paxosctl's operator commands.</summary>
 internal sealed class ClusterApi : IDisposable
 {
     /// <summary>The name under which this program owns the fields that it writes.</summary>
     public const string FieldManager = "paxosctl";
     private const string PageSize = "500";
 
-    /// <summary>The most pages of one list. No real cluster needs a tenth of them.</summary>
+    /// <summary>The maximum number of pages read for one list; ten times what a real cluster needs.</summary>
     private const int PagesMax = 20;
 
     private readonly k8s.Kubernetes connection;
@@ -59,7 +59,7 @@ internal sealed class ClusterApi : IDisposable
     public Task<JsonObject> GetAsync(string path, CancellationToken cancellationToken) =>
         api.SendAsync(new ApiRequest(HttpMethod.Get, new EntityType("", "", "", path), path), cancellationToken);
 
-    /// <summary>Returns the values of a Secret in the target's namespace; one that is no text is empty.</summary>
+    /// <summary>Returns the values of a Secret in the target's namespace; a binary value is empty.</summary>
     /// <exception cref="ApiServerException">The request failed.</exception>
     public async Task<Dictionary<string, string>> ReadSecretAsync(string name, CancellationToken cancellationToken)
     {
@@ -116,7 +116,7 @@ internal sealed class ClusterApi : IDisposable
         return items;
     }
 
-    /// <summary>Reads a text of a pod, such as its log or one of its web pages.</summary>
+    /// <summary>Reads a pod's subresource as text, such as its log or a proxied status page.</summary>
     /// <param name="pod">The pod's name, followed by a colon and a port for a web page.</param>
     /// <param name="subresource">Such as <c>log</c>.</param>
     /// <exception cref="ApiServerException">The request failed.</exception>
@@ -144,8 +144,8 @@ internal sealed class ClusterApi : IDisposable
         {
             null => CommandFailure.Unreachable($"{Target} cannot be reached: {words}."),
             HttpStatusCode.Unauthorized => CommandFailure.Rejected($"{Target} does not accept these credentials: {words}."),
-            HttpStatusCode.Forbidden => CommandFailure.Rejected($"{Target} does not allow {what}: {words}."),
-            _ => CommandFailure.Rejected($"{Target} refuses {what}: {(int)failure.Code} {words}."),
+            HttpStatusCode.Forbidden => CommandFailure.Rejected($"{Target} denies permission {what}: {words}."),
+            _ => CommandFailure.Rejected($"{Target} refused the request {what}: {(int)failure.Code} {words}."),
         };
     }
 

@@ -43,16 +43,16 @@ internal static class ClusterFinder
             {
                 var more = names.Count > NamesMax ? $" and {names.Count - NamesMax} more" : "";
                 return $"There is no PaxosCluster '{name}' in namespace '{@namespace}' of {target}.{WordSuggestion.Suggest(name, names)} "
-                    + $"There are {string.Join(", ", names.Take(NamesMax))}{more}.";
+                    + $"Found: {string.Join(", ", names.Take(NamesMax))}{more}.";
             }
 
             return await HasNamespaceAsync(api, @namespace, cancellationToken)
-                ? $"There is no PaxosCluster '{name}' in namespace '{@namespace}' of {target}, nor any other there."
+                ? $"There is no PaxosCluster '{name}' in namespace '{@namespace}' of {target}. The namespace has no PaxosClusters."
                 : $"There is no namespace '{@namespace}' on {target}.";
         }
         catch (ApiServerException failure) when (failure.IsNotFound)
         {
-            return $"{target} has no kind PaxosCluster: the operator's chart or its custom resource definition is not installed there.";
+            return $"{target} does not know the kind PaxosCluster. Install the operator's chart or its CRDs.";
         }
         catch (ApiServerException)
         {

@@ -6,7 +6,7 @@ using Paxos.Operator.Planning.Objects;
 namespace Paxos.Cli.Kubernetes;
 
 /// <summary>The operator's Deployments, which show whether an operator manages the cluster.</summary>
-/// <param name="Deployments">Deployments that may manage the cluster; null where they could not be read.</param>
+/// <param name="Deployments">Deployments that may manage the cluster; null if they could not be read.</param>
 /// <param name="Obstacle">The reason why they could not be read; empty otherwise.</param>
 internal sealed record OperatorPresence(IReadOnlyList<JsonObject>? Deployments, string Obstacle)
 {
@@ -14,7 +14,7 @@ internal sealed record OperatorPresence(IReadOnlyList<JsonObject>? Deployments, 
     public const string Selector = $"app.kubernetes.io/name={ObjectMetadata.FieldManager}";
     private const string WatchVariable = "WATCH_NAMESPACE";
 
-    /// <summary>Whether an operator runs; null where that is unknown.</summary>
+    /// <summary>Whether an operator runs; null if that is unknown.</summary>
     public bool? Runs => Deployments?.Any(one => ReadyOf(one) > 0);
 
     public static int ReadyOf(JsonObject deployment) => (int?)deployment["status"]?["readyReplicas"] ?? 0;
@@ -23,7 +23,7 @@ internal sealed record OperatorPresence(IReadOnlyList<JsonObject>? Deployments, 
 
     public static string NameOf(JsonObject deployment) => $"{deployment["metadata"]?["namespace"]}/{deployment["metadata"]?["name"]}";
 
-    /// <summary>Reads the Deployments of all namespaces, or only of the cluster's where more is not allowed.</summary>
+    /// <summary>Lists the operator's Deployments in all namespaces, or in the cluster's namespace if RBAC forbids that.</summary>
     public static async Task<OperatorPresence> FindAsync(ClusterApi api, CancellationToken cancellationToken)
     {
         try
@@ -56,7 +56,7 @@ internal sealed record OperatorPresence(IReadOnlyList<JsonObject>? Deployments, 
     private static OperatorPresence SelectWatching(IReadOnlyList<JsonObject> deployments, string @namespace) =>
         new([.. deployments.Where(one => WatchedBy(one) is var watched && (watched is [] || watched.Contains(@namespace)))], "");
 
-    // The namespaces that an operator is restricted to; none where it manages all.
+    // The namespaces that an operator is restricted to; empty if it manages all.
     private static string[] WatchedBy(JsonObject deployment) => (deployment["spec"]?["template"]?["spec"]?["containers"] as JsonArray ?? [])
         .SelectMany(container => container?["env"] as JsonArray ?? [])
         .Where(variable => (string?)variable?["name"] == WatchVariable)

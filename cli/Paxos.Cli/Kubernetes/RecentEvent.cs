@@ -4,10 +4,10 @@ using Paxos.Kubernetes;
 
 namespace Paxos.Cli.Kubernetes;
 
-/// <summary>Equal events of one object.</summary>
+/// <summary>A Kubernetes event, with its repetitions merged.</summary>
 internal sealed record RecentEvent(DateTimeOffset LastSeen, string Type, string Reason, long Count, string Message)
 {
-    /// <summary>Reads the newest events of an object, in the order of time.</summary>
+    /// <summary>Reads the newest events of an object, oldest first.</summary>
     /// <param name="uid">The object's <c>metadata.uid</c>.</param>
     /// <exception cref="ApiServerException">The request failed.</exception>
     public static async Task<IReadOnlyList<RecentEvent>> ReadAsync(

@@ -30,22 +30,23 @@ internal static class ClusterAdvice
     private static void AddOperator(List<NextStep> steps, ClusterFindings findings)
     {
         var (isBehind, what) = !findings.HasStatus
-            ? (true, "No operator has looked at this cluster yet.")
-            : (findings.IsOutdated, findings.IsOutdated ? "The operator has not seen the newest spec yet: this is of an older one." : "");
+            ? (true, "No operator has reconciled this cluster yet.")
+            : (findings.IsOutdated, findings.IsOutdated ? "The operator has not seen the latest spec yet, so this status describes an "
+                + "older one." : "");
         var runs = findings.Operator.Runs;
         var deployments = findings.Operator.Deployments;
         if (runs == false && deployments is [var stopped, ..])
         {
             steps.Add(new NextStep("OperatorNotReady", Join(
                 what,
-                $"Its Deployment {OperatorPresence.NameOf(stopped)} has no ready pod, so what is shown may be old: kubectl describe pods "
-                    + $"-n {stopped["metadata"]?["namespace"]} -l {OperatorPresence.Selector}.")));
+                $"The operator's Deployment {OperatorPresence.NameOf(stopped)} has no ready pod, so this status may be stale: kubectl "
+                    + $"describe pods -n {stopped["metadata"]?["namespace"]} -l {OperatorPresence.Selector}.")));
         }
         else if (runs == false)
         {
             steps.Add(new NextStep("OperatorMissing", Join(
                 what,
-                $"No Deployment labelled {OperatorPresence.Selector} keeps this namespace: install the operator, for example with helm "
+                $"No Deployment labelled {OperatorPresence.Selector} manages this namespace: install the operator, for example with helm "
                     + "install paxos-operator charts/paxos-operator.")));
         }
         else if (isBehind)
@@ -53,9 +54,9 @@ internal static class ClusterAdvice
             steps.Add(new NextStep("OperatorBehind", Join(
                 what,
                 deployments is [var running, ..]
-                    ? $"If that stays so, read its log: kubectl logs -n {running["metadata"]?["namespace"]} "
+                    ? $"If this persists, read the operator's log: kubectl logs -n {running["metadata"]?["namespace"]} "
                         + $"deploy/{running["metadata"]?["name"]} --tail=50."
-                    : "See whether it runs.")));
+                    : "Check that the operator is running.")));
         }
     }
 

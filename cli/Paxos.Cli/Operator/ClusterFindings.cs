@@ -9,10 +9,10 @@ using Paxos.Operator.Planning.Reporting;
 
 namespace Paxos.Cli.Operator;
 
-/// <summary>Everything that is known about a cluster at one time.</summary>
+/// <summary>The data that <c>operator status</c> shows: the resource, its events and the operator's Deployments.</summary>
 /// <param name="Resource">The resource as the server returned it.</param>
 /// <param name="Cluster">The resource with its status, as far as this version of paxosctl knows the fields.</param>
-/// <param name="Events">The newest events in the order of time; null where they could not be read.</param>
+/// <param name="Events">The newest events, oldest first; null if they could not be read.</param>
 internal sealed record ClusterFindings(
     JsonObject Resource,
     PaxosCluster Cluster,
@@ -64,7 +64,7 @@ internal sealed record ClusterFindings(
         catch (Exception failure) when (failure is JsonException or InvalidOperationException or FormatException)
         {
             throw CommandFailure.Rejected(
-                $"The status that {target} keeps is not of a form that this paxosctl knows; a newer one may: {failure.Message}");
+                $"This paxosctl cannot parse the status from {target}; try a newer version: {failure.Message}");
         }
     }
 

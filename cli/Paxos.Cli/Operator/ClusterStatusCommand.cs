@@ -6,7 +6,7 @@ using Paxos.Cli.Output;
 
 namespace Paxos.Cli.Operator;
 
-/// <summary><c>operator status NAME [-n NAMESPACE] [-w]</c>.</summary>
+/// <summary><c>operator status NAME</c> prints or watches a cluster's status.</summary>
 internal static class ClusterStatusCommand
 {
     /// <summary>Changes should show soon, and each poll costs the server three small requests.</summary>
@@ -24,7 +24,7 @@ internal static class ClusterStatusCommand
             Description = "Exits with 1 unless the cluster is ready and no condition, such as a failing archive, reports a problem.",
         };
         var command = arguments.CreateCommand(
-            "status", "Shows a PaxosCluster: its nodes, leader, quorum, roll-out, events, and what to do next where something is wrong.",
+            "status", "Shows a PaxosCluster's nodes, leader, quorum, rollout and events, and the next step for each problem.",
             watch);
         command.Options.Add(check);
         return binder.Bind(command, async (parsed, context, cancellationToken) =>

@@ -19,7 +19,7 @@ namespace Paxos.Cli.Operator;
 /// <summary><c>operator connect NAME</c> saves what a client of a cluster needs, and <c>operator disconnect NAME</c> deletes it.</summary>
 internal static class ConnectCommand
 {
-    // Neither a local cluster nor an etcd has this port.
+    // Chosen not to collide with a local cluster or etcd.
     private const int ForwardedPort = 16001;
 
     public static Command Create(CommandBinder binder)
@@ -27,7 +27,7 @@ internal static class ConnectCommand
         var arguments = new ClusterArguments();
         var user = new Option<string?>("--user") { Description = "root, or a user of spec.auth.users.", HelpName = "NAME" };
         var command = arguments.CreateCommand(
-            "connect", "Saves a cluster's CA and a user's credentials from their Secrets, as the default of paxosctl.", user);
+            "connect", "Saves a cluster's CA and a user's credentials from their Secrets as paxosctl's default connection.", user);
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {
             var saved = Open(context, arguments.Name(parsed));
@@ -60,7 +60,8 @@ internal static class ConnectCommand
             Print(context, saved, name);
             if (cluster.Spec.Tls.ServerSecret is { } secret && context.Endpoints.Count == 0)
             {
-                context.WriteWarning($"warning: the certificate in the Secret '{secret}' may lack that name. Give one with --endpoints.");
+                context.WriteWarning($"warning: the certificate in the Secret '{secret}' may not cover the endpoint's host name. Pass a "
+                    + "name that it covers with --endpoints.");
             }
         });
     }
@@ -68,7 +69,8 @@ internal static class ConnectCommand
     public static Command CreateDisconnect(CommandBinder binder)
     {
         var name = new Argument<string>("NAME") { Description = "The PaxosCluster's name." };
-        return binder.Bind(new Command("disconnect", "Deletes what 'connect' has saved on this machine.") { name }, (parsed, context, _) =>
+        return binder.Bind(new Command("disconnect",
+            "Deletes the connection that 'connect' saved on this machine.") { name }, (parsed, context, _) =>
         {
             var saved = Open(context, parsed.GetRequiredValue(name));
             if (saved.Endpoints is null)
@@ -99,7 +101,7 @@ internal static class ConnectCommand
             { PasswordSecret: { } secret } => [new(ClusterSecrets.PasswordKey, secret.Name, secret.Key)],
             not null => FromUserSecret(ClusterSecrets.PasswordKey),
             _ when !auth.Enabled => name is null ? [] : throw CommandFailure.Usage(
-                $"'{secrets.Cluster}' has no Secret for the user '{name}', and spec.auth.enabled is false. Leave out --user."),
+                $"'{secrets.Cluster}' has no Secret for the user '{name}', and spec.auth.enabled is false. Omit --user."),
             _ when name == AuthSpec.Root => [new(ClusterSecrets.PasswordKey, secrets.Root, ClusterSecrets.PasswordKey)],
             _ => throw CommandFailure.Usage($"--user must be one of the users of '{secrets.Cluster}': {string.Join(", ", known)}. "
                 + (name is null ? "It is missing." : $"It is '{name}'.{WordSuggestion.Suggest(name, known)}")),
@@ -108,7 +110,7 @@ internal static class ConnectCommand
             ? [.. sources, new(ClusterSecrets.AuthorityKey, secrets.Trust, ClusterSecrets.AuthorityKey)]
             : sources;
 
-        // This Secret has the CA too, so the right to read it alone is enough.
+        // The user's Secret also contains the CA, so no other Secret has to be readable.
         List<Source> FromUserSecret(params string[] keys) =>
             [.. keys.Append(ClusterSecrets.AuthorityKey).Select(key => new Source(key, secrets.OfUser(name!), key))];
     }
@@ -127,7 +129,7 @@ internal static class ConnectCommand
                 foreach (var source in group)
                 {
                     values[source.File] = data.GetValueOrDefault(source.Key) is { Length: > 0 } text ? text
-                        : throw CommandFailure.Rejected($"The {secret} has no text under '{source.Key}'. Nothing was saved.");
+                        : throw CommandFailure.Rejected($"The {secret} has no value for the key '{source.Key}'. Nothing was saved.");
                 }
             }
             catch (ApiServerException failure)
@@ -154,16 +156,16 @@ internal static class ConnectCommand
                 ["etcdctl"] = etcdctl,
             },
             output => output.WriteLine(
-                $"Saved in {saved.Folder}. paxosctl uses '{saved.Name}'{(user is null ? "" : $" as {user}")} where no endpoints are named, "
+                $"Saved in {saved.Folder}. paxosctl uses '{saved.Name}'{(user is null ? "" : $" as {user}")} unless you pass endpoints, "
                 + $"until 'kubectl paxos disconnect {saved.Name}'.\n"
                 + (saved.ForwardCommand is { } forward ? $"Keep this running in another terminal:\n  {forward}\n" : "")
                 + $"Try:\n  paxosctl status\n  {etcdctl} member list"));
         if (NodeProcessFinder.IsAnyRunning())
         {
-            context.WriteWarning("warning: a local cluster runs, and stays the default of paxosctl until it is stopped.");
+            context.WriteWarning("warning: a local cluster is running, and remains paxosctl's default until you stop it.");
         }
     }
 
-    /// <summary>A file of the connection, and where in which Secret its text is.</summary>
+    /// <summary>A file of the saved connection, and the Secret and key that it is copied from.</summary>
     private sealed record Source(string File, string Secret, string Key);
 }

@@ -16,7 +16,7 @@ using Paxos.Operator.Planning.Objects;
 
 namespace Paxos.Cli.Operator;
 
-/// <summary><c>operator dashboard NAME</c> lets kubectl forward a port to the cluster's page, and to another node after a loss.</summary>
+/// <summary><c>operator dashboard NAME</c> runs kubectl port-forward to the web UI, and reconnects to another node if that fails.</summary>
 internal static partial class DashboardCommand
 {
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
@@ -25,7 +25,7 @@ internal static partial class DashboardCommand
     {
         var arguments = new ClusterArguments();
         var port = TypedOptions.OptionalNumber("--port", "The port on this machine. [default: a free one]", 1, ushort.MaxValue);
-        var command = arguments.CreateCommand("dashboard", "Forwards a port to the cluster's page until Ctrl-C. It needs kubectl.", port);
+        var command = arguments.CreateCommand("dashboard", "Forwards a port to the cluster's web UI until Ctrl-C. Requires kubectl.", port);
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {
             using var api = new ClusterApi(arguments.Target(parsed, context.Environment), context.Timeout);
@@ -47,12 +47,12 @@ internal static partial class DashboardCommand
             var failure = await ForwardAsync(words, OnForwarding, cancellationToken);
             if (!hasForwarded)
             {
-                throw CommandFailure.Rejected($"kubectl forwards no port: {failure}");
+                throw CommandFailure.Rejected($"kubectl port-forward failed: {failure}");
             }
 
             if (failure != reported)
             {
-                context.WriteWarning($"The connection has ended, and is made again: {reported = failure}");
+                context.WriteWarning($"The connection was lost; reconnecting: {reported = failure}");
             }
 
             await Task.Delay(RetryDelay, cancellationToken);
@@ -69,11 +69,11 @@ internal static partial class DashboardCommand
         }
     }
 
-    /// <returns>What kubectl said last before it exited.</returns>
+    /// <returns>kubectl's last message before it exited.</returns>
     private static async Task<string> ForwardAsync(string[] words, Action<int> onForwarding, CancellationToken cancellationToken)
     {
         using var process = Start(words);
-        var last = "it gives no reason";
+        var last = "no reason was given";
         process.ErrorDataReceived += (_, line) => last = line.Data is { Length: > 0 } text ? text : last;
         process.BeginErrorReadLine();
         await using var ending = cancellationToken.Register(() => process.Kill(entireProcessTree: true));
@@ -112,9 +112,9 @@ internal static partial class DashboardCommand
         if (hasTls)
         {
             printer.PrintMessage(
-                $"The browser will not know the cluster's CA. The user is {ClusterSecrets.WebUser}, and this prints the password:\n"
-                + $"  {string.Join(' ', kubectl.Select(ShellWord.Quote))} get secret {secrets.Web} "
-                + $"-o go-template='{{{{.data.{ClusterSecrets.PasswordKey} | base64decode}}}}'");
+                $"The browser will not trust the cluster's CA. The user is {ClusterSecrets.WebUser}, and this prints the password:\n  "
+                + $"{string.Join(' ', kubectl.Select(ShellWord.Quote))} get secret {secrets.Web} -o "
+                + $"go-template='{{{{.data.{ClusterSecrets.PasswordKey} | base64decode}}}}'");
         }
     }
 

@@ -8,7 +8,7 @@ namespace Paxos.Cli.Operator;
 
 /// <summary>
 /// <c>operator status|report</c> inspect a cluster, <c>operator restart</c> replaces its pods one by one, and <c>operator render|crd</c>
-/// print what the operator and its chart would apply. As a kubectl plugin the program has only these verbs.
+/// print what the operator and its chart would apply. As a kubectl plugin the program has only these commands.
 /// </summary>
 internal static class OperatorCommands
 {

@@ -10,8 +10,8 @@ using Paxos.Operator.Api.Yaml;
 namespace Paxos.Cli.Operator;
 
 /// <summary>
-/// An archive that gets its name only when it is complete. Everything in it is redacted, and the manifest at its end lists what was
-/// removed.
+/// Writes the support archive to a temporary file, and renames it when complete. All content is redacted, and a final manifest lists the
+/// redactions.
 /// </summary>
 internal sealed class ReportArchive : IAsyncDisposable
 {
@@ -65,7 +65,7 @@ internal sealed class ReportArchive : IAsyncDisposable
     public void AddMissing(string name, string why) =>
         missing.Add((JsonNode)new JsonObject { ["file"] = name, ["why"] = new Redaction().Clean(why) });
 
-    /// <summary>Adds the manifest and gives the archive its name.</summary>
+    /// <summary>Adds the manifest and renames the archive to its final name.</summary>
     /// <param name="about">Further fields of the manifest.</param>
     public async Task FinishAsync(JsonObject about, CancellationToken cancellationToken)
     {
@@ -81,7 +81,7 @@ internal sealed class ReportArchive : IAsyncDisposable
                     + "values of fields, environment variables and annotations whose name looks like a credential; in all texts "
                     + "and logs passwords in addresses, tokens, private keys, and values after words "
                     + "such as password or token. Left out: managedFields and the annotation last-applied-configuration.",
-                ["note"] = "What does not look like a credential was not recognised as one. Look through it before you hand it on.",
+                ["note"] = "Credentials in other forms are not detected. Review the archive before you share it.",
             },
             ["files"] = files,
             ["couldNotBeRead"] = missing,

@@ -13,17 +13,17 @@ using Paxos.Operator.Planning.Objects;
 namespace Paxos.Cli.Operator;
 
 /// <summary>
-/// Collects everything that is needed to examine a cluster from elsewhere: the resource, its objects, events and logs, and the operator's.
+/// Collects the content of a support archive: the resource, its objects, events, and the logs of the nodes and the operator.
 /// </summary>
 internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, ProgressLine progress, string name)
 {
-    /// <summary>The longest text that is kept of one log: its newest lines, some thousands.</summary>
+    /// <summary>How much of each log is kept: the newest few thousand lines.</summary>
     private const int LogLengthMax = 1 << 20;
 
-    /// <summary>The number of lines that are requested of one log, which usually fit into that.</summary>
+    /// <summary>How many lines of each log are requested. They usually fit into <see cref="LogLengthMax"/>.</summary>
     private const int LogLinesMax = 3_000;
 
-    /// <summary>The longest text that is read of one log: the server limits old lines only by their number.</summary>
+    /// <summary>How much of each log is read at most, because the server can tail a log only by lines.</summary>
     private const int LogBytesMax = 8 << 20;
 
     /// <summary>The longest status of a node, a hundred times a usual one.</summary>
@@ -89,7 +89,7 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Pro
         if (findings.Operator.Deployments is null or [])
         {
             archive.AddMissing(
-                "operator", findings.Operator.Deployments is null ? findings.Operator.Obstacle : "no Deployment of it was found");
+                "operator", findings.Operator.Deployments is null ? findings.Operator.Obstacle : "the operator's Deployment was not found");
         }
 
         return await AboutAsync(findings, cancellationToken);
@@ -101,7 +101,7 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Pro
     {
         if (unanswered >= UnansweredMax)
         {
-            archive.AddMissing(part, "not asked for: the server had stopped responding");
+            archive.AddMissing(part, "skipped: the server had stopped responding");
             return;
         }
 
@@ -126,7 +126,7 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Pro
             await TryReadAsync($"objects/{kind.Plural}", () => AddKindAsync(kind, ObjectMetadata.VerifiesLabel, cancellationToken));
         }
 
-        // Those that users create have no label.
+        // PaxosBackups that users create have no cluster label.
         await TryReadAsync($"objects/{PaxosBackup.Plural}", async () =>
         {
             var kind = ClusterApi.Clusters with { Kind = PaxosBackup.KindName, Plural = PaxosBackup.Plural };
@@ -221,11 +221,11 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Pro
         });
     }
 
-    // The header Authorization is the API server's own, so nodes take their password from a second one.
+    // The API server consumes the Authorization header, so the node's password goes in a separate header.
     private async Task<(string, string)> ReadWebLoginAsync(CancellationToken cancellationToken)
     {
         var secret = new ClusterSecrets(name).Web;
-        archive.NeverRead = $"Secrets, except {secret}, whose password opened the nodes' pages and is not in this archive";
+        archive.NeverRead = $"Secrets, except {secret}, whose password was used to read the nodes' status and is not in this archive";
         var password = (await api.ReadSecretAsync(secret, cancellationToken)).GetValueOrDefault(ClusterSecrets.PasswordKey, "");
         var login = Encoding.UTF8.GetBytes($"{ClusterSecrets.WebUser}:{password.TrimEnd('\n')}");
         return ("Paxos-Authorization", $"Basic {Convert.ToBase64String(login)}");

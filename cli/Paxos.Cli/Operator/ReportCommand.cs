@@ -7,7 +7,7 @@ using Paxos.Cli.Streams;
 
 namespace Paxos.Cli.Operator;
 
-/// <summary><c>operator report NAME [-o FILE.tar.gz]</c>.</summary>
+/// <summary><c>operator report NAME</c> writes a support archive.</summary>
 internal static class ReportCommand
 {
     public const string Extension = ".tar.gz";
@@ -25,8 +25,8 @@ internal static class ReportCommand
         };
         var command = arguments.CreateCommand(
             "report",
-            "Collects a support archive: the resource, its objects, events, logs, the nodes' own status and "
-                + "the operator's log, without Secrets and what looks like a credential.",
+            "Collects a support archive with the resource, its objects, events, node status and logs. Omits Secrets and redacts "
+                + "credentials.",
             file);
         return binder.Bind(command, (parsed, context, cancellationToken) => RunAsync(
             context,
@@ -60,7 +60,7 @@ internal static class ReportCommand
         new JsonObject { ["file"] = path, ["files"] = archive.Files, ["couldNotBeRead"] = archive.Missing },
         output =>
         {
-            output.WriteLine($"Wrote {path} with {archive.Files} files. manifest.json in it says what was taken out and what could not be "
-                + $"read ({archive.Missing}). Look through it before you hand it on.");
+            output.WriteLine($"Wrote {path} with {archive.Files} files. Its manifest.json lists what was redacted and what could not be "
+                + $"read ({archive.Missing}). Review the archive before you share it.");
         });
 }

@@ -15,7 +15,9 @@ namespace Paxos.Cli.Operator;
 /// <summary><c>operator restart NAME [--role ROLE]</c> asks the operator to replace pods, as for a new version.</summary>
 internal static class RestartCommand
 {
-    /// <summary>Pods carry the server's time, so a larger difference between the clocks would leave some of them out.</summary>
+    /// <summary>
+    /// The tolerated clock skew. Pod timestamps use the server's clock, so more skew would exclude some pods from the restart.
+    /// </summary>
     private static readonly TimeSpan ClockDifferenceMax = TimeSpan.FromSeconds(30);
 
     public static Command Create(CommandBinder binder)
@@ -96,8 +98,8 @@ internal static class RestartCommand
             output =>
             {
                 output.WriteLine(
-                    $"The operator was asked to restart the {nodes} {role ?? "node"}s of '{name}' in namespace "
-                        + $"'{@namespace}', one by one. 'status {name} --watch' shows how far it is.");
+                    $"The operator was asked to restart the {nodes} {role ?? "node"}s of '{name}' in namespace '{@namespace}', one by one. "
+                        + $"'status {name} --watch' shows the progress.");
                 if (cluster.Spec.Paused)
                 {
                     output.WriteLine("spec.paused is true: nothing restarts until it is false.");

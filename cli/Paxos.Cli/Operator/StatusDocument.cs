@@ -6,8 +6,8 @@ using Paxos.Operator.Planning.Reporting;
 namespace Paxos.Cli.Operator;
 
 /// <summary>
-/// The findings as JSON; docs/reference/paxosctl.md describes the fields. It has times instead of ages, so that it changes only when the
-/// cluster does.
+/// Formats a cluster's status as JSON; docs/reference/paxosctl.md describes the fields. It has times instead of ages, so that it changes
+/// only when the cluster does.
 /// </summary>
 internal static class StatusDocument
 {

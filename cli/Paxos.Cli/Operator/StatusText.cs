@@ -9,7 +9,9 @@ using Paxos.Operator.Planning.Reporting;
 
 namespace Paxos.Cli.Operator;
 
-/// <summary>The findings as text. Texts from the server are escaped, so that they cannot control the terminal.</summary>
+/// <summary>
+/// Formats a cluster's status for a terminal. Strings from the server are escaped, so that they cannot control the terminal.
+/// </summary>
 internal static class StatusText
 {
     private static readonly string[] RoleTitles = ["ROLE", "READY", "DESIRED", "PODS", "UPDATED"];
@@ -54,10 +56,10 @@ internal static class StatusText
 
     private static string Headline(ClusterFindings findings) => findings switch
     {
-        { HasStatus: false } => "Whether the cluster serves is not known: no operator has looked at it yet.",
+        { HasStatus: false } => "The cluster's availability is unknown: no operator has reconciled it yet.",
         _ when findings.Find(ConditionReport.Ready)?.Reason == Reasons.SpecRefused =>
-            "Whether the cluster serves is not known: the operator looks at no node until the spec is corrected.",
-        { Operator.Runs: false } => $"No operator runs. When one looked last: {DescribeService(findings)}",
+            "The cluster's availability is unknown: the operator does not query the nodes until the spec is corrected.",
+        { Operator.Runs: false } => $"No operator is running. Last known state: {DescribeService(findings)}",
         _ => DescribeService(findings),
     };
 
@@ -71,22 +73,22 @@ internal static class StatusText
 
         if (findings.Status.Members.All(member => member.Version is null))
         {
-            return "No node responds to the operator, so whether the cluster serves is not known.";
+            return "No node responds to the operator, so the cluster's availability is unknown.";
         }
 
         return findings.Find(ConditionReport.QuorumAvailable) switch
         {
-            { Status: "True" } => "The cluster takes writes.",
-            { Status: "False" } => "The cluster takes no writes.",
-            _ => "Whether the cluster serves is not known: too few nodes respond to the operator.",
+            { Status: "True" } => "The cluster accepts writes.",
+            { Status: "False" } => "The cluster does not accept writes.",
+            _ => "The cluster's availability is unknown: too few nodes respond to the operator.",
         };
     }
 
     private static string Progress(RolloutStatus rollout)
     {
-        var waits = rollout.Waiting is { } waiting ? $" It waits: {waiting}" : "";
+        var waits = rollout.Waiting is { } waiting ? $" Waiting: {waiting}" : "";
         var reasons = string.Join(", ", rollout.Reasons);
-        return $"ROLL-OUT   {rollout.Updated} of {rollout.Total} nodes have the wanted template ({reasons}).{waits}";
+        return $"ROLL-OUT   {rollout.Updated} of {rollout.Total} nodes are up to date ({reasons}).{waits}";
     }
 
     private static (string Name, string Value)[] Facts(ClusterFindings findings)
@@ -118,7 +120,7 @@ internal static class StatusText
             ("CERTIFICATES", findings.Certificates ?? ""),
             ("USERS", auth.Enabled
                 ? string.Join(", ", auth.PresentUsers.Select(user => user.Name).Prepend(AuthSpec.Root))
-                : "none in the spec"),
+                : "not configured"),
         ];
 
     private static IEnumerable<(string Name, string Value)> Backups(ClusterFindings findings)
@@ -126,7 +128,8 @@ internal static class StatusText
         if (findings.Status.Backup is { } backup)
         {
             yield return ("ARCHIVE", findings.Find(ArchiveConditions.Healthy)?.Message ?? "");
-            yield return ("RESTORABLE", backup.RestorableFrom is { } from ? $"{from:u} to {backup.RestorableTo:u}" : "no window is known");
+            yield return ("RESTORABLE", backup.RestorableFrom is { } from ? $"{from:u} to {backup.RestorableTo:u}" : "no recovery window "
+                + "is known");
             yield return ("LAST BACKUP", backup.LastBackup is { } last ? $"{last:u}" : "none");
             yield return ("VERIFIED", backup.LastVerification is { } verified ? $"{verified:u}" : "never");
         }
@@ -159,10 +162,10 @@ internal static class StatusText
 
         if (findings.Status.Version?.Current is { } other)
         {
-            return $"{other}, wanted is {wanted}";
+            return $"{other}, desired {wanted}";
         }
 
-        return $"wanted is {wanted}";
+        return $"desired {wanted}";
     }
 
     private static string Quorum(ClusterFindings findings)

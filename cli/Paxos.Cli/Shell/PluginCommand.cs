@@ -13,7 +13,7 @@ internal static class PluginCommand
     {
         var directory = new Option<string?>("--directory")
         {
-            Description = "The folder of the links, which must be on the PATH. [default: ~/.local/bin]",
+            Description = "The folder for the plugin's symlinks, which must be on the PATH. [default: ~/.local/bin]",
             HelpName = "FOLDER",
             Recursive = true,
         };
@@ -30,8 +30,8 @@ internal static class PluginCommand
             {
                 ({ Length: > 0 } given, _) => given,
                 (null, { Length: > 0 } home) => Path.Combine(home, ".local", "bin"),
-                (null, _) => throw CommandFailure.Usage("HOME is not set. Name a folder of the PATH with --directory."),
-                _ => throw CommandFailure.Usage("--directory must be a folder of the PATH. It is empty."),
+                (null, _) => throw CommandFailure.Usage("HOME is not set. Name a folder on the PATH with --directory."),
+                _ => throw CommandFailure.Usage("--directory must be a folder on the PATH. It is empty."),
             };
             action(context, Normalise(folder));
             return Task.CompletedTask;
@@ -63,7 +63,7 @@ internal static class PluginCommand
         context.Printer.PrintMessage(links.Count > 0 ? $"Removed the plugin from {folder}." : $"The plugin is not installed in {folder}.");
     }
 
-    // Returns the places of both links. Each is free, or has a link to some paxosctl.
+    // Returns the paths of both links, after checking that each is unused or already links to paxosctl.
     private static List<FileInfo> CheckLinks(string folder, string program)
     {
         List<FileInfo> links = [new($"{folder}/{ProgramInvocation.PluginFile}"), new($"{folder}/{ProgramInvocation.PluginCompletionFile}")];
@@ -73,7 +73,7 @@ internal static class PluginCommand
             $"'{foreign.FullName}' is not a link to paxosctl, so nothing was changed. Remove it, or name another folder with --directory.");
     }
 
-    // The path that the user called outlasts an upgrade. The running file may be in a folder of one version, behind a script or a link.
+    // Prefer the path that the user invoked, which survives upgrades. The running binary may be in a versioned folder.
     private static string FindProgram(CommandEnvironment environment) => environment.ProgramPath.Contains('/', StringComparison.Ordinal)
         ? Path.GetFullPath(environment.ProgramPath)
         : SearchPath(environment).Select(folder => Path.Combine(folder, environment.ProgramPath)).FirstOrDefault(File.Exists)

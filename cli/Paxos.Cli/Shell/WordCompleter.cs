@@ -20,7 +20,7 @@ internal static class WordCompleter
         Option? awaitingValue = null;
         foreach (var word in words.SkipLast(1).SkipWhile(word => word == "help"))
         {
-            if (awaitingValue is null && command.Subcommands.FirstOrDefault(verb => IsNamed(verb, word)) is { } next)
+            if (awaitingValue is null && command.Subcommands.FirstOrDefault(child => IsNamed(child, word)) is { } next)
             {
                 command = next;
                 options = [.. next.Options, .. options.Where(option => option.Recursive)];
@@ -35,7 +35,7 @@ internal static class WordCompleter
             ({ } option, _) => Values(option, prefix: ""),
             (_, [var name, _]) when Find(options, name) is { } option => Values(option, $"{name}="),
             _ when typed.StartsWith('-') => (options.SelectMany(option => Describe(option, option.Aliases.Append(option.Name))), false),
-            _ => (command.Subcommands.SelectMany(verb => Describe(verb, [verb.Name])), command.Arguments.Any(IsPath)),
+            _ => (command.Subcommands.SelectMany(child => Describe(child, [child.Name])), command.Arguments.Any(IsPath)),
         };
         return candidates
             .Where(line => line.StartsWith(typed, StringComparison.Ordinal))
@@ -43,7 +43,7 @@ internal static class WordCompleter
             .Append(takesPath ? FileNames : NoFileNames);
     }
 
-    private static bool IsNamed(Command verb, string word) => verb.Name == word || verb.Aliases.Contains(word);
+    private static bool IsNamed(Command child, string word) => child.Name == word || child.Aliases.Contains(word);
 
     private static Option? Find(List<Option> options, string word) =>
         options.Find(option => option.Name == word || option.Aliases.Contains(word));

@@ -21,19 +21,20 @@ internal static class SwarmCommand
 
     private static Option<string> Stack() => new("--stack")
     {
-        Description = "The stack's name, which is the cluster's.",
+        Description = "The stack's name, which is the cluster's metadata.name.",
         HelpName = "NAME",
         DefaultValueFactory = _ => "paxos",
     };
 
     private static Option<bool> AllowDowntime() => new("--allow-downtime")
     {
-        Description = "Restart all changed nodes at once instead of one after another, although nothing can be written meanwhile.",
+        Description = "Restarts all changed nodes at once instead of one by one. Writes fail until they are back.",
     };
 
     private static Option<string?> Folder() => new("--tls-folder")
     {
-        Description = "The CAs and certificates of a stack with TLS. [default: where they were last, or NAME.tls beside the resource]",
+        Description =
+            "The folder with the stack's CAs and certificates. [default: the folder used last, or NAME.tls next to the resource file]",
         HelpName = "FOLDER",
     };
 
@@ -51,7 +52,7 @@ internal static class SwarmCommand
         };
         var images = new Option<bool>("--images") { Description = "Prints only the image that the stack runs." };
         var folder = Folder();
-        var command = new Command("generate", "Makes a stack for 'docker stack deploy' of a PaxosCluster.")
+        var command = new Command("generate", "Generates a stack file for 'docker stack deploy' from a PaxosCluster.")
         {
             file, outputFile, images, folder,
         };
@@ -70,7 +71,7 @@ internal static class SwarmCommand
         var allowDowntime = AllowDowntime();
         var folder = Folder();
         var (name, description) = renews
-            ? ("renew", "Issues all certificates again, and restarts the nodes with them, one by one.")
+            ? ("renew", "Reissues all certificates, and restarts the nodes one by one to load them.")
             : ("deploy", "Deploys a PaxosCluster as a stack, and waits until every node is ready.");
         var command = new Command(name, description) { file, allowDowntime, folder };
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
@@ -79,7 +80,8 @@ internal static class SwarmCommand
             var cluster = await ResourceFile.ReadAsync(context, path, cancellationToken);
             if (renews && !cluster.Spec.Tls.IsEnabled)
             {
-                throw CommandFailure.Usage($"{path} has no certificates to renew: spec.tls.source is None. Deploy it with Operator.");
+                throw CommandFailure.Usage(
+                    $"{path} has no certificates to renew: spec.tls.source is None. To enable TLS, set it to Operator and deploy.");
             }
 
             StackFile.Generate(context, path, cluster);
@@ -94,7 +96,7 @@ internal static class SwarmCommand
     {
         var name = Stack();
         var folder = Folder();
-        var command = new Command("status", "Shows each node with Swarm's view of it.") { name, folder };
+        var command = new Command("status", "Shows each node's status and the state of its Swarm task.") { name, folder };
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {
             var docker = DockerCli.FromEnvironment(context.Environment);
@@ -109,16 +111,16 @@ internal static class SwarmCommand
         var name = Stack();
         var image = new Option<string>("--image")
         {
-            Description = "The image that every node is to run.",
+            Description = "The new image for all nodes.",
             HelpName = "NAME:TAG",
             Required = true,
         };
         var allowDowntime = new Option<bool>("--allow-downtime")
         {
-            Description = "Continue although writes stop while an acceptor is replaced, as they do with one or two acceptors.",
+            Description = "Proceeds even if restarting an acceptor interrupts writes, as it does with one or two acceptors.",
         };
         var folder = Folder();
-        var command = new Command("upgrade", "Rolls the nodes to another image, one by one, the leader last among the proposers.")
+        var command = new Command("upgrade", "Performs a rolling upgrade to another image. The leader restarts after the other proposers.")
         {
             name, image, allowDowntime, folder,
         };
@@ -136,9 +138,12 @@ internal static class SwarmCommand
     {
         var file = TypedOptions.Resource();
         var allowDowntime = AllowDowntime();
-        var change = new Argument<string>("ROLE=NUMBER") { Description = "Such as learners=3: proposers, acceptors, learners or clients." };
+        var change = new Argument<string>("ROLE=NUMBER")
+        {
+            Description = "A role (proposers, acceptors, learners or clients) and its new size, such as learners=3.",
+        };
         var folder = Folder();
-        var command = new Command("scale", "Changes how many nodes of a role there are.") { change, file, allowDowntime, folder };
+        var command = new Command("scale", "Changes the number of nodes of a role.") { change, file, allowDowntime, folder };
         return binder.Bind(command, async (parsed, context, cancellationToken) => await Scaling.RunAsync(
             context,
             parsed.GetRequiredValue(file),
@@ -154,7 +159,8 @@ internal static class SwarmCommand
     {
         if (imagesOnly && outputFile is not null)
         {
-            throw CommandFailure.Usage($"--images writes no stack to '{outputFile}'. Leave out --images or --output-file.");
+            throw CommandFailure.Usage(
+                $"--images only prints the image, so '{outputFile}' would not be written. Omit --images or --output-file.");
         }
 
         var cluster = await ResourceFile.ReadAsync(context, file, cancellationToken);
@@ -174,8 +180,8 @@ internal static class SwarmCommand
 
         if (cluster.Spec.Auth.Enabled)
         {
-            context.WriteWarning("warning: a stack file cannot create users. A new cluster is open to everybody until this has run: "
-                + $"paxosctl swarm deploy -f {file}");
+            context.WriteWarning("warning: a stack file cannot create users. A new cluster has no authentication until you run: paxosctl "
+                + $"swarm deploy -f {file}");
         }
 
         if (outputFile is null)

@@ -20,7 +20,7 @@ internal sealed class ExecCredentialProvider(ExternalExecution execution, Cluste
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(2);
 
-    // The same as for the tokens that the client package renews.
+    // The same margin that the client package uses to renew tokens.
     private static readonly TimeSpan RenewBefore = TimeSpan.FromSeconds(30);
 
     private string token = "";
@@ -39,7 +39,7 @@ internal sealed class ExecCredentialProvider(ExternalExecution execution, Cluste
         connection.ClientCertificateKeyData = ToBase64(status, "clientKeyData") ?? connection.ClientCertificateKeyData;
         if (token.Length == 0 && connection.ClientCertificateData is null)
         {
-            throw Failure("gave neither a token nor a certificate");
+            throw Failure("returned neither a token nor a certificate");
         }
     }
 
@@ -95,7 +95,7 @@ internal sealed class ExecCredentialProvider(ExternalExecution execution, Cluste
         if (!process.WaitForExit(Timeout))
         {
             process.Kill(entireProcessTree: true);
-            throw Failure($"gave nothing within {Timeout.TotalSeconds} s");
+            throw Failure($"returned nothing within {Timeout.TotalSeconds} s");
         }
 
         return process.ExitCode == 0 ? output.GetAwaiter().GetResult() : throw Failure($"exited with code {process.ExitCode}");
@@ -139,5 +139,5 @@ internal sealed class ExecCredentialProvider(ExternalExecution execution, Cluste
         (string?)status[name] is { Length: > 0 } text ? Convert.ToBase64String(Encoding.UTF8.GetBytes(text)) : null;
 
     private KubeConfigException Failure(string what) =>
-        new($"The program '{execution.Command}', which gives the credentials (exec), {what}.");
+        new($"The kubeconfig's credential plugin '{execution.Command}' (exec) {what}.");
 }

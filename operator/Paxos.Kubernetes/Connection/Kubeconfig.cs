@@ -22,16 +22,14 @@ internal static class Kubeconfig
         {
             // kubectl ignores missing files, too.
             var found = named.Split(Path.PathSeparator).Where(File.Exists).Select(name => new FileInfo(name)).ToList();
-            return found.Count > 0 ? found : throw new FileNotFoundException($"{Variable} must name a file. There is none at '{named}'.");
+            return found.Count > 0 ? found : throw new FileNotFoundException($"{Variable} must name a file. '{named}' does not exist.");
         }
 
         var usual = Path.Combine(variable("HOME") ?? "", ".kube", "config");
         return File.Exists(usual) ? [new FileInfo(usual)] : [];
     }
 
-    /// <summary>
-    /// Reads and merges files. Of entries with the same name the first one counts. Relative paths in a file start at its folder.
-    /// </summary>
+    /// <summary>Reads and merges files. If entries share a name, the first wins. Relative paths in a file start at its folder.</summary>
     /// <param name="files">At least one.</param>
     /// <exception cref="KubeConfigException">A file is not a kubeconfig.</exception>
     public static K8SConfiguration Read(IReadOnlyList<FileInfo> files)

@@ -25,7 +25,7 @@ internal static class KubeconfigConnection
         var details = kubeconfig.Contexts.FirstOrDefault(one => one.Name == name)?.ContextDetails
             ?? throw new KubeConfigException($"There is no context '{name}'.");
         var cluster = kubeconfig.Clusters.FirstOrDefault(one => one.Name == details.Cluster)?.ClusterEndpoint
-            ?? throw new KubeConfigException($"The context '{name}' names the cluster '{details.Cluster}', which is not there.");
+            ?? throw new KubeConfigException($"The context '{name}' names the cluster '{details.Cluster}', which is not defined.");
         try
         {
             var connection = CreateForServer(name, details, cluster);
@@ -34,7 +34,7 @@ internal static class KubeconfigConnection
             if (new Uri(connection.Host).Scheme == Uri.UriSchemeHttps && !string.IsNullOrEmpty(details.User))
             {
                 var user = kubeconfig.Users.FirstOrDefault(one => one.Name == details.User)
-                    ?? throw new KubeConfigException($"The context '{name}' names the user '{details.User}', who is not there.");
+                    ?? throw new KubeConfigException($"The context '{name}' names the user '{details.User}', which is not defined.");
                 SetCredentials(connection, user.Name, user.UserCredentials ?? new UserCredentials(), cluster);
             }
 
@@ -46,7 +46,7 @@ internal static class KubeconfigConnection
         }
     }
 
-    /// <summary>The connection of a pod to the Kubernetes that it runs in.</summary>
+    /// <summary>Creates the in-cluster connection from the pod's service account.</summary>
     public static KubernetesClientConfiguration CreateInPod()
     {
         var connection = KubernetesClientConfiguration.InClusterConfig();
@@ -65,13 +65,14 @@ internal static class KubeconfigConnection
         var authorities = connection.SkipTlsVerify ? null : connection.SslCaCerts;
         if (authorities is { Count: 0 })
         {
-            throw new KubeConfigException("certificate-authority, or its data, must hold a certificate as PEM. It holds none.");
+            throw new KubeConfigException(
+                "certificate-authority or certificate-authority-data must contain a PEM certificate. None was found.");
         }
 
         return SetUpHandler(connection, authorities, proxy);
     }
 
-    // The package's own validation of certificates does not check the server's name, and takes no intermediate as a CA.
+    // The package's own validation of certificates does not check the server's name, and does not accept an intermediate as a CA.
     private static KubernetesClientConfiguration SetUpHandler(
         KubernetesClientConfiguration connection, X509Certificate2Collection? authorities, WebProxy? proxy)
     {
@@ -96,7 +97,8 @@ internal static class KubeconfigConnection
     {
         if (user.Impersonate is not null)
         {
-            throw new KubeConfigException($"The user '{name}' acts as '{user.Impersonate}' (as), which only kubectl itself can do.");
+            throw new KubeConfigException($"The user '{name}' impersonates '{user.Impersonate}' (field 'as'), which is not supported. Use "
+                + "a context without impersonation.");
         }
 
         SetCertificate(connection, name, user);
@@ -132,7 +134,7 @@ internal static class KubeconfigConnection
         if (!hasKeyData && string.IsNullOrEmpty(user.ClientKey))
         {
             throw new KubeConfigException(
-                $"The user '{name}' has a client-certificate and must have its client-key or client-key-data, too.");
+                $"The user '{name}' has a client-certificate but no client-key or client-key-data.");
         }
 
         connection.ClientCertificateData = hasData ? user.ClientCertificateData : null;
@@ -147,8 +149,8 @@ internal static class KubeconfigConnection
         if (provider.Name != "oidc" || Setting("id-token") is not { } token)
         {
             throw new KubeConfigException(
-                $"The auth-provider '{provider.Name}' of the user '{name}' is no longer supported, by kubectl neither. Use exec, such as "
-                + "kubelogin or gke-gcloud-auth-plugin.");
+                $"The auth-provider '{provider.Name}' of the user '{name}' is no longer supported. Use exec, such as kubelogin or "
+                + "gke-gcloud-auth-plugin.");
         }
 
         connection.AccessToken = token;

@@ -19,7 +19,7 @@ internal static class KubeconfigFile
     {
         if (!TextFile.TryRead(File.ReadAllBytes(file.FullName), out var text, out var fault))
         {
-            throw new KubeConfigException($"{file} is no kubeconfig: line {fault.Line}, column {fault.Column}: {fault.Text}");
+            throw new KubeConfigException($"{file} is not a valid kubeconfig: line {fault.Line}, column {fault.Column}: {fault.Text}");
         }
 
         var documents = new YamlStream();
@@ -29,7 +29,7 @@ internal static class KubeconfigFile
         }
         catch (YamlException failure)
         {
-            throw new KubeConfigException($"{file} is no kubeconfig: {failure.Message}", failure);
+            throw new KubeConfigException($"{file} is not a valid kubeconfig: {failure.Message}", failure);
         }
 
         // Like kubectl, it reads the first document only.
@@ -132,12 +132,12 @@ internal static class KubeconfigFile
         public static bool IsNull(YamlNode value) => value is YamlScalarNode { Value: "" or "~" or "null", Style: ScalarStyle.Plain };
 
         private YamlMappingNode Mapping(YamlNode node) =>
-            node as YamlMappingNode ?? throw Invalid(node, "here must be a mapping of fields");
+            node as YamlMappingNode ?? throw Invalid(node, "expected a mapping");
 
-        private string Scalar(YamlNode node) => (node as YamlScalarNode)?.Value ?? throw Invalid(node, "here must be a text");
+        private string Scalar(YamlNode node) => (node as YamlScalarNode)?.Value ?? throw Invalid(node, "expected a string");
 
         private KubeConfigException Invalid(YamlNode node, string rule) =>
-            new($"{file} is no kubeconfig: {rule} (line {node.Start.Line}).");
+            new($"{file} is not a valid kubeconfig: {rule} (line {node.Start.Line}).");
     }
 }
 

@@ -7,8 +7,8 @@ namespace Paxos.Operator.Api.Access;
 public abstract record AccessChange(string Text)
 {
     /// <summary>
-    /// Returns the calls, in their order, that make root and the listed users and roles as the spec says. Rights are granted before others
-    /// are revoked, and users are switched on last, so that a call which both states allow never fails in between.
+    /// Returns the ordered calls that reconcile root and the listed users and roles with the spec. Grants precede revocations, and
+    /// authentication is enabled last, so a request that both states allow never fails in between.
     /// </summary>
     public static IReadOnlyList<AccessChange> Between(AccessState present, AuthSpec wanted)
     {
@@ -77,4 +77,4 @@ public sealed record GrantRole(string User, string Role) : AccessChange($"grant 
 
 public sealed record RevokeRole(string User, string Role) : AccessChange($"revoke the role {Role} of {User}");
 
-public sealed record SwitchUsers(bool IsOn) : AccessChange(IsOn ? "switch users on" : "switch users off");
+public sealed record SwitchUsers(bool IsOn) : AccessChange(IsOn ? "enable authentication" : "disable authentication");

@@ -8,7 +8,7 @@ namespace Paxos.Operator.Api.Access;
 
 /// <summary>Reads and changes users and roles by etcd's Auth service. Every method throws <see cref="RpcException"/>.</summary>
 /// <param name="invoker">A connection to a client port as root.</param>
-/// <param name="passwords">By user. One who is not in it keeps the password, or is added without one.</param>
+/// <param name="passwords">Passwords by user name. A user without an entry keeps the current password, or is added without one.</param>
 public sealed class AccessClient(CallInvoker invoker, IReadOnlyDictionary<string, string> passwords)
 {
     /// <summary>A call may hash a password and wait for disks.</summary>
@@ -17,12 +17,12 @@ public sealed class AccessClient(CallInvoker invoker, IReadOnlyDictionary<string
     private readonly Auth.AuthClient auth = new(invoker);
 
     /// <summary>
-    /// The users whose passwords were set since the last reading. That one still does not work is the only sign of a user who was added
-    /// without a password.
+    /// The users whose passwords were set since the last read. If such a password still fails, the user was created with no-password, which
+    /// the API does not otherwise reveal.
     /// </summary>
     public IReadOnlyList<string> JustSet { get; init; } = [];
 
-    /// <summary>Returns whether users are on, and the revision that each change of users or roles raises.</summary>
+    /// <summary>Returns whether authentication is enabled, and the auth revision.</summary>
     public async Task<(bool IsEnabled, ulong Revision)> ReadStatusAsync(CancellationToken cancellationToken)
     {
         var status = await auth.AuthStatusAsync(new(), Options(cancellationToken));

@@ -3,7 +3,7 @@ using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Api.Access;
 
-/// <summary>What a cluster has of root and of the listed users and roles. Those that do not exist are left out.</summary>
+/// <summary>The current state of root and of the users and roles in the spec. Those that do not exist are omitted.</summary>
 public sealed record AccessState(
     bool IsEnabled, IReadOnlyDictionary<string, IReadOnlyList<KeyGrant>> Roles, IReadOnlyDictionary<string, UserState> Users);
 
@@ -11,17 +11,17 @@ public sealed record UserState(IReadOnlyList<string> Roles, PasswordState Passwo
 
 public enum PasswordState
 {
-    /// <summary>It is the wanted one, or is to be left alone.</summary>
+    /// <summary>The password is the desired one, or is not managed.</summary>
     Matches,
 
-    /// <summary>It is another one, or cannot be tried because users are switched off.</summary>
+    /// <summary>The password differs, or cannot be tested because authentication is disabled.</summary>
     Differs,
 
     /// <summary>The user was added without a password, and so can never have one.</summary>
     Forbidden,
 }
 
-/// <summary>A permission as etcd's API has it.</summary>
+/// <summary>A permission in the form of etcd's API.</summary>
 /// <param name="RangeEnd">The key after the last; empty for a single key, and a zero byte for no end.</param>
 public sealed record KeyGrant(KeyAccess Access, ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> RangeEnd)
 {

@@ -34,7 +34,7 @@ public sealed class CertificateAuthority
     /// <summary>Creates a certificate that no CA has signed.</summary>
     public static CertificatePair SelfSign(CertificateProfile profile, Validity validity) => CreateLeaf(profile, validity, issuer: null);
 
-    /// <summary>Creates a CA below this one. What it issues carries the chain.</summary>
+    /// <summary>Creates an intermediate CA. The certificates that it issues include the chain.</summary>
     public CertificateAuthority CreateIntermediate(string name, Validity validity) => CreateAuthority(name, validity, this);
 
     /// <summary>Issues a certificate with a new key. The validity is taken as given, also where it exceeds the CA's.</summary>

@@ -4,7 +4,7 @@ using Paxos.Api.Certificates;
 
 namespace Paxos.Operator.Api.Certificates;
 
-/// <summary>What a certificate says, without a native handle to dispose of.</summary>
+/// <summary>A parsed certificate, without a native handle to dispose of.</summary>
 public sealed class CertificateFacts(X509Certificate2 certificate)
 {
     /// <summary>This certificate alone, with a final newline, so that several can be concatenated to a bundle.</summary>
@@ -50,7 +50,7 @@ public sealed class CertificateFacts(X509Certificate2 certificate)
         }
     }
 
-    /// <summary>Tells whether signatures lead from this certificate to one of the CAs. Validity periods are not checked.</summary>
+    /// <summary>Returns whether this certificate chains to one of the CAs. Validity periods are not checked.</summary>
     /// <param name="authorities">The trusted CAs, as PEM.</param>
     /// <param name="intermediates">Certificates that may complete the chain, as PEM.</param>
     public bool IsIssuedBy(string authorities, string intermediates = "")

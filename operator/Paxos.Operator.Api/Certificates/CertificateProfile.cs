@@ -31,7 +31,9 @@ public sealed record CertificateProfile(string CommonName, CertificateUsages Usa
     public static CertificateProfile Operator(string cluster) =>
         new(OperatorRole, CertificateUsages.Client) { Uris = [UriOf(cluster, OperatorRole, "*")] };
 
-    /// <summary>For client and web ports, from the applications' CA. It lacks the client usage, or its name would be a user's.</summary>
+    /// <summary>
+    /// For client and web ports, from the applications' CA. It lacks the client usage, so that it cannot authenticate as a user.
+    /// </summary>
     public static CertificateProfile Server(string commonName, params IEnumerable<string> hosts) =>
         new(commonName, CertificateUsages.Server) { Hosts = [.. hosts] };
 

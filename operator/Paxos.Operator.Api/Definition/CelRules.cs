@@ -5,10 +5,9 @@ using Paxos.Operator.Api.Validation;
 namespace Paxos.Operator.Api.Definition;
 
 /// <summary>
-/// All rules that the API server checks. They are attached to <c>spec</c>, which always exists, or to the whole resource. A server rejects
-/// a definition with rules on an object that has a default, because it evaluates them before it has completed the default. And on an
-/// optional field a rule about a change would not run while the field is missing, so users could evade it by removing the field for a
-/// while.
+/// The CRD's CEL validation rules. They are attached to <c>spec</c>, which always exists, or to the root, for two reasons. The API server
+/// rejects rules on an object with a default, because it evaluates them before filling in nested defaults. And a transition rule on an
+/// optional field is skipped while the field is absent, so users could evade it by removing the field first.
 /// </summary>
 public static class CelRules
 {
@@ -19,7 +18,8 @@ public static class CelRules
     public static IReadOnlyList<CelRule> All { get; } =
     [
         new("name-length", "", "metadata.name", $"size(self.metadata.name) <= {ClusterMetadata.NameLengthMax}",
-            $"metadata.name must have at most {ClusterMetadata.NameLengthMax} characters: names of pods and services begin with it.",
+            $"metadata.name must have at most {ClusterMetadata.NameLengthMax} characters, because it is the prefix of pod and Service "
+                + "names.",
             "self.metadata.name") { ValidatorRule = "pattern" },
         new("name-form", "", "metadata.name", $"self.metadata.name.matches('{TextPatterns.LabelPattern}')",
             $"metadata.name must be {TextPatterns.LabelText}.", "self.metadata.name") { ValidatorRule = "pattern" },
@@ -44,11 +44,11 @@ public static class CelRules
     private static IEnumerable<CelRule> Numbers() =>
     [
         new("acceptors-odd", Spec, Acceptors, "self.acceptors.allowEven || self.acceptors.replicas % 2 == 1",
-            $"{Acceptors} must be odd: an even number survives no more failures than one fewer; spec.acceptors.allowEven: true takes it.",
+            $"{Acceptors} must be odd: an even number adds no fault tolerance. To allow it, set spec.acceptors.allowEven: true.",
             "self.acceptors.replicas"),
         new("trim-copies", Spec, "spec.consensus.trimCopies",
             $"!has(self.consensus.trimCopies) || self.consensus.trimCopies <= {LayoutCelRules.CountOf(NodeNames.Learner)}",
-            "spec.consensus.trimCopies must be at most the number of learners, or acceptors never trim and their disks fill.",
+            "spec.consensus.trimCopies must be at most the number of learners, or acceptors never trim their log and their disks fill.",
             "self.consensus.trimCopies", LayoutCelRules.CountOf(NodeNames.Learner)),
     ];
 
@@ -61,7 +61,7 @@ public static class CelRules
         new("request-segment", Spec, "spec.consensus.journalSegmentMebibytes",
             "!has(self.consensus.maxRequestBytes) || self.consensus.maxRequestBytes <= 1572864"
                 + " || self.consensus.journalSegmentMebibytes >= 16",
-            "spec.consensus.journalSegmentMebibytes must be at least 16 where spec.consensus.maxRequestBytes is above 1572864.",
+            "spec.consensus.journalSegmentMebibytes must be at least 16 when spec.consensus.maxRequestBytes is above 1572864.",
             "self.consensus.journalSegmentMebibytes", "self.consensus.maxRequestBytes"),
         new("election-range", Spec, "spec.consensus.electionMaximumMilliseconds",
             "self.consensus.electionMaximumMilliseconds > self.consensus.electionMinimumMilliseconds",
@@ -81,7 +81,7 @@ public static class CelRules
             var size = $"self.{storage}.size";
             yield return new("storage-size", Spec, $"spec.{storage}.size",
                 $"quantity(string({size})).asApproximateFloat() >= double(4 * 1048576 * self.consensus.journalSegmentMebibytes)",
-                $"spec.{storage}.size must be at least four times spec.consensus.journalSegmentMebibytes: four files of the journal.",
+                $"spec.{storage}.size must be at least four times spec.consensus.journalSegmentMebibytes, to hold four journal segments.",
                 size, "self.consensus.journalSegmentMebibytes");
 
             var most = $"self.{storage}.maxSize";
@@ -96,14 +96,14 @@ public static class CelRules
             yield return new("storage-grows", "", $"spec.{storage}.size",
                 $"quantity(string({now})).compareTo(quantity(string({before}))) >= 0 || (has(self.status) && has(self.status.{role}) && "
                     + $"has({claimed}) && quantity(string({now})).compareTo(quantity({claimed})) >= 0)",
-                $"spec.{storage}.size can grow and never shrinks below what its disks are claimed with.",
+                $"spec.{storage}.size cannot be less than the size of the existing claims, because volumes cannot shrink.",
                 before, now)
             { Separator = Change };
             var kind = $"spec.{storage}.storageClassName";
             yield return new("storage-class-fixed", "", kind,
                 "!has(self.status) || !has(self.status.initialized) || !self.status.initialized || "
                     + $"(has(self.{kind}) == has(oldSelf.{kind}) && (!has(self.{kind}) || self.{kind} == oldSelf.{kind}))",
-                $"{kind} cannot be changed once the cluster is formed: a disk stays of its class.",
+                $"{kind} cannot be changed once the cluster is formed: a volume cannot change its storage class.",
                 $"(has(self.{kind}) ? self.{kind} : 'none')");
         }
     }
@@ -117,7 +117,7 @@ public static class CelRules
             var request = $"self.{role}.resources.requests.{what}";
             yield return new("requests-limits", Spec, $"{path}.limits.{what}",
                 $"!has({limit}) || quantity(string({limit})).compareTo(quantity(string({request}))) >= 0",
-                $"{path}.limits.{what} must be at least {path}.requests.{what}, which is reserved.",
+                $"{path}.limits.{what} must be at least {path}.requests.{what}.",
                 limit, request);
         }
     }
@@ -130,7 +130,7 @@ public static class CelRules
         var clients = LayoutCelRules.CountOf(NodeNames.Client);
         yield return new("ports-collide", Spec, "spec.publish.clientFrom",
             $"!has({Web}) || !has({Client}) || {Web} >= {Client} + {clients} || {Client} >= {Web} + {nodes}",
-            "spec.publish.clientFrom must leave alone the ports that are counted up from spec.publish.webFrom.",
+            "The ports from spec.publish.clientFrom must not overlap the ports from spec.publish.webFrom.",
             Web, Client);
         foreach (var (field, count) in new[] { ("webFrom", nodes), ("clientFrom", clients) })
         {
@@ -139,12 +139,12 @@ public static class CelRules
                 $"spec.publish.{field} must be low enough that no port is above 65535.", first);
             yield return new("ports-reserved", Spec, $"spec.publish.{field}",
                 $"!has({first}) || [2377, 7946].all(port, port < {first} || port >= {first} + {count})",
-                $"spec.publish.{field} must not lead over the ports 2377 and 7946, which Swarm itself listens on.", first);
+                $"The ports from spec.publish.{field} must not include 2377 or 7946, which Swarm itself listens on.", first);
         }
 
         yield return new("ingress-endpoint", Spec, "spec.publish.endpointMode",
             "self.publish.mode != 'Ingress' || self.publish.endpointMode == 'VirtualIP'",
-            "spec.publish.endpointMode must be VirtualIP where spec.publish.mode is Ingress.", "self.publish.endpointMode");
+            "spec.publish.endpointMode must be VirtualIP when spec.publish.mode is Ingress.", "self.publish.endpointMode");
     }
 
     private static IEnumerable<CelRule> Hosts()
@@ -162,7 +162,7 @@ public static class CelRules
         yield return new("acceptor-hosts", Spec, "spec.placement.acceptorNodes",
             $"self.placement.acceptorSpread != 'Required' || !has({Acceptors}) || "
                 + $"{Acceptors}.all(host, {Acceptors}.exists_one(other, other == host))",
-            "spec.placement.acceptorNodes must name a host once where spec.placement.acceptorSpread is Required.",
+            "spec.placement.acceptorNodes must not repeat a host when spec.placement.acceptorSpread is Required.",
             $"{Acceptors}.join(', ')");
     }
 
@@ -177,14 +177,14 @@ public static class CelRules
         })
         {
             yield return new("service-type", Spec, $"spec.clients.service.{field}", $"{taken} || !has({Service}.{field})",
-                $"spec.clients.service.{field} must be left out unless spec.clients.service.type is {types}.", $"{Service}.type");
+                $"spec.clients.service.{field} must be omitted unless spec.clients.service.type is {types}.", $"{Service}.type");
         }
 
         const string Families = "self.network.ipFamilies";
         yield return new("ip-families", Spec, "spec.network.ipFamilies",
             $"!has({Families}) || size({Families}) < 2 || ({Families}[0] != {Families}[1] && "
                 + "has(self.network.ipFamilyPolicy) && self.network.ipFamilyPolicy != 'SingleStack')",
-            "spec.network.ipFamilies must have two different families only where spec.network.ipFamilyPolicy is PreferDualStack or "
+            "spec.network.ipFamilies may have two entries only if they differ and spec.network.ipFamilyPolicy is PreferDualStack or "
                 + "RequireDualStack.",
             $"{Families}.join(', ')");
     }
@@ -195,8 +195,8 @@ public static class CelRules
         yield return new("retention-mode", Spec, "spec.consensus.autoCompactionRetention",
             $"{Retention}.matches('^[0-9]+$') ? self.consensus.autoCompactionMode == 'revision' || "
                 + $"int({Retention}) <= {CompactionRules.HoursMax} : self.consensus.autoCompactionMode == 'periodic'",
-            "spec.consensus.autoCompactionRetention must be a number of revisions where spec.consensus.autoCompactionMode is revision, and "
-                + $"a time or at most {CompactionRules.HoursMax} hours where it is periodic.",
+            "spec.consensus.autoCompactionRetention must be a number of revisions when spec.consensus.autoCompactionMode is revision, and "
+                + $"a duration or at most {CompactionRules.HoursMax} hours when it is periodic.",
             Retention, "self.consensus.autoCompactionMode");
     }
 
@@ -209,11 +209,11 @@ public static class CelRules
         foreach (var (field, source) in new[] { ("issuerRef", TlsSource.CertManager), ("nodesSecret", TlsSource.Secrets) })
         {
             yield return new("tls-source", Spec, $"spec.tls.{field}", $"has(self.tls.{field}) == ({Source} == '{source}')",
-                $"spec.tls.{field} must be given where spec.tls.source is {source}, and only there.", Source);
+                $"spec.tls.{field} is required when spec.tls.source is {source}, and not allowed otherwise.", Source);
         }
 
         yield return new("auth-tls", Spec, "spec.auth.enabled", $"!self.auth.enabled || {Source} != 'None'",
-            "spec.auth.enabled needs a spec.tls.source such as Operator: without TLS anybody can read passwords and pose as a node.",
+            "spec.auth.enabled needs a spec.tls.source such as Operator: without TLS anybody can read passwords and impersonate a node.",
             Source);
 
         const string Now = "self.spec.tls";
@@ -222,8 +222,8 @@ public static class CelRules
             "!has(self.status) || !has(self.status.initialized) || !self.status.initialized || "
                 + $"({Now}.source == 'None') == ({Before}.source == 'None') || "
                 + $"({Now}.source == 'None' ? {Before}.clients : {Now}.clients) == 'Optional'",
-            "spec.tls.clients must be Optional when a running cluster gets TLS, and before it gives TLS up: applications need time to "
-                + "change.",
+            "spec.tls.clients must be Optional when TLS is enabled on a running cluster, and before it is disabled, so that applications "
+                + "have time to switch.",
             $"{Before}.source", $"{Now}.source")
         { Separator = Change };
     }
@@ -256,7 +256,7 @@ public static class CelRules
             BackupRules.AccountRule, $"{Account}.name");
         yield return new("quota-version", Spec, "spec.version",
             "!has(self.quotas) || size(self.quotas) == 0 || !self.version.matches('^0+[.]0*[0-4][.]')",
-            $"spec.version must be {NodeVersion.Quotas} or later with spec.quotas: older nodes have no quotas of prefixes.",
+            $"spec.version must be {NodeVersion.Quotas} or later with spec.quotas: older nodes have no prefix quotas.",
             "self.version");
 
         static string HasNewerS3(string owner) =>
@@ -277,8 +277,8 @@ public static class CelRules
 }
 
 /// <summary>
-/// A rule between fields for the API server. The validator has the same rule under the same name. The server sets the defaults before it
-/// evaluates the expression, so only fields without a default need <c>has</c>.
+/// A cross-field validation rule for the API server. The validator has the same rule under the same name. The server sets the defaults
+/// before it evaluates the expression, so only fields without a default need <c>has</c>.
 /// </summary>
 /// <param name="Name">The rule's name, as in <see cref="Validation.Finding.Rule"/>.</param>
 /// <param name="Scope">The object that <c>self</c> stands for: <c>spec</c>, or empty for the whole resource.</param>
@@ -295,8 +295,8 @@ public sealed record CelRule(string Name, string Scope, string Path, string Expr
     public string Separator { get; init; } = " and ";
 
     /// <summary>
-    /// The expression of the message with the values and the rule's name. It uses <c>format</c>, because a server estimates the text of a
-    /// number as unlimited, and rejects a definition that concatenates it.
+    /// The expression of the message with the values and the rule's name. It uses <c>format</c>, because concatenating a number exceeds the
+    /// API server's CEL cost estimate.
     /// </summary>
     public string MessageExpression =>
         $"'{Message} Given: {string.Join(Separator, Values.Select(_ => "%s"))} (rule {Name}).'.format([{string.Join(", ", Values)}])";

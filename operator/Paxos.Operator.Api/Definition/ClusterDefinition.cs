@@ -6,9 +6,7 @@ using static Paxos.Operator.Api.JsonNodes;
 
 namespace Paxos.Operator.Api.Definition;
 
-/// <summary>
-/// Generates the custom resource definition from the types. It is also a file in manifests/crd, and a test fails when that is outdated.
-/// </summary>
+/// <summary>Generates the CRD from the types. It is also a file in manifests/crd, and a test fails when that is outdated.</summary>
 public static class ClusterDefinition
 {
     /// <summary>The resource's name in paths.</summary>
@@ -16,7 +14,7 @@ public static class ClusterDefinition
 
     public const string Name = $"{Plural}.{PaxosCluster.Group}";
 
-    internal const string Header = "# Made of operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 regenerates it.\n";
+    internal const string Header = "# Generated from operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 regenerates it.\n";
 
     private const string ReadyCondition = ".status.conditions[?(@.type==\"Ready\")]";
 
@@ -55,17 +53,18 @@ public static class ClusterDefinition
         ["served"] = true,
         ["storage"] = true,
         ["additionalPrinterColumns"] = new JsonArray(
-            Column("Ready", $"{ReadyCondition}.status", "string", "Whether the cluster is as it is wanted."),
+            Column("Ready", $"{ReadyCondition}.status", "string", "Whether the cluster is ready."),
             Column("Leader", ".status.leader.name", "string", "The leading proposer."),
-            Column("Acceptors", ".status.acceptors.summary", "string", "Ready and wanted acceptors."),
-            Column("Learners", ".status.learners.summary", "string", "Ready and wanted learners."),
+            Column("Acceptors", ".status.acceptors.summary", "string", "Ready and desired acceptors."),
+            Column("Learners", ".status.learners.summary", "string", "Ready and desired learners."),
             Column("Version", ".status.version.current", "string", "The version that all nodes have."),
-            Column("Phase", ".status.phase", "string", "For people; conditions are for programs."),
-            Column("Age", ".metadata.creationTimestamp", "date", "How long it exists."),
+            Column("Phase", ".status.phase", "string", "A summary for people. Programs should read the conditions."),
+            Column("Age", ".metadata.creationTimestamp", "date", "The time since the resource was created."),
             Column("Backup", ".status.backup.lastBackup", "date", "The age of the newest base backup."),
-            Column("Epoch", ".status.epoch", "integer", "The epoch of the configuration.", isWide: true),
-            Column("Message", $"{ReadyCondition}.message", "string", "Why it is not ready.", isWide: true),
-            Column("Service", ".status.service", "string", "Whether it serves, as its nodes say.", isWide: true)),
+            Column("Epoch", ".status.epoch", "integer",
+                "The acceptor configuration's epoch, which increases with each membership change.", isWide: true),
+            Column("Message", $"{ReadyCondition}.message", "string", "Why the cluster is not ready.", isWide: true),
+            Column("Service", ".status.service", "string", "Whether the cluster serves requests, as reported by its nodes.", isWide: true)),
         ["subresources"] = new JsonObject
         {
             ["status"] = new JsonObject(),
@@ -82,9 +81,9 @@ public static class ClusterDefinition
     private static JsonObject Root()
     {
         var status = DefinitionSchema.Build(
-            ObjectSchema.Of(typeof(ClusterStatus)), "What the operator sees. Nobody else writes it.", "status");
+            ObjectSchema.Of(typeof(ClusterStatus)), "The cluster's observed state. Only the operator writes it.", "status");
 
-        // Without the default, tools that wait for the status would take a new resource for settled.
+        // Without the default, tools that wait for the status would treat a new resource as reconciled.
         status["default"] = new JsonObject { ["observedGeneration"] = -1 };
         var fields = PaxosCluster.Schema;
         return new JsonObject

@@ -4,7 +4,7 @@ using static Paxos.Operator.Api.JsonNodes;
 
 namespace Paxos.Operator.Api.Definition;
 
-/// <summary>Converts the schema of an object to the structural schema of a custom resource definition.</summary>
+/// <summary>Converts the schema of an object to the structural schema of a CRD.</summary>
 internal static class DefinitionSchema
 {
     /// <param name="path">Its path, such as <c>spec.acceptors</c>. The rules with this scope are attached to it.</param>
@@ -41,7 +41,7 @@ internal static class DefinitionSchema
 
                 return section;
             case FieldType.SectionList:
-                return BuildList(field, Build(field.Fields!, "One of them.", $"{path}[]"));
+                return BuildList(field, Build(field.Fields!, "An item of the list.", $"{path}[]"));
             case FieldType.TextList:
                 return BuildList(field, Fields(TextKeywords(field)));
             case FieldType.TextMap:

@@ -12,7 +12,7 @@ internal static class LayoutCelRules
 
     public static IEnumerable<CelRule> All =>
     [
-        // Also before the status shows a formed cluster: pods that exist may form it at any time.
+        // This applies even before the status shows a formed cluster, because existing pods may form it at any time.
         new("layout-fixed", "spec", "spec.layout", $"{Now} == {Before}", LayoutRules.ChangeRule, Before, Now)
         {
             Separator = " before, now ",

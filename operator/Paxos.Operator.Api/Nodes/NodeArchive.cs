@@ -4,11 +4,11 @@ using Paxos.Operator.Api.Resource;
 namespace Paxos.Operator.Api.Nodes;
 
 /// <summary>A secret that a learner reads.</summary>
-/// <param name="Setting">The learner's setting with its path.</param>
-/// <param name="Entry">The one that is read of a Secret in Kubernetes; null for all.</param>
+/// <param name="Setting">The node setting that receives the secret's file path.</param>
+/// <param name="Entry">The key to read from a Kubernetes Secret; null for all keys.</param>
 public sealed record ArchiveSecret(string Setting, string Name, string? Entry);
 
-/// <summary>What <c>spec.backup</c> and <c>spec.bootstrap</c> mean for a learner, on every platform.</summary>
+/// <summary>Translates <c>spec.backup</c> and <c>spec.bootstrap</c> into learner settings, for both Kubernetes and Swarm.</summary>
 public static partial class NodeArchive
 {
     private const string KeysEntry = "keys";
@@ -62,7 +62,7 @@ public static partial class NodeArchive
         return settings.Where(it => it.Value is not null).Select(it => KeyValuePair.Create(NodeImage.VariableOf(it.Setting), it.Value!));
     }
 
-    /// <summary>Returns the archive and the recovery target of a restore, as the node takes them.</summary>
+    /// <summary>Returns the archive and the recovery target of a restore, in the format of the node's setting.</summary>
     public static string SourceOf(FromBackupSpec from) => $"{UrlOf(from.Destination)}#{StateOf(from)}".TrimEnd('#');
 
     private static string UrlOf(DestinationSpec destination) => destination.S3 is { } s3
@@ -80,7 +80,7 @@ public static partial class NodeArchive
         ("revision", from.Revision),
         ("backup", from.Name));
 
-    // Nodes of 0.5.0 take an offset only with its minutes, and without a zone's name behind it.
+    // Version 0.5.0 requires minutes in a UTC offset, and accepts no zone name after it.
     private static string WithWholeOffset(string time) =>
         Offset().Replace(time, offset => $"{offset.Groups[1]}:{offset.Groups[2].Value.PadLeft(2, '0')}");
 

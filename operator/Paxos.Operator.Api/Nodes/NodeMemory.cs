@@ -2,10 +2,10 @@ using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Api.Nodes;
 
-/// <summary>What a node makes of its memory limit. A test compares this with the node's own rule.</summary>
+/// <summary>Computes how large a store fits a memory limit. A test compares this with the node's own formula.</summary>
 public static class NodeMemory
 {
-    /// <summary>Words of the last message of a node that ran out of memory.</summary>
+    /// <summary>The text in a termination message that identifies an out-of-memory exit.</summary>
     public const string LastWords = "Out of memory";
 
     private const long Mebibyte = 1 << 20;
@@ -24,7 +24,7 @@ public static class NodeMemory
         return Math.Max(1, (heap - working) / 2 / Mebibyte);
     }
 
-    /// <summary>The least limit that holds a store, in MiB and in steps of 64.</summary>
+    /// <summary>The smallest memory limit for a store of this size, in MiB, rounded up to a multiple of 64.</summary>
     public static long LimitMebibytesFor(long storeMebibytes, ClusterSpec? spec = null)
     {
         var limit = Math.Max(256, storeMebibytes / 32 * 64);
@@ -36,10 +36,10 @@ public static class NodeMemory
         return limit;
     }
 
-    /// <summary>The field of a role's limit.</summary>
+    /// <summary>The spec path of a role's memory limit.</summary>
     public static string FieldOf(string role) => $"spec.{role}s.resources.limits.memory";
 
-    /// <summary>What follows from a learners' limit that does not hold the quota, and what to do; null if it does.</summary>
+    /// <summary>Returns a warning if the learners' memory limit is too small for the quota; otherwise null.</summary>
     public static string? FindShortfall(long limitBytes, long quotaMebibytes, ClusterSpec? spec = null)
     {
         var capacity = StoreMebibytesWithin(limitBytes, spec);
@@ -49,7 +49,7 @@ public static class NodeMemory
         }
 
         var field = FieldOf(NodeNames.HolderOf(spec ?? new(), NodeNames.Learner));
-        return $"writes are refused at a store of {capacity} MiB. Set {field} to {LimitMebibytesFor(quotaMebibytes, spec)}Mi, or "
+        return $"writes are refused once the store reaches {capacity} MiB. Set {field} to {LimitMebibytesFor(quotaMebibytes, spec)}Mi, or "
             + $"spec.consensus.quotaMebibytes to {capacity}. Values of more than 256 bytes do not count: they are kept on disk.";
     }
 }

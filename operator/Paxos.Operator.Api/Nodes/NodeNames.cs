@@ -21,16 +21,17 @@ public static class NodeNames
     /// <summary>Returns a node's name, such as <c>acceptor1</c>. Numbers begin at 1.</summary>
     public static string NameOf(string role, int number) => role + number.ToString(CultureInfo.InvariantCulture);
 
-    /// <summary>
-    /// Returns the roles that nodes are named for, with the number of those nodes. Published ports are numbered in this order.
-    /// </summary>
+    /// <summary>Returns each group of nodes, by its primary role, with its size. Published ports are numbered in this order.</summary>
     public static IReadOnlyList<(string Role, int Replicas)> Roles(PaxosCluster cluster) =>
         [.. AllRoles.Where(role => HolderOf(cluster.Spec, role) == role).Select(role => (role, CountOf(cluster.Spec, role)))];
 
-    /// <summary>Returns what the nodes that have a role are named for. It selects their labels and their section of the spec.</summary>
+    /// <summary>
+    /// Returns the primary role of the nodes that perform a role: the role itself, or acceptor in the Combined layout. The primary role
+    /// determines their names, labels and section of the spec.
+    /// </summary>
     public static string HolderOf(ClusterSpec spec, string role) => spec.IsCombined ? Acceptor : role;
 
-    /// <summary>Returns all roles of the nodes that are named for one.</summary>
+    /// <summary>Returns all roles of the nodes with this primary role.</summary>
     public static IReadOnlyList<string> RolesOf(NodeLayout? layout, string role) => layout == NodeLayout.Combined ? AllRoles : [role];
 
     /// <summary>Returns how many nodes have a role.</summary>

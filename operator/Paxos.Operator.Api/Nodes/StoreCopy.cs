@@ -9,8 +9,8 @@ public readonly record struct StoreCopy(long SnapshotSlot, long AppliedTo)
     public static readonly TimeSpan WritebackTime = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// Whether its disk has all that the acceptors have trimmed. A learner that caught up from a log has no snapshot of that, and takes
-    /// none in an idle cluster. So its log counts too, once that has had the time to reach the disk.
+    /// Whether this copy durably contains every slot that the acceptors have trimmed. A learner that caught up from the log takes no
+    /// snapshot while the cluster is idle, so its log also counts once <see cref="WritebackTime"/> has passed.
     /// </summary>
     /// <param name="waited">For how long a removal has waited while this learner was ready.</param>
     public bool Covers(long trimmedTo, TimeSpan waited) => SnapshotSlot >= trimmedTo || (AppliedTo >= trimmedTo && waited >= WritebackTime);

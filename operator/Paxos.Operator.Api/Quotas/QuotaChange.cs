@@ -2,14 +2,16 @@ using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Api.Quotas;
 
-/// <summary>One change that brings a cluster's quotas nearer to <c>spec.quotas</c>.</summary>
+/// <summary>One step in reconciling a cluster's prefix quotas with <c>spec.quotas</c>.</summary>
 /// <param name="LimitBytes">0 removes the quota.</param>
 public sealed record QuotaChange(string Prefix, long LimitBytes)
 {
     /// <summary>What it does, for events and messages.</summary>
     public string Text => LimitBytes == 0 ? $"remove the quota of {Prefix}" : $"set the quota of {Prefix} to {LimitBytes} bytes";
 
-    /// <summary>A listed quota is taken over if it was set by hand. Removals come first, because they free entries of the table.</summary>
+    /// <summary>
+    /// Returns the changes to apply. A manually set quota is adopted if the spec lists it. Removals come first, to free table entries.
+    /// </summary>
     public static IReadOnlyList<QuotaChange> Between(IReadOnlyList<PresentQuota> present, IReadOnlyList<QuotaSpec> wanted) =>
     [
         .. present.Where(one => one.IsManaged && wanted.All(other => other.Prefix != one.Prefix))

@@ -6,7 +6,7 @@ using Paxos.Node.Protos;
 namespace Paxos.Operator.Api.Quotas;
 
 /// <summary>Reads and changes the quotas of prefixes. Every method throws <see cref="RpcException"/>.</summary>
-/// <param name="invoker">A connection to a client port, as root if there are users.</param>
+/// <param name="invoker">A connection to a client port, as root if authentication is enabled.</param>
 public sealed class QuotaClient(CallInvoker invoker)
 {
     /// <summary>A new quota counts the keys of its prefix, and waits for disks.</summary>
@@ -14,7 +14,7 @@ public sealed class QuotaClient(CallInvoker invoker)
 
     private readonly Usage.UsageClient usage = new(invoker);
 
-    /// <summary>Leaves out prefixes that are not UTF-8, which no resource can name.</summary>
+    /// <summary>Lists the quotas, except those with non-UTF-8 prefixes, which a spec cannot express.</summary>
     public async Task<IReadOnlyList<PresentQuota>> ReadAsync(CancellationToken cancellationToken) =>
     [
         .. (await usage.ListQuotasAsync(new(), Options(cancellationToken))).Quotas
@@ -22,7 +22,7 @@ public sealed class QuotaClient(CallInvoker invoker)
             .Select(quota => new PresentQuota(quota.Prefix.ToStringUtf8(), quota.LimitBytes, quota.Managed)),
     ];
 
-    /// <returns>The cluster's warnings, such as that more is stored already.</returns>
+    /// <returns>The cluster's warnings, for example that the prefix already exceeds its quota.</returns>
     public async Task<IReadOnlyList<string>> ApplyAsync(QuotaChange change, CancellationToken cancellationToken)
     {
         var quota = new Quota { Prefix = ByteString.CopyFromUtf8(change.Prefix), LimitBytes = change.LimitBytes, Managed = true };

@@ -35,7 +35,7 @@ public static class ApiReader
         return (cluster, result with { Cluster = result.Cluster is null ? null : cluster });
     }
 
-    // The positions are not those of a text. They only keep the findings in the order of the fields.
+    // The positions are synthetic; they only keep the findings in field order.
     private static DocumentNode ToDocument(JsonObject root)
     {
         var nodes = 0;

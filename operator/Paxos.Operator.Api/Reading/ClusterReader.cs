@@ -7,15 +7,15 @@ using YamlDotNet.Core;
 namespace Paxos.Operator.Api.Reading;
 
 /// <summary>
-/// Reads a resource strictly: a field that is not in the schema is a mistake. All mistakes are reported at once, each with its position,
-/// path, value and rule.
+/// Reads a resource strictly: a field that is not in the schema is an error. All errors are reported at once, each with its position, path,
+/// value and rule.
 /// </summary>
 public static class ClusterReader
 {
-    /// <summary>The longest text that is read. A resource has some hundred lines, so a longer text is another file.</summary>
+    /// <summary>The maximum input length. A resource has a few hundred lines, so longer input is the wrong file.</summary>
     public const int CharactersMax = 1 << 20;
 
-    /// <summary>The largest file that can have so few characters, in any encoding. A caller need not read more.</summary>
+    /// <summary>The maximum size of <see cref="CharactersMax"/> characters in any encoding. A caller need not read more.</summary>
     public const int BytesMax = 4 * CharactersMax;
 
     /// <summary>Reads a file in any encoding, and checks every rule.</summary>
@@ -23,7 +23,7 @@ public static class ClusterReader
     {
         if (file.Length > BytesMax)
         {
-            return Failed("size", null, $"The text must have at most {CharactersMax} characters. It has more.");
+            return Failed("size", null, $"The input must have at most {CharactersMax} characters. It has more.");
         }
 
         return TextFile.TryRead(file, out var text, out var fault)
@@ -31,12 +31,12 @@ public static class ClusterReader
             : Failed("encoding", new TextPosition(fault.Line, fault.Column), fault.Text);
     }
 
-    /// <summary>Reads a text and checks every rule.</summary>
+    /// <summary>Parses YAML and checks every rule.</summary>
     public static ClusterReadResult Read(string text)
     {
         if (text.Length > CharactersMax)
         {
-            return Failed("size", null, $"The text must have at most {CharactersMax} characters. It has {text.Length}.");
+            return Failed("size", null, $"The input must have at most {CharactersMax} characters. It has {text.Length}.");
         }
 
         IReadOnlyList<DocumentNode> documents;
@@ -47,7 +47,7 @@ public static class ClusterReader
         catch (YamlException failure)
         {
             return TabIn(text) is { } tab
-                ? Failed("tab", tab, "A tab stands where YAML takes only spaces; indent with spaces.")
+                ? Failed("tab", tab, "YAML does not allow a tab here; indent with spaces.")
                 : Failed("yaml", DocumentParser.PositionOf(failure.Start), $"This is not YAML: {failure.Message}");
         }
 
@@ -56,7 +56,7 @@ public static class ClusterReader
     }
 
     /// <summary>Reads a document and checks every rule.</summary>
-    /// <param name="warnings">What is known of the text already.</param>
+    /// <param name="warnings">The warnings found so far.</param>
     internal static ClusterReadResult Read(DocumentMapping document, params IEnumerable<Finding> warnings)
     {
         var mistakes = new FindingCollector();
@@ -64,7 +64,7 @@ public static class ClusterReader
         var cluster = binder.Bind(document);
         var findings = warnings.Concat(mistakes.Findings).ToList();
 
-        // A field with a mistake has its default here, so rules about it would report a value that nobody wrote.
+        // A field with an error has its default here, so rules about it would report a value that nobody wrote.
         findings.AddRange(ClusterRules.Check(cluster)
             .Where(finding => !mistakes.IsFaulty(finding.Path) && !mistakes.IsFaulty(finding.OtherPath))
             .Select(finding => finding with { Position = binder.PositionOf(finding.Path) }));

@@ -7,9 +7,7 @@ using Paxos.Operator.Api.Schema;
 
 namespace Paxos.Operator.Api.Reading;
 
-/// <summary>
-/// Creates a resource from a document, by the schema. A field with a mistake keeps its default.
-/// </summary>
+/// <summary>Creates a resource from a document, by the schema. A field with an error keeps its default.</summary>
 internal sealed class FieldBinder(FindingCollector findings)
 {
     private static readonly Regex KeyForm = TextPatterns.ToRegex(TextPatterns.KeyPattern);

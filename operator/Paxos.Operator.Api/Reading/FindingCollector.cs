@@ -6,7 +6,7 @@ using Paxos.Operator.Api.Validation;
 
 namespace Paxos.Operator.Api.Reading;
 
-/// <summary>Collects the mistakes in a document. The text of each names the path, the value and the rule.</summary>
+/// <summary>Collects the errors in a document. The text of each names the path, the value and the rule.</summary>
 internal sealed class FindingCollector
 {
     private const int ShortenedLengthMax = 80;
@@ -16,7 +16,7 @@ internal sealed class FindingCollector
 
     public IReadOnlyList<Finding> Findings => findings;
 
-    /// <summary>Whether a field, or an object that contains it, has a mistake.</summary>
+    /// <summary>Whether a field, or an object that contains it, has an error.</summary>
     public bool IsFaulty(string path) => path.Length > 0
         && faulty.Any(wrong => wrong == path || path.StartsWith(wrong + '.', StringComparison.Ordinal));
 
@@ -33,13 +33,13 @@ internal sealed class FindingCollector
     {
         var hint = WordSuggestion.FindNearest(name, known) is { } nearest
             ? $"Did you mean '{nearest}'?"
-            : $"It has {string.Join(", ", known)}.";
+            : $"Its fields are {string.Join(", ", known)}.";
         var owner = path.Length == 0 ? "A PaxosCluster" : path;
         Add("unknown-field", ObjectSchema.Join(path, name), $"{owner} has no field '{Shorten(name)}'. {hint}", position);
     }
 
     public void AddDuplicate(string path, TextPosition position) =>
-        Add("duplicate-key", path, $"{path} must be given once. It is given again here.", position);
+        Add("duplicate-key", path, $"{path} is set more than once. Remove the duplicate.", position);
 
     /// <summary>Adds a missing field, or, if that is an object, each field that it must have.</summary>
     public void AddMissing(FieldSchema field, string path, TextPosition position)
@@ -59,7 +59,7 @@ internal sealed class FindingCollector
 
     public void AddEmpty(FieldSchema field, string path, TextPosition position)
     {
-        var alternative = field.IsRequired ? "" : ", or be left out";
+        var alternative = field.IsRequired ? "" : ", or be omitted";
         Add("type", path, $"{path} must be {RuleOf(field)}{alternative}. It is empty.", position);
     }
 
@@ -87,7 +87,7 @@ internal sealed class FindingCollector
 
     private static string ItemRuleOf(FieldSchema field) => field.Fields is { } item
         ? $"a mapping of the fields {string.Join(", ", item.Fields.Select(inner => inner.Name))}"
-        : field.PatternText ?? "a text, in quotes where it looks like a number or a truth value";
+        : field.PatternText ?? "a string, quoted if it looks like a number or a boolean";
 
     private static string RuleOf(FieldSchema field) => field.Type switch
     {
@@ -101,13 +101,13 @@ internal sealed class FindingCollector
         DocumentMapping => "a mapping",
         DocumentSequence => "a list",
         DocumentScalar { IsPlain: false } scalar when field.Type is FieldType.Number or FieldType.Boolean =>
-            $"the text \"{Shorten(scalar.Text)}\"; leave the quotes out",
+            $"the string \"{Shorten(scalar.Text)}\"; remove the quotes",
         DocumentScalar { IsText: false } scalar when field.Type is FieldType.Text or FieldType.TextMap or FieldType.TextList =>
-            $"{Shorten(scalar.Text)}, which YAML does not take for a text; put it in quotes",
+            $"{Shorten(scalar.Text)}, which YAML does not read as a string; put it in quotes",
         DocumentScalar { IsFraction: true } scalar when field.Type is FieldType.Quantity =>
-            $"{Shorten(scalar.Text)}, which Kubernetes takes only in quotes",
+            $"{Shorten(scalar.Text)}, which Kubernetes accepts only in quotes",
         DocumentScalar { IsPlain: true } scalar when field.Type is FieldType.Number or FieldType.Boolean => Shorten(scalar.Text),
         DocumentScalar scalar => $"'{Shorten(scalar.Text)}'",
-        _ => throw new UnreachableException($"A node of type {value.GetType()}."),
+        _ => throw new UnreachableException($"Unexpected YAML node type {value.GetType()}."),
     };
 }

@@ -8,7 +8,7 @@ namespace Paxos.Operator.Api.Reading;
 /// <summary>Converts a part of a pod from a document to JSON and checks its names and types.</summary>
 internal sealed class PodPartReader(FindingCollector findings)
 {
-    /// <summary>Reads a part; null if it has mistakes.</summary>
+    /// <summary>Reads a part; null if it has errors.</summary>
     public PodPart? Read(DocumentNode value, FieldSchema field, string path)
     {
         var before = findings.Findings.Count;

@@ -6,14 +6,14 @@ using Paxos.Operator.Api.Validation;
 namespace Paxos.Operator.Api.Reading;
 
 /// <summary>
-/// Finds the only PaxosCluster of a text. Empty documents are ignored, a List is read as its items, and other objects beside the cluster,
-/// such as a Namespace, are ignored with a warning.
+/// Finds the only PaxosCluster in a YAML file. Empty documents are ignored, a List is read as its items, and other objects beside the
+/// cluster, such as a Namespace, are ignored with a warning.
 /// </summary>
 /// <param name="Cluster">The cluster; null if there is not exactly one.</param>
 /// <param name="Findings">Why there is none, or the warning.</param>
 internal sealed record ResourceChoice(DocumentMapping? Cluster, IReadOnlyList<Finding> Findings)
 {
-    private const string Rule = "The text must hold one PaxosCluster";
+    private const string Rule = "The input must contain exactly one PaxosCluster";
 
     public static ResourceChoice FromDocuments(IReadOnlyList<DocumentNode> documents)
     {
@@ -30,7 +30,7 @@ internal sealed record ResourceChoice(DocumentMapping? Cluster, IReadOnlyList<Fi
             (_, [DocumentMapping other]) => OtherKind(other),
             (_, [var other]) => None("one-document", other.Position, $"{Rule}: a mapping of fields."),
             (_, [var first, ..]) => None(
-                "one-document", first.Position, $"{Rule}. None of its {objects.Count} objects is one: {KindsOf(objects)}."),
+                "one-document", first.Position, $"{Rule}. None of its {objects.Count} objects has that kind: {KindsOf(objects)}."),
         };
     }
 
@@ -42,7 +42,7 @@ internal sealed record ResourceChoice(DocumentMapping? Cluster, IReadOnlyList<Fi
         _ => [document],
     };
 
-    // An object with a misspelt or missing kind counts, so that this mistake is reported together with all others.
+    // An object with a misspelt or missing kind counts, so that this error is reported together with all others.
     private static bool IsCluster(DocumentMapping document) => (TextOf(document, "kind"), TextOf(document, "apiVersion")) switch
     {
         ({ } kind, _) => WordSuggestion.FindNearest(kind, [PaxosCluster.KindName]) is not null,
@@ -60,14 +60,14 @@ internal sealed record ResourceChoice(DocumentMapping? Cluster, IReadOnlyList<Fi
     private static Finding[] WarnOfIgnored(IReadOnlyList<DocumentNode> others) => others.Count == 0 ? [] :
     [
         new Finding(
-            Severity.Warning, "one-document", "", $"Only the PaxosCluster is read. What stands beside it is not: {KindsOf(others)}.")
+            Severity.Warning, "one-document", "", $"Only the PaxosCluster is read. The other objects are ignored: {KindsOf(others)}.")
         {
             Position = others[0].Position,
         },
     ];
 
     private static string KindsOf(IEnumerable<DocumentNode> objects) =>
-        string.Join(", ", objects.Select(one => TextOf(one as DocumentMapping, "kind") ?? "something without a kind").Distinct());
+        string.Join(", ", objects.Select(one => TextOf(one as DocumentMapping, "kind") ?? "an object without a kind").Distinct());
 
     private static string NameOf(DocumentMapping cluster) =>
         $"'{TextOf(cluster.Find("metadata") as DocumentMapping, "name")}' on line {cluster.Position.Line}";

@@ -10,18 +10,19 @@ public sealed record AuthSpec
     internal const string NamePattern = "^[A-Za-z0-9][-._@:A-Za-z0-9]{0,63}$";
     internal const string NameText = "a name of 1 to 64 letters, digits, '-', '.', '_', '@' and ':'";
 
-    [Field("Whether every call needs a user with the right to it. Needs spec.tls.")]
+    [Field("Enables authentication and role-based access control. Requires spec.tls.")]
     public bool Enabled { get; init; }
 
-    [Field("Whether etcd's member list needs no login, for clients such as Patroni up to 4.1.0. Nodes from 0.5.0 on.")]
+    [Field(
+        "Allows etcd's MemberList call without authentication, for clients such as Patroni up to 4.1.0. Requires version 0.5.0 or later.")]
     public bool? AnonymousMemberList { get; init; }
 
-    [Field("Roles that are kept as they are listed here. Other roles are left alone.", Key = "name", ItemsMax = 64)]
+    [Field("Roles to create and keep in sync with this list. Other roles are not changed.", Key = "name", ItemsMax = 64)]
     public IReadOnlyList<AuthRole> Roles { get; init; } = [];
 
     [Field(
-        "Users that are kept as they are listed here; other users are left alone. In Kubernetes the Secret CLUSTER-user-NAME has all "
-            + "that an application needs to connect as the user.",
+        "Users to create and keep in sync with this list. Other users are not changed. On Kubernetes, the Secret CLUSTER-user-NAME "
+            + "contains everything that an application needs to connect as the user.",
         Key = "name",
         ItemsMax = 64)]
     public IReadOnlyList<AuthUser> Users { get; init; } = [];
@@ -38,24 +39,24 @@ public sealed record AuthRole
     [Required]
     public string Name { get; init; } = "";
 
-    [Field("All that the role may do.", ItemsMax = 64)]
+    [Field("The complete list of the role's permissions.", ItemsMax = 64)]
     public IReadOnlyList<PermissionSpec> Permissions { get; init; } = [];
 }
 
 public sealed record PermissionSpec
 {
-    [Field("What may be done with the keys.")]
+    [Field("The type of access to the keys.")]
     [Required]
     public KeyAccess Access { get; init; }
 
     [Field(
-        "All keys that begin with this; every key if it is empty. Either this or key.",
+        "A key prefix; the empty prefix matches every key. Set either prefix or key.",
         Pattern = "^.*$",
-        PatternText = "a text of one line",
+        PatternText = "a single-line string",
         LengthMax = 1024)]
     public string? Prefix { get; init; }
 
-    [Field("A single key. Either this or prefix.", Pattern = "^.+$", PatternText = "a text of one line, not empty", LengthMax = 1024)]
+    [Field("A single key. Set either prefix or key.", Pattern = "^.+$", PatternText = "a non-empty single-line string", LengthMax = 1024)]
     public string? Key { get; init; }
 }
 
@@ -73,16 +74,18 @@ public sealed record AuthUser
     [Required]
     public string Name { get; init; } = "";
 
-    [Field("All roles of the user: listed ones, or root.", Pattern = AuthSpec.NamePattern, PatternText = AuthSpec.NameText, ItemsMax = 32)]
+    [Field("The complete list of the user's roles: root, or names from "
+        + "spec.auth.roles.", Pattern = AuthSpec.NamePattern, PatternText = AuthSpec.NameText, ItemsMax = 32)]
     public IReadOnlyList<string> Roles { get; init; } = [];
 
-    [Field("Where the user's password is; a change is applied. Without this and without certificate, a password is generated.")]
+    [Field(
+        "The Secret with the user's password. Changes to it are applied. If neither this nor certificate is set, a password is generated.")]
     public SecretKeyReference? PasswordSecret { get; init; }
 
     [Field("Whether the user gets a client certificate, which needs no password.")]
     public bool Certificate { get; init; }
 
-    [Field("Absent deletes the user and its Secret; removing the entry alone would leave both. Present where it is not given.")]
+    [Field("Absent deletes the user and its Secret; only removing the entry keeps both. Defaults to Present.")]
     public UserPresence? Ensure { get; init; }
 
     /// <summary>Whether the user logs in with a given or a generated password.</summary>
@@ -101,6 +104,6 @@ public sealed record SecretKeyReference
     [Required]
     public string Name { get; init; } = "";
 
-    [Field("The key in it.", Pattern = "^[-._A-Za-z0-9]{1,253}$", PatternText = "a key of letters, digits, '-', '.' and '_'")]
+    [Field("The key within the Secret.", Pattern = "^[-._A-Za-z0-9]{1,253}$", PatternText = "a key of letters, digits, '-', '.' and '_'")]
     public string Key { get; init; } = ClusterSecrets.PasswordKey;
 }

@@ -6,7 +6,7 @@ public sealed record BackupSpec
 {
     public const string Never = "never";
 
-    // The five fields of a schedule, each with its range: a list of values and ranges, with or without a step.
+    // Matches the five fields of a cron schedule. Each is a list of values and ranges, with an optional step.
     private const string Step = "(/[1-9][0-9]*)?";
     private const string Minute = "[0-5]?[0-9]";
     private const string Hour = "([01]?[0-9]|2[0-3])";
@@ -19,28 +19,29 @@ public sealed record BackupSpec
         + $"(([*]|{Month}(-{Month})?){Step},)*([*]|{Month}(-{Month})?){Step} "
         + $"(([*]|{Weekday}(-{Weekday})?){Step},)*(([*]|{Weekday}(-{Weekday})?){Step}|7)";
 
-    [Field("Where the archive is. Several clusters may share one.")]
+    [Field("The location of the backup archive. Several clusters may share one.")]
     [Required]
     public DestinationSpec Destination { get; init; } = new();
 
     [Field(
-        "How far back a restore reaches; the two newest backups always stay.",
+        "The retention period for point-in-time recovery. The two newest backups are always kept.",
         Pattern = "^[1-9][0-9]{0,3}[dh]$",
         PatternText = "whole days or hours, such as 14d or 36h",
         LengthMax = 5)]
     public string Keep { get; init; } = "14d";
 
-    [Field("How often the log is uploaded; so much is lost when every disk is.", Unit = "seconds", Minimum = 1, Maximum = 3_600)]
+    [Field("How often the log is uploaded. This is the RPO: the span of writes that is lost if all disks are "
+        + "lost.", Unit = "seconds", Minimum = 1, Maximum = 3_600)]
     public int IntervalSeconds { get; init; } = 10;
 
     [Field(
-        "A Secret with the keys that encrypt the archive, one on each line; in Kubernetes under the name keys. Keep a copy elsewhere.",
+        "A Secret with the archive's encryption keys, one per line; on Kubernetes in the entry named keys. Keep a copy elsewhere.",
         Pattern = TextPatterns.ObjectPattern,
         PatternText = TextPatterns.ObjectText)]
     public string? EncryptionSecret { get; init; }
 
     [Field(
-        "When a Job verifies the archive, in Kubernetes.",
+        "The schedule of the CronJob that verifies the archive. Kubernetes only.",
         Pattern = $"^(never|@(hourly|daily|weekly|monthly)|{Schedule})$",
         PatternText = "never, or a CronJob's schedule such as @daily or 0 3 * * 0 (minute 0-59, hour 0-23, day, month, weekday 0-6)",
         LengthMax = 100)]
@@ -49,10 +50,10 @@ public sealed record BackupSpec
 
 public sealed record DestinationSpec
 {
-    [Field("A bucket of S3, or of a store that speaks its protocol. Either this or volume.")]
+    [Field("A bucket in S3 or an S3-compatible store. Set either s3 or volume.")]
     public S3Spec? S3 { get; init; }
 
-    [Field("A claim that all learners can mount at once, in Kubernetes. Either this or s3.")]
+    [Field("A PersistentVolumeClaim that all learners can mount at once. Kubernetes only. Set either s3 or volume.")]
     public VolumeSpec? Volume { get; init; }
 }
 
@@ -62,31 +63,34 @@ public sealed record S3Spec
     [Required]
     public string Bucket { get; init; } = "";
 
-    [Field("The beginning of all names in it.", Pattern = "^[-._/A-Za-z0-9]{0,200}$", PatternText = "letters, digits, '-', '.', '_', '/'")]
+    [Field("The prefix of all object names in the "
+        + "bucket.", Pattern = "^[-._/A-Za-z0-9]{0,200}$", PatternText = "letters, digits, '-', '.', '_', '/'")]
     public string? Prefix { get; init; }
 
     [Field(
-        "The server; Amazon S3 where it is not given.",
+        "The S3 endpoint. Defaults to Amazon S3.",
         Pattern = "^(https?://[-.:A-Za-z0-9\\[\\]]{1,260}/?)?$",
         PatternText = "a URL such as https://s3.example.com:9000")]
     public string? Endpoint { get; init; }
 
-    [Field("The region; us-east-1 where it is not given.", Pattern = "^[-A-Za-z0-9]{0,64}$", PatternText = "a region such as eu-west-1")]
+    [Field("The region. Defaults to us-east-1.", Pattern = "^[-A-Za-z0-9]{0,64}$", PatternText = "a region such as eu-west-1")]
     public string? Region { get; init; }
 
     [Field(
-        "A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; in Swarm as lines NAME=VALUE. Without one the pod's identity counts.",
+        "A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; in Swarm as lines NAME=VALUE. Without one the pod's cloud identity is "
+            + "used.",
         Pattern = TextPatterns.ObjectPattern,
         PatternText = TextPatterns.ObjectText)]
     public string? CredentialsSecret { get; init; }
 
     [Field(
-        "A Secret with the server's private CA as PEM; in Kubernetes under the name ca.crt. For nodes from 0.6.0 on.",
+        "A Secret with the server's private CA as PEM; in Kubernetes in the entry ca.crt. Requires version 0.6.0 or later.",
         Pattern = TextPatterns.ObjectPattern,
         PatternText = TextPatterns.ObjectText)]
     public string? CaSecret { get; init; }
 
-    [Field("Where a request names the bucket: Virtual in the host's name. Path where only an endpoint is given. For nodes from 0.6.0 on.")]
+    [Field("The S3 addressing style: Virtual puts the bucket in the host name, Path in the path. Defaults to Path if endpoint is set. "
+        + "Requires version 0.6.0 or later.")]
     public S3Addressing? Addressing { get; init; }
 }
 
@@ -105,32 +109,32 @@ public sealed record VolumeSpec
 
 public sealed record BootstrapSpec
 {
-    [Field("The archive, and the state in it. The newest one unless at, revision or name is given.")]
+    [Field("The archive to restore from, and the recovery target. Restores the latest state unless at, revision or name is set.")]
     [Required]
     public FromBackupSpec FromBackup { get; init; } = new();
 }
 
 public sealed record FromBackupSpec
 {
-    [Field("Where the archive is.")]
+    [Field("The location of the archive.")]
     [Required]
     public DestinationSpec Destination { get; init; } = new();
 
-    [Field("The Secret with its keys.", Pattern = TextPatterns.ObjectPattern, PatternText = TextPatterns.ObjectText)]
+    [Field("The Secret with the archive's encryption keys.", Pattern = TextPatterns.ObjectPattern, PatternText = TextPatterns.ObjectText)]
     public string? EncryptionSecret { get; init; }
 
-    [Field("Whether the cluster starts with an empty store if the archive is empty and no state of it is named. So one manifest serves "
-        + "the first day and a disaster. For nodes from 0.6.0 on.")]
+    [Field("Starts with an empty store if the archive is empty and no recovery target is set, so that one manifest works for both the "
+        + "first deployment and disaster recovery. Requires version 0.6.0 or later.")]
     public bool? AllowEmpty { get; init; }
 
     [Field(
-        "Whose state, where the archive has several clusters.",
+        "The ID of the cluster to restore, if the archive contains several.",
         Pattern = "^([0-9a-f]{16})?$",
         PatternText = "16 hexadecimal digits, in quotes")]
     public string? ClusterId { get; init; }
 
     [Field(
-        "Which history of that cluster, where it has several. For nodes from 0.6.0 on.",
+        "The timeline to restore, if that cluster has several. Requires version 0.6.0 or later.",
         Pattern = "^[0-9a-f]{8}$",
         PatternText = "8 hexadecimal digits, in quotes")]
     public string? Timeline { get; init; }
@@ -147,7 +151,7 @@ public sealed record FromBackupSpec
     public string? Revision { get; init; }
 
     [Field(
-        "A backup, as the column BACKUP of kubectl get paxosbackups has it.",
+        "The backup to restore, as shown in the BACKUP column of kubectl get paxosbackups.",
         Pattern = "^[0-9]{8}-[0-9]{6}-[0-9]{1,20}$",
         PatternText = "a backup's name, such as 20261218-060000-90000",
         LengthMax = 36)]

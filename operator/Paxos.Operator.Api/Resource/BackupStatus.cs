@@ -5,10 +5,10 @@ namespace Paxos.Operator.Api.Resource;
 /// <summary>The archive of a cluster. The times stay as they were last reported while no learner responds.</summary>
 public sealed record BackupStatus
 {
-    [Field("The earliest point in time of the newest window without a gap that can be restored. For nodes from 0.6.0 on.")]
+    [Field("The start of the newest continuous window for point-in-time recovery. Requires version 0.6.0 or later.")]
     public DateTimeOffset? RestorableFrom { get; init; }
 
-    [Field("The latest point in time of that window. It follows the archive within a minute or two. For nodes from 0.6.0 on.")]
+    [Field("The end of the recovery window. It lags the archive by up to two minutes. Requires version 0.6.0 or later.")]
     public DateTimeOffset? RestorableTo { get; init; }
 
     [Field("The time of the newest base backup.")]
@@ -17,7 +17,7 @@ public sealed record BackupStatus
     [Field("When the archive was last verified. The condition BackupVerified has the result.")]
     public DateTimeOffset? LastVerification { get; init; }
 
-    [Field("Since when the learners run without the archive, because its volume kept them from starting.")]
+    [Field("When archiving was suspended because the archive's volume prevented the learners from starting.")]
     public DateTimeOffset? SuspendedSince { get; init; }
 }
 
@@ -33,17 +33,18 @@ public sealed record RestoreStatus
     public const string Ignored = "Ignored";
 
     [Field(
-        "Final are Restored; Empty, where allowEmpty found an empty archive; and Ignored, where the store had data already.",
+        "The phase of the restore. The final phases are Restored, Empty (allowEmpty found an empty archive) and Ignored (the store already "
+            + "had data).",
         Values = [Pending, Restoring, Restored, Empty, Ignored])]
     public string Phase { get; init; } = Pending;
 
-    [Field("The archive, and after a # the recovery target, as spec.bootstrap gave them.")]
+    [Field("The restore source from spec.bootstrap: the archive's URL, then # and the recovery target.")]
     public string Source { get; init; } = "";
 
-    [Field("The id of the cluster whose data was restored. For nodes from 0.6.0 on.")]
+    [Field("The id of the cluster whose data was restored. Requires version 0.6.0 or later.")]
     public string? ClusterId { get; init; }
 
-    [Field("The last revision of that cluster that was restored. For nodes from 0.6.0 on.")]
+    [Field("The last revision of that cluster that was restored. Requires version 0.6.0 or later.")]
     public long? Revision { get; init; }
 
     [Field("When the operator saw the final phase.")]

@@ -6,7 +6,7 @@ namespace Paxos.Operator.Api.Resource;
 public sealed record ClusterSpec
 {
     [Field(
-        "The version of the nodes; the tag of the image.",
+        "The version of the nodes, which is also the image tag.",
         Pattern = "^[0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z]([-.0-9A-Za-z]*[0-9A-Za-z])?)?$",
         PatternText = "a version such as 0.1.0 or 1.2.0-rc.1, in quotes",
         LengthMax = TextPatterns.LabelLengthMax)]
@@ -16,54 +16,54 @@ public sealed record ClusterSpec
     [Field("The image of all nodes.")]
     public ImageSpec Image { get; init; } = new();
 
-    [Field("Separate, the default, runs each role in nodes of its own. Combined runs one, three or five nodes with all four roles, "
-        + "like the members of etcd; spec.acceptors describes them. It cannot be changed later. Combined needs nodes from 0.5.0 on.")]
+    [Field("Separate, the default, runs each role in nodes of its own. Combined runs one, three or five nodes with all four roles, like "
+        + "the members of etcd; spec.acceptors describes them. It cannot be changed later. Combined requires version 0.5.0 or later.")]
     public NodeLayout? Layout { get; init; }
 
-    [Field("The nodes that vote and keep the votes on disk. A majority of them must run. In the layout Combined they have all roles.")]
+    [Field("The nodes that vote and keep the votes on disk. A majority of them must run. In the Combined layout they have all roles.")]
     public AcceptorsSpec Acceptors { get; init; } = new();
 
-    [Field("The nodes that order the commands; one of them leads, the others stand by.")]
+    [Field("The nodes that order writes. One is the leader, and the others are standbys.")]
     public ProposersSpec Proposers { get; init; } = new();
 
-    [Field("The nodes that apply what is chosen and serve reads.")]
+    [Field("The nodes that apply committed writes to the store and serve reads.")]
     public LearnersSpec Learners { get; init; } = new();
 
     [Field("The nodes that applications connect to.")]
     public ClientsSpec Clients { get; init; } = new();
 
-    [Field("Encryption on all ports, and certificates by which nodes prove who they are. For nodes from 0.4.0 on.")]
+    [Field("TLS on all ports, with mutual TLS between nodes. Requires version 0.4.0 or later.")]
     public TlsSpec Tls { get; init; } = new();
 
-    [Field("Users and their rights. For nodes from 0.4.0 on.")]
+    [Field("Authentication, users and roles. Requires version 0.4.0 or later.")]
     public AuthSpec Auth { get; init; } = new();
 
     [Field(
-        "Limits for prefixes, so that one application cannot fill the store. Quotas that were set by hand are left alone. "
-            + "For nodes from 0.5.0 on.",
+        "Size limits for key prefixes, so that one application cannot fill the store. Quotas that were set manually are not changed. "
+            + "Requires version 0.5.0 or later.",
         Key = "prefix",
         ItemsMax = 256)]
     public IReadOnlyList<QuotaSpec> Quotas { get; init; } = [];
 
-    [Field("The archive, to which the learners upload backups and the log all the time. For nodes from 0.5.0 on.")]
+    [Field("Continuous archiving of base backups and the log, for point-in-time recovery. Requires version 0.5.0 or later.")]
     public BackupSpec? Backup { get; init; }
 
-    [Field("Restores a new cluster from an archive. A store that has data ignores it. For nodes from 0.5.0 on.")]
+    [Field("Restores a new cluster from an archive. Ignored if the store already has data. Requires version 0.5.0 or later.")]
     public BootstrapSpec? Bootstrap { get; init; }
 
-    [Field("Timings and sizes of agreement: the node's own settings.")]
+    [Field("Node settings for consensus and storage.")]
     public ConsensusSpec Consensus { get; init; } = new();
 
-    [Field("Timings of gossip, by which nodes find each other and notice the dead: the node's own settings.")]
+    [Field("Node settings for gossip, which discovers members and detects failures.")]
     public GossipSpec Gossip { get; init; } = new();
 
-    [Field("What the nodes log: the node's own settings.")]
+    [Field("Node settings for logging.")]
     public LoggingSpec Logging { get; init; } = new();
 
-    [Field("What the nodes' page shows: the node's own settings.")]
+    [Field("Node settings for the web UI.")]
     public PageSpec Page { get; init; } = new();
 
-    [Field("On which hosts the nodes run.")]
+    [Field("Controls which hosts the nodes run on.")]
     public PlacementSpec Placement { get; init; } = new();
 
     [Field(
@@ -75,26 +75,26 @@ public sealed record ClusterSpec
         ItemsMax = 9)]
     public IReadOnlyList<string> PreferredLeaders { get; init; } = [];
 
-    [Field("Ports that Swarm opens on its hosts. Not used by Kubernetes, where clients.service says how applications come in.")]
+    [Field("The ports that Swarm publishes on its hosts. On Kubernetes, use clients.service instead.")]
     public PublishSpec Publish { get; init; } = new();
 
-    [Field("What only Swarm has.")]
+    [Field("Settings that apply only to Docker Swarm.")]
     public SwarmSpec Swarm { get; init; } = new();
 
-    [Field("Who may connect to the nodes in Kubernetes. In Swarm the stack's own network keeps others out.")]
+    [Field("NetworkPolicies for the nodes. Kubernetes only; on Swarm, the stack's overlay network isolates them.")]
     public NetworkPolicySpec NetworkPolicy { get; init; } = new();
 
-    [Field("Which addresses the services have in Kubernetes.")]
+    [Field("The IP families of the Services. Kubernetes only.")]
     public NetworkSpec Network { get; init; } = new();
 
-    [Field("Who says under which user and group the pods run: Image for 10001, Platform where each namespace has its own, as on OpenShift. "
-        + "What the operator finds where it is not given.")]
+    [Field("How the pods get their user and group IDs: Image uses 10001; Platform lets the platform assign them, as OpenShift does. If "
+        + "unset, the operator detects it.")]
     public PodUser? PodUser { get; init; }
 
-    [Field("What the pods and containers of all nodes carry besides the tools' own labels.")]
+    [Field("Additions to the pods and containers of all nodes, such as labels and tolerations.")]
     public PodTemplateSpec PodTemplate { get; init; } = new();
 
-    [Field("Whether the operator only watches and changes nothing. Swarm has nothing that would have to be paused.")]
+    [Field("Pauses reconciliation: the operator updates the status but changes nothing else. No effect on Swarm.")]
     public bool Paused { get; init; }
 
     public bool IsCombined => Layout == NodeLayout.Combined;
@@ -122,12 +122,12 @@ public sealed record ImageSpec
     public string Repository { get; init; } = "";
 
     [Field(
-        "The digest of exactly one image; version must still say which it is.",
+        "Pins the image to a digest. spec.version must still match the image's version.",
         Pattern = "^sha256:[0-9a-f]{64}$",
         PatternText = "sha256: and 64 hexadecimal digits")]
     public string? Digest { get; init; }
 
-    [Field("When a host pulls the image.")]
+    [Field("The image pull policy.")]
     public PullPolicy PullPolicy { get; init; } = PullPolicy.IfNotPresent;
 
     [Field(
@@ -147,17 +147,18 @@ public enum PullPolicy
 
 public sealed record PlacementSpec
 {
-    [Field("Whether two acceptors may be on one host: Preferred spreads them where it can, Required leaves them waiting otherwise.")]
+    [Field("Anti-affinity between acceptors: Preferred uses different hosts if possible; Required leaves a pod Pending rather than share a "
+        + "host.")]
     public Spread AcceptorSpread { get; init; } = Spread.Preferred;
 
     [Field(
-        "The label of Kubernetes nodes that tells one failure domain from another.",
+        "The Kubernetes node label that identifies a failure domain.",
         Pattern = TextPatterns.KeyPattern,
         PatternText = TextPatterns.KeyText)]
     public string TopologyKey { get; init; } = "kubernetes.io/hostname";
 
-    [Field("Whether the nodes of each role are spread over zones (topology.kubernetes.io/zone), besides hosts: Preferred where it can be, "
-        + "Required leaves them waiting otherwise. Zones do not matter where it is not given.")]
+    [Field("Spreads each role's pods across zones (topology.kubernetes.io/zone): Preferred does so if possible; Required otherwise leaves "
+        + "pods Pending. If unset, zones are ignored.")]
     public Spread? ZoneSpread { get; init; }
 
     [Field(
@@ -168,8 +169,8 @@ public sealed record PlacementSpec
     public IReadOnlyDictionary<string, string> NodeSelector { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 
     [Field(
-        "The host of each acceptor, in their order; one for each. A disk stays on its host: in Kubernetes a changed entry moves the "
-            + "acceptor to a new disk.",
+        "One host for each acceptor, in order. Volumes stay on their host, so on Kubernetes changing an entry moves the acceptor to a new "
+            + "volume.",
         Pattern = TextPatterns.HostPattern,
         PatternText = TextPatterns.HostText,
         LengthMax = TextPatterns.HostLengthMax,
@@ -177,7 +178,7 @@ public sealed record PlacementSpec
     public IReadOnlyList<string> AcceptorNodes { get; init; } = [];
 
     [Field(
-        "The hosts of the learners, one for each; in Swarm in their order.",
+        "One host for each learner. On Swarm they are assigned in order.",
         Pattern = TextPatterns.HostPattern,
         PatternText = TextPatterns.HostText,
         LengthMax = TextPatterns.HostLengthMax,
@@ -185,13 +186,13 @@ public sealed record PlacementSpec
     public IReadOnlyList<string> LearnerNodes { get; init; } = [];
 }
 
-/// <summary>Whether nodes must be apart from each other.</summary>
+/// <summary>Whether nodes must run in different failure domains.</summary>
 public enum Spread
 {
-    /// <summary>Nodes are apart where the hosts allow it.</summary>
+    /// <summary>Nodes are spread if possible.</summary>
     Preferred,
 
-    /// <summary>A node waits until it can be apart.</summary>
+    /// <summary>A pod stays Pending rather than share a failure domain.</summary>
     Required,
 }
 
@@ -207,11 +208,11 @@ public enum PodUser
 
 public sealed record NetworkSpec
 {
-    [Field("Whether the services have addresses of one family or of both, IPv4 and IPv6. The cluster's own family where it is not given.")]
+    [Field("The Services' ipFamilyPolicy: single-stack or dual-stack. Defaults to the Kubernetes cluster's primary family only.")]
     public IPFamilyPolicy? IpFamilyPolicy { get; init; }
 
     [Field(
-        "The families of the services' addresses, the first one first. It cannot be changed later. The cluster's where it is not given.",
+        "The Services' IP families, primary first. It cannot be changed later. Defaults to those of the Kubernetes cluster.",
         Pattern = "^IPv[46]$",
         PatternText = "IPv4 or IPv6",
         ItemsMax = 2)]
@@ -228,6 +229,6 @@ public enum IPFamilyPolicy
 
 public sealed record NetworkPolicySpec
 {
-    [Field("Whether only the nodes themselves, the operator and applications get to the ports that are theirs.")]
+    [Field("Creates NetworkPolicies that let nodes, the operator and applications reach only the ports that each needs.")]
     public bool Enabled { get; init; } = true;
 }

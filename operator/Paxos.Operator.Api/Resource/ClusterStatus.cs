@@ -13,16 +13,16 @@ public sealed record ClusterStatus
     [Field("The generation of the spec that the operator has seen; -1 before it has seen any.")]
     public long ObservedGeneration { get; init; } = -1;
 
-    [Field("Which operator keeps this cluster. Another one that sees the resource leaves the cluster alone.")]
+    [Field("The operator installation that manages this cluster. Other installations do not change it.")]
     public string? KeptBy { get; init; }
 
-    [Field("The state in one word, for people; programs read conditions.")]
+    [Field("A one-word summary for people. Programs should read the conditions.")]
     public string? Phase { get; init; }
 
-    [Field("The id that the acceptors gave the cluster when they formed it: 16 hexadecimal digits. Written once.")]
+    [Field("The cluster ID, 16 hexadecimal digits. It is set once, when the cluster forms.")]
     public string? ClusterId { get; init; }
 
-    [Field("The timeline that the cluster writes in its archive: 8 hexadecimal digits. For nodes from 0.6.0 on.")]
+    [Field("The timeline that the cluster writes in its archive: 8 hexadecimal digits. Requires version 0.6.0 or later.")]
     public string? Timeline { get; init; }
 
     [Field("What can be restored from the archive. Absent without spec.backup.")]
@@ -31,16 +31,17 @@ public sealed record ClusterStatus
     [Field("What this cluster was restored from, or that spec.bootstrap was ignored. Absent if it never had spec.bootstrap.")]
     public RestoreStatus? Restore { get; init; }
 
-    [Field("Whether the acceptors have formed the cluster. From then on an empty disk only joins it, and never forms another.")]
+    [Field("Whether the cluster has been bootstrapped. After that, an acceptor with an empty disk can only join it, and never forms a new "
+        + "cluster.")]
     public bool? Initialized { get; init; }
 
-    [Field("The epoch of the acceptors' configuration.")]
+    [Field("The acceptor configuration's epoch, which increases with each membership change.")]
     public long? Epoch { get; init; }
 
     [Field("The leading proposer. Absent while none is known.")]
     public LeaderStatus? Leader { get; init; }
 
-    [Field("The version that runs and the one that is wanted.")]
+    [Field("The running and the desired version.")]
     public VersionStatus? Version { get; init; }
 
     [Field("The acceptors.")]
@@ -55,16 +56,16 @@ public sealed record ClusterStatus
     [Field("The client nodes.")]
     public RoleStatus? Clients { get; init; }
 
-    [Field("Every node that is wanted or there, by its name.", Key = "id", ItemsMax = 150)]
+    [Field("All desired or existing nodes, by name.", Key = "id", ItemsMax = 150)]
     public IReadOnlyList<MemberStatus> Members { get; init; } = [];
 
-    [Field("How many nodes have the wanted template, and why others are replaced. Absent when all have it.")]
+    [Field("The progress and reasons of a rolling update. Absent when all nodes are up to date.")]
     public RolloutStatus? Rollout { get; init; }
 
-    [Field("The nodes' health summary: whether the cluster serves, and what hinders it. Absent while no node responds.")]
+    [Field("The nodes' health summary: whether the cluster serves requests, and any problems. Absent while no node responds.")]
     public string? Service { get; init; }
 
-    [Field("Where applications reach the cluster.")]
+    [Field("The endpoints for applications.")]
     public EndpointsStatus? Endpoints { get; init; }
 
     [Field("Ready, QuorumAvailable and Degraded always; CertificatesValid with TLS; BackupHealthy and BackupVerified with an archive; "
@@ -77,7 +78,7 @@ public sealed record LeaderStatus
     [Field("The node's name.")]
     public string Name { get; init; } = "";
 
-    [Field("The ballot that it leads at: epoch, round and owner.")]
+    [Field("The leader's ballot (comparable to a Raft term): epoch, round and owner.")]
     public string Ballot { get; init; } = "";
 }
 
@@ -86,71 +87,71 @@ public sealed record VersionStatus
     [Field("The version that every node has; absent while they differ.")]
     public string? Current { get; init; }
 
-    [Field("The version that the spec wants.")]
+    [Field("The version in the spec.")]
     public string Target { get; init; } = "";
 }
 
 public record RoleStatus
 {
-    [Field("How many are wanted.")]
+    [Field("The desired number of nodes.")]
     public int Desired { get; init; }
 
-    [Field("How many pods are there.")]
+    [Field("The number of existing pods.")]
     public int Current { get; init; }
 
-    [Field("How many do their role's work, by their pod's probe and their own word.")]
+    [Field("The number of nodes that pass their readiness probe and report themselves ready.")]
     public int Ready { get; init; }
 
-    [Field("How many have the wanted template.")]
+    [Field("The number of nodes with the current pod template.")]
     public int Updated { get; init; }
 
-    [Field("Ready and wanted, such as 3/3.")]
+    [Field("Ready and desired, such as 3/3.")]
     public string Summary { get; init; } = "";
 }
 
 public sealed record AcceptorsStatus : RoleStatus
 {
-    [Field("How many vote: their pod runs and their disk is of this cluster.")]
+    [Field("The number of voting acceptors: their pod is running and their disk belongs to this cluster.")]
     public int Voting { get; init; }
 
-    [Field("The largest size that is claimed for a disk of theirs: spec.acceptors.storage.size can be taken back to it.", LengthMax = 32)]
+    [Field("The size of the largest acceptor claim. spec.acceptors.storage.size can be lowered to this value.", LengthMax = 32)]
     public string? Claimed { get; init; }
 
-    [Field("How many hosts may fail before those that vote are no majority.")]
+    [Field("How many hosts can fail without losing the quorum.")]
     public int FaultTolerance { get; init; }
 
-    [Field("The change of the acceptors that is under way or waits; absent when there is none.")]
+    [Field("The acceptor membership change that is pending or in progress, if any.")]
     public AcceptorChangeStatus? Change { get; init; }
 
-    [Field("Claims of former acceptors, which the cluster does not need and a person may delete; the first 32.", ItemsMax = 32)]
+    [Field("Unused claims of removed acceptors, which you can delete. At most 32 are listed.", ItemsMax = 32)]
     public IReadOnlyList<string>? RetiredClaims { get; init; }
 }
 
-/// <summary>The progress of a change of the acceptors.</summary>
+/// <summary>The progress of a membership change.</summary>
 public sealed record AcceptorChangeStatus
 {
-    [Field("Preparing until the leader is asked; then Proposed, Decided, Switched, Started and Complete.")]
+    [Field("Preparing until the change is sent to the leader; then Proposed, Decided, Switched, Started and Complete.")]
     public string Phase { get; init; } = "";
 
-    [Field("The acceptors afterwards.", ItemsMax = 64)]
+    [Field("The acceptors after the change.", ItemsMax = 64)]
     public IReadOnlyList<string> Target { get; init; } = [];
 
-    [Field("What it waits for; absent when nothing hinders it.")]
+    [Field("What the rolling update is waiting for, if anything.")]
     public string? Waiting { get; init; }
 }
 
 public sealed record LearnersStatus : RoleStatus
 {
-    [Field("How many slots the last of the ready ones is behind; absent while unknown.")]
+    [Field("How many log slots the slowest ready learner lags behind; absent while unknown.")]
     public long? LagMax { get; init; }
 
-    [Field("The largest size that is claimed for a disk of theirs: spec.learners.storage.size can be taken back to it.", LengthMax = 32)]
+    [Field("The size of the largest learner claim. spec.learners.storage.size can be lowered to this value.", LengthMax = 32)]
     public string? Claimed { get; init; }
 
-    [Field("Claims of former learners, which the cluster does not need and a person may delete; the first 32.", ItemsMax = 32)]
+    [Field("Unused claims of removed learners, which you can delete. At most 32 are listed.", ItemsMax = 32)]
     public IReadOnlyList<string>? RetiredClaims { get; init; }
 
-    [Field("The labels of their pods, for the scale subresource.")]
+    [Field("The label selector of the learner pods, for the scale subresource.")]
     public string Selector { get; init; } = "";
 }
 
@@ -161,62 +162,62 @@ public sealed record MemberStatus
     [Required]
     public string Id { get; init; } = "";
 
-    [Field("The node's role. In the layout Combined it is acceptor, and the node has the other roles too.")]
+    [Field("The node's role. In the Combined layout it is acceptor, and the node has the other roles too.")]
     public string Role { get; init; } = "";
 
     [Field("The pod's name.")]
     public string Pod { get; init; } = "";
 
-    [Field("The Kubernetes node that the pod is on; absent before it has one.")]
+    [Field("The Kubernetes node that runs the pod; absent until it is scheduled.")]
     public string? Node { get; init; }
 
-    [Field("The claim of its disk; absent where it has none.")]
+    [Field("The node's PersistentVolumeClaim, if it has one.")]
     public string? Claim { get; init; }
 
-    [Field("The uid of the claim. Another one under the same name is another disk.")]
+    [Field("The claim's UID, which reveals a claim that was recreated under the same name.")]
     public string? ClaimUid { get; init; }
 
-    [Field("The identity that the node has on its disk; absent where it has none or is not heard.")]
+    [Field("The ID stored on the node's disk; absent if the node has no disk or does not respond.")]
     public string? DiskId { get; init; }
 
-    [Field("What the node says of itself, such as Ready or CatchingUp; what its pod says where it is not heard.")]
+    [Field("The state that the node reports, such as Ready or CatchingUp, or the pod's state if the node does not respond.")]
     public string State { get; init; } = "";
 
-    [Field("What it waits for; absent when nothing hinders it.")]
+    [Field("What the rolling update is waiting for, if anything.")]
     public string? Reason { get; init; }
 
-    [Field("Whether it does its role's work.")]
+    [Field("Whether the node is ready.")]
     public bool Ready { get; init; }
 
-    [Field("Whether its pod has the wanted template.")]
+    [Field("Whether the node's pod has the current template.")]
     public bool Updated { get; init; }
 
-    [Field("The program's version; absent while it is not heard.")]
+    [Field("The node's version; absent while it does not respond.")]
     public string? Version { get; init; }
 
-    [Field("How many chosen slots it has not applied yet; only learners.")]
+    [Field("How many committed log slots the node has not applied yet. Learners only.")]
     public long? Lag { get; init; }
 
-    [Field("Since when an acceptor's host seems lost; spec.acceptors.onDataLoss.nodeLossDelay counts from then.")]
+    [Field("When the acceptor's host first appeared lost. spec.acceptors.onDataLoss.nodeLossDelay starts then.")]
     public DateTimeOffset? SilentSince { get; init; }
 
-    [Field("Since when it is not ready or does not respond to the operator, although its pod is ready.")]
+    [Field("When the node became unready or stopped responding to the operator, although its pod is Ready.")]
     public DateTimeOffset? UnreadySince { get; init; }
 }
 
 /// <summary>The progress of a rolling update.</summary>
 public sealed record RolloutStatus
 {
-    [Field("How many nodes have the wanted template.")]
+    [Field("The number of nodes with the current pod template.")]
     public int Updated { get; init; }
 
-    [Field("How many nodes there are.")]
+    [Field("The total number of nodes.")]
     public int Total { get; init; }
 
-    [Field("Why the others are to be replaced.", ItemsMax = 8)]
+    [Field("Why the outdated pods must be replaced.", ItemsMax = 8)]
     public IReadOnlyList<string> Reasons { get; init; } = ImmutableArray<string>.Empty;
 
-    [Field("What it waits for; absent when nothing hinders it.")]
+    [Field("What the rolling update is waiting for, if anything.")]
     public string? Waiting { get; init; }
 }
 
@@ -229,23 +230,23 @@ public sealed record EndpointsStatus
 /// <summary>A condition, as in other resources of Kubernetes.</summary>
 public sealed record StatusCondition
 {
-    [Field("What it is about.")]
+    [Field("The type of the condition.")]
     [Required]
     public string Type { get; init; } = "";
 
-    [Field("Whether it is so.", Values = ["True", "False", "Unknown"])]
+    [Field("The status of the condition.", Values = ["True", "False", "Unknown"])]
     [Required]
     public string Status { get; init; } = "";
 
-    [Field("Why, in one word for programs.")]
+    [Field("A machine-readable reason in CamelCase.")]
     public string Reason { get; init; } = "";
 
-    [Field("Why, for people, with the next step where one is needed.")]
+    [Field("A human-readable explanation, with the next step if one is needed.")]
     public string Message { get; init; } = "";
 
-    [Field("The generation of the spec that it was found for.")]
+    [Field("The metadata.generation that the condition is based on.")]
     public long ObservedGeneration { get; init; }
 
-    [Field("When its status changed last.")]
+    [Field("When the condition's status last changed.")]
     public DateTimeOffset LastTransitionTime { get; init; }
 }

@@ -2,14 +2,14 @@ using Paxos.Operator.Api.Schema;
 
 namespace Paxos.Operator.Api.Resource;
 
-/// <summary>A backup in a cluster's archive: one that a user asks for, or one that the learners have made by themselves.</summary>
+/// <summary>A backup in a cluster's archive: one that a user requests, or an automatic one.</summary>
 public sealed record PaxosBackup(string Name, PaxosBackupSpec Spec, PaxosBackupStatus Status)
 {
     public const string KindName = "PaxosBackup";
 
     public const string Plural = "paxosbackups";
 
-    /// <summary>On a resource that the operator has made, the backup that it stands for.</summary>
+    /// <summary>The label with the backup's name, on resources that the operator creates for automatic backups.</summary>
     public const string ScheduledLabel = $"{ClusterLabels.Prefix}scheduled";
 
     /// <summary>The value of <see cref="ScheduledLabel"/>; null for a user's resource.</summary>
@@ -26,7 +26,8 @@ public sealed record PaxosBackupSpec
     [Required]
     public string Cluster { get; init; } = "";
 
-    [Field("A backup outlives its resource, until the cluster's spec.backup.keep has passed: later restores need it.", Values = ["Retain"])]
+    [Field("Deleting this resource keeps the backup until the cluster's spec.backup.keep has passed, because point-in-time recovery needs "
+        + "it.", Values = ["Retain"])]
     public string DeletionPolicy { get; init; } = "Retain";
 }
 
@@ -38,31 +39,32 @@ public sealed record PaxosBackupStatus
     public const string Expired = "Expired";
     public const string Failed = "Failed";
 
-    [Field("Expired once the archive has deleted it. Failed is final.", Values = [Pending, Running, Completed, Expired, Failed])]
+    [Field("The backup's phase. Expired means that retention has deleted it from the archive. Failed is "
+        + "final.", Values = [Pending, Running, Completed, Expired, Failed])]
     public string? Phase { get; init; }
 
-    [Field("What it waits for, or why it failed.")]
+    [Field("Why the backup is waiting or has failed.")]
     public string? Message { get; init; }
 
-    [Field("Its name in the archive, for spec.bootstrap.fromBackup.name.")]
+    [Field("The backup's name in the archive, for spec.bootstrap.fromBackup.name.")]
     public string? Backup { get; init; }
 
-    [Field("The id of the cluster that made it.")]
+    [Field("The ID of the cluster that was backed up.")]
     public string? ClusterId { get; init; }
 
-    [Field("The last slot in it; while it runs, the least.")]
+    [Field("The last log slot in the backup. While it is running, the lowest slot that it must include.")]
     public long? Slot { get; init; }
 
     [Field("The store's revision.")]
     public long? Revision { get; init; }
 
-    [Field("When this state was the store's.")]
+    [Field("The point in time that the backup represents.")]
     public DateTimeOffset? Date { get; init; }
 
-    [Field("Its size before compression.", Unit = "bytes")]
+    [Field("The backup's uncompressed size.", Unit = "bytes")]
     public long? Bytes { get; init; }
 
-    [Field("When it was last verified with success.")]
+    [Field("When the backup last passed verification.")]
     public DateTimeOffset? Verified { get; init; }
 
     [Field("Complete and Failed, as in a Job, and Progressing until one of them is true.", Key = "type", ItemsMax = 8)]

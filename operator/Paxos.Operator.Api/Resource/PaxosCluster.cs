@@ -30,10 +30,10 @@ public sealed record PaxosCluster
     [Required]
     public string Kind { get; init; } = KindName;
 
-    [Field("What the resource is called.")]
+    [Field("The resource's name, namespace, labels and annotations.")]
     public ClusterMetadata Metadata { get; init; } = new();
 
-    [Field("The cluster that is wanted.")]
+    [Field("The cluster's desired state.")]
     public ClusterSpec Spec { get; init; } = new();
 
     /// <summary>The status, which only the operator writes. A resource that was read from a file has none.</summary>
@@ -73,7 +73,7 @@ public sealed record ClusterMetadata
     /// <summary>Set by the API server, as all properties below. Empty in a resource that was read from a file.</summary>
     public string Uid { get; init; } = "";
 
-    /// <summary>The number of the spec's version, from 1.</summary>
+    /// <summary>The spec's generation, starting at 1.</summary>
     public long Generation { get; init; }
 
     public string ResourceVersion { get; init; } = "";

@@ -18,28 +18,29 @@ public record PodTemplateSpec
     [Field("Annotations of every pod.", ItemsMax = 32)]
     public IReadOnlyDictionary<string, string> Annotations { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 
-    [Field("Taints of hosts that do not keep the pods away, as in a pod's spec.tolerations.")]
+    [Field("The pods' tolerations, as in a pod's spec.tolerations.")]
     public PodPart? Tolerations { get; init; }
 
     [Field(
-        "The priority class of the pods: which others give way when hosts are full.",
+        "The pods' PriorityClass.",
         Pattern = TextPatterns.HostPattern,
         PatternText = "the name of a priority class")]
     public string? PriorityClassName { get; init; }
 
-    [Field("Which hosts and neighbours the pods want, as in a pod's spec.affinity, besides what spec.placement says.")]
+    [Field("Affinity rules, as in a pod's spec.affinity. They are added to those from spec.placement.")]
     public PodPart? Affinity { get; init; }
 
-    [Field("Users, groups and profiles of the pods, as in a pod's spec.securityContext. What it names takes the place of the operator's.")]
+    [Field("The pods' security context, as in a pod's spec.securityContext. Fields set here override the operator's defaults.")]
     public PodPart? SecurityContext { get; init; }
 
-    [Field("More variables of the node's container, as in a pod's containers. Those that begin with PAXOS_ are fields of this resource.")]
+    [Field("Additional environment variables for the node's container. Names starting with PAXOS_ are reserved; use this resource's fields "
+        + "instead.")]
     public PodPart? Env { get; init; }
 
-    [Field("More volumes of the pods, as in a pod's spec.volumes.")]
+    [Field("Additional volumes for the pods, as in a pod's spec.volumes.")]
     public PodPart? Volumes { get; init; }
 
-    [Field("Where the node's container has those volumes, as in a pod's containers.")]
+    [Field("Additional volume mounts for the node's container.")]
     public PodPart? VolumeMounts { get; init; }
 }
 

@@ -7,46 +7,48 @@ namespace Paxos.Operator.Api.Resource;
 /// <summary>The fields that all roles have.</summary>
 public abstract record RoleSpec
 {
-    [Field("Processor and memory of each of these nodes.")]
+    [Field("CPU and memory for each node of this role.")]
     public ResourcesSpec Resources { get; init; } = new();
 
-    [Field("What the pods of this role carry besides spec.podTemplate. Where both say something by the same name, this counts.")]
+    [Field("Additions to this role's pods. They override entries of the same name in spec.podTemplate.")]
     public RolePodTemplateSpec PodTemplate { get; init; } = new();
 }
 
 public sealed record ProposersSpec : RoleSpec
 {
-    [Field("How many there are. One leads; each further one survives the loss of a leader.", Minimum = 1, Maximum = 9)]
+    [Field("The number of proposers. One is the leader, and the others take over if it fails.", Minimum = 1, Maximum = 9)]
     public int Replicas { get; init; } = 2;
 }
 
 public sealed record AcceptorsSpec : RoleSpec
 {
     [Field(
-        "How many vote. Odd: 3 survive one failure, 5 survive two. With nodes from 0.3.0 on it can change while the cluster serves.",
+        "The number of acceptors (voting members). Use an odd number: 3 tolerate one failure, 5 tolerate two. Since version 0.3.0 it can "
+            + "be changed online.",
         Minimum = 1,
         Maximum = 9)]
     public int Replicas { get; init; } = 3;
 
-    [Field("Takes an even number of acceptors, which survives no more failures than one fewer.")]
+    [Field("Allows an even number of acceptors, although 4 tolerate no more failures than 3.")]
     public bool AllowEven { get; init; }
 
-    [Field("The disk of each acceptor: its votes, and in the layout Combined the store. A majority must never be lost at once.")]
+    [Field("Each acceptor's volume, which holds its votes, and in the Combined layout also the store. A majority of these volumes must "
+        + "survive.")]
     public AcceptorStorageSpec Storage { get; init; } = new();
 
-    [Field("What the operator does when an acceptor's disk or host is lost. For nodes from 0.3.0 on. Not used by Swarm.")]
+    [Field("What the operator does when an acceptor's disk or host is lost. Requires version 0.3.0 or later. Not used by Swarm.")]
     public DataLossSpec OnDataLoss { get; init; } = new();
 }
 
 public sealed record DataLossSpec
 {
-    [Field("Replace makes a new disk for a lost claim, a quarantined disk or a lost host. Wait only reports the loss.")]
+    [Field("Replace creates a new volume after a lost claim, a quarantined disk or a lost host. Wait only reports the loss.")]
     public DataLossPolicy Policy { get; init; } = DataLossPolicy.Replace;
 
     [Field(
-        "How long an acceptor may be silent, or without a host for its volume, before one on another host takes its place.",
+        "How long an acceptor may be unreachable, or unschedulable with its volume, before it is replaced on another host.",
         Pattern = "^([1-9][0-9]{1,4}s|[1-9][0-9]{0,3}[mh])$",
-        PatternText = "a time of at least 10s with one unit, such as 20s, 5m or 1h",
+        PatternText = "a duration of at least 10s with one unit, such as 20s, 5m or 1h",
         LengthMax = 6)]
     public string NodeLossDelay { get; init; } = "20s";
 
@@ -63,32 +65,33 @@ public enum DataLossPolicy
 
 public sealed record LearnersSpec : RoleSpec
 {
-    [Field("How many there are. More learners serve more reads; the leader sends each of them everything.", Minimum = 1, Maximum = 32)]
+    [Field("The number of learners. More learners serve more reads, but the leader sends every write to each of "
+        + "them.", Minimum = 1, Maximum = 32)]
     public int Replicas { get; init; } = 2;
 
-    [Field("The disk of each learner: its log and its snapshots. A lost one is filled again by the other learners.")]
+    [Field("Each learner's volume, which holds its log and snapshots. A lost volume is rebuilt from the other learners.")]
     public LearnerStorageSpec Storage { get; init; } = new();
 
-    [Field("The service account of the learners and of the Job that verifies, by which a cloud lets them reach the archive.")]
+    [Field("The ServiceAccount of the learners and the verification Job, for access to the archive through a cloud identity.")]
     public ServiceAccountSpec? ServiceAccount { get; init; }
 }
 
 public sealed record ServiceAccountSpec
 {
     [Field(
-        "An account that exists. Without it the operator makes one, CLUSTER-learner.",
+        "An existing ServiceAccount. If unset, the operator creates CLUSTER-learner.",
         Pattern = TextPatterns.ObjectPattern,
         PatternText = TextPatterns.ObjectText,
         LengthMax = 253)]
     public string? Name { get; init; }
 
-    [Field("Annotations of the account that the operator makes, such as eks.amazonaws.com/role-arn.", ItemsMax = 32)]
+    [Field("Annotations of the ServiceAccount that the operator creates, such as eks.amazonaws.com/role-arn.", ItemsMax = 32)]
     public IReadOnlyDictionary<string, string> Annotations { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 }
 
 public sealed record ClientsSpec : RoleSpec
 {
-    [Field("How many there are. Each takes thousands of connections.", Minimum = 1, Maximum = 100)]
+    [Field("The number of client nodes. Each handles thousands of connections.", Minimum = 1, Maximum = 100)]
     public int Replicas { get; init; } = 2;
 
     [Field(
@@ -98,7 +101,7 @@ public sealed record ClientsSpec : RoleSpec
         Maximum = 300)]
     public int StopDelaySeconds { get; init; } = 5;
 
-    [Field("The Kubernetes service in front of the client nodes. In Swarm publish says how applications come in.")]
+    [Field("The Kubernetes Service in front of the client nodes. On Swarm, use spec.publish instead.")]
     public ClientServiceSpec Service { get; init; } = new();
 }
 
@@ -107,25 +110,25 @@ public sealed record ClientServiceSpec
     [Field("The service's type.")]
     public ServiceType Type { get; init; } = ServiceType.ClusterIP;
 
-    [Field("Annotations of the service, such as a cloud's load balancer reads.", ItemsMax = 64)]
+    [Field("Annotations of the Service, for example to configure a cloud load balancer.", ItemsMax = 64)]
     public IReadOnlyDictionary<string, string> Annotations { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 
     [Field(
-        "Which of several makers of load balancers makes this one. Only with the type LoadBalancer; it cannot be changed later.",
+        "The Service's loadBalancerClass. Only for type LoadBalancer; it cannot be changed later.",
         Pattern = TextPatterns.KeyPattern,
         PatternText = "a load balancer class, such as service.k8s.aws/nlb")]
     public string? LoadBalancerClass { get; init; }
 
     [Field(
-        "The only networks from which the load balancer takes connections; all where it is not given. Only with the type LoadBalancer.",
+        "The CIDR ranges that may connect to the load balancer; all if unset. Only for type LoadBalancer.",
         Pattern = "^[0-9a-fA-F.:]+/[0-9]{1,3}$",
         PatternText = "a network such as 10.0.0.0/8 or fd00::/8",
         LengthMax = 43,
         ItemsMax = 64)]
     public IReadOnlyList<string> LoadBalancerSourceRanges { get; init; } = [];
 
-    [Field("Where a host sends connections from outside: Cluster takes any client node; Local takes one on that host only, and keeps the "
-        + "application's address. Not with the type ClusterIP.")]
+    [Field("The Service's externalTrafficPolicy: Cluster routes to any client node; Local routes only within the host and preserves the "
+        + "source IP. Not for type ClusterIP.")]
     public TrafficPolicy? ExternalTrafficPolicy { get; init; }
 
     [Field(
@@ -154,24 +157,24 @@ public enum TrafficPolicy
 public abstract record StorageSpec
 {
     [Field(
-        "The Kubernetes storage class; the cluster's default class where it is not given.",
+        "The Kubernetes storage class. Defaults to the cluster's default class.",
         Pattern = TextPatterns.HostPattern,
         PatternText = "the name of a storage class")]
     public string? StorageClassName { get; init; }
 
     [Field(
-        "The size up to which the operator expands a volume that is filling up. The storage class must allow expansion. Volumes keep "
-            + "their size where it is not given. For nodes from 0.6.0 on.",
+        "The size up to which the operator expands a volume that is filling up. The storage class must allow expansion. Volumes keep their "
+            + "size if unset. Requires version 0.6.0 or later.",
         Unit = "bytes")]
     public Quantity? MaxSize { get; init; }
 
-    [Field("What becomes of the disks when the resource is deleted. Re-creating the resource finds retained ones again.")]
+    [Field("What happens to the claims when the resource is deleted. A recreated resource reuses retained claims.")]
     public ReclaimPolicy ReclaimPolicy { get; init; } = ReclaimPolicy.Retain;
 }
 
 public sealed record AcceptorStorageSpec : StorageSpec
 {
-    [Field("The size of each acceptor's disk. It can grow and never shrinks, so there is no default.", Unit = "bytes")]
+    [Field("The size of each acceptor's volume. It can be increased but never decreased, so there is no default.", Unit = "bytes")]
     [Required]
     public Quantity? Size { get; init; }
 }
@@ -179,7 +182,8 @@ public sealed record AcceptorStorageSpec : StorageSpec
 public sealed record LearnerStorageSpec : StorageSpec
 {
     [Field(
-        "The size of each learner's disk: two snapshots of the store, and the log after them. It can grow and never shrinks.",
+        "The size of each learner's volume, which must hold two snapshots of the store and the log after them. It can be increased but "
+            + "never decreased.",
         Unit = "bytes")]
     public Quantity Size { get; init; } = Quantity.Parse("10Gi");
 }
@@ -193,10 +197,10 @@ public enum ReclaimPolicy
 
 public sealed record ResourcesSpec
 {
-    [Field("What is reserved for the node on its host.")]
+    [Field("The node's resource requests.")]
     public ResourceRequests Requests { get; init; } = new();
 
-    [Field("The most that the node gets. Without it a node takes what its host has.")]
+    [Field("The node's resource limits. Without them, a node can use all of its host's resources.")]
     public ResourceLimits Limits { get; init; } = new();
 }
 
@@ -214,6 +218,7 @@ public sealed record ResourceLimits
     [Field("Processor time.", Unit = "cores")]
     public Quantity? Cpu { get; init; }
 
-    [Field("Memory; a node keeps within it. A learner holds keys and small values, up to about a third of this.", Unit = "bytes")]
+    [Field(
+        "The memory limit, which the node adapts to. A learner can hold keys and small values up to about a third of it.", Unit = "bytes")]
     public Quantity? Memory { get; init; }
 }

@@ -6,7 +6,7 @@ namespace Paxos.Operator.Api.Resource;
 public sealed record ConsensusSpec
 {
     [Field(
-        "How often a leader shows that it lives; lower notices its end sooner and costs more messages.",
+        "The leader's heartbeat interval. Lower values detect a failed leader sooner but send more messages.",
         Unit = "milliseconds",
         Minimum = 10,
         Maximum = 1_000)]
@@ -14,7 +14,7 @@ public sealed record ConsensusSpec
     public int HeartbeatMilliseconds { get; init; } = 100;
 
     [Field(
-        "The shortest silence of a leader before another campaigns; at least four heartbeats.",
+        "The minimum election timeout; at least four heartbeat intervals.",
         Unit = "milliseconds",
         Minimum = 40,
         Maximum = 60_000)]
@@ -22,7 +22,7 @@ public sealed record ConsensusSpec
     public int ElectionMinimumMilliseconds { get; init; } = 500;
 
     [Field(
-        "The longest such silence; above the shortest, so that two proposers seldom campaign together.",
+        "The maximum election timeout. It must exceed the minimum, so that proposers rarely campaign at the same time.",
         Unit = "milliseconds",
         Minimum = 41,
         Maximum = 120_000)]
@@ -30,7 +30,7 @@ public sealed record ConsensusSpec
     public int ElectionMaximumMilliseconds { get; init; } = 1_000;
 
     [Field(
-        "The size of one file of a disk's journal; one more of this size is kept in reserve.",
+        "The size of one journal (write-ahead log) segment. One extra segment is preallocated.",
         Unit = "MiB",
         Minimum = 4,
         Maximum = 1_024)]
@@ -38,7 +38,7 @@ public sealed record ConsensusSpec
     public int JournalSegmentMebibytes { get; init; } = 64;
 
     [Field(
-        "How much log may follow a learner's snapshot before the next.",
+        "How much log a learner writes before it takes the next snapshot.",
         Unit = "MiB",
         Minimum = 1,
         Maximum = 4_096)]
@@ -46,43 +46,43 @@ public sealed record ConsensusSpec
     public int SnapshotMebibytes { get; init; } = 64;
 
     [Field(
-        "How large the store may grow before an alarm stops what makes it larger; 0 for no bound. It is limited to about a third of a "
-            + "learner's memory.",
+        "The store size at which the NOSPACE alarm blocks further growth; 0 for no quota. The effective limit is at most about a third of "
+            + "a learner's memory.",
         Unit = "MiB",
         Minimum = 0,
         Maximum = 1_048_576)]
     [NodeSetting("quota-mebibytes")]
     public int QuotaMebibytes { get; init; } = 2_048;
 
-    [Field("Whether old revisions are given up, the oldest first, before the store reaches its quota; false keeps them, and the alarm "
-        + "stops the writes.")]
+    [Field(
+        "Compacts the oldest revisions before the store reaches its quota. If false, they are kept and the NOSPACE alarm blocks writes.")]
     [NodeSetting("quota-compaction", Since = "0.2.0")]
     public bool QuotaCompaction { get; init; } = true;
 
-    [Field("Whether autoCompactionRetention is a time or a number of revisions.", Values = ["periodic", "revision"])]
+    [Field("Whether autoCompactionRetention is a duration or a number of revisions.", Values = ["periodic", "revision"])]
     [NodeSetting("auto-compaction-mode", Since = "0.2.0")]
     public string AutoCompactionMode { get; init; } = "periodic";
 
     [Field(
-        "How much history is kept; older revisions are given up by themselves. When periodic a time or whole hours, else as many "
-            + "revisions; \"0\" keeps all up to the quota. A watch can go on from what is kept.",
+        "How much history automatic compaction keeps: a duration or a number of hours in periodic mode, otherwise a number of revisions. "
+            + "\"0\" keeps everything up to the quota. Watches can resume within this history.",
         Pattern = "^([0-9]{1,9}|[0-9]{1,4}h([0-9]{1,5}m)?([0-9]{1,6}s)?|[0-9]{1,5}m([0-9]{1,6}s)?|[0-9]{1,6}s)$",
-        PatternText = "a time such as 1h30m or 45m, or a whole number in quotes",
+        PatternText = "a duration such as 1h30m or 45m, or a whole number in quotes",
         LengthMax = 18)]
     [NodeSetting("auto-compaction-retention", Since = "0.2.0")]
     public string AutoCompactionRetention { get; init; } = "1h";
 
     [Field(
-        "How many learners must hold something in a durable snapshot before acceptors forget it; 2 where it is not given, and 1 where "
-            + "there is one learner.",
+        "How many learners must have a log entry in a durable snapshot before acceptors trim it. Defaults to 2, or to 1 with a single "
+            + "learner.",
         Minimum = 1,
         Maximum = 8)]
     [NodeSetting("trim-copies")]
     public int? TrimCopies { get; init; }
 
     [Field(
-        "How long an acceptor's disk must be silent before an empty one under its name takes its place; 0 for never, and 30 where it is "
-            + "not given. A disk that the operator makes for a lost one does not wait.",
+        "How long an acceptor must be unreachable before one with the same name and an empty disk replaces it; 0 for never. Defaults to "
+            + "30. Replacements by the operator do not wait.",
         Unit = "seconds",
         Minimum = 0,
         Maximum = 86_400)]
@@ -90,19 +90,20 @@ public sealed record ConsensusSpec
     public int? ReplaceAfterSeconds { get; init; }
 
     [Field(
-        "How often an idle watch that asks for progress notifications gets one; 10m where it is not given. 5s suits Kubernetes.",
+        "How often an idle watch that asks for progress notifications gets one. Defaults to 10m. 5s suits Kubernetes.",
         Pattern = "^([1-9][0-9]{2,4}ms|[1-9][0-9]{0,3}s|[1-9][0-9]{0,2}m|([1-9]|1[0-9]|2[0-4])h)$",
-        PatternText = "a time from 100ms to 24h in one unit, such as 500ms, 5s or 10m",
+        PatternText = "a duration from 100ms to 24h in one unit, such as 500ms, 5s or 10m",
         LengthMax = 7)]
     [NodeSetting("watch-progress-notify-interval", Since = "0.3.0")]
     public string? WatchProgressNotifyInterval { get; init; }
 
     [Field(
-        "The most comparisons, or operations of one branch, in a transaction; 128 where it is not given.", Minimum = 1, Maximum = 65_536)]
+        "The maximum number of comparisons, or of operations in one branch, of a transaction. Defaults to "
+            + "128.", Minimum = 1, Maximum = 65_536)]
     [NodeSetting("max-txn-ops", Since = "0.3.0")]
     public int? MaxTxnOps { get; init; }
 
-    [Field("The largest request that writes; 1572864 where it is not given.", Unit = "bytes", Minimum = 1, Maximum = 4_000_000)]
+    [Field("The maximum size of a write request. Defaults to 1572864.", Unit = "bytes", Minimum = 1, Maximum = 4_000_000)]
     [NodeSetting("max-request-bytes", Since = "0.3.0")]
     public int? MaxRequestBytes { get; init; }
 }
@@ -111,7 +112,7 @@ public sealed record ConsensusSpec
 public sealed record GossipSpec
 {
     [Field(
-        "From one probe to the next; lower finds the dead sooner and costs more messages.",
+        "The interval between gossip probes. Lower values detect failures sooner but send more messages.",
         Unit = "milliseconds",
         Minimum = 50,
         Maximum = 10_000)]
@@ -119,18 +120,18 @@ public sealed record GossipSpec
     public int ProbeIntervalMilliseconds { get; init; } = 500;
 
     [Field(
-        "How long a probed node may take to respond before others are asked to try; below the probe interval.",
+        "The timeout of a direct probe, after which other nodes probe indirectly. It must be below the probe interval.",
         Unit = "milliseconds",
         Minimum = 10,
         Maximum = 5_000)]
     [NodeSetting("gossip-ack-timeout-milliseconds")]
     public int AckTimeoutMilliseconds { get; init; } = 200;
 
-    [Field("How many other nodes are asked to try one that did not respond.", Minimum = 0, Maximum = 16)]
+    [Field("How many other nodes probe a node that missed a direct probe.", Minimum = 0, Maximum = 16)]
     [NodeSetting("gossip-indirect-probes")]
     public int IndirectProbes { get; init; } = 2;
 
-    [Field("Scales how long a suspected node has to object, in probe intervals.", Minimum = 1, Maximum = 20)]
+    [Field("Scales how many probe intervals a suspected node has to respond before it is declared dead.", Minimum = 1, Maximum = 20)]
     [NodeSetting("gossip-suspicion-multiplier")]
     public int SuspicionMultiplier { get; init; } = 4;
 }
@@ -141,7 +142,7 @@ public sealed record LoggingSpec
     [NodeSetting("log-level")]
     public string Level { get; init; } = "information";
 
-    [Field("How log lines are written.", Values = ["text", "json"])]
+    [Field("The log format.", Values = ["text", "json"])]
     [NodeSetting("log-format")]
     public string Format { get; init; } = "text";
 }

@@ -14,7 +14,7 @@ namespace Paxos.Operator.Api.Resource;
 [JsonSerializable(typeof(PaxosBackupStatus))]
 public sealed partial class StatusJson : JsonSerializerContext
 {
-    /// <summary>Returns the status as JSON. Equal statuses give equal texts, so that only changes are written.</summary>
+    /// <summary>Returns the status as JSON. Equal statuses give equal strings, so that only changes are written.</summary>
     public static JsonObject Write(ClusterStatus status) =>
         JsonSerializer.SerializeToNode(status, Default.ClusterStatus)!.AsObject();
 

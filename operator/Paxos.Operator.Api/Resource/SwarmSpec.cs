@@ -6,13 +6,13 @@ namespace Paxos.Operator.Api.Resource;
 public sealed record SwarmSpec
 {
     [Field(
-        "Encrypts what the nodes send from host to host (IPsec). Needs its kernel modules on every host, and protocol 50 open between "
-            + "them; costs throughput. Use it wherever others share the network.")]
+        "Encrypts the overlay network with IPsec, at some cost in throughput. Every host needs the IPsec kernel modules and IP protocol 50 "
+            + "open. Use it on shared networks.")]
     public bool EncryptNetwork { get; init; }
 
     [Field(
-        "The largest packet that the hosts' network takes (MTU): set it where that is less than 1500, as in many clouds and VPNs. The "
-            + "engine takes off what the stack's own network adds. The engine's default, 1500, where it is not given.",
+        "The MTU of the hosts' network. Set it if it is below Docker's default of 1500, as in many clouds and VPNs. Docker subtracts the "
+            + "overlay network's overhead.",
         Unit = "bytes",
         Minimum = 576,
         Maximum = 65_535)]
@@ -22,22 +22,22 @@ public sealed record SwarmSpec
 public sealed record PublishSpec
 {
     [Field(
-        "The port of the first node's page; the next ones follow, over proposers, acceptors, learners and clients in this order. "
-            + "No page is published where it is not given.",
+        "The first published web UI port. Nodes get consecutive ports in the order proposers, acceptors, learners, clients. If unset, none "
+            + "is published.",
         Minimum = 1,
         Maximum = 65_535)]
     public int? WebFrom { get; init; }
 
     [Field(
-        "The port of the first client node for applications; the next ones follow. None is published where it is not given.",
+        "The first published client port. Client nodes get consecutive ports. If unset, none is published.",
         Minimum = 1,
         Maximum = 65_535)]
     public int? ClientFrom { get; init; }
 
-    [Field("Host opens a port on the host that runs the node; Ingress opens it on every host and passes connections on (routing mesh).")]
+    [Field("Host opens a port on the host that runs the node; Ingress opens it on every host and forwards connections (routing mesh).")]
     public PublishMode Mode { get; init; } = PublishMode.Host;
 
-    [Field("What a service's name leads to inside the stack: the container itself, or a virtual address, which Ingress needs.")]
+    [Field("What a service name resolves to inside the stack: the container's address, or a virtual IP, which Ingress requires.")]
     public EndpointMode EndpointMode { get; init; } = EndpointMode.DnsRoundRobin;
 }
 

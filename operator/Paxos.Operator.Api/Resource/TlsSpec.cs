@@ -8,7 +8,7 @@ public sealed record TlsSpec
         + "from nodesSecret. With None all ports speak plaintext.")]
     public TlsSource Source { get; init; } = TlsSource.None;
 
-    [Field("Whether applications must use TLS. Optional also takes plaintext on the same port, while applications change.")]
+    [Field("Whether applications must use TLS. Optional also accepts plaintext on the same port, while applications migrate.")]
     public ClientTls Clients { get; init; } = ClientTls.Required;
 
     [Field("The issuer of cert-manager. Only with the source CertManager.")]
@@ -21,13 +21,13 @@ public sealed record TlsSpec
     public string? NodesSecret { get; init; }
 
     [Field(
-        "A Secret with tls.crt and tls.key for the client and web ports, of a public CA for instance. With any source.",
+        "A Secret with tls.crt and tls.key for the client and web ports, for example from a public CA. Works with any source.",
         Pattern = TextPatterns.ObjectPattern,
         PatternText = TextPatterns.ObjectText)]
     public string? ServerSecret { get; init; }
 
     [Field(
-        "Further names and addresses under which applications reach the cluster, for the certificate of the client port.",
+        "Additional DNS names and IP addresses (SANs) for the client port's certificate.",
         Pattern = "^((\\*\\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?|[0-9a-f]*:[0-9a-f:.]+)$",
         PatternText = "a DNS name or an IP address in lower case and without a port, such as orders.example.com",
         LengthMax = TextPatterns.HostLengthMax,
@@ -35,7 +35,7 @@ public sealed record TlsSpec
     public IReadOnlyList<string> ServerNames { get; init; } = [];
 
     [Field(
-        "How long a new certificate is valid. Where it is not given, 90 in Kubernetes and 365 in Swarm.",
+        "How long a new certificate is valid. Defaults to 90 days on Kubernetes and 365 on Swarm.",
         Unit = "days",
         Minimum = 1,
         Maximum = 365)]

@@ -4,7 +4,7 @@ namespace Paxos.Operator.Api.Schema;
 
 /// <summary>
 /// Describes a field of the resource and limits its values. The default of a field is the value that its property has in a new object. All
-/// of this is used for the reader's messages and for the custom resource definition.
+/// of this is used for the reader's messages and for the CRD.
 /// </summary>
 /// <param name="description">One or two sentences, which <c>kubectl explain</c> prints.</param>
 /// <param name="line">The line of the attribute. Fields are sorted by it, so that they keep the order of their declarations.</param>
@@ -21,13 +21,13 @@ public sealed class FieldAttribute(string description, [CallerLineNumber] int li
 
     public int Maximum { get; init; } = int.MaxValue;
 
-    /// <summary>The pattern of a text, or of each text of a list: a regular expression with the same meaning in .NET and Go.</summary>
+    /// <summary>The pattern of a string, or of each item of a list: a regular expression with the same meaning in .NET and Go.</summary>
     public string Pattern { get; init; } = "";
 
     /// <summary>The pattern in words, as the end of "it must be …".</summary>
     public string PatternText { get; init; } = "";
 
-    /// <summary>The longest text; 0 if the pattern limits it.</summary>
+    /// <summary>The maximum string length; 0 if the pattern limits it.</summary>
     public int LengthMax { get; init; }
 
     public int ItemsMax { get; init; }
@@ -35,7 +35,7 @@ public sealed class FieldAttribute(string description, [CallerLineNumber] int li
     /// <summary>The field that identifies an object in a list.</summary>
     public string Key { get; init; } = "";
 
-    /// <summary>The valid texts; empty if there are too many for a list.</summary>
+    /// <summary>The valid strings; empty if there are too many for a list.</summary>
     public string[] Values { get; init; } = [];
 }
 

@@ -55,7 +55,7 @@ public sealed class FieldSchema
 
     public int? Maximum => Attribute.Maximum == int.MaxValue ? null : Attribute.Maximum;
 
-    /// <summary>The pattern of a text, a quantity, or each text of a list.</summary>
+    /// <summary>The pattern of a string, a quantity, or each item of a list.</summary>
     public string? Pattern { get; }
 
     public string? PatternText { get; }
@@ -96,7 +96,7 @@ public sealed class FieldSchema
         FieldType.Number =>
             $"a whole number from {Minimum ?? 0} to {Maximum ?? int.MaxValue}",
         FieldType.Boolean => "true or false",
-        FieldType.TextMap => "a mapping of texts to texts",
+        FieldType.TextMap => "a mapping of strings to strings",
         FieldType.PodPart => Part!.Rule,
         _ => TextRule,
     };
@@ -112,13 +112,13 @@ public sealed class FieldSchema
 
     private bool IsOwnRequired { get; }
 
-    private string PatternRule => PatternText ?? "a text that is not empty";
+    private string PatternRule => PatternText ?? "a non-empty string";
 
     private string LengthRule => $"at most {LengthMax} characters";
 
     private string TextRule => LengthMax is null ? PatternRule : $"{LengthRule}: {PatternRule}";
 
-    /// <summary>Returns the part of the rule that a text breaks, such as only the length.</summary>
+    /// <summary>Returns the part of the rule that a string breaks, such as only the length.</summary>
     public string RuleFor(string text)
     {
         if (Type != FieldType.Text || Values.Count > 0 || LengthMax is not { } length)
@@ -141,7 +141,7 @@ public sealed class FieldSchema
 
     public object? ValueIn(object owner) => Property.GetValue(owner);
 
-    /// <summary>Whether a text, or an item of a list, is valid.</summary>
+    /// <summary>Whether a string, or an item of a list, is valid.</summary>
     public bool Accepts(string text) =>
         (Values.Count == 0 || Values.Contains(text, StringComparer.Ordinal))
         && (LengthMax is null || text.Length <= LengthMax)

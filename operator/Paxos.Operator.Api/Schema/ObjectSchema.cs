@@ -5,8 +5,8 @@ using System.Reflection;
 namespace Paxos.Operator.Api.Schema;
 
 /// <summary>
-/// The fields of a type of the resource, in the order of their declarations. The YAML reader and writer and the generator of the custom
-/// resource definition use it.
+/// The fields of a type of the resource, in the order of their declarations. The YAML reader and writer and the generator of the CRD use
+/// it.
 /// </summary>
 [UnconditionalSuppressMessage("Trimming", "IL2067", Justification = NotTrimmed)]
 [UnconditionalSuppressMessage("Trimming", "IL2070", Justification = NotTrimmed)]

@@ -5,7 +5,7 @@ namespace Paxos.Operator.Api.Schema;
 
 /// <summary>
 /// A part of a pod in Kubernetes' own form, such as its tolerations, so that users can copy it from elsewhere. Its names and types are
-/// checked when it is read (<see cref="PodParts"/>). Otherwise a mistake would only show when the server rejects the pod.
+/// checked when it is read (<see cref="PodParts"/>). Otherwise an error would only show when the server rejects the pod.
 /// </summary>
 public sealed record PodPart
 {
@@ -18,7 +18,7 @@ public sealed record PodPart
     public override string ToString() => json;
 }
 
-/// <summary>The structure of a value in a part of a pod. The reader and the custom resource definition use it.</summary>
+/// <summary>The structure of a value in a part of a pod. The reader and the CRD use it.</summary>
 internal sealed record PodPartShape(PodPartKind Kind)
 {
     public static PodPartShape Text { get; } = new(PodPartKind.Text);
@@ -31,7 +31,7 @@ internal sealed record PodPartShape(PodPartKind Kind)
 
     public static PodPartShape Map { get; } = new(PodPartKind.Map);
 
-    /// <summary>The valid texts; empty if any text is valid.</summary>
+    /// <summary>The valid strings; empty if any is valid.</summary>
     public IReadOnlyList<string> Values { get; private init; } = [];
 
     /// <summary>The longest list. Without a limit, an API server would estimate the cost of its rules too high and reject them.</summary>
@@ -49,12 +49,12 @@ internal sealed record PodPartShape(PodPartKind Kind)
     public string Rule => Kind switch
     {
         PodPartKind.Text when Values.Count > 0 => $"{string.Join(", ", Values.SkipLast(1))} or {Values[^1]}",
-        PodPartKind.Text => "a text, in quotes where it looks like a number or a truth value",
+        PodPartKind.Text => "a string, quoted if it looks like a number or a boolean",
         PodPartKind.Number => "a whole number without quotes",
         PodPartKind.Boolean => "true or false without quotes",
         PodPartKind.Quantity => Api.Quantity.PatternText,
         PodPartKind.List => $"a list of at most {ItemsMax} items",
-        PodPartKind.Map => "a mapping of texts to texts",
+        PodPartKind.Map => "a mapping of strings to strings",
         PodPartKind.Members => $"a mapping with {string.Join(", ", Members.Select(member => member.Name))}",
         _ => throw new System.Diagnostics.UnreachableException($"A kind {Kind}."),
     };
@@ -89,13 +89,13 @@ internal enum PodPartKind
     Number,
     Boolean,
 
-    /// <summary>A number, or a text with a unit.</summary>
+    /// <summary>A number, or a string with a unit.</summary>
     Quantity,
     List,
 
-    /// <summary>Texts by names that the user chooses.</summary>
+    /// <summary>A string map with user-defined keys.</summary>
     Map,
 
-    /// <summary>Values by names that Kubernetes defines.</summary>
+    /// <summary>An object with fields that Kubernetes defines.</summary>
     Members,
 }

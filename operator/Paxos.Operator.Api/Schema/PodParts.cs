@@ -3,8 +3,7 @@ using static Paxos.Operator.Api.Schema.PodPartShape;
 namespace Paxos.Operator.Api.Schema;
 
 /// <summary>
-/// The parts of a pod that a resource contains in Kubernetes' own form, by their names there. A test checks that names and types are the
-/// same as in Kubernetes.
+/// The schemas of the pod fields that <c>podTemplate</c> passes through, by field name. A test compares them with Kubernetes' types.
 /// </summary>
 internal static class PodParts
 {

@@ -3,14 +3,14 @@ using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Api.Validation;
 
-/// <summary>Rules about the archive, and about the state that a new cluster begins from.</summary>
+/// <summary>Validates <c>spec.backup</c> and <c>spec.bootstrap</c>.</summary>
 internal static class BackupRules
 {
     public static readonly string NewerFieldsRule =
         $"spec.version must be {NodeVersion.Timelines} or later with caSecret, addressing, allowEmpty or timeline: older nodes lack them.";
 
     public const string AccountRule =
-        "spec.learners.serviceAccount.name must not be given with annotations: annotate an account of your own yourself.";
+        "spec.learners.serviceAccount.name cannot be combined with annotations. Annotate the existing ServiceAccount directly.";
 
     public static void Check(PaxosCluster cluster, FindingList findings)
     {

@@ -4,15 +4,15 @@ using Paxos.Operator.Api.Resource;
 namespace Paxos.Operator.Api.Validation;
 
 /// <summary>
-/// The rules between fields, for Swarm, operator and command line. The name of a rule never changes. The custom resource definition has
-/// those that the API server can check, under the same names.
+/// Cross-field validation of a PaxosCluster, shared by the operator and paxosctl. The name of a rule never changes. The CRD has those that
+/// the API server can check, under the same names.
 /// </summary>
 public static class ClusterRules
 {
-    /// <summary>The files of a journal: the current one, the one in reserve, and two that wait for trimming.</summary>
+    /// <summary>The journal segments that must fit: the current one, a preallocated one, and two waiting to be trimmed.</summary>
     private const int SegmentsOnDiskMin = 4;
 
-    /// <summary>The memory of a learner before 0.5.0, in sizes of its store. It is largest after a restart.</summary>
+    /// <summary>A learner's peak memory before 0.5.0, as a multiple of the store size. The peak follows a restart.</summary>
     private const int MemoryPerStoreMax = 3;
 
     /// <summary>Checks a resource. Each of its fields must already match its schema.</summary>
@@ -47,19 +47,19 @@ public static class ClusterRules
             if (spec.Acceptors.AllowEven)
             {
                 findings.AddWarning("acceptors-odd", Path,
-                    $"{Path} is {acceptors}: an even number survives {survives} failures, as {acceptors - 1} do.");
+                    $"{Path} is {acceptors}, which tolerates {survives} failures, no more than {acceptors - 1} acceptors would.");
             }
             else
             {
                 findings.AddError("acceptors-odd", Path,
-                    $"{Path} must be odd: an even number survives no more failures than one fewer. It is {acceptors}; "
-                        + $"spec.acceptors.allowEven: true takes it.");
+                    $"{Path} must be odd: an even number adds no fault tolerance. It is {acceptors}. To allow it, set "
+                        + "spec.acceptors.allowEven: true.");
             }
         }
 
         if (acceptors == 1)
         {
-            findings.AddWarning("survives-failures", Path, $"{Path} is 1: the loss of that disk loses everything.");
+            findings.AddWarning("survives-failures", Path, $"{Path} is 1: if that acceptor's disk is lost, all data is lost.");
         }
 
         if (spec.Proposers.Replicas == 1)
@@ -67,7 +67,7 @@ public static class ClusterRules
             findings.AddWarning(
                 "survives-failures",
                 "spec.proposers.replicas",
-                "spec.proposers.replicas is 1: while it restarts nothing can be written.");
+                "spec.proposers.replicas is 1: writes fail while that proposer restarts.");
         }
 
         if (spec.Learners.Replicas == 1)
@@ -75,7 +75,7 @@ public static class ClusterRules
             findings.AddWarning(
                 "survives-failures",
                 "spec.learners.replicas",
-                "spec.learners.replicas is 1: acceptors forget what it alone holds, and the loss of its disk loses that.");
+                "spec.learners.replicas is 1: once the acceptors trim their log, that learner's disk holds the only copy of the data.");
         }
 
         var learners = NodeNames.CountOf(spec, NodeNames.Learner);
@@ -86,7 +86,7 @@ public static class ClusterRules
                 ("spec.consensus.trimCopies", copies),
                 ($"spec.{NodeNames.HolderOf(spec, NodeNames.Learner)}s.replicas", learners),
                 "must be at most",
-                "or acceptors never forget and their disks fill");
+                "or acceptors never trim their log and their disks fill");
         }
     }
 
@@ -100,7 +100,7 @@ public static class ClusterRules
                 ("spec.consensus.electionMinimumMilliseconds", consensus.ElectionMinimumMilliseconds),
                 ("spec.consensus.heartbeatMilliseconds", consensus.HeartbeatMilliseconds),
                 "must be at least four times",
-                "so that one lost frame deposes nobody");
+                "so that one lost heartbeat does not start an election");
         }
 
         if (consensus.ElectionMaximumMilliseconds <= consensus.ElectionMinimumMilliseconds)
@@ -110,7 +110,7 @@ public static class ClusterRules
                 ("spec.consensus.electionMaximumMilliseconds", consensus.ElectionMaximumMilliseconds),
                 ("spec.consensus.electionMinimumMilliseconds", consensus.ElectionMinimumMilliseconds),
                 "must be above",
-                "so that two proposers seldom campaign together");
+                "so that proposers rarely campaign at the same time");
         }
 
         if (spec.Gossip.AckTimeoutMilliseconds >= spec.Gossip.ProbeIntervalMilliseconds)
@@ -120,7 +120,7 @@ public static class ClusterRules
                 ("spec.gossip.ackTimeoutMilliseconds", spec.Gossip.AckTimeoutMilliseconds),
                 ("spec.gossip.probeIntervalMilliseconds", spec.Gossip.ProbeIntervalMilliseconds),
                 "must be below",
-                "so that others can still try within the interval");
+                "to leave time for indirect probes");
         }
     }
 
@@ -135,12 +135,12 @@ public static class ClusterRules
         {
             if (most?.Value < size?.Value)
             {
-                findings.AddError("storage-max", ($"{path}.maxSize", most), ($"{path}.size", size), "must be at least", "the first size");
+                findings.AddError("storage-max", ($"{path}.maxSize", most), ($"{path}.size", size), "must be at least", "the initial size");
             }
             else if (most is not null && !NodeVersion.IsAtLeast(spec.Version, NodeVersion.DiskUsage))
             {
                 findings.AddWarning("setting-version", $"{path}.maxSize",
-                    $"{path}.maxSize ({most}) has no effect: nodes report their free space from version {NodeVersion.DiskUsage} on, and "
+                    $"{path}.maxSize ({most}) has no effect: nodes report their free space only since {NodeVersion.DiskUsage}, and "
                         + $"spec.version is {spec.Version}.");
             }
         }
@@ -151,7 +151,7 @@ public static class ClusterRules
             if (size is not null && size.Value < (decimal)least * (1 << 20))
             {
                 findings.AddError("storage-size", path,
-                    $"{path} must be at least {least}Mi: {SegmentsOnDiskMin} files of the journal "
+                    $"{path} must be at least {least}Mi, to hold {SegmentsOnDiskMin} journal segments "
                         + $"(spec.consensus.journalSegmentMebibytes is {spec.Consensus.JournalSegmentMebibytes}). It is {size}.",
                     "spec.consensus.journalSegmentMebibytes");
             }
@@ -180,7 +180,7 @@ public static class ClusterRules
                     ($"{path}.resources.limits.{what}", limit),
                     ($"{path}.resources.requests.{what}", request),
                     "must be at least",
-                    "which is reserved");
+                    "the reserved amount");
             }
         }
     }
@@ -190,8 +190,8 @@ public static class ClusterRules
         if (spec.Consensus is { MaxRequestBytes: > 1_572_864 and var request, JournalSegmentMebibytes: < 16 and var segment })
         {
             findings.AddError("request-segment", "spec.consensus.journalSegmentMebibytes",
-                "spec.consensus.journalSegmentMebibytes must be at least 16 where spec.consensus.maxRequestBytes is above 1572864, so "
-                    + $"that a vote fits into the journal. They are {segment} and {request}.",
+                "spec.consensus.journalSegmentMebibytes must be at least 16 when spec.consensus.maxRequestBytes is above 1572864, so that "
+                    + $"a vote fits into the journal. They are {segment} and {request}.",
                 "spec.consensus.maxRequestBytes");
         }
     }
@@ -210,14 +210,14 @@ public static class ClusterRules
             if (NodeMemory.FindShortfall((long)Math.Min(limit.Value, long.MaxValue), quota, cluster.Spec) is { } shortfall)
             {
                 findings.AddWarning("quota-memory", "spec.consensus.quotaMebibytes",
-                    $"spec.consensus.quotaMebibytes is {quota} and {field} {limit}: {shortfall}");
+                    $"spec.consensus.quotaMebibytes is {quota}, but {field} is {limit}: {shortfall}");
             }
         }
         else if (quota == 0 || limit.Value < (decimal)MemoryPerStoreMax * quota * (1 << 20))
         {
             findings.AddWarning("quota-memory", "spec.consensus.quotaMebibytes",
-                $"spec.consensus.quotaMebibytes is {quota} and {field} {limit}: a learner takes up to "
-                    + $"{MemoryPerStoreMax} times its store, so it would be killed before the alarm for space is raised.");
+                $"spec.consensus.quotaMebibytes is {quota}, but {field} is {limit}: a learner needs up to {MemoryPerStoreMax} times the "
+                    + "store's size in memory, so it would be OOM-killed before the NOSPACE alarm is raised.");
         }
     }
 }

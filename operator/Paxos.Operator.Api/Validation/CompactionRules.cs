@@ -21,8 +21,8 @@ internal static class CompactionRules
         if (isPeriodic ? isNumber && number > HoursMax : !isNumber)
         {
             findings.AddError("retention-mode", Path,
-                $"{Path} must be a number of revisions where spec.consensus.autoCompactionMode is revision, and a time or at most "
-                    + $"{HoursMax} hours where it is periodic. It is {consensus.AutoCompactionRetention}, and the mode "
+                $"{Path} must be a number of revisions when spec.consensus.autoCompactionMode is revision, and a duration or at most "
+                    + $"{HoursMax} hours when it is periodic. It is {consensus.AutoCompactionRetention}, and the mode is "
                     + $"{consensus.AutoCompactionMode}.",
                 "spec.consensus.autoCompactionMode");
         }
@@ -33,8 +33,8 @@ internal static class CompactionRules
             if (!Equals(value, field.Default) && !NodeVersion.IsAtLeast(cluster, field.Since))
             {
                 findings.AddWarning("setting-version", $"spec.consensus.{field.Name}",
-                    $"spec.consensus.{field.Name} ({value}) has no effect: nodes know it from version {field.Since} on, and spec.version "
-                        + $"is {cluster.Spec.Version}.");
+                    $"spec.consensus.{field.Name} ({value}) has no effect: it requires version {field.Since} or later, and spec.version is "
+                        + $"{cluster.Spec.Version}.");
             }
         }
     }

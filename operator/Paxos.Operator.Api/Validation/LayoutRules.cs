@@ -4,19 +4,21 @@ using Paxos.Operator.Api.Schema;
 
 namespace Paxos.Operator.Api.Validation;
 
-/// <summary>Rules of the layout Combined. The API server fills in defaults, so a field counts as given if it has another value.</summary>
+/// <summary>
+/// Validates the Combined layout. The API server fills in defaults, so a field counts as set only if it differs from its default.
+/// </summary>
 public static class LayoutRules
 {
     /// <summary>Why the layout is fixed, and what to do instead.</summary>
-    public const string ChangeRule = "spec.layout cannot be changed. Create a cluster of another name in the new layout, and restore "
-        + "a backup into it with spec.bootstrap.fromBackup or paxosctl snapshot restore.";
+    public const string ChangeRule = "spec.layout cannot be changed. Create a cluster with another name in the new layout, and restore a "
+        + "backup into it with spec.bootstrap.fromBackup or paxosctl snapshot restore.";
 
-    internal const string ReplicasRule = "spec.acceptors.replicas must be 1, 3 or 5 where spec.layout is Combined.";
+    internal const string ReplicasRule = "spec.acceptors.replicas must be 1, 3 or 5 when spec.layout is Combined.";
 
     internal static readonly string VersionRule =
-        $"spec.version must be {NodeVersion.CombinedLayout} or later where spec.layout is Combined.";
+        $"spec.version must be {NodeVersion.CombinedLayout} or later when spec.layout is Combined.";
 
-    /// <summary>The fields below <c>spec</c> that the layout Combined does not use, each with the one that it uses instead.</summary>
+    /// <summary>The fields below <c>spec</c> that the Combined layout does not use, each with the one that it uses instead.</summary>
     internal static IReadOnlyList<(string Path, string Instead)> UnusedFields { get; } =
     [
         .. from role in new[] { "proposers", "learners", "clients" }
@@ -27,7 +29,7 @@ public static class LayoutRules
     ];
 
     internal static string DescribeUnused(string path, string instead) =>
-        $"spec.{path} must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.{instead}.";
+        $"spec.{path} must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.{instead}.";
 
     internal static void Check(PaxosCluster cluster, FindingList findings)
     {
@@ -51,7 +53,7 @@ public static class LayoutRules
         {
             if (LeavesOf(path).FirstOrDefault(leaf => IsGiven(leaf.Field, ValueAt(spec, leaf.Path))).Path is { } given)
             {
-                findings.AddError("layout-fields", $"spec.{path}", $"{DescribeUnused(path, instead)} Given is spec.{given}.");
+                findings.AddError("layout-fields", $"spec.{path}", $"{DescribeUnused(path, instead)} Found spec.{given}.");
             }
         }
     }

@@ -28,13 +28,13 @@ internal static class PlacementRules
                 findings.AddError(
                     "acceptor-hosts",
                     Acceptors,
-                    $"{Acceptors} must name a host once where spec.placement.acceptorSpread is Required. '{host}' is named again.",
+                    $"{Acceptors} must not repeat a host when spec.placement.acceptorSpread is Required. '{host}' is repeated.",
                     "spec.placement.acceptorSpread");
             }
             else
             {
                 findings.AddWarning(
-                    "acceptor-hosts", Acceptors, $"{Acceptors} names '{host}' again: its loss takes several acceptors.");
+                    "acceptor-hosts", Acceptors, $"{Acceptors} lists '{host}' more than once: losing that host loses several acceptors.");
             }
         }
     }

@@ -5,7 +5,7 @@ using Paxos.Operator.Api.Schema;
 
 namespace Paxos.Operator.Api.Validation;
 
-/// <summary>Rules about what a resource adds to its pods.</summary>
+/// <summary>Validates the <c>podTemplate</c> fields.</summary>
 internal static class PodTemplateRules
 {
     /// <summary>The variables that the operator sets in each node.</summary>
@@ -40,7 +40,7 @@ internal static class PodTemplateRules
             findings.AddError(
                 "reserved-keys",
                 path,
-                $"A key of {path} must not begin with {ClusterLabels.Prefix} or com.docker.: those are the tools' own. It is '{key}'.");
+                $"A key of {path} must not begin with {ClusterLabels.Prefix} or com.docker.: those are reserved. It is '{key}'.");
         }
 
         static bool IsReserved(string key) =>
@@ -53,7 +53,7 @@ internal static class PodTemplateRules
         foreach (var name in names.Where(name => own.Contains(name.TrimEnd('/'), StringComparer.Ordinal)))
         {
             findings.AddError(
-                "reserved-names", path, $"{path} must not have a {member} that is the operator's own. It has '{name}'.");
+                "reserved-names", path, $"{path} must not have a {member} that the operator reserves. It has '{name}'.");
         }
 
         foreach (var name in names.Where(name => name.StartsWith(NodeImage.EnvironmentPrefix, StringComparison.Ordinal)))

@@ -25,8 +25,8 @@ internal static class PublishRules
             && web < client + clients && client < web + nodes)
         {
             findings.AddError("ports-collide", Client,
-                $"{Client} must leave the pages' ports alone. They are {RangeOf(client, clients)} for the "
-                    + $"client nodes and {RangeOf(web, nodes)} for the pages ({Web}).",
+                $"The ports from {Client} must not overlap the web UI ports. The client ports are {RangeOf(client, clients)}, and the web "
+                    + $"UI ports are {RangeOf(web, nodes)} ({Web}).",
                 Web);
         }
 
@@ -35,8 +35,8 @@ internal static class PublishRules
             findings.AddError(
                 "ingress-endpoint",
                 "spec.publish.endpointMode",
-                "spec.publish.endpointMode must be VirtualIP where spec.publish.mode is Ingress: the routing mesh leads to virtual "
-                    + $"addresses. It is {publish.EndpointMode}.",
+                "spec.publish.endpointMode must be VirtualIP when spec.publish.mode is Ingress: the routing mesh requires virtual IPs. It "
+                    + $"is {publish.EndpointMode}.",
                 "spec.publish.mode");
         }
     }
@@ -57,7 +57,8 @@ internal static class PublishRules
         foreach (var port in SwarmPorts.Where(port => port >= first && port < first + count))
         {
             findings.AddError("ports-reserved", path,
-                $"{path} must not lead over port {port}, which Swarm itself listens on. It is {first}, for {RangeOf(first, count)}.");
+                $"The ports from {path} must not include {port}, which Swarm itself listens on. It is {first}, which gives "
+                    + $"{RangeOf(first, count)}.");
         }
     }
 

@@ -4,7 +4,7 @@ using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Api.Validation;
 
-/// <summary>Rules about the quotas of prefixes.</summary>
+/// <summary>Validates <c>spec.quotas</c>.</summary>
 internal static class QuotaRules
 {
     private const string Path = "spec.quotas";
@@ -18,8 +18,8 @@ internal static class QuotaRules
         if (quotas.Count > 0 && !NodeVersion.IsAtLeast(cluster, NodeVersion.Quotas))
         {
             findings.AddError("quota-version", "spec.version",
-                $"spec.version must be {NodeVersion.Quotas} or later with {Path}: older nodes have no quotas of prefixes. "
-                    + $"It is {cluster.Spec.Version}.");
+                $"spec.version must be {NodeVersion.Quotas} or later with {Path}: older nodes have no prefix quotas. It is "
+                    + $"{cluster.Spec.Version}.");
         }
 
         foreach (var (index, quota) in quotas.Index())
@@ -32,20 +32,20 @@ internal static class QuotaRules
                 && outer.Size?.Value < quota.Size?.Value)
             {
                 findings.AddWarning("quota-overlap", Path,
-                    $"In {Path}, '{quota.Prefix}' never reaches its {quota.Size}: its keys also count for '{outer.Prefix}', which has "
-                        + $"{outer.Size}.");
+                    $"In {Path}, '{quota.Prefix}' can never reach its quota of {quota.Size}: its keys also count towards '{outer.Prefix}', "
+                        + $"which is limited to {outer.Size}.");
             }
         }
     }
 
     private static bool Lies(QuotaSpec inner, QuotaSpec outer) => inner.Prefix.StartsWith(outer.Prefix, StringComparison.Ordinal);
 
-    // 256m is a quarter of a byte, which nobody means.
+    // The minimum catches 256m, a typo for 256Mi that means a quarter of a byte.
     private static string? FindFault(QuotaSpec quota, IEnumerable<QuotaSpec> earlier)
     {
         if (earlier.Any(other => other.Prefix == quota.Prefix))
         {
-            return $"a prefix of its own. '{quota.Prefix}' is there twice.";
+            return $"a unique prefix. '{quota.Prefix}' is listed twice.";
         }
 
         if (Encoding.UTF8.GetByteCount(quota.Prefix) is > PrefixBytesMax and var bytes)

@@ -20,14 +20,15 @@ internal static class SecurityRules
         if (auth.Enabled && !cluster.Spec.Tls.IsEnabled)
         {
             findings.AddError("auth-tls", "spec.auth.enabled",
-                $"spec.auth.enabled needs TLS: without it anybody can read passwords and pose as a node. {Source} is None; set it to "
+                $"spec.auth.enabled needs TLS: without it anybody can read passwords and impersonate a node. {Source} is None; set it to "
                     + "Operator.", Source);
         }
 
         if (!auth.Enabled && auth.Users.Count + auth.Roles.Count > 0)
         {
             findings.AddWarning(
-                "auth-off", "spec.auth.enabled", "spec.auth.enabled is false: anybody may do anything, whatever users are listed.");
+                "auth-off", "spec.auth.enabled",
+                    "spec.auth.enabled is false, so every caller has full access and the listed users have no effect.");
         }
 
         CheckNames(Roles, auth.Roles.Select(role => role.Name), findings);
@@ -66,8 +67,8 @@ internal static class SecurityRules
             if ((value is not null) != (tls.Source == source))
             {
                 findings.AddError("tls-source", path,
-                    $"{path} must be given where {Source} is {source}, and only there. It is {value ?? "not given"}, and the source is "
-                        + $"{tls.Source}.", Source);
+                    $"{path} is required when {Source} is {source}, and not allowed otherwise. It is {value ?? "not given"}, and the "
+                        + $"source is {tls.Source}.", Source);
             }
         }
     }
@@ -108,7 +109,8 @@ internal static class SecurityRules
         if (user.Certificate && !ObjectName.IsMatch(user.Name))
         {
             findings.AddError("auth-lists", Users,
-                $"A user in {Users} with a certificate must have {TextPatterns.ObjectText}, as its Secret does. It is '{user.Name}'.");
+                $"A user in {Users} with a certificate must have {TextPatterns.ObjectText}, because it becomes part of a Secret's name. It "
+                    + $"is '{user.Name}'.");
         }
     }
 }

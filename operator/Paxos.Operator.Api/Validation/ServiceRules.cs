@@ -23,7 +23,7 @@ internal static class ServiceRules
             && (first == second || spec.Network.IpFamilyPolicy is null or IPFamilyPolicy.SingleStack))
         {
             findings.AddError("ip-families", "spec.network.ipFamilies",
-                "spec.network.ipFamilies must have two different families only where spec.network.ipFamilyPolicy is PreferDualStack or "
+                "spec.network.ipFamilies may have two entries only if they differ and spec.network.ipFamilyPolicy is PreferDualStack or "
                     + $"RequireDualStack. They are {first} and {second}, and the policy is "
                     + $"{spec.Network.IpFamilyPolicy?.ToString() ?? "not given"}.",
                 "spec.network.ipFamilyPolicy");
@@ -36,7 +36,7 @@ internal static class ServiceRules
                 findings.AddError(
                     "service-type",
                     $"{Path}.{field}",
-                    $"{Path}.{field} must be left out unless {Type} is {types}. It is {value}, and the type is {service.Type}.",
+                    $"{Path}.{field} must be omitted unless {Type} is {types}. It is {value}, and the type is {service.Type}.",
                     Type);
             }
         }

@@ -18,8 +18,8 @@ public sealed record Plan(IReadOnlyList<PlannedAction> Actions, IReadOnlyList<Pl
     public bool IsChanging => !IsSettled || Actions.Any(action => action is WriteSecret) || Certificates?.WaitsForNodes == true;
 
     /// <summary>
-    /// Whether there is nothing to do or to wait for. Contested repairs do not count, because they go on for ever. Neither do
-    /// Secrets and automatic expansions: a cluster stays ready during both.
+    /// Whether there is nothing to do or wait for. Repairs that another controller keeps reverting are ignored, because they never finish.
+    /// So are Secret writes and automatic volume expansions, during which the cluster stays ready.
     /// </summary>
     public bool IsSettled => Waits.Count == 0
         && Actions.All(action => action is WriteSecret or { Reason: Reasons.StorageExpanded } || IsContestedRepair(action));
@@ -27,7 +27,7 @@ public sealed record Plan(IReadOnlyList<PlannedAction> Actions, IReadOnlyList<Pl
     /// <summary>Whether an action repeats a repair that somebody else reverts each time.</summary>
     public static bool IsContestedRepair(PlannedAction action) => action is ApplyObject { Reason: Reasons.FieldHeld };
 
-    /// <summary>Returns the plan for the status after some actions failed. The failures are the first thing that it waits for.</summary>
+    /// <summary>Returns the plan with the failed actions as its first wait, so that the status reports them.</summary>
     public Plan WithFailures(IReadOnlyList<string> failures, ClusterView view) => this with
     {
         Waits =
@@ -39,7 +39,7 @@ public sealed record Plan(IReadOnlyList<PlannedAction> Actions, IReadOnlyList<Pl
     };
 }
 
-/// <summary>Something that the cluster waits for. Other actions go on meanwhile.</summary>
+/// <summary>Something that the cluster waits for. Other actions continue meanwhile.</summary>
 /// <param name="Subject">What it waits for, such as <c>acceptor2</c>.</param>
 /// <param name="Reason">Why, as one of <see cref="Reasons"/>.</param>
 /// <param name="Message">Why, for people, with the next step if there is one.</param>
@@ -57,7 +57,7 @@ public sealed record PlannedWait(string Subject, string Reason, string Message, 
     public bool IsOverdue(DateTimeOffset now) => now >= Deadline;
 }
 
-/// <summary>Something that users should know, though nothing waits for it.</summary>
+/// <summary>A warning for users that does not block reconciliation.</summary>
 /// <param name="Reason">One of <see cref="Reasons"/>.</param>
 /// <param name="Message">What it is, and what can be done.</param>
 public sealed record PlannedAdvice(string Reason, string Message);

@@ -45,7 +45,7 @@ public sealed record DeleteObject(IKubernetesObject<V1ObjectMeta> Target, string
 public sealed record DeletePod(string Node, string Pod, string Uid, string Reason)
     : PlannedAction(Reason, $"Pod/{Pod}")
 {
-    /// <summary>Whether its kubelet is not waited for.</summary>
+    /// <summary>Whether to force the deletion without waiting for the kubelet.</summary>
     public bool IsForced { get; init; }
 }
 
@@ -67,11 +67,11 @@ public sealed record ChangeQuotas(string Pod, IReadOnlyList<QuotaChange> Changes
 public abstract record AcceptorAction(string Reason, string Subject, string Message) : PlannedAction(Reason, Subject);
 
 /// <summary>Creates an acceptor's next claim. Its StatefulSet and its pod follow the newest claim.</summary>
-/// <param name="Cause">What has happened to the present one, as a sentence.</param>
+/// <param name="Cause">A sentence that describes what happened to the current claim.</param>
 public sealed record ReplaceClaim(V1PersistentVolumeClaim Target, string Cause)
-    : AcceptorAction(Reasons.DiskReplaced, Repair.SubjectOf(Target), $"{Cause} The empty claim {Target.Metadata.Name} takes its place.");
+    : AcceptorAction(Reasons.DiskReplaced, Repair.SubjectOf(Target), $"{Cause} The empty claim {Target.Metadata.Name} replaces it.");
 
-/// <summary>Labels a claim that the leader does not need.</summary>
+/// <summary>Labels a claim as retired, once the leader no longer needs its disk.</summary>
 public sealed record RetireClaim(V1PersistentVolumeClaim Target) : AcceptorAction(
     Reasons.ClaimRetired,
     Repair.SubjectOf(Target),
@@ -81,10 +81,10 @@ public sealed record RetireClaim(V1PersistentVolumeClaim Target) : AcceptorActio
 public sealed record RemoveAcceptor(V1StatefulSet Target)
     : AcceptorAction(Reasons.AcceptorRemoved, $"StatefulSet/{Target.Metadata.Name}", $"Deleted StatefulSet/{Target.Metadata.Name}.");
 
-/// <summary>Asks the leader for other acceptors. It refuses in any other epoch, so a repetition changes nothing.</summary>
+/// <summary>Requests a membership change from the leader. The request names its epoch, so repeating it is safe.</summary>
 /// <param name="Pod">The leader's pod.</param>
 /// <param name="Names">All acceptors afterwards.</param>
-/// <param name="Replace">The members among them that get the blank disk under their name.</param>
+/// <param name="Replace">The existing members whose old disk is replaced by a new, empty one.</param>
 public sealed record ChangeAcceptors(string Pod, long FromEpoch, IReadOnlyList<string> Names, IReadOnlyList<string> Replace)
     : AcceptorAction(
         Reasons.AcceptorsChanged,

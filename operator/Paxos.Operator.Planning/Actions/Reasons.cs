@@ -9,10 +9,10 @@ public static class Reasons
     /// <summary>Disks of different clusters are mixed up.</summary>
     public const string ClusterIdMismatch = "ClusterIdMismatch";
 
-    /// <summary>The retained claims are of a cluster with another layout.</summary>
+    /// <summary>The retained claims belong to a cluster with another layout.</summary>
     public const string LayoutMismatch = "LayoutMismatch";
 
-    /// <summary>Nodes share a host, so that fewer hosts may fail than nodes.</summary>
+    /// <summary>Nodes share a host, which lowers the fault tolerance.</summary>
     public const string HostShared = "HostShared";
 
     /// <summary>Nothing has reached the archive for minutes.</summary>
@@ -30,16 +30,16 @@ public static class Reasons
     /// <summary>The version in the spec cannot move acceptors, read the disks of a cluster that has changed them, or speak TLS.</summary>
     public const string VersionTooOld = "VersionTooOld";
 
-    /// <summary>A change of the acceptors is prepared or under way.</summary>
+    /// <summary>A membership change is prepared or in progress.</summary>
     public const string AcceptorsChanging = "AcceptorsChanging";
 
-    /// <summary>The leader is asked for other acceptors.</summary>
+    /// <summary>A membership change was requested from the leader.</summary>
     public const string AcceptorsChanged = "AcceptorsChanged";
 
     /// <summary>The StatefulSet of a former acceptor is deleted.</summary>
     public const string AcceptorRemoved = "AcceptorRemoved";
 
-    /// <summary>An acceptor's disk never votes again: it is quarantined, or was taken out.</summary>
+    /// <summary>An acceptor's disk never votes again: it is quarantined, or was removed from the cluster.</summary>
     public const string DiskUnusable = "DiskUnusable";
 
     /// <summary>An acceptor gets a new claim.</summary>
@@ -51,7 +51,7 @@ public static class Reasons
     /// <summary>A claim is labelled as not needed.</summary>
     public const string ClaimRetired = "ClaimRetired";
 
-    /// <summary>A node's host is lost, or no host takes the node with its volume.</summary>
+    /// <summary>A node's host is lost, or the node cannot be scheduled with its volume.</summary>
     public const string HostLost = "HostLost";
 
     /// <summary>A pod is replaced, because too few of the acceptors in its settings are still members.</summary>
@@ -60,7 +60,7 @@ public static class Reasons
     /// <summary>A claim or its volume is missing.</summary>
     public const string VolumeLost = "VolumeLost";
 
-    /// <summary>A disk grows or waits for it.</summary>
+    /// <summary>A volume expansion is pending or in progress.</summary>
     public const string StorageGrows = "StorageGrows";
 
     /// <summary>A volume that is filling up is expanded.</summary>
@@ -157,19 +157,19 @@ public static class Reasons
     /// <summary>The cluster needs Secrets, and the operator has no right to them.</summary>
     public const string SecretsForbidden = "SecretsForbidden";
 
-    /// <summary>A given Secret is missing or wrong, or somebody else's has a name that the operator needs.</summary>
+    /// <summary>A user-provided Secret is missing or invalid, or an unrelated Secret has a name that the operator needs.</summary>
     public const string SecretUnusable = "SecretUnusable";
 
     /// <summary>A workload's certificates do not exist yet.</summary>
     public const string CertificatesPending = "CertificatesPending";
 
-    /// <summary>A node keeps its old files, because it finds a fault in the new ones.</summary>
+    /// <summary>A node rejected its new certificates, and keeps the old ones.</summary>
     public const string CertificateRefused = "CertificateRefused";
 
-    /// <summary>A certificate is in the last third of its life, or beyond it.</summary>
+    /// <summary>A certificate is in the last third of its lifetime, or has expired.</summary>
     public const string CertificateEnding = "CertificateEnding";
 
-    /// <summary>New files are on their way to the nodes.</summary>
+    /// <summary>Nodes have not loaded their renewed certificates yet.</summary>
     public const string CertificatesRenewing = "CertificatesRenewing";
 
     /// <summary>All certificates are valid and loaded.</summary>
@@ -183,14 +183,14 @@ public static class Reasons
     /// <summary>A CA is being replaced.</summary>
     public const string AuthorityChanging = "AuthorityChanging";
 
-    /// <summary>A CA's Secret takes the next step of a replacement.</summary>
+    /// <summary>A CA rotation advanced by one step.</summary>
     public const string AuthorityChanged = "AuthorityChanged";
 
     public const string TrustChanged = "TrustChanged";
 
     public const string PasswordCreated = "PasswordCreated";
 
-    /// <summary>Nodes take both TLS and plaintext from each other.</summary>
+    /// <summary>Nodes accept both TLS and plaintext from each other.</summary>
     public const string TlsMoving = "TlsMoving";
 
     /// <summary>Users and roles cannot be read yet.</summary>

@@ -4,11 +4,13 @@ using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Actions;
 
-/// <summary>Writes a whole Secret. Planning has no randomness, so new keys and passwords are only described.</summary>
+/// <summary>
+/// Writes a complete Secret. The planner is deterministic, so it only describes new keys and passwords; they are generated later.
+/// </summary>
 public sealed record WriteSecret(V1ObjectMeta Metadata, IReadOnlyList<SecretPart> Parts, string Reason)
     : PlannedAction(Reason, $"Secret/{Metadata.Name}");
 
-/// <param name="Name">Its key; for a pair what stands before <c>.crt</c> and <c>.key</c>.</param>
+/// <param name="Name">The key in the Secret. For a key pair, the name without <c>.crt</c> or <c>.key</c>.</param>
 public abstract record SecretPart(string Name)
 {
     /// <summary>Keeps keys and passwords out of logs.</summary>

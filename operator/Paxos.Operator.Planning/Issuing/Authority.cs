@@ -8,8 +8,8 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Issuing;
 
 /// <summary>
-/// One of the operator's two CAs. Its successor waits in the same Secret until every node trusts it, so the main pair is always one whose
-/// certificates work. The applications' CA also keeps its predecessors until what they have signed has run out.
+/// Plans the creation and rotation of one of the operator's two CAs (for nodes and for applications). The next CA is stored in the same
+/// Secret, and signs only once every node trusts it. Previous application CAs stay trusted until their certificates expire.
 /// </summary>
 internal sealed class Authority
 {
@@ -33,7 +33,7 @@ internal sealed class Authority
         name = isForNodes ? secrets.Names.NodesAuthority : secrets.Names.ClientsAuthority;
         secret = secrets.Own(name);
         Current = Find(StoredSecret.MainPair);
-        // Server-side apply does not remove keys that another tool has written, as one that restores backups does.
+        // Server-side apply does not remove keys that another tool has written, such as a backup tool during a restore.
         Next = Find(NextPair) is { } next && next.Facts.Fingerprint != Current?.Facts.Fingerprint ? next : null;
         PreviousUntil = DateTimeOffset.TryParse(secret?.Text(PreviousUntilKey), CultureInfo.InvariantCulture, out var until)
             && view.Now < until && !request.Drops ? until : null;
@@ -42,12 +42,14 @@ internal sealed class Authority
             secret?.Pair(pair) is { Facts.IsAuthority: true } found && view.Now < found.Facts.Validity.NotAfter ? found : null;
     }
 
-    /// <summary>The CA that signs; null if it is lost or has run out.</summary>
+    /// <summary>The CA that signs; null if it is lost or has expired.</summary>
     public StoredPair? Current { get; }
 
     public StoredPair? Next { get; }
 
-    /// <summary>What nodes are to trust for this CA's sake. The certificate of a lost one is still in the trust bundle.</summary>
+    /// <summary>
+    /// The CA certificates that nodes must trust. If the CA's Secret was lost, its certificate is still in the trust bundle.
+    /// </summary>
     public IEnumerable<CertificateFacts> Certificates => [.. Current is null ? Trusted : [Current.Facts], .. Previous, .. Successors];
 
     private DateTimeOffset? PreviousUntil { get; }
@@ -67,7 +69,7 @@ internal sealed class Authority
         : view.TlsNodes().FirstOrDefault(node =>
             node.Report?.Tls?.Find(isForNodes)?.Trusted.Contains(authority.Fingerprint) != true)?.Identity.Name;
 
-    /// <summary>Returns until when applications may still lack a CA; null if that time is over.</summary>
+    /// <summary>Returns the end of the grace period in which applications must load a new CA; null if it is over.</summary>
     public DateTimeOffset? NoticeUntil(StoredPair authority) =>
         !isForNodes && !request.Drops && authority.Facts.Validity.NotBefore + CertificateTimes.NoticeOf(view.Cluster) is var end
         && view.Now < end ? end : null;
@@ -82,7 +84,7 @@ internal sealed class Authority
         : null;
 
     /// <summary>Plans the next step of its Secret.</summary>
-    /// <returns>How far a replacement is; null if none is under way.</returns>
+    /// <returns>A description of the rotation's progress; null if there is no rotation.</returns>
     public CertificateState? Plan(SecretWrites writes)
     {
         var served = secret?.Text(RequestKey) ?? "";
@@ -97,7 +99,7 @@ internal sealed class Authority
                 $"{view.Cluster.Metadata.Name} {Side} CA",
                 Validity.From(view.Now, CertificateAuthority.DefaultLifetime));
             Write(Reasons.AuthorityCreated, [.. current, created], Previous, PreviousUntil);
-            return isFirst ? null : Step("a new one is created", waitsForNodes: true);
+            return isFirst ? null : Step("the new CA is being created", waitsForNodes: true);
         }
 
         var withoutTrust = Next is null ? null : FindMissingTrust(Next.Facts);
@@ -109,11 +111,11 @@ internal sealed class Authority
                 KnownText.Of(StoredSecret.MainPair, Next.Pair),
                 isForNodes ? [] : Trusted.Where(one => !Successors.Has(one)),
                 isForNodes ? null : view.Now + CertificateTimes.LifetimeOf(view.Cluster));
-            return Step("every node trusts the new one", waitsForNodes: true);
+            return Step("every node trusts the new CA", waitsForNodes: true);
         }
 
         Write(Reasons.AuthorityChanged, [.. current, .. KnownText.Of(NextPair, Next?.Pair)], Previous, PreviousUntil);
-        return withoutTrust is not null ? Step($"{withoutTrust} does not have the new one yet", waitsForNodes: true) : DescribeGrace();
+        return withoutTrust is not null ? Step($"{withoutTrust} does not trust the new CA yet", waitsForNodes: true) : DescribeGrace();
 
         void Write(string reason, IEnumerable<SecretPart> pairs, IEnumerable<CertificateFacts> previous, DateTimeOffset? until) =>
             writes.Ensure(name, reason,
@@ -135,7 +137,7 @@ internal sealed class Authority
         }
 
         return Previous.Any()
-            ? Step($"the old one is trusted until {CertificateTimes.Format(PreviousUntil!.Value)}; {Hint}", waitsForNodes: false)
+            ? Step($"the old CA is trusted until {CertificateTimes.Format(PreviousUntil!.Value)}; {Hint}", waitsForNodes: false)
             : null;
     }
 

@@ -6,16 +6,16 @@ using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Issuing;
 
-/// <summary>Finds what there is to say about a cluster's certificates, the most urgent first.</summary>
+/// <summary>Computes the CertificatesValid condition, from the most urgent problem.</summary>
 internal static class CertificateHealth
 {
-    /// <param name="steps">The steps of renewals that are under way.</param>
+    /// <param name="steps">The steps of renewals that are in progress.</param>
     public static CertificateState Evaluate(ClusterView view, IReadOnlyList<WorkloadSecret> workloads, IEnumerable<CertificateState?> steps)
     {
         var changes = steps.Append(FindUnloaded(view, workloads)).OfType<CertificateState>().OrderBy(step => !step.WaitsForNodes).ToList();
         if (FindProblems(view, workloads).FirstOrDefault() is { } problem)
         {
-            // A renewal that is behind may be what solves the problem.
+            // Also mention a delayed renewal, because finishing it may solve the problem.
             return problem with { WaitsForNodes = problem.Reason == Reasons.CertificateEnding && changes.Any(step => step.WaitsForNodes) };
         }
 
@@ -26,11 +26,11 @@ internal static class CertificateHealth
 
         var end = workloads.SelectMany(workload => workload.Wanted.Select(workload.Present)).Min(pair => pair!.Facts.Validity.NotAfter);
         var plain = view.Observed.Reports.Sum(report => report.Tls?.PlainConnections.Client ?? 0);
-        var valid = $"All certificates are valid, the first until {CertificateTimes.Format(end)}.";
+        var valid = $"All certificates are valid. The earliest expires at {CertificateTimes.Format(end)}.";
         return view.TlsStage != TlsStage.Enabled || view.TlsNodes().Any(node => PodTls.StageOf(node.Pod) != TlsStage.Enabled)
-            ? new(IsValid: true, Reasons.TlsMoving, $"TLS: moving. Nodes also take plaintext from each other. {valid}")
+            ? new(IsValid: true, Reasons.TlsMoving, $"TLS: moving. Nodes still accept plaintext from each other. {valid}")
             : new(IsValid: true, Reasons.CertificatesCurrent, view.Cluster.Spec.Tls.Clients == ClientTls.Optional
-                ? $"{valid} Plaintext connections of applications: {plain}."
+                ? $"{valid} Plaintext connections from applications: {plain}."
                 : valid);
     }
 
@@ -47,7 +47,8 @@ internal static class CertificateHealth
             if (node.Report?.Tls?.Certificates.FirstOrDefault(one => one.Refused is not null) is { } kept)
             {
                 yield return new(
-                    IsValid: false, Reasons.CertificateRefused, $"{node.Identity.Name} refuses its new {kept.Pair} files: {kept.Refused}");
+                    IsValid: false, Reasons.CertificateRefused,
+                        $"{node.Identity.Name} rejected its new {kept.Pair} certificate files: {kept.Refused}");
             }
         }
 
@@ -59,7 +60,7 @@ internal static class CertificateHealth
                 continue;
             }
 
-            // A node that does not get its new files still has the end of the old ones.
+            // A node that has not loaded its new certificates still reports the old expiry.
             var end = workload.Nodes.Select(node => node.Report?.Tls?.Find(wanted.IsForPeers)?.NotAfter).Append(validity.NotAfter).Min();
             if (view.Now >= end - (validity.NotAfter - validity.At(CertificateTimes.Warning)))
             {
@@ -70,14 +71,15 @@ internal static class CertificateHealth
         }
     }
 
-    // Only nodes that report other files count: one that restarts is no news about certificates.
+    // Count only nodes that report different certificates. A restarting node is not a certificate problem.
     private static CertificateState? FindUnloaded(ClusterView view, IReadOnlyList<WorkloadSecret> workloads)
     {
         var late = workloads.Select(workload => workload.Straggler).FirstOrDefault(node => node is { IsReady: true, IsResponding: true })
             ?? view.TlsNodes().FirstOrDefault(node => node.Report?.Tls is { } tls
                 && !(Trusts(tls.Find(isForPeers: true), ClusterSecrets.NodesTrustKey)
                     && Trusts(tls.Find(isForPeers: false), ClusterSecrets.ClientsTrustKey)));
-        return late is null ? null : Renewing($"{late.Identity.Name} has not loaded its new files yet, which takes up to two minutes.");
+        return late is null ? null : Renewing(
+            $"{late.Identity.Name} has not loaded its new certificates yet, which takes up to two minutes.");
 
         bool Trusts(NodeReport.PairReport? pair, string key) =>
             view.Observed.Secrets.Trusted(key).Select(one => one.Fingerprint).ToHashSet().SetEquals(pair?.Trusted ?? []);

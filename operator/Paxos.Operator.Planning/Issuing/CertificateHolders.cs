@@ -4,12 +4,12 @@ using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Issuing;
 
-/// <summary>The nodes whose word a renewal waits for.</summary>
+/// <summary>Selects the nodes that must confirm new certificates before a renewal continues.</summary>
 internal static class CertificateHolders
 {
     /// <summary>
-    /// Returns the nodes that run with certificates. One that starts later mounts the newest files. One on a lost host is given up after a
-    /// while, or the certificates of all others would run out.
+    /// Returns the nodes that run with certificates. A node that starts later mounts the newest files anyway. A node on a lost host is
+    /// skipped after a delay, so that it cannot block renewal until all certificates expire.
     /// </summary>
     public static IEnumerable<NodeView> TlsNodes(this ClusterView view) => view.Nodes.Where(node =>
         node.IsRunning && !node.HasLeft && PodTls.StageOf(node.Pod) != TlsStage.None && (node.IsResponding || !view.IsLongDown(node)));

@@ -4,8 +4,9 @@ using Paxos.Operator.Api.Resource;
 namespace Paxos.Operator.Planning.Issuing;
 
 /// <summary>
-/// A user's request for new CAs, such as <c>paxos.dev/renew-ca: nodes,clients,drop</c>. The operator may not change the resource, so a CA's
-/// Secret records the request that it has served. A word that begins with a digit, such as a date, makes a request a new one.
+/// A CA rotation requested by an annotation, such as <c>paxos.dev/renew-ca: nodes,clients,drop</c>. The operator cannot remove the
+/// annotation, so the CA's Secret records the last request handled. To repeat a request, users add a word that starts with a digit, such as
+/// a date.
 /// </summary>
 internal sealed class RenewalRequest(PaxosCluster cluster)
 {
@@ -18,10 +19,10 @@ internal sealed class RenewalRequest(PaxosCluster cluster)
     private readonly string[] words = cluster.Metadata.Annotations.GetValueOrDefault(Annotation, "")
         .Split([',', ' ', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries);
 
-    /// <summary>Whether applications get no time to change to a new CA.</summary>
+    /// <summary>Whether to skip the grace period in which applications load the new CA.</summary>
     public bool Drops => UnknownWord is null && words.Contains(Drop);
 
-    /// <summary>A word that makes the whole request void; null if there is none.</summary>
+    /// <summary>An unknown word, which invalidates the request; null if there is none.</summary>
     public string? UnknownWord => words.FirstOrDefault(word => word is not (Nodes or Clients or Drop) && !IsTag(word));
 
     /// <summary>Returns the request for one CA; empty if there is none.</summary>

@@ -4,14 +4,14 @@ using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Issuing;
 
-/// <summary>The names of what planning needs for a cluster with TLS. The operator has no right to list Secrets.</summary>
+/// <summary>Names the Secrets to read for a cluster with TLS, because the operator has no permission to list Secrets.</summary>
 public static class SecretNeeds
 {
-    /// <summary>Returns the Secrets without which the operator cannot ask the nodes.</summary>
+    /// <summary>Returns the Secrets that the operator needs to connect to the nodes.</summary>
     public static IEnumerable<string> ForProbes(ClusterSecrets names) =>
         [names.NodesAuthority, names.ClientsAuthority, names.Trust, names.Web, names.Root];
 
-    /// <summary>Returns the other Secrets, which depend on what the nodes say.</summary>
+    /// <summary>Returns the other Secrets, which depend on what the nodes report.</summary>
     public static IEnumerable<string> ForPlan(ClusterView view)
     {
         var workloads = WorkloadSecret.AllOf(view);

@@ -8,15 +8,16 @@ namespace Paxos.Operator.Planning.Issuing;
 /// <summary>Plans the writes of the operator's own Secrets.</summary>
 internal sealed class SecretWrites(ClusterView view, PlanBuilder plan)
 {
-    /// <summary>Plans a write unless the Secret has these parts already. Keys that others have added are no difference.</summary>
+    /// <summary>Plans a write unless the Secret has these parts already. Keys that others have added are ignored.</summary>
     public void Ensure(string name, string reason, IReadOnlyList<SecretPart> parts)
     {
         var present = view.Observed.Secrets.Own(name);
         if (present is null && view.Observed.Secrets.Given(name) is not null)
         {
             plan.AddWait(new PlannedWait($"Secret/{name}", Reasons.SecretUnusable,
-                $"Secret/{name} exists and is not of this cluster: it has no label {ClusterLabels.Cluster}={view.Cluster.Metadata.Name}. "
-                    + "Give the cluster another name, or take that Secret away.", view.Now));
+                $"Secret/{name} exists but does not belong to this cluster: it has no label "
+                    + $"{ClusterLabels.Cluster}={view.Cluster.Metadata.Name}. Give the cluster another name, or delete that "
+                    + "Secret.", view.Now));
         }
         else if (present?.Secret.Metadata.OwnerReferences?.Any(owner => owner.Uid == view.Cluster.Metadata.Uid) != true
             || !parts.All(part => part is KnownText known && (present.Text(known.Name) ?? "") == known.Text))

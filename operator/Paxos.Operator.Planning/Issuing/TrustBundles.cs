@@ -6,8 +6,8 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Issuing;
 
 /// <summary>
-/// Builds what is trusted: the CAs of every certificate that a node has or is to get. An entry is added at once, and removed only while
-/// every node reports the certificates of its Secret, because any other one may still depend on it.
+/// Builds the trust bundles: the CAs of all current and planned node certificates. A CA is added immediately, but removed only when every
+/// node has loaded its current certificates, because a lagging node may still need it.
 /// </summary>
 internal static class TrustBundles
 {

@@ -42,7 +42,7 @@ public sealed class UserPasswords
         }
     }
 
-    /// <summary>Without the users that <see cref="Faults"/> names.</summary>
+    /// <summary>The passwords by user name, except for the users in <see cref="Faults"/>.</summary>
     public IReadOnlyDictionary<string, string> ByUser => byUser;
 
     public IReadOnlyList<string> Faults => faults;

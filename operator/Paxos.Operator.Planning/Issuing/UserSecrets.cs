@@ -9,8 +9,8 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Issuing;
 
 /// <summary>
-/// Keeps a Secret for each listed user, with all that an application needs to connect. It does so while users are off too, so that
-/// applications can have their credentials before they need them.
+/// Keeps a Secret for each listed user, with all that an application needs to connect. It does so while authentication is disabled too, so
+/// that applications can have their credentials before they need them.
 /// </summary>
 internal sealed class UserSecrets(ClusterView view, Authority clients, PlanBuilder plan)
 {
@@ -38,7 +38,7 @@ internal sealed class UserSecrets(ClusterView view, Authority clients, PlanBuild
     {
         var name = secrets.Names.OfUser(user.Name);
 
-        // A user with a given password works without this Secret, and its name may well be that of the password's own Secret.
+        // A user with a passwordSecret does not need this Secret, and the two may have the same name.
         if (user is { PasswordSecret: { } given, Certificate: false } && (given.Name == name || secrets.Given(name) != secrets.Own(name)))
         {
             return;

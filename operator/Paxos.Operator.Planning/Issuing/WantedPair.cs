@@ -7,10 +7,10 @@ using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Issuing;
 
-/// <summary>A pair that a workload's Secret should have.</summary>
+/// <summary>A certificate and key that a StatefulSet's Secret should contain.</summary>
 /// <param name="Name">A node's name, or <see cref="PodTls.ServerPair"/>.</param>
 /// <param name="Source">The Secret from which it is copied; null if the operator issues it.</param>
-/// <param name="SourcePair">Its name there.</param>
+/// <param name="SourcePair">The pair's name in the source Secret.</param>
 internal sealed record WantedPair(string Name, CertificateProfile Profile, string? Source, string SourcePair = StoredSecret.MainPair)
 {
     public bool IsForPeers => Name != PodTls.ServerPair;
@@ -22,7 +22,7 @@ internal sealed record WantedPair(string Name, CertificateProfile Profile, strin
     public static IReadOnlyList<WantedPair> For(PaxosCluster cluster, IReadOnlyList<PodIdentity> nodes) =>
         [.. nodes.Select(node => ForNode(cluster, node)), ForServer(cluster, nodes[0].Has(NodeNames.Client))];
 
-    /// <summary>Returns the pair in <see cref="Source"/>, or else why no node may get it.</summary>
+    /// <summary>Returns the pair in <see cref="Source"/>, or the reason why it is unusable.</summary>
     public (StoredPair? Pair, string? Fault) FindGiven(ObservedSecrets secrets, DateTimeOffset now)
     {
         if (Source is null)
@@ -38,19 +38,20 @@ internal sealed record WantedPair(string Name, CertificateProfile Profile, strin
                 ? $"cert-manager has not issued Secret/{Source}: kubectl describe certificate {Source} shows why, if it is installed."
                 : $"Secret/{Source} does not exist. Create it in the cluster's namespace, or correct spec.tls.",
             null => $"Secret/{Source} must have a certificate in {SourcePair}.crt and its unencrypted key in {SourcePair}.key, as PEM.",
-            { Validity: var validity } when !validity.Contains(now) => $"{file} must be valid now. It is from "
+            { Validity: var validity } when !validity.Contains(now) => $"{file} must be valid now. It is valid from "
                 + $"{CertificateTimes.Format(validity.NotBefore)} until {CertificateTimes.Format(validity.NotAfter)}.",
             { Profile.Usages: var usages } when !usages.HasFlag(Profile.Usages) =>
                 $"{file} must have the usage {(IsForPeers ? "server and client" : "server")}. It has {usages}.",
             { Profile.Uris: var uris } when IsForPeers && Profile.Uris.FirstOrDefault(needed => !Covers(uris, needed)) is { } missing =>
                 $"{file} must have the URI {missing}. It has {string.Join(", ", uris.Take(3).DefaultIfEmpty("none"))}.",
-            _ when IsForPeers && !pair.IsChained => $"{file} must lead to a root CA in ca.crt there. Its issuer is {pair.Facts.Issuer}.",
+            _ when IsForPeers && !pair.IsChained =>
+                $"{file} must chain to a root CA in that Secret's ca.crt. Its issuer is {pair.Facts.Issuer}.",
             _ => null,
         };
         return fault is null ? (pair, null) : (null, fault);
     }
 
-    // A star stands for every node of a role.
+    // A wildcard URI matches every node of a role.
     private bool Covers(IReadOnlyList<string> uris, string needed) => uris.Contains(needed) || uris.Contains($"{needed[..^Name.Length]}*");
 
     private static WantedPair ForNode(PaxosCluster cluster, PodIdentity node)

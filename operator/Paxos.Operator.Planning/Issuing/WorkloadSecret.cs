@@ -5,10 +5,12 @@ using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Issuing;
 
-/// <summary>The Secret that the pods of one StatefulSet mount: what it has, what it should have, and what its nodes have taken.</summary>
+/// <summary>The TLS Secret of one StatefulSet: its current content, its desired content, and what the nodes have loaded.</summary>
 internal sealed class WorkloadSecret
 {
-    /// <summary>Names the Secret that the server's pair is a copy of. The CA of such a pair must never be trusted to name users.</summary>
+    /// <summary>
+    /// The key that records which Secret the server certificate was copied from. Its CA must never be trusted to authenticate users.
+    /// </summary>
     private const string ServerSourceKey = $"{PodTls.ServerPair}.source";
 
     private readonly ClusterView view;
@@ -32,7 +34,7 @@ internal sealed class WorkloadSecret
 
     public bool HasGivenServer => secret?.Text(ServerSourceKey) is not null;
 
-    /// <summary>A node that does not work with the Secret's certificates yet; null if all do.</summary>
+    /// <summary>A node that has not loaded the Secret's certificates yet; null if all have.</summary>
     public NodeView? Straggler => Nodes.FirstOrDefault(node =>
         (!node.IsReady && node.IsMember && !view.IsLongDown(node))
         || Wanted.Where(wanted => !wanted.IsForPeers || wanted.Name == node.Identity.Name).Any(wanted =>
@@ -40,7 +42,9 @@ internal sealed class WorkloadSecret
 
     public IEnumerable<NodeView> Nodes => view.TlsNodes().Where(node => node.Identity.Workload == Workload);
 
-    /// <summary>Returns all of a cluster. Acceptors come first: each is alone in its workload, and the cluster can spare one.</summary>
+    /// <summary>
+    /// Returns the Secrets in renewal order. Acceptors come first: each has its own Secret, so a bad certificate affects only one node.
+    /// </summary>
     public static IReadOnlyList<WorkloadSecret> AllOf(ClusterView view) =>
     [
         .. view.Nodes.Select(node => node.Identity).OrderBy(node => !node.IsAcceptor).GroupBy(node => node.Workload)
@@ -52,7 +56,7 @@ internal sealed class WorkloadSecret
     public StoredPair? Given(WantedPair wanted) => wanted.FindGiven(view.Observed.Secrets, view.Now).Pair;
 
     /// <summary>Plans its next content.</summary>
-    /// <param name="hasTurn">Whether pairs that work may be replaced. Others are replaced at once.</param>
+    /// <param name="hasTurn">Whether valid certificates may be renewed now. Invalid ones are always replaced.</param>
     /// <returns>Whether a pair is new.</returns>
     public bool Plan(SecretWrites writes, Authority nodes, Authority clients, bool hasTurn)
     {
@@ -71,7 +75,7 @@ internal sealed class WorkloadSecret
             }
         }
 
-        // While a lost Secret stays away, pods keep the files that they have. A part of it would take the others from them.
+        // Pods keep their mounted files while the Secret is missing. Writing an incomplete Secret would remove some of them.
         var canCreate = Wanted.All(wanted => parts.Any(part => part.Name == StoredPair.IssuerKey(wanted.Name)));
         if (secret is null && !canCreate)
         {
@@ -107,7 +111,7 @@ internal sealed class WorkloadSecret
         var isTrusted = wanted.IsForPeers
             ? given.Issuers.All(issuer => authority.FindMissingTrust(issuer) is null)
             : view.Observed.Secrets.Trusted(ClusterSecrets.ServersKey).Has(given.Facts);
-        // Even a pair near its end serves better than one that others do not trust.
+        // A certificate that expires soon is better than one that the other nodes do not trust.
         return isTrusted || Present(wanted)?.Facts.Validity.Contains(view.Now) != true ? KnownText.Of(wanted.Name, given) : null;
     }
 
@@ -118,7 +122,7 @@ internal sealed class WorkloadSecret
             return false;
         }
 
-        // On the way back to plaintext the spec no longer says where the pairs came from, and applications still depend on them.
+        // While TLS is being disabled, the spec no longer says where the pairs came from, and applications still depend on them.
         var pair = Present(wanted)!;
         return view.Now >= pair.Facts.Validity.At(CertificateTimes.Renewal) || (view.Cluster.Spec.Tls.IsEnabled
             && (!pair.Facts.Profile.Hosts.SequenceEqual(wanted.Profile.Hosts)

@@ -4,7 +4,9 @@ using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Planning.Objects;
 
-/// <summary>The acceptors that have objects now. Acceptors are given by their numbers, in ascending order.</summary>
+/// <summary>
+/// The acceptors that currently need Kubernetes objects: members, joiners and leavers. Each list has their numbers in ascending order.
+/// </summary>
 public sealed record AcceptorLayout
 {
     /// <summary>How many acceptors form or formed the cluster. It never changes afterwards.</summary>
@@ -19,13 +21,13 @@ public sealed record AcceptorLayout
     /// <summary>The acceptors that the cluster should have.</summary>
     public required IReadOnlyList<int> Wanted { get; init; }
 
-    /// <summary>Members, wanted acceptors, and former ones whose claims are not retired yet.</summary>
+    /// <summary>Members, desired acceptors, and former ones whose claims are not retired yet.</summary>
     public required IReadOnlyList<PodIdentity> All { get; init; }
 
     /// <summary>Whether an acceptor with an empty disk is forbidden to form a cluster.</summary>
     public bool IsJoinOnly { get; init; }
 
-    /// <summary>Whether a change of the acceptors is prepared or under way. It is complete only when learners have a snapshot.</summary>
+    /// <summary>Whether a membership change is prepared or in progress. It is complete only when learners have a snapshot.</summary>
     public bool NeedsLearners { get; init; }
 
     /// <summary>Returns the layout of a new cluster.</summary>
@@ -42,14 +44,14 @@ public sealed record AcceptorLayout
         };
     }
 
-    /// <summary>Returns the member whose place a joining acceptor is to take; null if it is an additional one, or does not join.</summary>
+    /// <summary>Returns the member that a joining acceptor replaces; null if it replaces none or is not joining.</summary>
     public int? PredecessorOf(int number) => Members.Contains(number) || !Wanted.Contains(number)
         ? null
         : Members.Where(member => AcceptorNumbers.PlaceOf(member) == AcceptorNumbers.PlaceOf(number)).Cast<int?>().FirstOrDefault();
 
     /// <summary>
-    /// Returns the acceptors through which a new pod finds the cluster. Only those that join list each other: a node without a disk
-    /// waits for a majority of its seeds to vote.
+    /// Returns the seed acceptors through which a new pod finds the cluster. Joining acceptors are seeds only for each other, because a
+    /// diskless node waits until a majority of its seeds vote.
     /// </summary>
     public IReadOnlyList<int> SeedsOf(PodIdentity identity) =>
         (identity.IsAcceptor && !Members.Contains(identity.Number)) || Members.Count == 0 ? [.. Members.Union(Wanted).Order()] : Members;
@@ -59,8 +61,8 @@ public sealed record AcceptorLayout
 }
 
 /// <summary>
-/// The numbers of acceptors. The last digit is the place, 1 to 9, which selects the entry of <c>placement.acceptorNodes</c>. A successor on
-/// another host runs beside its predecessor, so it needs another name for the same place: acceptor12 follows acceptor2.
+/// Acceptor numbering. The last digit, 1 to 9, is the acceptor's place: its position in <c>placement.acceptorNodes</c>. A replacement on
+/// another host runs alongside the old acceptor, so it needs a new name with the same place: acceptor12 replaces acceptor2.
 /// </summary>
 internal static class AcceptorNumbers
 {
@@ -74,7 +76,7 @@ internal static class AcceptorNumbers
 
     public static string NameOf(int number) => NodeNames.NameOf(NodeNames.Acceptor, number);
 
-    /// <summary>Returns the numbers in these names, without those of names that the operator does not give.</summary>
+    /// <summary>Parses the numbers of these acceptor names, skipping names that the operator would not generate.</summary>
     public static IReadOnlyList<int> FromNames(IEnumerable<string?> names) =>
         [.. names.Select(name => ParseAfter(NodeNames.Acceptor, name)).OfType<int>().Where(it => PlaceOf(it) > 0).Distinct().Order()];
 

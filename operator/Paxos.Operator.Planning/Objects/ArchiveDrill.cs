@@ -3,7 +3,9 @@ using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Planning.Objects;
 
-/// <summary>The CronJob that verifies a cluster's archive. It notes its result there, and the learners report that.</summary>
+/// <summary>
+/// Builds the CronJob that verifies a cluster's archive. The Job records its result in the archive, and the learners report it.
+/// </summary>
 public static class ArchiveDrill
 {
     /// <summary>Runs do not overlap, so one that hangs, or whose sidecar never exits, would block all later ones.</summary>
@@ -11,7 +13,7 @@ public static class ArchiveDrill
 
     public static string NameOf(PaxosCluster cluster) => $"{cluster.Metadata.Name}-verify";
 
-    /// <returns>Null if there is to be none.</returns>
+    /// <returns>Returns the CronJob; null if verification is disabled.</returns>
     public static V1CronJob? Build(PaxosCluster cluster, string clusterId) =>
         cluster.Spec.Backup is not { VerifySchedule: not BackupSpec.Never and var schedule } ? null : ObjectJson.WithHash(new V1CronJob
         {
@@ -36,6 +38,6 @@ public static class ArchiveDrill
             },
         });
 
-    // crontab also takes 7 for Sunday, and Kubernetes does not.
+    // crontab also accepts 7 for Sunday, and Kubernetes does not.
     private static string WithSundayAsZero(string schedule) => schedule is [.., ' ' or ',', '7'] ? $"{schedule[..^1]}0" : schedule;
 }

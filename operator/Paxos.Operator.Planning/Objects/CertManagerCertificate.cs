@@ -8,7 +8,7 @@ using static Paxos.Operator.Api.JsonNodes;
 
 namespace Paxos.Operator.Planning.Objects;
 
-/// <summary>A request to cert-manager, which keeps a certificate in the Secret of the same name.</summary>
+/// <summary>cert-manager's Certificate resource. The certificate is issued into a Secret of the same name.</summary>
 [KubernetesEntity(Group = "cert-manager.io", ApiVersion = "v1", Kind = "Certificate", PluralName = "certificates")]
 public sealed class CertManagerCertificate : IKubernetesObject<V1ObjectMeta>
 {
@@ -37,7 +37,7 @@ public sealed class CertManagerCertificate : IKubernetesObject<V1ObjectMeta>
                 ("dnsNames", hosts[false].ToJsonArray().NullIfEmpty()),
                 ("ipAddresses", hosts[true].ToJsonArray().NullIfEmpty()),
                 ("usages", usages.Prepend("digital signature").ToJsonArray()),
-                // As Go prints durations, so that a rewrite by cert-manager is no difference.
+                // Use Go's duration format, so that cert-manager's normalization does not look like drift.
                 ("duration", $"{hours:0}h0m0s"),
                 ("renewBefore", $"{hours * (1 - CertificateTimes.Renewal):0}h0m0s"),
                 ("privateKey", Fields(("algorithm", "ECDSA"), ("size", 256), ("rotationPolicy", "Always")))),

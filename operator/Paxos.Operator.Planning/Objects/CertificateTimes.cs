@@ -3,16 +3,18 @@ using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Planning.Objects;
 
-/// <summary>When things happen to a certificate. The constants are fractions of its life.</summary>
+/// <summary>The renewal schedule of a certificate. The constants are fractions of its lifetime.</summary>
 internal static class CertificateTimes
 {
-    /// <summary>Before <see cref="Warning"/>, so that a renewal that works is never reported as a problem.</summary>
+    /// <summary>
+    /// When renewal starts. It is before <see cref="Warning"/>, so that a renewal that works is never reported as a problem.
+    /// </summary>
     public const double Renewal = 3 / 5.0;
 
-    /// <summary>From here on the nodes warn, too.</summary>
+    /// <summary>When the operator and the nodes start to warn.</summary>
     public const double Warning = 2 / 3.0;
 
-    /// <summary>From here on a renewal waits for no other node: the end of all certificates is the larger danger.</summary>
+    /// <summary>When renewal stops waiting for other nodes, because expiry has become the greater risk.</summary>
     public const double Urgent = 5 / 6.0;
 
     public const double AuthorityRenewal = 4 / 5.0;
@@ -21,7 +23,7 @@ internal static class CertificateTimes
 
     public static TimeSpan LifetimeOf(PaxosCluster cluster) => TimeSpan.FromDays(cluster.Spec.Tls.ValidityDays ?? DefaultDays);
 
-    /// <summary>Returns how long applications have to load a new CA before the client port shows a certificate of it.</summary>
+    /// <summary>Returns how long applications have to load a new CA before the client port presents a certificate from it.</summary>
     public static TimeSpan NoticeOf(PaxosCluster cluster) => LifetimeOf(cluster) / 3;
 
     public static string Format(DateTimeOffset time) => time.ToString("u", CultureInfo.InvariantCulture);

@@ -6,8 +6,8 @@ using Paxos.Operator.Api.Resource;
 namespace Paxos.Operator.Planning.Objects;
 
 /// <summary>
-/// Builds the claims of the disks. The operator creates them itself, because claims of a StatefulSet's template cannot grow. The resource
-/// owns them only if the spec says Delete. Kubernetes then deletes them together with it, even without the operator.
+/// Builds the PersistentVolumeClaims. The operator creates them itself, because claims of a StatefulSet's template cannot grow. The
+/// resource owns them only if reclaimPolicy is Delete. Kubernetes then deletes them together with it, even without the operator.
 /// </summary>
 internal static class Claims
 {
@@ -53,7 +53,7 @@ internal static class Claims
         };
     }
 
-    /// <summary>Returns a claim with the label that it is not needed. It keeps its size and follows no further epoch.</summary>
+    /// <summary>Returns the claim with the retired label. Its size and epoch are no longer updated.</summary>
     public static V1PersistentVolumeClaim BuildRetired(
         PaxosCluster cluster, PodIdentity identity, string? clusterId, AcceptorLayout layout, V1PersistentVolumeClaim present)
     {

@@ -26,8 +26,8 @@ internal static class DisruptionBudgets
     }
 
     /// <summary>
-    /// Returns the budget of another role: one pod at a time. No learner goes while a change needs them: it would wait for the end of a
-    /// drain, the drain for the acceptors' budget, and that for the change.
+    /// Returns the budget of a role other than acceptor: one pod at a time. Learners cannot be evicted during a membership change. That
+    /// avoids a deadlock: the change would wait for the learner, the learner for the drain, and the drain for the change.
     /// </summary>
     public static V1PodDisruptionBudget Shared(PaxosCluster cluster, string role, AcceptorLayout layout)
     {
@@ -35,7 +35,7 @@ internal static class DisruptionBudgets
         budget.Spec.MaxUnavailable = role == NodeNames.Learner && layout.NeedsLearners ? 0 : 1;
         if (role is not NodeNames.Learner)
         {
-            // A pod without a disk that is not ready is useless. But a learner that is not ready may be copying a snapshot.
+            // An unready diskless pod can always be evicted, but an unready learner may be copying a snapshot.
             budget.Spec.UnhealthyPodEvictionPolicy = "AlwaysAllow";
         }
 

@@ -7,7 +7,7 @@ namespace Paxos.Operator.Planning.Objects;
 /// <summary>Builds a pod's environment variables with the node's settings.</summary>
 internal static class NodeEnvironment
 {
-    // Without the prefix of settings, because the node rejects settings that it does not know.
+    // These have no PAXOS_ prefix, because the node rejects settings that it does not know.
     private const string PodName = "POD_NAME";
     private const string PodNamespace = "POD_NAMESPACE";
     private const string PodNumber = "POD_NUMBER";
@@ -18,7 +18,9 @@ internal static class NodeEnvironment
     public static string NameOf(PodIdentity identity) => identity.IsAcceptor ? identity.Name : $"{identity.Role}$({PodNumber})";
 
     /// <summary>Returns the variables. Those that others refer to come first, as Kubernetes requires.</summary>
-    /// <param name="isForHash">Whether to leave out what only new pods need to have, so that it restarts none.</param>
+    /// <param name="isForHash">
+    /// Whether to omit variables that only new pods need, so that changing them does not restart running pods.
+    /// </param>
     public static List<V1EnvVar> Build(PaxosCluster cluster, PodIdentity identity, AcceptorLayout layout, bool isForHash)
     {
         var variables = new List<V1EnvVar> { Field(PodName, "metadata.name") };

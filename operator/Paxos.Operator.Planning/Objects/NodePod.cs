@@ -34,7 +34,7 @@ internal static class NodePod
     /// <param name="identity">An acceptor, or any node of another role, because all of its nodes share a template.</param>
     public static V1PodTemplateSpec Template(PaxosCluster cluster, PodIdentity identity, AcceptorLayout layout, TlsStage tls)
     {
-        // The hash leaves out what only matters to new pods, so that a change of that restarts none.
+        // The hash omits what only new pods need, so that changing it does not restart running pods.
         var hash = ObjectJson.Hash(ObjectJson.Serialize(BuildTemplate(cluster, identity, layout, tls, isForHash: true)));
         var template = BuildTemplate(cluster, identity, layout, tls, isForHash: false);
         template.Metadata.Annotations[ObjectMetadata.TemplateHash] = hash;
@@ -60,7 +60,9 @@ internal static class NodePod
         return template;
     }
 
-    /// <summary>A pod that verifies the archive. It is a learner's without disk and ports, because it holds the same store.</summary>
+    /// <summary>
+    /// Builds the pod that verifies the archive. It replays the store, so it is based on a learner's pod, without volume and ports.
+    /// </summary>
     public static V1PodTemplateSpec Verification(PaxosCluster cluster, string clusterId)
     {
         var extras = ExtrasOf(cluster, NodeNames.Learner);
@@ -76,7 +78,7 @@ internal static class NodePod
         container.VolumeMounts = [.. container.VolumeMounts.Where(mount => mount.Name != DataVolume)];
         container.Env = [.. PodArchive.AddTo(pod, cluster.Spec with { Bootstrap = null }, areSecretsOptional: true), .. extras.Env];
 
-        // The store's large values wait in temporary files while it is replayed.
+        // Large values are stored in temporary files during the replay.
         pod.Volumes.Single(volume => volume.Name == TemporaryVolume).EmptyDir.SizeLimit = null;
 
         // Without the cluster's own labels, or it would count as a node.
@@ -180,14 +182,14 @@ internal static class NodePod
         // A node reads its log before it responds. With a disk of many gigabytes that takes minutes.
         StartupProbe = Probe("/healthz", periodSeconds: 2, failures: 300),
 
-        // Only whether the process works. A node that is not ready, because it waits for a quorum, must not be killed.
+        // Liveness checks only the process. A node that is waiting for a quorum must not be killed.
         LivenessProbe = Probe("/healthz", periodSeconds: 10, failures: 3),
         ReadinessProbe = Probe("/readyz", periodSeconds: 2, failures: 1),
         Lifecycle = BuildLifecycle(StopDelayOf(cluster, identity)),
         VolumeMounts = [.. Mounts(identity), .. extras.Mounts],
     };
 
-    // Load balancers learn of a pod's end at the same time as the pod, but react later. So the node continues until they do.
+    // Load balancers remove a terminating pod with a delay, so the node keeps serving until then.
     private static V1Lifecycle? BuildLifecycle(int stopDelay) => stopDelay == 0
         ? null
         : new V1Lifecycle { PreStop = new V1LifecycleHandler { Sleep = new V1SleepAction { Seconds = stopDelay } } };

@@ -13,7 +13,7 @@ internal static class ObjectJson
 
     public static JsonObject Serialize(object value) => JsonNode.Parse(KubernetesJson.Serialize(value))!.AsObject();
 
-    // Only the size in a claim's spec can change, and the rule of claims compares that by itself.
+    // Only the size in a claim's spec can change, and ClaimRule compares that separately.
     public static JsonObject SerializeComparable(IKubernetesObject<V1ObjectMeta> desired)
     {
         var content = ObjectJson.Serialize(desired);

@@ -20,7 +20,7 @@ public static class ObjectMetadata
     /// <summary>The annotation of the acceptors' claims with the newest epoch that has started; absent in epoch 0.</summary>
     public const string EpochAnnotation = $"{ClusterLabels.Prefix}epoch";
 
-    /// <summary>The annotation with the acceptors of that epoch. By it a resource that is created again knows whom to start.</summary>
+    /// <summary>The annotation with the acceptors of that epoch. A recreated resource uses it to start the right acceptors.</summary>
     public const string MembersAnnotation = $"{ClusterLabels.Prefix}members";
 
     /// <summary>The annotation of a claim with the id of the lost disk that it was made for.</summary>
@@ -29,7 +29,7 @@ public static class ObjectMetadata
     /// <summary>The annotation that a user sets to <c>true</c> on a claim to move its acceptor to another host.</summary>
     public const string MoveAnnotation = $"{ClusterLabels.Prefix}move";
 
-    /// <summary>The annotation of claims with the layout of their cluster; absent for the layout Separate.</summary>
+    /// <summary>The annotation of claims with the layout of their cluster; absent for the Separate layout.</summary>
     public const string LayoutAnnotation = $"{ClusterLabels.Prefix}layout";
 
     /// <summary>The label with the cluster's name on the Jobs and pods that verify its archive.</summary>
@@ -100,8 +100,8 @@ public static class ObjectMetadata
     };
 
     /// <summary>
-    /// Returns the metadata of an object that outlives the cluster. It has none of the general labels, by which other tools would take an
-    /// object without an owner for their own.
+    /// Returns the metadata of an object that outlives the cluster. It omits the app.kubernetes.io labels, by which other tools would adopt
+    /// an ownerless object.
     /// </summary>
     public static V1ObjectMeta Retained(PaxosCluster cluster, string name, string role, string node) => new()
     {
@@ -128,7 +128,7 @@ public static class ObjectMetadata
         ];
 }
 
-/// <summary>The names of objects that a cluster has once.</summary>
+/// <summary>The names of a cluster's shared objects, such as its Services.</summary>
 public static class ObjectNames
 {
     /// <summary>Returns the name of the headless service, whose domain has the names of the pods.</summary>

@@ -5,7 +5,9 @@ using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Planning.Objects;
 
-/// <summary>What an archive adds to a pod. Secrets are files, which a learner reads again, so changing one restarts nothing.</summary>
+/// <summary>
+/// Adds the archive's volumes and Secrets to a pod. Learners reload the mounted files, so changing a Secret needs no restart.
+/// </summary>
 internal static class PodArchive
 {
     /// <summary>Octal 440: readable by the pod's group.</summary>

@@ -8,8 +8,8 @@ using Paxos.Operator.Api.Schema;
 namespace Paxos.Operator.Planning.Objects;
 
 /// <summary>
-/// What a resource adds to the pods of a role: the additions for all pods, merged with those for the role. If both have an item with the
-/// same name, such as a variable, that of the role counts. Tolerations have no name, so all are used.
+/// Merges <c>spec.podTemplate</c> with a role's own podTemplate. The role's items override those of the same name. Tolerations have no
+/// name, so all are used.
 /// </summary>
 internal sealed class PodExtras(PodTemplateSpec all, RolePodTemplateSpec own)
 {

@@ -8,7 +8,7 @@ namespace Paxos.Operator.Planning.Objects;
 /// and changed by itself. The nodes of another role share one. Its pods are numbered from 1, like nodes.
 /// </summary>
 /// <param name="Cluster">The name of the resource.</param>
-/// <param name="Role">The role that the node is named for. <see cref="Roles"/> has all of its roles.</param>
+/// <param name="Role">The node's primary role, which is part of its name. <see cref="Roles"/> has all of its roles.</param>
 /// <param name="Number">The node's number in its role, from 1.</param>
 public sealed record PodIdentity(string Cluster, string Role, int Number)
 {
@@ -16,7 +16,9 @@ public sealed record PodIdentity(string Cluster, string Role, int Number)
 
     public IReadOnlyList<string> Roles => NodeNames.RolesOf(Layout, Role);
 
-    /// <summary>Counts the disks of an acceptor. Each has a claim with a name of its own, so that an old disk is not used again.</summary>
+    /// <summary>
+    /// Increases with each replacement of an acceptor's disk. It is part of the claim's name, so an old disk is never reused.
+    /// </summary>
     public int ClaimGeneration { get; init; } = 1;
 
     /// <summary>The id of the lost disk that an acceptor's claim was made for; null if it replaces none.</summary>

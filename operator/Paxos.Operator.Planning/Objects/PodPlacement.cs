@@ -24,14 +24,14 @@ internal static class PodPlacement
             is [{ MatchExpressions: [.., { Key: HostLabel, OperatorProperty: "In", Values: [var host] }] }, ..] ? host : null;
 
     /// <summary>
-    /// Keeps a successor off the hosts of all acceptors. Kubernetes may not know yet that its predecessor's host is lost, and the reboot of
-    /// one host in three must not leave two disks on another for good.
+    /// Keeps a replacement acceptor off the hosts of all other acceptors. Kubernetes may not know yet that the old host is lost, and
+    /// rebooting one of three hosts must not permanently put two acceptors on another.
     /// </summary>
     public static void RequireOwnHost(PaxosCluster cluster, V1PodAntiAffinity affinity) =>
         affinity.RequiredDuringSchedulingIgnoredDuringExecution =
             [.. affinity.RequiredDuringSchedulingIgnoredDuringExecution ?? [], AcceptorsIn(cluster, HostLabel)];
 
-    /// <summary>Returns the affinity of the resource, with the node's hosts and, for acceptors, the distance from each other.</summary>
+    /// <summary>Returns the spec's affinity, plus the node's host constraints and, for acceptors, pod anti-affinity.</summary>
     public static V1Affinity? BuildAffinity(PaxosCluster cluster, PodIdentity identity, PodExtras extras)
     {
         var placement = cluster.Spec.Placement;

@@ -5,18 +5,20 @@ using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Planning.Objects;
 
-/// <summary>How far a pod is on the way from plaintext to TLS. Only nodes of the same or of adjacent stages can connect.</summary>
+/// <summary>A pod's stage in the migration from plaintext to TLS. Only nodes of the same or of adjacent stages can connect.</summary>
 public enum TlsStage
 {
     None,
 
-    /// <summary>It has certificates, and all its ports also take plaintext.</summary>
+    /// <summary>It has certificates, and all its ports also accept plaintext.</summary>
     Moving,
 
     Enabled,
 }
 
-/// <summary>What TLS adds to a pod. It is the same for every source, so a change of the source restarts nothing.</summary>
+/// <summary>
+/// Adds the TLS volume and settings to a pod. They are the same for every certificate source, so changing the source needs no restart.
+/// </summary>
 public static class PodTls
 {
     /// <summary>The name of the pair for client and web ports in a workload's Secret. The other pairs are named after nodes.</summary>

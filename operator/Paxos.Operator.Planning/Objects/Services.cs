@@ -8,7 +8,7 @@ namespace Paxos.Operator.Planning.Objects;
 internal static class Services
 {
     /// <summary>
-    /// Returns the service that publishes the names of pods, also before they are ready, because nodes need each other to become so.
+    /// Returns the headless Service. It also publishes unready pods, because nodes must reach each other to become ready.
     /// </summary>
     public static V1Service Peers(PaxosCluster cluster) => new()
     {

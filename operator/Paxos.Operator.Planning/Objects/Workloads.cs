@@ -10,7 +10,7 @@ namespace Paxos.Operator.Planning.Objects;
 /// </summary>
 internal static class Workloads
 {
-    /// <summary>In the place of the size that <see cref="FitClaimTemplate"/> sets, so that a growth changes no hash.</summary>
+    /// <summary>A placeholder for the size that <see cref="FitClaimTemplate"/> sets, so that a resize does not change the hash.</summary>
     private const string TemplateSize = "1Gi";
 
     public static V1StatefulSet Acceptor(PaxosCluster cluster, PodIdentity identity, AcceptorLayout layout, TlsStage tls) =>
@@ -39,8 +39,8 @@ internal static class Workloads
     }
 
     /// <summary>
-    /// Gives a new claim template the size of the spec, and keeps class and size of an existing one, which an API server lets nobody
-    /// change. Kubernetes recreates a deleted claim from it, often before the operator does, and a local volume cannot grow afterwards.
+    /// Gives a new claim template the size of the spec, and keeps class and size of an existing one, which are immutable. Kubernetes
+    /// recreates a deleted claim from it, often before the operator does, and a local volume cannot grow afterwards.
     /// </summary>
     public static void FitClaimTemplate(PaxosCluster cluster, V1StatefulSet desired, V1StatefulSet? present)
     {

@@ -6,8 +6,8 @@ using Paxos.Operator.Planning.Objects;
 namespace Paxos.Operator.Planning.Observing;
 
 /// <summary>
-/// Who the acceptors are, and who they should be. The first comes from the leader, or from the claims while none responds. The second
-/// follows from the spec, from requests to move and from lost hosts.
+/// The current and the desired set of acceptors. The current set comes from the leader, or from claim annotations if no leader responds.
+/// The desired set follows from the spec, move requests and lost hosts.
 /// </summary>
 internal sealed class AcceptorMembership
 {
@@ -34,7 +34,7 @@ internal sealed class AcceptorMembership
         OlderNodes = [.. observed.Reports.Where(report => !NodeVersion.CanReconfigure(report.Version)).Select(it => it.Name).Order()];
         CanChange = isJoinOnly && OlderNodes.Count == 0;
 
-        // Pods that exist may form the cluster at any time, so from then on another number is a change like any other.
+        // Existing pods may form the cluster at any time, so once they exist a new replica count requires a membership change.
         var founders = Objects.Claims.Where(claim => claim.HasClusterId || Objects.Deployed.Contains(claim.Identity.Number))
             .Select(claim => claim.Founders).FirstOrDefault(count => count is not null) ?? cluster.Spec.Acceptors.Replicas;
         (var epoch, members) = Report is { HasStarted: true }
@@ -62,10 +62,10 @@ internal sealed class AcceptorMembership
 
     public AcceptorLayout Layout { get; }
 
-    /// <summary>What the leader says; null if none responds, or a newer epoch is known than the one that it reports.</summary>
+    /// <summary>The leader's report; null if none responds, or a newer epoch is known than the one that it reports.</summary>
     public AcceptorsReport? Report { get; }
 
-    /// <summary>The running nodes whose version knows no changes.</summary>
+    /// <summary>The running nodes that are too old for membership changes.</summary>
     public IReadOnlyList<string> OlderNodes { get; }
 
     /// <summary>Whether the cluster is formed, and the versions of spec and nodes allow changes.</summary>
@@ -81,8 +81,9 @@ internal sealed class AcceptorMembership
     public IEnumerable<int> Surplus => Objects.Deployed.Except(Layout.All.Select(identity => identity.Number));
 
     /// <summary>
-    /// Returns since when a member's host seems lost; null if it does not. Neither leader nor operator hear the acceptor, and Kubernetes
-    /// either has no explanation or no host for its volume. Another host would not help a pod that starts, crashes or lacks its image.
+    /// Returns when a member's host first appeared lost; null if it does not. A host appears lost if neither the leader nor the operator
+    /// can reach the acceptor, and its pod either shows no cause or cannot be scheduled with its volume. Pods that are starting, crashing
+    /// or missing their image do not count, because another host would not help.
     /// </summary>
     public DateTimeOffset? SilentSince(int number)
     {
@@ -103,7 +104,7 @@ internal sealed class AcceptorMembership
             return null;
         }
 
-        // The silence of an earlier pod, or of this one while it had no host, says nothing about its host.
+        // Ignore the time before this pod was scheduled: it says nothing about the pod's host.
         var known = cluster.Status.Members.FirstOrDefault(member => member.Id == name)?.SilentSince;
         var placed = (scheduling?.Status == "True" ? scheduling.LastTransitionTime : null) ?? pod.Metadata.CreationTimestamp;
         return known is null || known < NodeView.ToUtc(placed) ? now : known;
@@ -135,7 +136,8 @@ internal sealed class AcceptorMembership
             return IsAskedToMove(number) || (PodPlacement.HostOf(Objects.WorkloadOf(number)) ?? host) != host;
         }
 
-        // Only a leader with a quorum tells a lost host from an operator that is cut off. A successor that exists outlasts an election.
+        // Only a leader with a quorum can distinguish a lost host from a partitioned operator. An existing replacement is kept during an
+        // election.
         return IsAskedToMove(number)
             || (ReplacesLosses && HasLostHost(number) && (Report?.HasQuorum == true || Objects.Deployed.Contains(NewcomerFor(number))));
     }
@@ -146,7 +148,8 @@ internal sealed class AcceptorMembership
         .Concat(AcceptorNumbers.AtPlace(AcceptorNumbers.PlaceOf(number)).Where(other => Objects.PodOf(other) is null))
         .First(other => !members.Contains(other));
 
-    // A change would wait for ever for a newcomer on a lost host. A silent former member most likely had to leave for that reason.
+    // A change would wait for ever for a joining acceptor on a lost host. An unreachable former member was probably removed for that
+    // reason.
     private bool IsOutOfReach(int number) => Hosts.IsLost(Objects.IdentityOf(number))
         || (Objects.NewestClaimOf(number) is { IsRetired: false, WasOfMember: true }
             && observed.ReportOf(AcceptorNumbers.NameOf(number)) is null);

@@ -1,9 +1,9 @@
 namespace Paxos.Operator.Planning.Observing;
 
-/// <summary>What the leader says about the acceptors: <c>AcceptorsState</c> of acceptors.proto, as far as planning needs it.</summary>
+/// <summary>The leader's report on acceptor membership: <c>AcceptorsState</c> of acceptors.proto, as far as planning needs it.</summary>
 /// <param name="Epoch">The newest epoch that is decided.</param>
 /// <param name="Names">Its acceptors.</param>
-/// <param name="WaitsFor">What the next step waits for, for people; empty if there is none to take.</param>
+/// <param name="WaitsFor">A human-readable description of what the change is waiting for; empty if no step is left.</param>
 /// <param name="Disks">Every disk that is needed, and every other one that responds. A name may have two.</param>
 public sealed record AcceptorsReport(
     string ClusterId, long Epoch, IReadOnlyList<string> Names, ChangePhase Phase, string WaitsFor, IReadOnlyList<ReportedDisk> Disks)
@@ -11,7 +11,7 @@ public sealed record AcceptorsReport(
     /// <summary>Whether no former disk is needed, and the next change may come.</summary>
     public bool IsComplete => Phase == ChangePhase.Complete;
 
-    /// <summary>Whether the acceptors of <see cref="Epoch"/> elect alone.</summary>
+    /// <summary>Whether a quorum of the acceptors of <see cref="Epoch"/> is enough, without the previous set.</summary>
     public bool HasStarted => Phase is not (ChangePhase.Unknown or ChangePhase.Decided or ChangePhase.Switched);
 
     public bool HasQuorum => Names.Count(Votes) > Names.Count / 2;
@@ -24,7 +24,7 @@ public sealed record AcceptorsReport(
     public bool IsBlank(string name) => Disks.Any(disk => disk.Name == name && disk is { IsBlank: true, Answers: true });
 }
 
-/// <param name="Answers">Whether it answers the leader; a member does only if it can vote.</param>
+/// <param name="Answers">Whether the disk's node responds to the leader. A member counts only if it can vote.</param>
 public sealed record ReportedDisk(string Name, string Id, bool Answers, bool IsNeeded, bool IsBlank);
 
 /// <summary>The phases of a change; acceptors.proto explains them.</summary>

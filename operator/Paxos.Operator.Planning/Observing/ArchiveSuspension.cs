@@ -26,7 +26,8 @@ internal static class ArchiveSuspension
         var ready = observed.Reports.Count(report => report is { Ready: true, Learner: not null });
         if (cluster.Status.Backup?.SuspendedSince is { } since)
         {
-            // The rolling update that brings the volume back stops at a pod that does not start. A single learner cannot risk that unasked.
+            // Resuming is a rolling update, which stops at the first pod that cannot start. With one learner that is an outage, so a user
+            // must request it.
             var isRequested = RestartRequests.TimesOf(cluster, [NodeNames.Learner]).Any(time => time > since && time <= now);
             return isRequested || (ready > 1 && now >= since + RetryAfter) ? null : since;
         }

@@ -57,19 +57,23 @@ public sealed class ClusterView
     /// <summary>The stage of TLS that pods should have for now.</summary>
     public TlsStage TlsStage { get; }
 
-    /// <summary>The client node to ask about users; null where the operator keeps none, or before every node can have them.</summary>
+    /// <summary>
+    /// The client node through which users are managed; null if the operator manages none, or some node cannot support them yet.
+    /// </summary>
     public NodeView? AccessNode => Observed.Secrets.Own(Observed.Secrets.Names.Root) is not null && Leader is not null
         && Observed.ActivePods.All(pod => PodTls.StageOf(pod) != TlsStage.None)
             ? OfRole(NodeNames.Client).FirstOrDefault(node => node is { IsReady: true, IsResponding: true })
             : null;
 
-    /// <summary>The client node to ask about quotas. There is none until all nodes know them, because they are refused before.</summary>
+    /// <summary>The client node through which quotas are managed; null until every node's version supports them.</summary>
     public NodeView? QuotaNode =>
         Leader is not null && Observed.Reports.All(report => NodeVersion.IsAtLeast(report.Version, NodeVersion.Quotas))
             ? OfRole(NodeNames.Client).FirstOrDefault(node => node is { IsReady: true, IsResponding: true })
             : null;
 
-    /// <summary>Since when a step that follows a roll has waited. The roll itself may take longer than a deadline.</summary>
+    /// <summary>
+    /// The start of the deadline for steps that follow a rolling update, so that the update's own duration does not count.
+    /// </summary>
     public DateTimeOffset RolledAt => Nodes.Select(node => node.CreatedAt ?? default).Append(UnreadySince).Max();
 
     /// <summary>The objects that Kubernetes should have now.</summary>

@@ -6,24 +6,23 @@ using Paxos.Operator.Planning.Objects;
 namespace Paxos.Operator.Planning.Observing;
 
 /// <summary>
-/// The number of learners for now. New ones are added at once. They are removed one by one, and only when the remaining ones have
-/// everything that acceptors have trimmed: acceptors trim what some learners have in durable snapshots, and these may be the ones to
-/// remove.
+/// Decides how many learners to run now. Scaling up is immediate. Scaling down removes one at a time, and only when the remaining learners
+/// have every slot that the acceptors have trimmed, because a departing learner may hold the only snapshot of them.
 /// </summary>
 /// <param name="Obstacle">Why there are still more than in the spec; empty if nothing prevents the removal.</param>
 public sealed record LearnerScaling(int Replicas, string Obstacle)
 {
-    /// <summary>The learners that have no host, and for each of which there is one more than in the spec.</summary>
+    /// <summary>The learners without a usable host. One extra learner runs for each.</summary>
     public IReadOnlyList<string> Stranded { get; private init; } = [];
 
     internal static LearnerScaling Decide(PaxosCluster cluster, ObservedState observed, AcceptorMembership acceptors, DateTimeOffset now)
     {
-        // Learners that are acceptors too join and leave with those, so none is listed here.
+        // In the Combined layout, learners join and leave as acceptors, so none is listed here.
         var listed = NodeNames.Roles(cluster).FirstOrDefault(nodes => nodes.Role == NodeNames.Learner).Replicas;
         var workload = new PodIdentity(cluster.Metadata.Name, NodeNames.Learner, 1).Workload;
         var current = observed.Find<V1StatefulSet>(workload)?.Spec?.Replicas ?? 0;
 
-        // A learner's claim is tied to its name, and the operator deletes no data. So another one stands in, under the next name.
+        // A learner's claim is tied to its name, and the operator deletes no data. So a temporary learner replaces it, under the next name.
         var stranded = new List<string>();
         for (var number = 1; acceptors.Hosts.AreReplaced && number <= listed + stranded.Count && stranded.Count < listed; number++)
         {
@@ -51,7 +50,7 @@ public sealed record LearnerScaling(int Replicas, string Obstacle)
         var members = acceptors.Members.Select(AcceptorNumbers.NameOf);
         if (members.FirstOrDefault(name => observed.ReportOf(name)?.Acceptor is null) is { } silent)
         {
-            return $"{silent} does not report what it has trimmed.";
+            return $"{silent} has not reported how far it has trimmed its log.";
         }
 
         var copies = new StoreCopies(observed, cluster.Status.FindUnreadySince() ?? now, now);

@@ -4,7 +4,7 @@ using Paxos.Operator.Planning.Objects;
 
 namespace Paxos.Operator.Planning.Observing;
 
-/// <summary>Tells from a pod that its host is lost, because the operator has no right to read hosts.</summary>
+/// <summary>Infers from a pod's status that its host is lost, because the operator has no permission to read Node objects.</summary>
 internal sealed class LostHosts(PaxosCluster cluster, ObservedState observed, DateTimeOffset now)
 {
     /// <summary>A kubelet removes a pod within seconds of its grace period.</summary>
@@ -17,8 +17,8 @@ internal sealed class LostHosts(PaxosCluster cluster, ObservedState observed, Da
     private static readonly TimeSpan Provisioning = TimeSpan.FromMinutes(3);
 
     /// <summary>
-    /// How the scheduler names a host that is being drained: kubectl cordons it, and Karpenter and the Cluster Autoscaler taint it. A
-    /// scheduler that does not name taints may mean theirs.
+    /// Scheduler messages that indicate a drain: kubectl cordons the host, while Karpenter and the Cluster Autoscaler taint it. Some
+    /// schedulers do not name the taint, so an unnamed one counts too.
     /// </summary>
     private static readonly (string Words, TimeSpan Wait)[] Drains =
     [
@@ -34,15 +34,15 @@ internal sealed class LostHosts(PaxosCluster cluster, ObservedState observed, Da
     private TimeSpan Delay => cluster.Spec.Acceptors.OnDataLoss.ParseNodeLossDelay();
 
     /// <summary>
-    /// Whether a pod still waits for the end of its host's maintenance. If the scheduler counts a cordoned host among its obstacles, that
-    /// is most likely the pod's own. Silence counts only afterwards, because an uncordoned host briefly keeps a taint.
+    /// Whether a pod is still waiting for its host's maintenance to end. If the scheduler reports a cordoned host, it is probably the pod's
+    /// own. The host-loss delay starts only afterwards, because an uncordoned host briefly keeps its taint.
     /// </summary>
     public bool AwaitsCordonedHost(V1Pod pod) => SchedulingFailureOf(pod)?.Message is { } message && Drains.Any(drain =>
         message.Contains(drain.Words, StringComparison.Ordinal) && now < NodeView.ToUtc(pod.Metadata.CreationTimestamp) + drain.Wait);
 
     /// <summary>
-    /// Since when Kubernetes has given up the pod's host, while nobody hears the node; null otherwise. Only for a silent host does it call
-    /// a pod not ready whose containers are.
+    /// Returns when Kubernetes lost contact with the pod's host, if the node is unreachable too; otherwise null. The sign is a pod that is
+    /// not Ready although its containers are.
     /// </summary>
     public DateTimeOffset? FindLoss(PodIdentity identity)
     {
@@ -64,8 +64,8 @@ internal sealed class LostHosts(PaxosCluster cluster, ObservedState observed, Da
 
     public bool IsLost(PodIdentity identity) => now >= FindLoss(identity) + Delay;
 
-    /// <summary>Whether a learner's host is lost, or no host takes it with its volume.</summary>
-    /// <param name="isUrgent">Whether something waits for learners, so that no host's maintenance is waited for.</param>
+    /// <summary>Whether a learner's host is lost, or it cannot be scheduled with its volume.</summary>
+    /// <param name="isUrgent">Whether learners are needed now, so that host maintenance is not waited for.</param>
     public bool IsStranded(PodIdentity learner, bool isUrgent)
     {
         var pod = observed.FindPod(learner.Pod);

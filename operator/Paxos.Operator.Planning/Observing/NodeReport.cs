@@ -24,7 +24,7 @@ public sealed partial record NodeReport
     /// <summary>The leader, as far as the node knows.</summary>
     public string? Leader { get; init; }
 
-    /// <summary>The last slot up to which the node knows that all are chosen.</summary>
+    /// <summary>The log slot up to which the node knows that everything is committed.</summary>
     public long ChosenSlot { get; init; }
 
     /// <summary>The node's state in one word, such as <c>CatchingUp</c>.</summary>
@@ -53,7 +53,7 @@ public sealed partial record NodeReport
     /// <summary>Null for a node without certificates.</summary>
     public TlsReport? Tls { get; init; }
 
-    /// <summary>Null for a node that is no learner with an archive.</summary>
+    /// <summary>Null unless the node is a learner with an archive.</summary>
     public ArchiveReport? Archive { get; init; }
 
     /// <summary>The file system of its data folder; null without one, and before version 0.6.0.</summary>
@@ -118,7 +118,10 @@ public sealed partial record NodeReport
     {
         public DateTimeOffset? BackupAt { get; init; }
 
-        /// <summary>A sentence if the cluster started blank beside another's data. Nodes of 0.5.0 lack this and what follows.</summary>
+        /// <summary>
+        /// A warning if the cluster started empty although the archive has another cluster's data. Version 0.5.0 lacks this and the
+        /// following fields.
+        /// </summary>
         public string? OtherClusters { get; init; }
 
         public string? Timeline { get; init; }
@@ -156,7 +159,7 @@ public sealed partial record NodeReport
 /// <summary>A ballot as nodes report it: <c>epoch.round.owner</c>. Ballots are compared in this order.</summary>
 internal readonly record struct ReportedBallot(ulong Epoch, ulong Round, string Owner) : IComparable<ReportedBallot>
 {
-    /// <summary>Parses a ballot. A text that is not one gives the lowest ballot.</summary>
+    /// <summary>Parses a ballot. A string that is not one gives the lowest ballot.</summary>
     public static ReportedBallot Parse(string text)
     {
         var parts = text.Split('.', 3);

@@ -12,7 +12,7 @@ public sealed class NodeView(
     private const string BlankDisk = "Blank";
     private const string ReadyCondition = "Ready";
 
-    /// <summary>Most kubelets grow the file system under the running pod, at their next look at it. They look every 60 to 90 s.</summary>
+    /// <summary>Most kubelets grow the file system under the running pod, at their next sync, every 60 to 90 s.</summary>
     private static readonly TimeSpan OnlineResizeMax = TimeSpan.FromMinutes(3);
 
     public required DateTimeOffset Now { get; init; }
@@ -44,11 +44,11 @@ public sealed class NodeView(
     /// <summary>Whether too few of the acceptors in its pod's settings are still members.</summary>
     public required bool NeedsSeeds { get; init; }
 
-    /// <summary>Whether its disk never votes again. A disk that a later epoch removes votes until that epoch starts.</summary>
+    /// <summary>Whether its disk can never vote again. A disk that a later epoch removes votes until that epoch starts.</summary>
     public bool HasSpentDisk => Identity.IsAcceptor
         && (Report?.Condition == "Quarantined" || (Report?.Condition == "Removed" && Report.Epoch <= Epoch));
 
-    /// <summary>Whether its pod still has a claim for which there is a new one.</summary>
+    /// <summary>Whether its pod still mounts a claim that has been replaced.</summary>
     public bool HasFormerClaim =>
         Pod is not null && Identity.ClaimGeneration > 1 && Pod.GetAnnotation(ObjectMetadata.ClaimAnnotation) != Identity.Claim;
 

@@ -38,7 +38,7 @@ public sealed record ObservedState
     /// <summary>The operator's recent repairs.</summary>
     public IReadOnlyList<Repair> Repairs { get; init; } = [];
 
-    /// <summary>Whether the resource lists quotas, or the store still has some that it listed.</summary>
+    /// <summary>Whether the spec lists quotas, or the store still has some from an earlier spec.</summary>
     public bool HasQuotasToKeep(PaxosCluster cluster) =>
         cluster.Spec.Quotas.Count > 0 || Reports.Any(report => report.Learner?.Quotas?.Managed > 0);
 

@@ -2,7 +2,7 @@ using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Planning.Observing;
 
-/// <summary>What the status of the last reconciliation remembers.</summary>
+/// <summary>Reads facts from the status that the previous reconciliation wrote.</summary>
 internal static class PreviousStatus
 {
     public static StatusCondition? Find(this ClusterStatus status, string type) =>

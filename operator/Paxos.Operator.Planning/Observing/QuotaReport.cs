@@ -2,6 +2,6 @@ using Paxos.Operator.Api.Quotas;
 
 namespace Paxos.Operator.Planning.Observing;
 
-/// <summary>What a client node says about the quotas of prefixes.</summary>
+/// <summary>The prefix quotas, as reported by a client node.</summary>
 /// <param name="Quotas">Null if it does not respond.</param>
 public sealed record QuotaReport(string Pod, IReadOnlyList<PresentQuota>? Quotas, string? Failure = null);

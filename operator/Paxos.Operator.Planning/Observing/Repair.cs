@@ -5,8 +5,8 @@ using Paxos.Operator.Planning.Objects;
 namespace Paxos.Operator.Planning.Observing;
 
 /// <summary>
-/// The recent repairs of an object. The planner has no memory, so this tells it when somebody reverts the object each time. It then repeats
-/// the repair less and less often.
+/// The recent drift corrections of an object. The planner is stateless, and uses this record to back off when another controller keeps
+/// reverting the object.
 /// </summary>
 /// <param name="Subject">The object, such as <c>StatefulSet/orders-client</c>.</param>
 /// <param name="Content">The hash of the applied content.</param>
@@ -18,7 +18,7 @@ public sealed record Repair(string Subject, string Content, int Count, DateTimeO
 
     private static readonly TimeSpan DelayMax = TimeSpan.FromHours(1);
 
-    /// <summary>After this time the next repair counts as the first. Tools that revert an object by a file do so more often.</summary>
+    /// <summary>The backoff resets after this time. GitOps tools revert objects more often than that.</summary>
     private static readonly TimeSpan ExpiresAfter = TimeSpan.FromHours(1);
 
     /// <summary>When the object may be repaired again: after 5 s, 10 s, 20 s, and so on up to an hour.</summary>

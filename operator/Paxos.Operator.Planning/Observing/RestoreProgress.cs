@@ -5,7 +5,7 @@ using Paxos.Operator.Planning.Objects;
 
 namespace Paxos.Operator.Planning.Observing;
 
-/// <summary>Finds out what has become of <c>spec.bootstrap</c>. Nodes do not remember that, so the status does.</summary>
+/// <summary>Tracks the outcome of <c>spec.bootstrap</c>. It is recorded in the status, because nodes forget it when they restart.</summary>
 internal static class RestoreProgress
 {
     /// <summary>A restore raises the revision by so much: the node's default for <c>bump-revision</c>.</summary>
@@ -32,7 +32,7 @@ internal static class RestoreProgress
             .Select(template => template.GetAnnotation(ObjectMetadata.TemplateHash))
             .ToList();
 
-        // Templates with the source, but no record of it, are from an operator before 0.6.0.
+        // Templates with a restore source but no status.restore are from an operator before 0.6.0.
         var wasBlank = !isFormed || known?.Phase == RestoreStatus.Restoring
             || (known is null && cluster.Status.Initialized == true && templates.Count > 0);
         var open = new RestoreStatus { Phase = wasBlank ? RestoreStatus.Restoring : RestoreStatus.Pending, Source = source };
@@ -53,7 +53,7 @@ internal static class RestoreProgress
             };
         }
 
-        // A learner that has the source is ready only after the restore. One without it also serves a blank store.
+        // A learner with a restore source becomes ready only after the restore. One without it is also ready with an empty store.
         var allHaveSource = observed.PodsOf(cluster, NodeNames.Learner)
             .All(pod => templates.Contains(pod.GetAnnotation(ObjectMetadata.TemplateHash)));
         if (revision <= BlankRevision && !allHaveSource)

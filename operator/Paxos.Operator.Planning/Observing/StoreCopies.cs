@@ -4,7 +4,9 @@ using Paxos.Operator.Planning.Objects;
 
 namespace Paxos.Operator.Planning.Observing;
 
-/// <summary>Finds the learners that have the whole store. Every step or advice that gives up a learner's disk depends on it.</summary>
+/// <summary>
+/// Finds the learners with a complete copy of the store. Every action or advice that discards a learner's disk checks this first.
+/// </summary>
 /// <param name="waitingSince">Since when a removal has waited; null if none does.</param>
 internal sealed class StoreCopies(ObservedState observed, DateTimeOffset? waitingSince, DateTimeOffset now)
 {
@@ -25,18 +27,19 @@ internal sealed class StoreCopies(ObservedState observed, DateTimeOffset? waitin
     {
         if (observed.ReportOf(learner.Name) is not { Ready: true, Learner: { } report })
         {
-            return $"{learner.Name}, which stays, is not ready.";
+            return $"The remaining learner {learner.Name} is not ready.";
         }
 
         if (observed.Find<V1PersistentVolumeClaim>(learner.Claim!) is not { Metadata.DeletionTimestamp: null, Status.Phase: not "Lost" })
         {
-            return $"{learner.Name}, which stays, is losing its claim.";
+            return $"The remaining learner {learner.Name} is losing its claim.";
         }
 
         var readySince = observed.FindPod(learner.Pod)?.Status?.Conditions?.FirstOrDefault(it => it.Type == "Ready")?.LastTransitionTime;
         var since = new[] { NodeView.ToUtc(readySince) ?? now, waitingSince ?? default }.Max();
         return new StoreCopy(report.SnapshotSlot, report.AppliedTo).Covers(trimmedTo, now - since)
             ? null
-            : $"{learner.Name}, which stays, has a snapshot to slot {report.SnapshotSlot}, and acceptors trimmed to slot {trimmedTo}.";
+            : $"The remaining learner {learner.Name} has a snapshot only up to slot {report.SnapshotSlot}, but the acceptors have trimmed "
+                + $"their log up to slot {trimmedTo}.";
     }
 }

@@ -6,7 +6,7 @@ using Paxos.Operator.Api.Certificates;
 
 namespace Paxos.Operator.Planning.Observing;
 
-/// <summary>A version of a Secret. It remembers what it has parsed, because a key takes longer to parse than a cluster to plan.</summary>
+/// <summary>One version of a Secret. It caches parsed values, because parsing a private key takes longer than planning a cluster.</summary>
 public sealed class StoredSecret(V1Secret secret)
 {
     /// <summary>The name of the pair in a Secret that has one: <c>tls.crt</c> and <c>tls.key</c>.</summary>
@@ -18,11 +18,11 @@ public sealed class StoredSecret(V1Secret secret)
 
     public V1Secret Secret => secret;
 
-    /// <summary>Returns a value; null if it is missing, empty or not a text.</summary>
+    /// <summary>Returns a value; null if it is missing, empty or binary.</summary>
     public string? Text(string key) =>
         secret.Data?.TryGetValue(key, out var value) == true && SecretText.Decode(value ?? []) is { Length: > 0 } text ? text : null;
 
-    /// <summary>Returns a value without the line end that a file has; null if nothing else is there.</summary>
+    /// <summary>Returns a value without its trailing newline; null if it is otherwise empty.</summary>
     public string? Password(string key = ClusterSecrets.PasswordKey) => Text(key)?.TrimEnd('\n') is { Length: > 0 } text ? text : null;
 
     /// <summary>Returns the certificates of a value; none if it is missing or malformed.</summary>

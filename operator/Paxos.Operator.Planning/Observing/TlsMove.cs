@@ -5,7 +5,7 @@ using Paxos.Operator.Planning.Objects;
 namespace Paxos.Operator.Planning.Observing;
 
 /// <summary>
-/// Decides the stage of TLS for the pod templates, from the stages that pods and templates have. A cluster goes through
+/// Decides the next stage of a migration between plaintext and TLS, from the current stages of pods and templates. A cluster goes through
 /// <see cref="TlsStage.Moving"/> in both directions, so no node that speaks only TLS ever meets one that speaks only plaintext.
 /// </summary>
 public static class TlsMove
@@ -18,18 +18,18 @@ public static class TlsMove
     {
         var (start, goal) = cluster.Spec.Tls.IsEnabled ? (TlsStage.None, TlsStage.Enabled) : (TlsStage.Enabled, TlsStage.None);
         var stages = StagesOf(observed).ToHashSet();
-        // The second roll is not taken back when its own restarts are an obstacle.
+        // Do not revert the second rolling update just because its own restarts make nodes unready.
         var mayArrive = stages.Count == 0 || stages.Contains(goal) || ObstacleOf(cluster, observed) is null;
         return mayArrive && !stages.Contains(start) ? goal : TlsStage.Moving;
     }
 
-    /// <summary>Returns what the second roll waits for once the first is done; null if nothing.</summary>
+    /// <summary>Returns what the second rolling update waits for once the first is done; null if nothing.</summary>
     internal static string? ObstacleOf(PaxosCluster cluster, ObservedState observed)
     {
         if (!cluster.Spec.Tls.IsEnabled)
         {
-            // The operator is root by a certificate.
-            return observed.Secrets.Own(observed.Secrets.Names.Root) is null ? null : "users are not switched off yet";
+            // The operator authenticates as root with a certificate, so it needs TLS to disable authentication.
+            return observed.Secrets.Own(observed.Secrets.Names.Root) is null ? null : "authentication is not disabled yet";
         }
 
         var nodes = observed.Objects.OfType<V1StatefulSet>().Sum(workload => workload.Spec.Replicas ?? 1);

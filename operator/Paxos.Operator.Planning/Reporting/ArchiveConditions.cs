@@ -26,7 +26,9 @@ public static class ArchiveConditions
     /// <summary>Longer than an uploader needs to start, or to take over from another.</summary>
     private static readonly TimeSpan FailureGrace = TimeSpan.FromMinutes(2);
 
-    /// <summary>The end of the window moves with every upload, and each change of it is a write of the status.</summary>
+    /// <summary>
+    /// The end of the recovery window is updated in steps of this size. Otherwise every upload would cause a status write.
+    /// </summary>
     private static readonly TimeSpan WindowStep = TimeSpan.FromMinutes(1);
 
     internal static BackupStatus? BuildStatus(ClusterView view)
@@ -60,7 +62,7 @@ public static class ArchiveConditions
     {
         if (view.ArchiveSuspendedSince is not null)
         {
-            return new(Reasons.ArchiveSuspended, "Nothing is archived: no learner started with the claim "
+            return new(Reasons.ArchiveSuspended, "Archiving is suspended: no learner could start with the archive's claim "
                 + $"{view.Cluster.Spec.Backup!.Destination.Volume!.ClaimName}, so they run without it.");
         }
 
@@ -90,11 +92,11 @@ public static class ArchiveConditions
         }
         else if (best is null)
         {
-            found.Add(Healthy, "Unknown", "ArchiveNotReported", "No learner with the archive's settings responds yet.");
+            found.Add(Healthy, "Unknown", "ArchiveNotReported", "No learner that is configured for archiving has responded yet.");
         }
         else
         {
-            // The healthy sentence has a time, which would change the status at every look.
+            // The node's message contains a timestamp, which would change the status at every reconciliation.
             found.Add(Healthy, best.Healthy, best.Healthy ? "ArchiveCurrent" : "ArchiveBehind", best.Healthy
                 ? $"The learners archive every {spec.IntervalSeconds} s."
                 : best.Sentence);
@@ -103,8 +105,8 @@ public static class ArchiveConditions
         AddVerified(found, best?.Verification is null ? reports.MaxBy(report => report.VerifiedAt) : best, spec, view);
         if (best?.OtherClusters is { Length: > 0 } others)
         {
-            found.Add(NotRestored, true, "ArchiveHasOtherClusters", $"{others} In Kubernetes a restore needs spec.bootstrap.fromBackup "
-                + "in a PaxosCluster of another name.");
+            found.Add(NotRestored, true, "ArchiveHasOtherClusters",
+                $"{others} In Kubernetes a restore needs spec.bootstrap.fromBackup in a PaxosCluster with another name.");
         }
     }
 
@@ -120,7 +122,7 @@ public static class ArchiveConditions
         }
     }
 
-    // The uploader that the log names comes first. Learners of 0.5.0 each look for themselves, and one that succeeds is enough.
+    // Prefer the elected uploader's report. In 0.5.0 each learner checks the archive itself, and one healthy report is enough.
     private static List<NodeReport.ArchiveReport> ReportsOf(ClusterView view) =>
     [
         .. view.Nodes.Select(node => node.Report?.Archive).OfType<NodeReport.ArchiveReport>()
@@ -136,8 +138,9 @@ public static class ArchiveConditions
             { Verification: "Damaged" } => ("False", "ArchiveDamaged", detail),
             { Verification: "Failed" } => ("False", "VerificationFailed", detail),
             { Verification: "Overdue" } => ("False", "VerificationOverdue", detail),
-            { Verification: null, VerifiedAt: { } at, Damaged: true } => ("False", "ArchiveDamaged", $"The verification of {at:u} found "
-                + $"damage, which the log of the last Job of {job} names. Create a PaxosBackup, which needs nothing older."),
+            { Verification: null, VerifiedAt: { } at, Damaged: true } => ("False", "ArchiveDamaged", $"The verification at {at:u} found "
+                + $"damage in the archive. See the log of the last Job of {job}. Create a PaxosBackup to get a backup that does not depend "
+                + "on the damaged data."),
 
             // Only the operator knows the schedule.
             { Verification: null or "Good", VerifiedAt: { } at } when spec.VerifySchedule == "@weekly" && view.Now - at > WeeklyAgeMax =>

@@ -65,8 +65,8 @@ internal sealed record Availability(bool? AcceptsWrites, string Reason, string M
         return voting >= view.Majority && view.Leader is not null
             ? new(true, Reasons.QuorumHealthy, $"{counts}.")
             : new(null, Reasons.NodeNotHeard, $"{voting} of {view.Acceptors.Count()} acceptors report to the operator that they vote, and "
-                + $"{(view.Leader is null ? "no" : "one")} proposer that it leads. Kubernetes calls the nodes ready that do not "
-                + $"respond. {NetworkAdvice}");
+                + $"{(view.Leader is null ? "no" : "one")} proposer reports that it leads. The nodes that do not respond are Ready in "
+                + $"Kubernetes. {NetworkAdvice}");
     }
 
     private static bool Works(NodeView node) => node is { IsRunning: true, Report.Ready: true };

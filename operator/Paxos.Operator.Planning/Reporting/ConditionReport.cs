@@ -16,7 +16,7 @@ public static class ConditionReport
     /// <summary>The cluster is as the spec says.</summary>
     public const string Ready = "Ready";
 
-    /// <summary>A change is under way.</summary>
+    /// <summary>A change is in progress.</summary>
     public const string Reconciling = "Reconciling";
 
     /// <summary>A person has to act.</summary>
@@ -28,7 +28,7 @@ public static class ConditionReport
     /// <summary>Something is broken, though the cluster may still work.</summary>
     public const string Degraded = "Degraded";
 
-    /// <summary>Every node has certificates that are not near their end. The reason is the step of a renewal.</summary>
+    /// <summary>Every node has certificates that are not close to expiry. During a renewal, the reason names its step.</summary>
     public const string CertificatesValid = "CertificatesValid";
 
     /// <summary>The operator makes no changes.</summary>
@@ -39,8 +39,8 @@ public static class ConditionReport
 
     private const string Unknown = "Unknown";
 
-    private const string RescueAdvice = " If a majority of their disks is lost for good, paxosctl rescue plan shows what can be saved; the "
-        + "operator never runs it.";
+    private const string RescueAdvice =
+        " If a majority of their disks is permanently lost, paxosctl rescue plan shows what can be saved; the operator never runs it.";
 
     /// <summary>Keeps the message of a condition to a few sentences.</summary>
     private const int WaitsShownMax = 3;
@@ -84,7 +84,7 @@ public static class ConditionReport
         }
         else if (!plan.IsSettled && !view.Cluster.Spec.Paused)
         {
-            // There is one event for each reason, and that of the condition must not overwrite what a step says.
+            // There is one event for each reason, so the condition's event must not overwrite an action's event.
             var reason = plan.Actions switch
             {
                 [AcceptorAction, ..] => Reasons.AcceptorsChanging,
@@ -142,12 +142,12 @@ public static class ConditionReport
         else if (unresponsive > 0)
         {
             found.Add(Ready, Unknown, Reasons.NodeNotHeard, ServiceSummary.PrependTo(view,
-                $"Kubernetes calls all nodes ready, but {unresponsive} of {view.Nodes.Count} do not respond to the operator. "
+                $"All pods are Ready, but {unresponsive} of {view.Nodes.Count} do not respond to the operator. "
                     + Availability.NetworkAdvice));
         }
         else if (ServiceRule.FindReason(view) is { } reason)
         {
-            found.Add(Ready, false, reason, ServiceSummary.PrependTo(view, $"All {view.Nodes.Count} nodes run."));
+            found.Add(Ready, false, reason, ServiceSummary.PrependTo(view, $"All {view.Nodes.Count} nodes are running."));
         }
         else
         {
@@ -176,7 +176,7 @@ public static class ConditionReport
         }
         else
         {
-            var message = availability.AcceptsWrites == true ? "Nothing is broken." : "The cluster is starting.";
+            var message = availability.AcceptsWrites == true ? "No problems were found." : "The cluster is starting.";
             found.Add(Degraded, false, Reasons.AllNodesWell, message);
         }
     }
@@ -193,7 +193,7 @@ public static class ConditionReport
             // The disk of a node that ran out of memory is intact.
             var rescue = outage.Reason == Reasons.QuorumLost ? RescueAdvice : "";
             found.Add(Degraded, true, outage.Reason,
-                $"Too few acceptors vote: nothing can be written until some come back. {Summarize(causes, outage.Message)}{rescue}");
+                $"The quorum is lost: writes fail until enough acceptors are back. {Summarize(causes, outage.Message)}{rescue}");
             return;
         }
 
@@ -204,13 +204,13 @@ public static class ConditionReport
     private static IEnumerable<PlannedAdvice> AdviseOnHosts(ClusterView view)
     {
         var hint = view.Cluster.Spec.Backup?.Destination.Volume is { } volume
-            ? $" The claim {volume.ClaimName} draws all learners to one host unless it is ReadWriteMany."
+            ? $" The claim {volume.ClaimName} forces all learners onto one host unless it is ReadWriteMany."
             : "";
         return NodeNames.AllRoles.Where(NodeNames.HasDisk)
             .Select(role => HostTolerance.Of(view, role))
             .Where(hosts => hosts is { MayFail: 0, Sharing: not null })
             .Take(1)
-            .Select(hosts => new PlannedAdvice(Reasons.HostShared, $"{hosts.Sharing}, so its loss stops the cluster.{hint}"));
+            .Select(hosts => new PlannedAdvice(Reasons.HostShared, $"{hosts.Sharing}, so losing that host stops the cluster.{hint}"));
     }
 
     // The warnings of the spec come last, because they were known when it was applied.
@@ -224,7 +224,7 @@ public static class ConditionReport
             .Select(finding => finding.Text));
         if (cluster.Spec.Publish.WebFrom is not null || cluster.Spec.Publish.ClientFrom is not null)
         {
-            advice.Add("spec.publish is not used by Kubernetes; spec.clients.service says how applications come in.");
+            advice.Add("spec.publish has no effect on Kubernetes. Use spec.clients.service to expose the cluster.");
         }
 
         if (advice.Count > 0)

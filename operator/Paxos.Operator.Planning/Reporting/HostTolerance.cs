@@ -4,10 +4,10 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Reporting;
 
 /// <summary>How many hosts may fail. The nodes only count processes, because they do not know which of them share a host.</summary>
-/// <param name="Sharing">Which nodes make it fewer than the nodes that may fail; null if none do.</param>
+/// <param name="Sharing">Describes the nodes whose shared host lowers the tolerance; null if there are none.</param>
 internal sealed record HostTolerance(int MayFail, string? Sharing)
 {
-    /// <summary>Returns that of the weakest role.</summary>
+    /// <summary>Returns the tolerance of the role that tolerates the fewest host failures.</summary>
     public static HostTolerance Of(ClusterView view) =>
         NodeNames.AllRoles.Select(role => Of(view, role)).MinBy(one => (one.MayFail, one.Sharing is null))!;
 

@@ -19,29 +19,29 @@ public static class NextSteps
     private static readonly FrozenDictionary<string, string> Texts = new Dictionary<string, string>
     {
         [Reasons.ClusterIdMismatch] = $"Find the disks of the other cluster: kubectl get pvc {Selector} -L paxos.dev/cluster-id. They may "
-            + "be its last copies, so retain their volumes before you take those claims away. Nothing is changed until then.",
+            + "be its last copies, so retain their volumes before you delete those claims. Nothing is changed until then.",
         [Reasons.LayoutMismatch] = "Create the PaxosCluster again with the layout of its claims, or under another name.",
         [Reasons.HostShared] = $"See where the pods run: kubectl get pods {Selector} -o wide. Add hosts, or change spec.placement.",
-        [Reasons.ArchiveFailing] = "Correct spec.backup, or the Secret, bucket or volume that it names. The learners retry by themselves.",
+        [Reasons.ArchiveFailing] = "Correct spec.backup, or the Secret, bucket or volume that it names. The learners retry automatically.",
         [Reasons.ArchiveSuspended] = "Repair the archive's volume, then: kubectl paxos restart {cluster} -n {namespace} --role learners.",
-        [Reasons.StoreNotEmpty] = $"To restore, put spec.bootstrap into a PaxosCluster of another name. Remove it from this one: {Edit}.",
+        [Reasons.StoreNotEmpty] = $"To restore, put spec.bootstrap into a PaxosCluster with another name. Remove it from this one: {Edit}.",
         [Reasons.StorageNotExpandable] = "Set allowVolumeExpansion: true on the class if its driver supports it: kubectl get storageclass.",
         [Reasons.StorageAtMaximum] = $"Raise storage.maxSize: {Edit}.",
         [Reasons.AcceptorsMismatch] = $"Set spec.acceptors.replicas back to the number that the cluster has: {Edit}. It can change once "
             + "the cluster is formed and spec.version is 0.3.0 or later.",
         [Reasons.VersionTooOld] = $"Set spec.version to the version that the message names, or a later one: {Edit}.",
         [Reasons.AcceptorsChanging] = $"Bring up the nodes that the change waits for: kubectl get pods {Selector} -o wide. Until the "
-            + "leader is asked, reverting the request cancels it.",
-        [Reasons.VolumeLost] = "Unless the operator replaces it, restore the volume under the claim's name, from its retained volume "
+            + "change is sent to the leader, you can cancel it by reverting your edit.",
+        [Reasons.VolumeLost] = "If the operator does not replace the lost claim, recreate it under the same name from its retained volume "
             + "(kubectl get pv shows it as Released).",
         [Reasons.DiskUnusable] = $"Find out what happened to the disk: kubectl logs {Pod}. The message says whether it is replaced.",
-        [Reasons.HostLost] = "Check its host: kubectl get nodes. A successor needs a host without an acceptor: "
-            + $"kubectl get pods {Selector},paxos.dev/role=acceptor -o wide.",
+        [Reasons.HostLost] = "Check the acceptor's host: kubectl get nodes. A replacement needs a host without an acceptor: kubectl get "
+            + $"pods {Selector},paxos.dev/role=acceptor -o wide.",
         [Reasons.StorageGrows] = $"Check the progress: kubectl describe pvc {Selector}. The storage class must allow expansion.",
-        [Reasons.PodMissing] = $"Find out what prevents the pod: kubectl describe statefulset {Selector}, kubectl get resourcequota "
-            + "-n {namespace}.",
-        [Reasons.PodTerminating] = "Check its host: kubectl get nodes. Only if the host is permanently lost: kubectl delete pod "
-            + $"{Pod} --force.",
+        [Reasons.PodMissing] =
+            $"Find out why the pod is not created: kubectl describe statefulset {Selector}, kubectl get resourcequota -n {{namespace}}.",
+        [Reasons.PodTerminating] =
+            $"Check the pod's host: kubectl get nodes. Only if the host is permanently lost: kubectl delete pod {Pod} --force.",
         [Reasons.ImageNotPulled] = $"Correct spec.image or spec.version: {Edit}. A pod that cannot start is replaced first, so reverting "
             + "the change is enough.",
         [Reasons.PodCrashes] = $"Find the cause: kubectl logs {Pod} --previous. If it is the last change of the spec, revert it: {Edit}.",
@@ -49,39 +49,41 @@ public static class NextSteps
             + "its claim. A pod that cannot start is replaced first.",
         [Reasons.DiskFilling] = $"Bring back the learners: kubectl get pods {Selector},paxos.dev/role={{learner}} -o wide. To gain time, "
             + $"raise spec.acceptors.storage.size: {Edit}.",
-        [Reasons.PodUnschedulable] = $"Find out what the hosts lack: kubectl describe pod {Pod}. Add capacity, or change "
+        [Reasons.PodUnschedulable] = $"Find out why the pod cannot be scheduled: kubectl describe pod {Pod}. Add capacity, or change "
             + "spec.placement or the role's resources.",
-        [Reasons.ClaimNotBound] = $"Find out why it gets no volume: kubectl describe pvc {Selector}, kubectl get storageclass.",
-        [Reasons.PodStarting] = $"Find out what it waits for, such as its disk: kubectl describe pod {Pod}.",
+        [Reasons.ClaimNotBound] = $"Find out why the claim is not bound: kubectl describe pvc {Selector}, kubectl get storageclass.",
+        [Reasons.PodStarting] = $"Find out what the pod is waiting for, such as its volume: kubectl describe pod {Pod}.",
         [Reasons.NodeNotHeard] = "Let the operator's pods connect to port 8000 of the cluster's pods: kubectl get networkpolicy "
             + $"-n {{namespace}}. Then check whether the node hangs: kubectl logs {Pod}.",
-        [Reasons.AcceptorBlank] = "Unless the leader is about to admit the empty disk, do what the message says, or restore the acceptor's "
-            + "old volume under its claim.",
+        [Reasons.AcceptorBlank] = "Wait for the leader to admit the acceptor's empty disk. If it cannot, follow the condition's message, "
+            + "or restore the old volume under the acceptor's claim.",
         [Reasons.NodeNotReady] = $"Find out why: kubectl logs {Pod}.",
         [Reasons.NoLeader] = $"Find out why no proposer leads: kubectl logs {Selector},paxos.dev/role={{proposer}} --tail=50.",
-        [Reasons.ObjectTerminating] = "A finalizer of the object is not removed: kubectl get it with -o yaml, and find out whose it is.",
-        [Reasons.WorkloadNotUpdated] = $"Check whether the controller of StatefulSets works: kubectl describe statefulset {Selector}.",
-        [Reasons.NoQuorumWithoutIt] = $"Restore the other acceptors: kubectl get pods {Selector},paxos.dev/role=acceptor. The update then "
-            + "continues by itself.",
-        [Reasons.NoOtherReady] = $"Restore the other nodes of its role: kubectl get pods {Selector}. The update then continues by itself.",
+        [Reasons.ObjectTerminating] =
+            "A finalizer blocks the object's deletion. Run kubectl get -o yaml on it, and check the controller that owns the finalizer.",
+        [Reasons.WorkloadNotUpdated] = $"Check whether the StatefulSet controller works: kubectl describe statefulset {Selector}.",
+        [Reasons.NoQuorumWithoutIt] =
+            $"Restore the other acceptors: kubectl get pods {Selector},paxos.dev/role=acceptor. The update then continues automatically.",
+        [Reasons.NoOtherReady] =
+            $"Restore the other nodes of the same role: kubectl get pods {Selector}. The update then continues automatically.",
         [Reasons.LearnersStay] = $"Start the learners that remain after scaling down, or revert spec.{{learner}}s.replicas: {Edit}.",
         [Reasons.QuorumLost] = $"Restore acceptors: kubectl get pods {Selector},paxos.dev/role=acceptor -o wide. The data is on their "
-            + "disks, so never delete their claims. If a majority of the disks is lost for good: paxosctl rescue plan.",
+            + "disks, so never delete their claims. If a majority of the disks is permanently lost: paxosctl rescue plan.",
         [Reasons.StoreFull] = $"Delete keys, compact, or raise spec.consensus.quotaMebibytes with the learners' memory: {Edit}. Then run "
             + "paxosctl alarm disarm.",
         [Reasons.StoreCorrupt] = "Save each learner's volume, and leave the alarm raised: kubectl paxos report {cluster} -n {namespace}.",
-        [Reasons.NotServing] = $"Do what the message says; the pods are: kubectl get pods {Selector} -o wide.",
+        [Reasons.NotServing] = $"Follow the condition's message. To list the pods: kubectl get pods {Selector} -o wide.",
         [Reasons.ActionFailed] = "Remove the obstacle, such as a quota (kubectl get resourcequota -n {namespace}) or an object with the "
-            + "same name that belongs to somebody else. The operator tries again by itself.",
+            + "same name that belongs to somebody else. The operator tries again automatically.",
         [Reasons.SecretsForbidden] = "Install the operator's chart with secrets: true. Nothing is changed until then.",
         [Reasons.SecretUnusable] = "Correct the Secret that the message names: kubectl get secrets -n {namespace}. The operator reads it "
-            + "again by itself, and nodes keep what they have until then.",
+            + "again automatically, and nodes keep their current credentials until then.",
         [Reasons.CertificatesPending] = "Find out why the Secret is not written: kubectl describe pxc {cluster} -n {namespace}.",
         [Reasons.CertificateRefused] = $"Check the host's clock and the certificate's source: kubectl logs {Pod}. No other workload gets "
             + "new certificates until then.",
-        [Reasons.CertificateEnding] = "Renew a given certificate in its Secret. The operator renews its own unless spec.paused is true or "
-            + $"a node does not load its files: kubectl get pods {Selector}.",
-        [Reasons.TlsMoving] = $"Bring up the nodes that the move waits for: kubectl get pods {Selector} -L paxos.dev/tls.",
+        [Reasons.CertificateEnding] = "If you provided the certificate, renew it in its Secret. The operator renews its own unless "
+            + $"spec.paused is true or a node does not load its files: kubectl get pods {Selector}.",
+        [Reasons.TlsMoving] = $"Bring up the nodes that the TLS migration waits for: kubectl get pods {Selector} -L paxos.dev/tls.",
         [Reasons.UsersPending] = OpenClientPort,
         [Reasons.QuotasPending] = OpenClientPort,
         [Reasons.SpecPaused] = $"Set spec.paused to false when your work is done: {Edit}.",

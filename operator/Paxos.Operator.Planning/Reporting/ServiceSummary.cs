@@ -9,8 +9,7 @@ internal static class ServiceSummary
     /// <summary>Returns the sentence, such as <c>serves, and 1 may fail</c>; null if no node reports one.</summary>
     public static string? Find(ClusterView view)
     {
-        // A node without a connection to the others reports a wrong sentence. The leader has one; without a leader the most frequent
-        // sentence counts.
+        // A partitioned node reports a wrong summary. So use the leader's, or without a leader the most frequent one.
         var reported = (ServiceRule.FindRefusal(view) ?? view.Leader?.Report)?.Service ?? view.Nodes
             .Select(node => node.Report?.Service)
             .OfType<NodeReport.ServiceReport>()

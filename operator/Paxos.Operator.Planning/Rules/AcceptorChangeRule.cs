@@ -7,15 +7,15 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>
-/// Asks the leader for the wanted acceptors, in one change, when it hears all new disks. If that has to wait, disks that take a member's
-/// place go first, so that a pod without a host holds up no repair.
+/// Requests the desired set of acceptors in one membership change, once the leader can reach all new ones. If some are delayed,
+/// replacements of existing members go first, so that an unschedulable pod does not block a repair.
 /// </summary>
 internal static class AcceptorChangeRule
 {
     /// <summary>The subject of this rule's wait. There is one as long as a change is not finished.</summary>
     public const string Subject = "acceptors";
 
-    /// <summary>How long a replacement waits for another one whose pod starts, to share one change with it.</summary>
+    /// <summary>How long a replacement waits for another starting one, so that both join in the same membership change.</summary>
     private static readonly TimeSpan SharingMax = TimeSpan.FromSeconds(15);
 
     public static void Apply(ClusterView view, PlanBuilder plan)
@@ -31,9 +31,9 @@ internal static class AcceptorChangeRule
         var message = membership.Report switch
         {
             null or { Phase: ChangePhase.Recovering } => hasFormer || IsDue(view) || membership is { Report: null, MayBeChanging: true }
-                ? $"A change of the acceptors waits for a leader that responds to the operator on port {NodeImage.PeerPort}."
+                ? $"The acceptor membership change is waiting for a leader that the operator can reach on port {NodeImage.PeerPort}."
                 : null,
-            { IsComplete: false } report => $"The change of the acceptors is not complete: {report.WaitsFor}.",
+            { IsComplete: false } report => $"The acceptor membership change is not complete: {report.WaitsFor}.",
             var report when IsDue(view) => Request(view, report, plan),
             _ => hasFormer ? "The objects of former acceptors are being removed." : null,
         };
@@ -48,8 +48,8 @@ internal static class AcceptorChangeRule
         || view.Membership.Report?.Names.Count > view.Membership.Layout.Members.Count;
 
     /// <summary>
-    /// Whether an acceptor has a disk that the operator made for it to join with. A member whose volume turns out empty has not: the
-    /// cluster replaces that by itself, after the time that it leaves for a late mount.
+    /// Whether an acceptor has a new disk that the operator created for it to join with. False for a member whose existing volume is found
+    /// empty: the cluster replaces that itself, after a delay that allows for a late mount.
     /// </summary>
     public static bool IsJoining(ClusterView view, NodeView node) => node.IsWanted
         && (!node.IsMember || (node.Identity.ReplacedDisk is { } disk && disk == view.Membership.Report?.NeededDiskOf(node.Identity.Name)));
@@ -61,7 +61,7 @@ internal static class AcceptorChangeRule
         var names = layout.Wanted.Select(AcceptorNumbers.NameOf).ToList();
         if (TryAdd(view, report, names, joining, plan) is not { } obstacle)
         {
-            return $"The leader is asked for the acceptors {string.Join(", ", names)}.";
+            return $"Requesting a membership change to the acceptors {string.Join(", ", names)}.";
         }
 
         var replacing = joining.Where(node => node.IsMember || layout.PredecessorOf(node.Identity.Number) is not null).ToList();
@@ -73,14 +73,15 @@ internal static class AcceptorChangeRule
             TryAdd(view, report, [.. report.Names.Except(leaving).Union(ready.Select(node => node.Identity.Name))], ready, plan);
         }
 
-        return $"The change to {string.Join(", ", names)} waits for {obstacle}.";
+        return $"The membership change to {string.Join(", ", names)} is waiting for {obstacle}.";
     }
 
-    // After a request that was taken back and made again, the blank disk that responds may be on a claim that is retired.
+    // After a request that was reverted and repeated, the blank disk that responds may be on a claim that is retired.
     private static bool CanJoin(AcceptorsReport report, NodeView node) => report.IsBlank(node.Identity.Name)
         && node is { IsRunning: true, IsVotingForLeader: false, HasFormerClaim: false, HasLostDisk: false };
 
-    // Returns what the change waits for; null if it was added. The leader has the same guards, but waiting for them is no failure.
+    // Returns what the change is waiting for; null if it was planned. The leader checks the same conditions, but its refusal would count as
+    // a failure.
     private static string? TryAdd(ClusterView view, AcceptorsReport report, List<string> names, List<NodeView> joining, PlanBuilder plan)
     {
         var blank = joining.ConvertAll(node => node.Identity.Name);
@@ -121,8 +122,8 @@ internal static class AcceptorChangeRule
         if (!NodeVersion.CanReconfigure(spec.Version))
         {
             plan.AddWait(new PlannedWait(Subject, isResized ? Reasons.AcceptorsMismatch : Reasons.VersionTooOld,
-                $"{wish} Nodes change their acceptors from version {NodeVersion.Reconfiguration} on, and spec.version is {spec.Version}. "
-                    + $"Raise it, or {undo}.", view.Now));
+                $"{wish} Changing the acceptors requires version {NodeVersion.Reconfiguration} or later, and spec.version is "
+                    + $"{spec.Version}. Upgrade, or {undo}.", view.Now));
         }
         else if (view.ClusterId is null)
         {

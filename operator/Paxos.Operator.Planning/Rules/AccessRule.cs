@@ -7,8 +7,8 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>
-/// Keeps root and the listed users and roles. Root's Secret exists from before users are switched on until after they are switched off, so
-/// the operator never switches off what a person has switched on.
+/// Reconciles root and the users and roles in the spec. Root's Secret is created before authentication is enabled and deleted after it is
+/// disabled. It marks ownership: the operator never disables authentication that a person enabled.
 /// </summary>
 internal static class AccessRule
 {
@@ -28,15 +28,15 @@ internal static class AccessRule
 
         if (root is null || view.Observed.Access is not { State: { } state } report)
         {
-            var cause = view.Observed.Access?.Failure ?? "they need a cluster that serves, with certificates on every node";
-            Wait(Reasons.UsersPending, $"Users and roles are not compared with spec.auth yet: {cause.TrimEnd('.')}.");
+            var cause = view.Observed.Access?.Failure ?? "the cluster must be available, with certificates on every node";
+            Wait(Reasons.UsersPending, $"The users and roles in spec.auth are not reconciled yet: {cause.TrimEnd('.')}.");
             return;
         }
 
         var passwords = new UserPasswords(auth, secrets);
         if (passwords.Faults is [var fault, ..])
         {
-            Wait(Reasons.SecretUnusable, state.IsEnabled ? fault : $"{fault} Users are not switched on until then.");
+            Wait(Reasons.SecretUnusable, state.IsEnabled ? fault : $"{fault} Authentication stays disabled until this is fixed.");
             if (!state.IsEnabled)
             {
                 return;

@@ -9,9 +9,8 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>
-/// Checks the retained claims, which a resource that is created again finds by their names. If they belong to another cluster, nothing is
-/// changed, because a wrong step could mix two clusters. The same holds if the version in the spec cannot read them or speak
-/// TLS to the nodes that run, and if the operator may not read the Secrets.
+/// Checks that it is safe to manage the existing claims and nodes, which a recreated resource finds by name. Nothing is changed if the
+/// claims belong to another cluster, if spec.version is too old for their data or for TLS, or if the operator cannot read the Secrets.
 /// </summary>
 internal static class Adoption
 {
@@ -22,15 +21,15 @@ internal static class Adoption
         {
             return Stop(view, Reasons.ClusterIdMismatch,
                 $"Disks of different clusters are mixed up: {string.Join(" and ", view.ClusterIds)}. Compare status.clusterId, the label "
-                    + $"{ObjectMetadata.ClusterIdLabel} of the acceptors' claims and the acceptors' pages, and remove the disks of the "
-                    + "other cluster.");
+                    + $"{ObjectMetadata.ClusterIdLabel} of the acceptors' claims and the acceptors' status pages, and remove the disks of "
+                    + "the other cluster.");
         }
 
         if (FindOtherLayout(view) is { } claim)
         {
             return Stop(view, Reasons.LayoutMismatch,
-                $"spec.layout is {view.Cluster.Spec.Layout ?? NodeLayout.Separate}, and the claim {claim} is of a cluster in the other "
-                    + $"layout. {LayoutRules.ChangeRule}");
+                $"spec.layout is {view.Cluster.Spec.Layout ?? NodeLayout.Separate}, and the claim {claim} belongs to a cluster in the "
+                    + $"other layout. {LayoutRules.ChangeRule}");
         }
 
         if (view.Observed.Secrets.Refusal is { } refusal)

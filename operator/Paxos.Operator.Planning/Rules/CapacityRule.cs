@@ -4,7 +4,7 @@ using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Rules;
 
-/// <summary>Says where memory or a disk has run out or will, from the limits that the pods really have.</summary>
+/// <summary>Reports nodes that have run out of memory or disk space, or soon will, based on the pods' actual limits.</summary>
 internal static class CapacityRule
 {
     private static readonly TimeSpan RecentTime = TimeSpan.FromHours(1);
@@ -21,15 +21,15 @@ internal static class CapacityRule
         if (view.Acceptors.MinBy(node => node.Report?.Acceptor?.DiskFullInSeconds ?? long.MaxValue) is
             { Report.Acceptor.DiskFullInSeconds: { } seconds } filling && seconds < DiskWarningTime.TotalSeconds)
         {
-            // In few steps, because each change of the text is a write of the status.
+            // Round coarsely, because each change of the message causes a status write.
             var time = seconds switch
             {
                 >= 7_200 => $"{seconds / 3_600} hours",
                 >= 600 => $"{seconds / 600 * 10} minutes",
                 _ => "a few minutes",
             };
-            var message = $"Trimming waits for a learner, and at the present rate the disk of {filling.Identity.Name} is full in {time}. "
-                + "Bring the learner back, or raise spec.acceptors.storage.size.";
+            var message = "The log cannot be trimmed while a learner is missing, and at the current rate the disk of "
+                + $"{filling.Identity.Name} will be full in {time}. Bring the learner back, or raise spec.acceptors.storage.size.";
             plan.AddWait(new PlannedWait("disks", Reasons.DiskFilling, message, view.Now + TimeSpan.FromSeconds(seconds))
             {
                 IsDegraded = true,
@@ -52,7 +52,7 @@ internal static class CapacityRule
             : $"{name} ran out of memory at its limit of {limit}{source}. Raise {field}; its data is intact.";
     }
 
-    // The spec's own limit has a warning among the rules of the spec.
+    // Validation already warns about a limit that is set in the spec.
     private static void AdviseOnLearners(ClusterView view, PlanBuilder plan)
     {
         var quota = view.Cluster.Spec.Consensus.QuotaMebibytes;

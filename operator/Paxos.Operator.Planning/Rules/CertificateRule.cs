@@ -7,8 +7,8 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>
-/// Keeps the Secrets of a cluster with TLS. A CA is trusted before it signs, workloads get new certificates one after another, and an old
-/// CA goes last. Each step waits for what the nodes report and never for a time, so a bad certificate stops at one workload.
+/// Reconciles the Secrets of a cluster with TLS. A new CA is trusted before it signs, StatefulSets get new certificates one at a time, and
+/// the old CA is removed last. Each step waits for the nodes to confirm it, so a bad certificate reaches only one StatefulSet.
 /// </summary>
 internal static class CertificateRule
 {
@@ -47,7 +47,7 @@ internal static class CertificateRule
         }
         else if (WasChanging(view) && busy.FirstOrDefault()?.Straggler is { } node && !(node.IsReady && node.IsResponding))
         {
-            steps.Add(CertificateHealth.Renewing($"The renewal goes on when {node.Identity.Name} is ready and responds."));
+            steps.Add(CertificateHealth.Renewing($"Certificate renewal continues when {node.Identity.Name} is ready and responds."));
         }
 
         plan.Certificates = CertificateHealth.Evaluate(view, workloads, steps);
@@ -56,16 +56,17 @@ internal static class CertificateRule
         Advise(new RenewalRequest(view.Cluster), plan);
     }
 
-    /// <summary>Adds what the move between plaintext and TLS waits for, after the waits that may explain it.</summary>
+    /// <summary>Adds what the migration between plaintext and TLS waits for, after the waits that may explain it.</summary>
     public static void AddMoveWait(ClusterView view, PlanBuilder plan)
     {
         if (view.TlsStage == TlsStage.Moving && !view.Nodes.Any(node => node.IsOutdated))
         {
-            // The first roll may have taken longer than the deadline.
+            // The first rolling update may have taken longer than the deadline.
             var since = view.Nodes.Max(node => node.CreatedAt) ?? view.UnreadySince;
-            var obstacle = TlsMove.ObstacleOf(view.Cluster, view.Observed) ?? "a pod of the last stage has not stopped";
+            var obstacle = TlsMove.ObstacleOf(view.Cluster, view.Observed) ?? "a pod with the previous TLS settings has not stopped";
             plan.AddWait(new PlannedWait(
-                "tls", Reasons.TlsMoving, $"Nodes take both TLS and plaintext, because {obstacle}.", since + PlannedWait.ProgressDeadline));
+                "tls", Reasons.TlsMoving,
+                    $"Nodes still accept both TLS and plaintext, because {obstacle}.", since + PlannedWait.ProgressDeadline));
         }
     }
 
@@ -111,13 +112,14 @@ internal static class CertificateRule
         if (request.UnknownWord is { } word)
         {
             plan.Advice.Add(new PlannedAdvice(Reasons.SpecAdvice,
-                $"The annotation {RenewalRequest.Annotation} is ignored: it must have nodes, clients, drop or a date, with commas between. "
-                    + $"It has '{word[..Math.Min(word.Length, TextPatterns.LabelLengthMax)]}'."));
+                $"The annotation {RenewalRequest.Annotation} is ignored: it must be a comma-separated list of nodes, clients, drop or a "
+                    + $"date. It has '{word[..Math.Min(word.Length, TextPatterns.LabelLengthMax)]}'."));
         }
         else if (request.Drops && plan.Certificates?.Reason == Reasons.CertificatesCurrent)
         {
             plan.Advice.Add(new PlannedAdvice(Reasons.SpecAdvice,
-                $"Remove the annotation {RenewalRequest.Annotation}: with drop, applications get no time for the next CA either."));
+                $"Remove the annotation {RenewalRequest.Annotation}: while it contains drop, the next CA rotation also gives applications "
+                    + "no time to load the new CA."));
         }
     }
 }

@@ -62,16 +62,16 @@ internal static class ClaimRule
                 node.Identity.Name,
                 Reasons.ClaimNotBound,
                 $"The claim {claim.Metadata.Name} has no volume, and its storage class is '{presentClass}' instead of '{desiredClass}'. A "
-                    + $"claim keeps its class: kubectl delete pvc {claim.Metadata.Name} -n {claim.Metadata.NamespaceProperty}, and it is "
-                    + "created again with the new one.",
+                    + $"claim's class cannot change. Run kubectl delete pvc {claim.Metadata.Name} -n {claim.Metadata.NamespaceProperty}, "
+                    + "and the operator recreates it with the new class.",
                 view.Now));
         }
 
         var size = Claims.RequestOf(desired);
         var present = Claims.RequestOf(claim);
 
-        // Compared in the present size: a storage class that cannot resize must not prevent other changes, such as that of the owner.
-        // A claim's class cannot change, and an apply without it would take it away.
+        // Compare at the current size, so that a storage class that cannot resize does not block other changes, such as the owner. Keep the
+        // class too: it is immutable, and an apply without it would try to remove it.
         if (DriftCorrection.Plan(view, WithSpec(desired, present, presentClass), claim, Reasons.ClaimChanged, plan))
         {
             return;

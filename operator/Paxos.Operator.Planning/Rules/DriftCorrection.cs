@@ -6,7 +6,7 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>
-/// Repairs an existing object: at once, and less and less often while somebody reverts it. The advice names who that is.
+/// Corrects drift in an existing object. If another controller keeps reverting it, retries back off and a warning names that controller.
 /// </summary>
 internal static class DriftCorrection
 {
@@ -43,7 +43,7 @@ internal static class DriftCorrection
         {
             // The cache may not have the last repair yet.
             plan.AddWait(new PlannedWait(
-                subject, reason, $"{subject} was just repaired; {difference.Path} is checked again.",
+                subject, reason, $"{subject} was just repaired; {difference.Path} will be checked again.",
                 last.AppliedAt + TimeSpan.FromMinutes(5)));
         }
 
@@ -54,8 +54,8 @@ internal static class DriftCorrection
     {
         var (who, next) = difference.Others.Count > 0
             ? ($"\"{string.Join("\" and \"", difference.Others)}\" set it", "Configure them to leave that field alone")
-            : ("the server names no other manager, so a webhook does it", "kubectl get mutatingwebhookconfigurations lists them");
-        return $"The operator cannot keep {difference.Path} of {subject}: the field is reverted each time, and {who}. {next}, or set the "
-            + "same value in the PaxosCluster. The cluster continues, and the operator tries again less and less often.";
+            : ("managedFields lists no other manager, so a webhook changes it", "kubectl get mutatingwebhookconfigurations lists them");
+        return $"The operator cannot set {difference.Path} of {subject}: the field is reverted each time, and {who}. {next}, or set the "
+            + "same value in the PaxosCluster. The cluster keeps running, and the operator retries with backoff.";
     }
 }

@@ -12,9 +12,8 @@ internal sealed record FieldDifference(string Path, IReadOnlyList<string> Others
 {
     /// <summary>
     /// Returns the first field of the desired object that is missing or different in the existing one; null if there is none. Among the
-    /// fields is the hash of the desired object, so that fields that are no longer applied are found, too. What others have added is no
-    /// difference, nor is an additional item in a list that the server merges: users, webhooks and controllers add variables, sidecars,
-    /// volumes and ports.
+    /// fields is the hash of the desired object, so that fields that are no longer applied are found, too. Fields and merged list items
+    /// that others have added are ignored: users, webhooks and controllers add variables, sidecars, volumes and ports.
     /// </summary>
     public static FieldDifference? FindFirst(IKubernetesObject<V1ObjectMeta> desired, IKubernetesObject<V1ObjectMeta> present)
     {
@@ -37,7 +36,7 @@ internal sealed record FieldDifference(string Path, IReadOnlyList<string> Others
     {
         foreach (var (name, value) in desired)
         {
-            // The server leaves kind and version out of the items of a list. One that cannot resize pods drops their policy for it.
+            // The server omits kind and apiVersion from list items. A server without in-place resize drops resizePolicy.
             if (name is not ("apiVersion" or "kind" or "resizePolicy")
                 && Compare(value, present[name], owners.Field(name), path.Length == 0 ? name : $"{path}.{name}") is { } difference)
             {
@@ -71,7 +70,7 @@ internal sealed record FieldDifference(string Path, IReadOnlyList<string> Others
         return null;
     }
 
-    // Defaults that the server adds to the items are no difference. But another manager that writes to such a list owns all of it.
+    // Defaults that the server adds to the items are ignored. But another manager that writes to such a list owns all of it.
     private static FieldDifference? CompareLists(JsonArray desired, JsonArray present, FieldOwners owners, string path)
     {
         var unowned = owners.Field("");

@@ -6,8 +6,8 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>
-/// Gives an acceptor whose disk is lost or never votes again its next claim, and then a pod with that claim. Without a quorum it does
-/// neither: no empty disk could join, and the old volume may still be restored under its claim's name.
+/// Replaces an acceptor's lost or unusable disk: it creates a new claim, and then a pod that mounts it. Without a quorum it does neither:
+/// no empty disk could join, and the old volume may still be restored under its claim's name.
 /// </summary>
 internal static class LostDiskRule
 {
@@ -48,7 +48,8 @@ internal static class LostDiskRule
         const string Restore = "Restore the volume under this name";
         if (!StoreCopies.CanSpare(view, node))
         {
-            return $"No other learner is known to have the store, so keep its pod and its volume. {Restore}, or bring another learner up.";
+            return $"No other learner is known to have a copy of the store, so keep its pod and its volume. {Restore}, or bring another "
+                + "learner up.";
         }
 
         if (!node.Identity.IsAcceptor)
@@ -60,11 +61,11 @@ internal static class LostDiskRule
         return view.Membership switch
         {
             _ when CanReplace(view, node) => "The operator replaces it.",
-            { CanChange: false } => $"{Restore}, or upgrade: nodes from {NodeVersion.Reconfiguration} on replace a lost disk.",
-            _ when others < view.Majority => $"No empty disk can take its place without a majority of other acceptors. {Restore}.",
+            { CanChange: false } => $"{Restore}, or upgrade: versions since {NodeVersion.Reconfiguration} replace a lost disk.",
+            _ when others < view.Majority => $"It cannot be replaced unless the other acceptors form a quorum. {Restore}.",
             { ReplacesLosses: false } => $"{Restore}, or set spec.acceptors.onDataLoss.policy to Replace.",
-            _ when node.IsVoting => $"It still votes. After kubectl delete pod {node.Identity.Pod} the operator replaces it.",
-            _ => "The operator replaces it as soon as the leader takes a change.",
+            _ when node.IsVoting => $"The acceptor still votes. After kubectl delete pod {node.Identity.Pod} the operator replaces it.",
+            _ => "The operator replaces it as soon as the leader accepts a membership change.",
         };
     }
 
@@ -75,7 +76,7 @@ internal static class LostDiskRule
 
     private static void Replace(ClusterView view, NodeView node, PlanBuilder plan)
     {
-        // The rule of claims creates the missing claim of an acceptor that has not joined yet.
+        // ClaimRule creates the missing claim of an acceptor that has not joined yet.
         var isLost = node.Claim is null ? node.IsMember : node.HasLostDisk || (node.HasSpentDisk && !node.HasFormerClaim);
         if (isLost)
         {
@@ -95,10 +96,11 @@ internal static class LostDiskRule
 
     private static string DescribeLostHost(ClusterView view, NodeView node)
     {
-        var what = node.Pod!.Spec?.NodeName is { } host && node.Unschedulable is null ? $"silent on the host {host}" : "without a host";
+        var what = node.Pod!.Spec?.NodeName is { } host && node.Unschedulable is null ? "unreachable on the host "
+            + $"{host}" : "without a host";
         var next = node switch
         {
-            { IsWanted: false } => "It is taken out, unless it comes back first.",
+            { IsWanted: false } => "It will be removed from the cluster unless it comes back first.",
             { Identity.Host: not null } => "Bring the host back, or name another one in spec.placement.acceptorNodes.",
             _ => "Bring the host back, or replace the acceptor: "
                 + $"kubectl annotate pvc {node.Identity.Claim} {ObjectMetadata.MoveAnnotation}=true.",

@@ -5,9 +5,9 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>
-/// Handles the pods of a lost host, which Kubernetes never replaces by itself. One without a disk is deleted by force: should it still run,
-/// it has nothing that another could contradict. A learner gets a stand-in from <see cref="LearnerScaling"/>, and acceptors are left to
-/// <see cref="LostDiskRule"/>.
+/// Handles the pods of a lost host, which Kubernetes never replaces by itself. A diskless pod is force-deleted, which is safe even if it
+/// still runs, because it has no durable state. A learner gets a temporary replacement from <see cref="LearnerScaling"/>, and acceptors are
+/// left to <see cref="LostDiskRule"/>.
 /// </summary>
 internal static class LostHostRule
 {
@@ -41,17 +41,17 @@ internal static class LostHostRule
         var pod = node.Identity.Pod;
         var what = node.Unschedulable is null
             ? $"{name} is on the host {node.Pod!.Spec?.NodeName}, which does not respond to Kubernetes."
-            : $"No host takes {name} with its volume.";
+            : $"{name} cannot be scheduled on any host that can attach its volume.";
         if (!StoreCopies.CanSpare(view, node))
         {
-            return $"{what} No other learner is known to have the store, so keep its claim and bring the host back. If the disks of all "
-                + "learners are lost for good, restore a backup into a new cluster.";
+            return $"{what} No other learner is known to have a copy of the store, so keep its claim and bring the host back. If the disks "
+                + "of all learners are permanently lost, restore a backup into a new cluster.";
         }
 
         var delay = view.Cluster.Spec.Acceptors.OnDataLoss.NodeLossDelay;
         var later = view.Membership.Hosts.AreReplaced ? $" It is replaced after {delay}." : "";
-        var meanwhile = hasStandIn ? " Another learner stands in for it." : later;
+        var meanwhile = hasStandIn ? " A temporary learner replaces it." : later;
         var claim = node.Identity.Role == NodeNames.Learner ? $"kubectl delete pvc {node.Identity.Claim} --wait=false, and " : "";
-        return $"{what}{meanwhile} If the host stays away: {claim}kubectl delete pod {pod} --force.";
+        return $"{what}{meanwhile} If the host does not return: {claim}kubectl delete pod {pod} --force.";
     }
 }

@@ -8,10 +8,10 @@ namespace Paxos.Operator.Planning.Rules;
 internal static class NodeDisruption
 {
     /// <summary>
-    /// Whether each of its roles can do without it. An acceptor that may vote can be stopped if the others that report that they vote
-    /// are a majority, and none of the rest may come back soon, so that the operator never stops two voters at once. Before the cluster is
-    /// formed there are no votes to lose. Of another role one other node must be ready, unless the role has a single node. No acceptor
-    /// is stopped during a change, which needs quorums of two sets.
+    /// Whether every role of the node tolerates stopping it. A voting acceptor can stop if the other voters are a majority and no other
+    /// acceptor is about to come back, so that the operator never stops two at once. That does not apply before the cluster is formed. No
+    /// acceptor stops during a membership change, which needs a quorum of both sets. Other roles need one other ready node, unless they
+    /// have only one.
     /// </summary>
     public static bool IsAllowed(ClusterView view, NodeView node) => node.Identity.Roles.All(role => CanSpare(view, node, role));
 

@@ -11,7 +11,7 @@ internal static class NodeWaitRule
     /// <summary>The reasons that mean a failure. The others also occur during changes.</summary>
     private static readonly string[] Failures = [Reasons.ImageNotPulled, Reasons.PodCrashes, Reasons.OutOfMemory, Reasons.AcceptorBlank];
 
-    /// <summary>So long a pod that stops or is silent is taken for one that restarts.</summary>
+    /// <summary>For this long, a terminating or unresponsive pod is assumed to be restarting.</summary>
     private static readonly TimeSpan RestartMax = TimeSpan.FromSeconds(30);
 
     public static void Apply(ClusterView view, PlanBuilder plan)
@@ -45,7 +45,7 @@ internal static class NodeWaitRule
     private static string DescribeStart(ClusterView view, NodeView node, bool isRecent)
     {
         var pod = node.Identity.Pod;
-        string?[] parts = [$"The pod {pod} starts", node.Waiting?.Reason, node.Waiting?.Message?.TrimEnd('.')];
+        string?[] parts = [$"The pod {pod} is starting", node.Waiting?.Reason, node.Waiting?.Message?.TrimEnd('.')];
         var state = string.Join(": ", parts.Where(part => !string.IsNullOrEmpty(part)));
         var sources = (view.WorkloadOf(node)?.Spec?.Template?.Spec?.Volumes ?? []).SelectMany(RequiredSourcesOf).ToList();
         return isRecent || node.Waiting?.Reason != "ContainerCreating" || sources.Count == 0
@@ -64,10 +64,10 @@ internal static class NodeWaitRule
 
     private static string DescribeAdmission(ClusterView view, NodeView node) => view.Membership switch
     {
-        { CanChange: false } => $"Restore its old volume under the claim {node.Identity.Claim}, or upgrade: nodes from "
-            + $"{NodeVersion.Reconfiguration} on replace a lost disk.",
-        { Report.WaitsFor: { Length: > 0 } waiting } => $"The leader says: {waiting}.",
-        _ => "It can take the old disk's place only while a majority of the acceptors votes.",
+        { CanChange: false } => $"Restore its old volume under the claim {node.Identity.Claim}, or upgrade: versions since "
+            + $"{NodeVersion.Reconfiguration} replace a lost disk.",
+        { Report.WaitsFor: { Length: > 0 } waiting } => $"The leader reports: {waiting}.",
+        _ => "The new disk can replace the old one only while the acceptors have a quorum.",
     };
 
     private static (string Reason, string Message) Describe(ClusterView view, NodeView node)
@@ -81,23 +81,23 @@ internal static class NodeWaitRule
                 $"{name} has no pod. kubectl describe statefulset {node.Identity.Workload} shows why, such as a quota."),
             { IsTerminating: true } when isRecent => (Reasons.PodTerminating, $"The pod {pod} is stopping."),
             { IsTerminating: true } => (Reasons.PodTerminating,
-                $"The pod {pod} does not finish stopping. Only if its host is permanently lost: kubectl delete pod {pod} --force."),
+                $"The pod {pod} is stuck in Terminating. Only if its host is permanently lost: kubectl delete pod {pod} --force."),
             { Waiting.Reason: "ImagePullBackOff" or "ErrImagePull" or "InvalidImageName" } => (Reasons.ImageNotPulled,
                 $"The image of {pod} cannot be pulled: {node.Waiting!.Message ?? node.Waiting.Reason}. Correct spec.image or "
                     + "spec.version; the pod is then replaced first."),
             _ when CapacityRule.IsOutOfMemory(view, node) => (Reasons.OutOfMemory, CapacityRule.DescribeEnd(view, node)),
             { Waiting.Reason: "CrashLoopBackOff" } => (Reasons.PodCrashes,
-                $"{name} crashes: kubectl logs {pod} --previous shows why. Revert the last change of the spec; the pod is then replaced "
-                    + "first."),
+                $"{name} keeps crashing: kubectl logs {pod} --previous shows why. Revert the last change of the spec; the pod is then "
+                    + "replaced first."),
             { Unschedulable: { } cause, Claim.Status.Phase: "Pending" } => (Reasons.ClaimNotBound,
-                $"The pod {pod} has no suitable host: {cause.TrimEnd('.')}. Its claim has no volume: "
-                    + $"kubectl describe pvc {node.Identity.Claim} shows why, such as a storage class that does not exist."),
-            { Unschedulable: { } cause } => (Reasons.PodUnschedulable, $"The pod {pod} has no suitable host: {cause.TrimEnd('.')}."),
+                $"The pod {pod} cannot be scheduled: {cause.TrimEnd('.')}. Its claim has no volume: kubectl describe pvc "
+                    + $"{node.Identity.Claim} shows why, such as a storage class that does not exist."),
+            { Unschedulable: { } cause } => (Reasons.PodUnschedulable, $"The pod {pod} cannot be scheduled: {cause.TrimEnd('.')}."),
             { IsRunning: false } => (Reasons.PodStarting, DescribeStart(view, node, isRecent)),
             { Report: null } when isRecent && !node.IsPodReady => (Reasons.PodStarting, $"{name} does not respond yet."),
             { Report: null } => (Reasons.NodeNotHeard,
-                $"{name} runs but does not respond to the operator{(node.IsPodReady ? ", though Kubernetes calls it ready" : "")}. A "
-                    + "network policy, a service mesh or a firewall may block port 8000."),
+                $"{name} runs but does not respond to the operator{(node.IsPodReady ? ", although its pod is Ready" : "")}. A network "
+                    + "policy, a service mesh or a firewall may block port 8000."),
             { Report.Condition: "Blank" } when node.IsVotingForLeader || AcceptorChangeRule.IsJoining(view, node) =>
                 (Reasons.AcceptorsChanging, $"{name} is about to join."),
             { Report.Condition: "Blank" } when view.IsFormed => (Reasons.AcceptorBlank,

@@ -4,7 +4,9 @@ using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Rules;
 
-/// <summary>Keeps the listed quotas. The store marks those that come from the resource, so the operator need not remember them.</summary>
+/// <summary>
+/// Reconciles <c>spec.quotas</c>. The store marks those that come from the resource, so the operator need not remember them.
+/// </summary>
 internal static class QuotaRule
 {
     public static void Apply(ClusterView view, PlanBuilder plan)
@@ -16,11 +18,11 @@ internal static class QuotaRule
 
         if (view.Observed.Quotas is not { Quotas: { } present } report)
         {
-            var cause = view.Observed.Quotas?.Failure ?? "they need a cluster that serves, with the new version on every node";
+            var cause = view.Observed.Quotas?.Failure ?? "the cluster must be available, and every node must run a version with quotas";
             plan.AddWait(new PlannedWait(
                 "quotas",
                 Reasons.QuotasPending,
-                $"The quotas are not compared with spec.quotas yet: {cause.TrimEnd('.')}.",
+                $"The quotas in spec.quotas are not reconciled yet: {cause.TrimEnd('.')}.",
                 view.RolledAt + PlannedWait.ProgressDeadline));
         }
         else if (QuotaChange.Between(present, view.Cluster.Spec.Quotas) is { Count: > 0 } changes)

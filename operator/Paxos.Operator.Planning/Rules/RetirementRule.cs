@@ -19,7 +19,7 @@ internal static class RetirementRule
         if (view.Leader is { HasLeft: true } leader
             && view.Acceptors.FirstOrDefault(node => node is { IsReady: true, IsResponding: true }) is { } member)
         {
-            // Left to itself, a leader that stops may hand over to another node that is being removed.
+            // Choose the next leader explicitly, or it might be another node that is being removed.
             plan.Actions.Add(new RequestLeadershipTransfer(
                 leader.Identity.Name, leader.Identity.Pod, member.Identity.Name, Reasons.AcceptorsChanging));
             return;
@@ -77,7 +77,7 @@ internal static class RetirementRule
             .Where(number => report is not null && report.NeededDiskOf(AcceptorNumbers.NameOf(number)) is null)
             .Select(number => membership.Objects.WorkloadOf(number)!))
         {
-            // First, because only the StatefulSet tells the operator that the Secret exists.
+            // Delete the Secret first: without the StatefulSet, the operator would no longer find it.
             if (view.Observed.Secrets.Own(ClusterSecrets.OfWorkload(workload.Metadata.Name)) is { } keys)
             {
                 plan.Actions.Add(new DeleteObject(keys.Secret, Reasons.ObjectNotWanted));
@@ -87,7 +87,7 @@ internal static class RetirementRule
         }
     }
 
-    // The leader only knows that it needs no votes of the disk. The snapshots by which it has trimmed may be those of nodes that leave.
+    // The leader only confirms that the disk's votes are not needed. The disk may still hold the only snapshot of the trimmed log.
     private static void Retire(ClusterView view, PodIdentity identity, V1PersistentVolumeClaim retired, PlanBuilder plan)
     {
         if (!identity.Has(NodeNames.Learner) || HasEnoughCopies(view))
@@ -97,7 +97,7 @@ internal static class RetirementRule
         }
 
         plan.AddWait(new PlannedWait("learners", Reasons.LearnersStay,
-            $"The claim {identity.Claim} is needed until enough of the nodes that stay have the whole store.",
+            $"The claim {identity.Claim} is needed until enough remaining nodes have a complete copy of the store.",
             view.UnreadySince + PlannedWait.ProgressDeadline));
     }
 

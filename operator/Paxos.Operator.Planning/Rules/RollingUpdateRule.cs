@@ -24,7 +24,7 @@ internal static class RollingUpdateRule
             return;
         }
 
-        // A node whose claim is being deleted would lose its disk with its pod. The rule of claims reports it.
+        // A node whose claim is being deleted would lose its disk with its pod. ClaimRule reports it.
         foreach (var next in InOrder(view)
             .Where(node => node is { IsOutdated: true, IsReady: true, IsResponding: true, HasLostDisk: false }))
         {
@@ -53,7 +53,7 @@ internal static class RollingUpdateRule
         }
     }
 
-    // The rule that waits for nodes reports those that are down.
+    // NodeWaitRule reports the nodes that are down.
     private static bool CanContinue(ClusterView view, PlanBuilder plan)
     {
         if (view.Leader is null || view.Nodes.Any(node => node.IsMember && (!node.IsReady || !node.IsResponding) && !IsIgnored(view, node)))
@@ -75,9 +75,8 @@ internal static class RollingUpdateRule
     }
 
     /// <summary>
-    /// Whether the update continues although a node is down, because the desired template is not the cause: the node does not have it, its
-    /// disk is lost, or its pod was replaced before its turn, because it was down already. Any other node may be the first one of a bad
-    /// version.
+    /// Whether the update continues although this node is down, because the new template cannot be the cause: the node does not run it, has
+    /// lost its disk, or was already down when it was replaced. Any other failure may indicate a bad version.
     /// </summary>
     private static bool IsIgnored(ClusterView view, NodeView node) => NodeDisruption.IsGivenUp(view, node)
         && (!node.HasDesiredTemplate || node.IsPodReady || (node.Identity.IsAcceptor && node.HasLostDisk)
@@ -100,7 +99,7 @@ internal static class RollingUpdateRule
         node.Identity.Name,
         node.Identity.IsAcceptor ? Reasons.NoQuorumWithoutIt : Reasons.NoOtherReady,
         node.Identity.IsAcceptor
-            ? $"{node.Identity.Name} cannot be replaced yet: without it, the others that vote are not a quorum."
+            ? $"{node.Identity.Name} cannot be replaced yet: the other voting acceptors would not be a quorum."
             : $"{node.Identity.Name} cannot be replaced yet: no other {node.Identity.Role} is ready.",
         view.UnreadySince + PlannedWait.ProgressDeadline);
 

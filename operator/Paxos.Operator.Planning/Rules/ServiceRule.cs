@@ -4,7 +4,7 @@ using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Rules;
 
-/// <summary>Adds a wait while the nodes report that the store accepts no writes, which it may not although every node is ready.</summary>
+/// <summary>Adds a wait while the store refuses writes, which can happen even when every node is ready.</summary>
 internal static class ServiceRule
 {
     public static void Apply(ClusterView view, PlanBuilder plan)

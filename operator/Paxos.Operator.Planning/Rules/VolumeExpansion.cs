@@ -19,7 +19,7 @@ internal static class VolumeExpansion
     /// <summary>A volume grows while a third is still free, because an expansion takes minutes.</summary>
     private const int FreeShareMin = 3;
 
-    /// <summary>A file system has at least this part of its volume. One with less has not been resized yet.</summary>
+    /// <summary>The minimum ratio of file system size to volume size. Below it, the file system has not been resized yet.</summary>
     private const double FileSystemShareMin = 0.8;
 
     /// <summary>Returns the next size of a node's claim; null if it keeps its size. Adds an advice if it should grow and cannot.</summary>
@@ -31,7 +31,7 @@ internal static class VolumeExpansion
             return null;
         }
 
-        // A local volume may share a much larger file system, whose third says nothing about this claim.
+        // A local volume may share a much larger file system, whose free share says nothing about this claim.
         var requested = Claims.RequestOf(claim);
         var reserve = ReserveBytes + (2 * (node.Report.Learner?.SnapshotBytes ?? 0));
         if (disk.FreeBytes >= Math.Max(Math.Min(disk.TotalBytes, requested.ToInt64()) / FreeShareMin, 2 * reserve))
@@ -56,7 +56,7 @@ internal static class VolumeExpansion
             return null;
         }
 
-        // A small remainder is included, because it would use up a change of its own.
+        // Include a small remainder now, to save a separate resize later.
         var next = Math.Max(2 * capacity, capacity + (4 * reserve));
         return new ResourceQuantity(next + (next / 2) > most.Whole ? most.Text : $"{next / Mebibyte}Mi");
     }

@@ -5,8 +5,8 @@ using System.Text.Json.Serialization;
 namespace Paxos.Operator.Runtime.Client;
 
 /// <summary>
-/// Reads equal short strings of objects as one instance. Hundreds of objects have the same labels and variables, and strings are most of
-/// what the caches hold.
+/// Interns short strings while deserializing objects. Hundreds of objects have the same labels and variables, and strings are most of what
+/// the caches hold.
 /// </summary>
 internal sealed class InterningStringConverter : JsonConverter<string>
 {
@@ -16,7 +16,7 @@ internal sealed class InterningStringConverter : JsonConverter<string>
     /// <summary>A few times the number of strings that clusters have in common. A string that was overwritten is read again.</summary>
     private const int Capacity = 1 << 12;
 
-    // Not locked: when two threads write the same place, there are two equal strings for a while.
+    // No lock is needed: a race only leaves a duplicate string.
     private readonly string?[] known = new string?[Capacity];
 
     public override string? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) => Intern(ref reader);

@@ -140,7 +140,7 @@ internal sealed class KubernetesClient(KubernetesApi api, OperatorSettings setti
     public Task<bool> DeleteAsync(IKubernetesObject<V1ObjectMeta> entity, CancellationToken cancellationToken) =>
         DeleteAsync(entity, isForced: false, cancellationToken);
 
-    /// <summary>The same; with <paramref name="isForced"/> a pod goes at once, without its kubelet.</summary>
+    /// <summary>Deletes an object. With <paramref name="isForced"/>, a pod is removed without waiting for its kubelet.</summary>
     public async Task<bool> DeleteAsync(IKubernetesObject<V1ObjectMeta> entity, bool isForced, CancellationToken cancellationToken)
     {
         var type = EntityType.Of(entity.GetType());
@@ -186,7 +186,7 @@ internal sealed class KubernetesClient(KubernetesApi api, OperatorSettings setti
         catch (JsonException e)
         {
             // The connection can break in the middle of a line.
-            throw ApiServerException.NoResponse(request.ToString(), $"the watch ended within a line: {e.Message}", e);
+            throw ApiServerException.NoResponse(request.ToString(), $"the watch ended in the middle of an event: {e.Message}", e);
         }
 
         var value = change["object"]!.AsObject();
@@ -209,7 +209,7 @@ internal sealed class KubernetesClient(KubernetesApi api, OperatorSettings setti
         catch (OperationCanceledException e) when (watchdog.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
         {
             throw ApiServerException.NoResponse(
-                request.ToString(), $"the watch said nothing for {settings.WatchIdleMax.TotalSeconds} s", e);
+                request.ToString(), $"the watch received nothing for {settings.WatchIdleMax.TotalSeconds} s", e);
         }
         catch (Exception e) when (e is IOException or HttpRequestException)
         {

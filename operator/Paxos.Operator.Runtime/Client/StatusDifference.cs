@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Paxos.Operator.Runtime.Client;
 
-/// <summary>Compares two statuses. Transition times alone are no difference.</summary>
+/// <summary>Compares two statuses, ignoring the conditions' transition times.</summary>
 internal static class StatusDifference
 {
     private const string Transition = "lastTransitionTime";

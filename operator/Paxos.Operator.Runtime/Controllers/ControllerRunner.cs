@@ -51,7 +51,7 @@ internal sealed partial class ControllerRunner<TEntity>(
         await Task.WhenAll([ResyncAsync(cancellationToken), .. workers]);
     }
 
-    // The operator's own status updates must not cause another call. What the status depends on is watched by itself.
+    // The operator's own status updates must not trigger a reconciliation. The status's inputs are watched separately.
     private void OnChanged(TEntity? before, TEntity? now)
     {
         var key = ObjectKey.Of(now ?? before!);
@@ -85,7 +85,7 @@ internal sealed partial class ControllerRunner<TEntity>(
                 queue.Add(ObjectKey.Of(entity));
             }
 
-            // Up to a fifth more or less, so that several operators do not load the server at the same time.
+            // Jitter of 20 % keeps several operators from loading the server at the same time.
             await Task.Delay(settings.ResyncInterval * (0.8 + (0.4 * Random.Shared.NextDouble())), time, cancellationToken);
         }
     }
@@ -156,7 +156,7 @@ internal sealed partial class ControllerRunner<TEntity>(
         }
         catch (OperationCanceledException e) when (timeout.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
         {
-            return ReconciliationResult.Failure($"not done within {settings.ReconciliationTimeout.TotalSeconds} s", e);
+            return ReconciliationResult.Failure($"timed out after {settings.ReconciliationTimeout.TotalSeconds} s", e);
         }
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)
         {
@@ -164,6 +164,6 @@ internal sealed partial class ControllerRunner<TEntity>(
         }
     }
 
-    [LoggerMessage(3301, LogLevel.Warning, "{Resource} is tried again: {Why}")]
+    [LoggerMessage(3301, LogLevel.Warning, "Reconciling {Resource} failed and will be retried: {Why}")]
     private partial void LogFailed(string resource, string why, Exception? error);
 }

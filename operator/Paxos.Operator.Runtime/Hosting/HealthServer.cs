@@ -62,7 +62,7 @@ internal sealed class HealthServer(OperatorSettings settings, OperatorMetrics me
     private IEnumerable<string> StaleReflectors() => reflectors
         .Where(reflector => reflector.ListAge > settings.ListAgeMax)
         .Select(reflector =>
-            $"{reflector.Resource} was not listed for {Seconds(reflector.ListAge)}, at most {Seconds(settings.ListAgeMax)}");
+            $"{reflector.Resource} has not been listed for {Seconds(reflector.ListAge)}; the limit is {Seconds(settings.ListAgeMax)}");
 
     private static string Seconds(TimeSpan time) => $"{time.TotalSeconds:0} s";
 

@@ -170,12 +170,12 @@ internal sealed partial class LeaseElection(
     [LoggerMessage(3002, LogLevel.Critical, "{Identity} has lost its leadership and exits.")]
     private partial void LogLost(string identity);
 
-    [LoggerMessage(3003, LogLevel.Information, "{Identity} has given its leadership back.")]
+    [LoggerMessage(3003, LogLevel.Information, "{Identity} has released the leader lease.")]
     private partial void LogReleased(string identity);
 
-    [LoggerMessage(3004, LogLevel.Warning, "{Identity} could not give its leadership back: {Why}")]
+    [LoggerMessage(3004, LogLevel.Warning, "{Identity} could not release the leader lease: {Why}")]
     private partial void LogNotReleased(string identity, string why);
 
-    [LoggerMessage(3005, LogLevel.Warning, "{Identity} could not take or renew the lease: {Why}")]
+    [LoggerMessage(3005, LogLevel.Warning, "{Identity} could not acquire or renew the lease: {Why}")]
     private partial void LogFailed(string identity, string why);
 }

@@ -12,7 +12,7 @@ using Paxos.Operator.Runtime.Watching;
 
 namespace Paxos.Operator.Runtime.Hosting;
 
-/// <summary>Registers the services of an operator: the runtime, then a controller, then the other kinds that cause its calls.</summary>
+/// <summary>Registers an operator's services: the runtime, a controller, and the watches that trigger it.</summary>
 internal static class OperatorServices
 {
     private delegate void Subscription<TEntity>(IServiceProvider provider);
@@ -68,7 +68,7 @@ internal static class OperatorServices
         });
     }
 
-    /// <summary>Lets changes of another kind cause calls of a controller.</summary>
+    /// <summary>Triggers a controller when objects of another kind change.</summary>
     /// <typeparam name="TEntity">The controller's kind.</typeparam>
     /// <typeparam name="TWatched">The other kind. It can be added once.</typeparam>
     /// <param name="map">Returns the resources that an object belongs to.</param>

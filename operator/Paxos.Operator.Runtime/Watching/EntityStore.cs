@@ -13,7 +13,7 @@ internal sealed class EntityStore<TEntity>
 {
     private readonly ConcurrentDictionary<ObjectKey, TEntity> objects = new();
 
-    /// <summary>Raised on the reflector's task for each change, with the object before and after it; null where there is none.</summary>
+    /// <summary>Raised on the reflector's task for each change, with the object before and after it; null if there is none.</summary>
     public event Action<TEntity?, TEntity?>? Changed;
 
     public IReadOnlyCollection<TEntity> All => [.. objects.Values];

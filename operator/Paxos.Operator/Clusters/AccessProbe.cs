@@ -9,7 +9,9 @@ using Paxos.Operator.Runtime;
 
 namespace Paxos.Operator.Clusters;
 
-/// <summary>Reads and changes users and roles at a client node. The operator is root by a certificate, and needs no password.</summary>
+/// <summary>
+/// Reads and changes users and roles at a client node. The operator authenticates as root with a certificate, and needs no password.
+/// </summary>
 internal sealed class AccessProbe(ClusterHistory history)
 {
     /// <exception cref="ActionFailedException">A call fails. The next plan starts from what the earlier ones have done.</exception>
@@ -26,7 +28,7 @@ internal sealed class AccessProbe(ClusterHistory history)
             }
             catch (RpcException failure)
             {
-                throw new ActionFailedException($"{action.Pod} does not {change.Text}: {failure.Status.Detail}", failure);
+                throw new ActionFailedException($"{action.Pod} failed to {change.Text}: {failure.Status.Detail}", failure);
             }
         }
 
@@ -37,7 +39,7 @@ internal sealed class AccessProbe(ClusterHistory history)
         };
     }
 
-    /// <summary>Returns null where the operator keeps no users, or cannot ask yet.</summary>
+    /// <summary>Returns null if the operator manages no users, or no node can be queried yet.</summary>
     public async Task<AccessReport?> ReadAsync(
         ObjectKey cluster, ClusterView view, ObservedSecrets secrets, CancellationToken cancellationToken)
     {
@@ -54,7 +56,7 @@ internal sealed class AccessProbe(ClusterHistory history)
         var client = new AccessClient(connection.Channel.CreateCallInvoker(), passwords) { JustSet = last?.JustSet ?? [] };
         try
         {
-            // Each login costs the node a hash, so all is read again only after a change on either side.
+            // Each login costs the node a bcrypt hash, so read again only after the spec or the store has changed.
             var version = $"{metadata.Uid} {metadata.Generation} {await client.ReadStatusAsync(cancellationToken)}";
             if (last?.Version != version)
             {
@@ -72,7 +74,7 @@ internal sealed class AccessProbe(ClusterHistory history)
     }
 }
 
-/// <summary>The users and roles of a cluster, and what that reading depends on.</summary>
+/// <summary>A cached read of a cluster's users and roles, with the inputs that invalidate it.</summary>
 internal sealed record AccessReading(string Version, IReadOnlyDictionary<string, string> Passwords, AccessState State)
 {
     /// <summary>The users whose passwords were set after it.</summary>

@@ -45,7 +45,7 @@ internal sealed class ActionRunner(
             }
             catch (ApiServerException failure) when (failure.Code == HttpStatusCode.Forbidden && action is GrowClaim grow)
             {
-                // The cluster is as its spec says without an automatic expansion, and a failure would slow down all further passes.
+                // Automatic expansion is optional. Counting it as a failure would put all later reconciliations into backoff.
                 if (grow.Reason == Reasons.StorageExpanded)
                 {
                     advice.Add(new PlannedAdvice(Reasons.StorageNotExpandable, grow.DescribeRefusal(failure.Detail)));
@@ -115,8 +115,8 @@ internal sealed class ActionRunner(
         if (present is not null && (string?)present["metadata"]?["labels"]?[ClusterLabels.Cluster] != cluster.Metadata.Name)
         {
             throw new ActionFailedException(
-                $"{Repair.SubjectOf(target)} exists and is not of this cluster: it has no label "
-                + $"{ClusterLabels.Cluster}={cluster.Metadata.Name}. Give the cluster another name, or take that object away.");
+                $"{Repair.SubjectOf(target)} exists but does not belong to this cluster: it has no label "
+                + $"{ClusterLabels.Cluster}={cluster.Metadata.Name}. Give the cluster another name, or delete that object.");
         }
 
         await client.ApplyAsync(target, cancellationToken);

@@ -15,15 +15,15 @@ using Paxos.Operator.Runtime.Client;
 namespace Paxos.Operator.Clusters;
 
 /// <summary>
-/// Keeps the PaxosBackups and the verifying CronJob of a cluster. They are read at each reconciliation and not watched, so an
-/// installation that lacks the definition or the rights still manages all other clusters.
+/// Reconciles a cluster's PaxosBackups and its verification CronJob. They are read each time instead of watched, so that an installation
+/// without their CRD or permissions can still manage clusters that have no archive.
 /// </summary>
 internal sealed class BackupReconciler(KubernetesClient client, TimeProvider time)
 {
-    /// <summary>A learner lists so many.</summary>
+    /// <summary>The maximum number of backups that a learner lists.</summary>
     private const int ListedMax = 100;
 
-    /// <returns>Whether a backup is under way.</returns>
+    /// <returns>Whether a backup is in progress.</returns>
     /// <exception cref="ApiServerException">The server rejects a request.</exception>
     public async Task<bool> ReconcileAsync(PaxosCluster cluster, ObservedState observed, CancellationToken cancellationToken)
     {
@@ -73,7 +73,7 @@ internal sealed class BackupReconciler(KubernetesClient client, TimeProvider tim
 
         try
         {
-            // The learner may pass the call on.
+            // The learner may forward the request, so allow extra time.
             using var connection = new NodeConnection(learner, NodeImage.PeerPort, observed.Secrets);
             var backups = new Backups.BackupsClient(connection.Channel);
             var options = new CallOptions(deadline: DateTime.UtcNow + (3 * NodeConnection.Timeout), cancellationToken: cancellationToken);
@@ -102,8 +102,8 @@ internal sealed class BackupReconciler(KubernetesClient client, TimeProvider tim
     {
         Phase = PaxosBackupStatus.Completed,
 
-        // In place of the definition's default.
-        Message = "It is in the archive.",
+        // Overrides the CRD's default message.
+        Message = "The backup is in the archive.",
         Backup = backup.Name,
         ClusterId = clusterId,
         Slot = (long)backup.Slot,
@@ -127,7 +127,7 @@ internal sealed class BackupReconciler(KubernetesClient client, TimeProvider tim
         var present = await client.GetAsync<V1CronJob>(ArchiveDrill.NameOf(cluster), cluster.Metadata.Namespace, cancellationToken);
         if (present is not null && present.GetLabel(ClusterLabels.Cluster) != cluster.Metadata.Name)
         {
-            // Somebody else's.
+            // The CronJob does not belong to this cluster.
             return;
         }
 

@@ -67,14 +67,14 @@ internal sealed partial class ClusterController(
         var isBackingUp = false;
         if (entity.Metadata.DeletionTimestamp is null)
         {
-            // Before the status, whose conditions show that a CronJob is left to delete.
+            // This precedes the status update, because the old conditions show whether a CronJob is left to delete.
             try
             {
                 isBackingUp = await backups.ReconcileAsync(cluster, observed, cancellationToken);
             }
             catch (ApiServerException failure)
             {
-                failures = [.. failures, $"The PaxosBackups or the verifying CronJob cannot be updated: {failure.Message}"];
+                failures = [.. failures, $"The PaxosBackups or the verification CronJob cannot be updated: {failure.Message}"];
             }
 
             await UpdateStatusAsync(entity, cluster, StatusReport.Build(view, plan.WithFailures(failures, view)), cancellationToken);
@@ -122,7 +122,7 @@ internal sealed partial class ClusterController(
         return false;
     }
 
-    // Events are gone after an hour, and who restarted a pod is asked later than that.
+    // Events expire after an hour, so pod restarts are also logged.
     private void LogSteps(string cluster, IEnumerable<PlannedAction> done)
     {
         foreach (var action in done)
@@ -151,7 +151,7 @@ internal sealed partial class ClusterController(
     {
         try
         {
-            // A copy, because comparing it expands it to nodes, which need many times the memory, and the resource stays in the cache.
+            // Compare a copy: comparing expands the JSON into a much larger tree, which would stay in the cache.
             var current = entity.Status?.DeepClone().AsObject();
             if (await client.UpdateStatusAsync(
                 entity, current, StatusJson.Write(status with { KeptBy = history.OperatorName }), cancellationToken))

@@ -39,7 +39,7 @@ internal sealed class ClusterObserver(
             withUsers: true,
             cancellationToken);
 
-        // A view costs much, and most clusters have no quotas.
+        // Building a view is expensive, and most clusters have no quotas.
         return !observed.HasQuotasToKeep(resource) ? observed : observed with
         {
             Quotas = await QuotaProbe.ReadAsync(new ClusterView(resource, observed, time.GetUtcNow()), observed.Secrets, cancellationToken),

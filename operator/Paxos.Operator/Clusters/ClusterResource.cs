@@ -24,8 +24,8 @@ internal sealed class ClusterResource : IKubernetesObject<V1ObjectMeta>
     public JsonObject? Status { get; set; }
 
     /// <summary>
-    /// Returns the resource as types, and the mistakes in it. It is read at the first call only: this object stays in the cache until the
-    /// resource changes, and nobody changes objects in the cache.
+    /// Parses and validates the resource. The result is computed once: this object stays in the cache until the resource changes, and
+    /// nobody changes objects in the cache.
     /// </summary>
     public (PaxosCluster Cluster, ClusterReadResult Result) Read() =>
         reading ??= ApiReader.Read(JsonNode.Parse(KubernetesJson.Serialize(this))!.AsObject());

@@ -71,7 +71,7 @@ internal static class ClusterKinds
         pod.Metadata.ManagedFields = null;
     }
 
-    // The managed fields tell the operator's fields, which it restores, from those that others added. Entries of the status are not needed.
+    // Keep managedFields, which distinguish the operator's fields from those that others added. Entries for the status are not needed.
     private static void TrimManagedFields(IKubernetesObject<V1ObjectMeta> owned) =>
         owned.Metadata.ManagedFields = owned.Metadata.ManagedFields?.Where(entry => string.IsNullOrEmpty(entry.Subresource)).ToList();
 

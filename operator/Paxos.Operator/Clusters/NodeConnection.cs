@@ -15,8 +15,8 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Clusters;
 
 /// <summary>
-/// A connection to a port of a pod, by its address, so that it does not depend on DNS. None is kept: requests to a node are rare, and its
-/// address may soon belong to another pod. The pod's label says whether it is TLS, so nobody on the way can force plaintext.
+/// A connection to a pod's port by IP address, independent of DNS. Connections are not pooled: requests are rare, and the address may soon
+/// belong to another pod. The pod's label decides whether TLS is used, so an attacker cannot force plaintext.
 /// </summary>
 internal sealed class NodeConnection : IDisposable
 {
@@ -31,7 +31,9 @@ internal sealed class NodeConnection : IDisposable
     private readonly X509Certificate2? own;
     private GrpcChannel? channel;
 
-    /// <param name="showsCertificate">Whether the operator shows one: root's on the client port, and its own on the others.</param>
+    /// <param name="showsCertificate">
+    /// Whether the operator presents a client certificate: root's on the client port, and its own on the others.
+    /// </param>
     public NodeConnection(V1Pod pod, int port, ObservedSecrets secrets, bool showsCertificate = true)
     {
         IsTls = PodTls.StageOf(pod) != TlsStage.None;
@@ -71,7 +73,7 @@ internal sealed class NodeConnection : IDisposable
         own?.Dispose();
     }
 
-    // Validity periods do not count: the operator must hear the nodes whose certificates ran out while it was away.
+    // Ignore validity periods: the operator must reach nodes whose certificates expired while it was down.
     private static void Verify(SslClientAuthenticationOptions options, V1Pod pod, bool isPeer, ObservedSecrets secrets)
     {
         var authorities = secrets.Trusted(isPeer ? ClusterSecrets.NodesTrustKey : ClusterSecrets.ClientsTrustKey).ToBundle();

@@ -11,7 +11,7 @@ using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Clusters;
 
-/// <summary>Asks nodes on their web and peer ports.</summary>
+/// <summary>Sends status and admin requests to the nodes' web and peer ports.</summary>
 internal sealed class NodeProbe : INodeProbe, IDisposable
 {
     private static readonly TimeSpan Timeout = NodeConnection.Timeout;
@@ -44,7 +44,8 @@ internal sealed class NodeProbe : INodeProbe, IDisposable
         }
         catch (RpcException failure)
         {
-            throw new ActionFailedException($"{leader.Metadata.Name} does not hand over to {target}: {failure.Status.Detail}", failure);
+            throw new ActionFailedException(
+                $"{leader.Metadata.Name} failed to transfer leadership to {target}: {failure.Status.Detail}", failure);
         }
     }
 
@@ -61,7 +62,7 @@ internal sealed class NodeProbe : INodeProbe, IDisposable
         }
         catch (RpcException)
         {
-            // The planner changes no acceptors without the leader's word, and reports that where it matters.
+            // The planner changes no acceptors without the leader's report, and reports that where it matters.
             cancellationToken.ThrowIfCancellationRequested();
             return null;
         }
@@ -86,7 +87,7 @@ internal sealed class NodeProbe : INodeProbe, IDisposable
         }
         catch (RpcException failure)
         {
-            throw new ActionFailedException($"{leader.Metadata.Name} refuses {change.Subject}: {failure.Status.Detail}", failure);
+            throw new ActionFailedException($"{leader.Metadata.Name} refused {change.Subject}: {failure.Status.Detail}", failure);
         }
     }
 
@@ -119,7 +120,7 @@ internal sealed class NodeProbe : INodeProbe, IDisposable
         }
     }
 
-    // Null if the node does not accept who asks.
+    // Returns null if the node rejects the credentials.
     private static async Task<NodeReport?> RequestStatusAsync(
         V1Pod pod, ObservedSecrets secrets, bool showsCertificate, CancellationToken cancellationToken)
     {

@@ -9,7 +9,7 @@ namespace Paxos.Operator.Clusters;
 /// <summary>Reads and changes the quotas of prefixes at a client node.</summary>
 internal static class QuotaProbe
 {
-    /// <summary>Returns null where the operator keeps no quotas, or cannot ask yet.</summary>
+    /// <summary>Returns null if the operator manages no quotas, or no node can be queried yet.</summary>
     public static async Task<QuotaReport?> ReadAsync(ClusterView view, ObservedSecrets secrets, CancellationToken cancellationToken)
     {
         if (view.QuotaNode is not { Pod: { } pod })
@@ -41,7 +41,7 @@ internal static class QuotaProbe
             }
             catch (RpcException failure)
             {
-                throw new ActionFailedException($"{action.Pod} does not {change.Text}: {failure.Status.Detail}", failure);
+                throw new ActionFailedException($"{action.Pod} failed to {change.Text}: {failure.Status.Detail}", failure);
             }
         }
     }

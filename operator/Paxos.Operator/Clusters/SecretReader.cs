@@ -29,7 +29,7 @@ internal sealed class SecretReader(KubernetesClient client, ClusterHistory histo
         }
     }
 
-    /// <summary>Returns the view's state with all the rest that planning needs.</summary>
+    /// <summary>Adds the remaining Secrets and Certificates that the planner needs to the observed state.</summary>
     public async Task<ObservedState> CompleteAsync(ObjectKey cluster, ClusterView view, CancellationToken cancellationToken)
     {
         var observed = view.Observed;

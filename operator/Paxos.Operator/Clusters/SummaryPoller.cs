@@ -7,10 +7,10 @@ using Paxos.Operator.Runtime;
 namespace Paxos.Operator.Clusters;
 
 /// <summary>
-/// Asks the leader of each settled cluster for its health summary between two reconciliations. A store that reaches a limit changes no
-/// pod, and reconciling this often would ask every node.
+/// Polls the leader of each stable cluster for its health summary between reconciliations. Reaching a quota changes no pod, so no watch
+/// reports it, and a full reconciliation this often would query every node.
 /// </summary>
-/// <param name="reconcile">Is given a cluster whose summary has changed.</param>
+/// <param name="reconcile">Called for a cluster whose summary has changed.</param>
 internal sealed class SummaryPoller(INodeProbe probe, Action<ObjectKey> reconcile, TimeProvider time) : BackgroundService
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);

@@ -8,7 +8,7 @@ namespace Paxos.Operator.Clusters;
 /// <summary>Publishes events about a cluster: one for each transition, and none while nothing changes.</summary>
 internal sealed class TransitionEvents(EventRecorder events)
 {
-    /// <summary>A message names so many objects and only counts the rest.</summary>
+    /// <summary>The maximum number of objects named in a message. The rest are only counted.</summary>
     private const int SubjectsMax = 4;
 
     /// <summary>Publishes the actions that were done, one event for all with the same reason.</summary>
@@ -52,15 +52,16 @@ internal sealed class TransitionEvents(EventRecorder events)
 
         if (before.Timeline is { } left && now.Timeline is { } timeline && timeline != left)
         {
-            var message = $"The archive goes on in timeline {timeline}, because the cluster's log does not continue timeline {left}. "
-                + "'paxosctl backup list' shows what each can restore.";
+            var message = $"Archiving switched to the new timeline {timeline}, because the cluster's log does not continue timeline "
+                + $"{left}. 'paxosctl backup list' shows what each can restore.";
             await events.PublishAsync(entity, "TimelineChanged", message, EventType.Warning, cancellationToken);
         }
 
         if (now.Leader is { } leader && leader.Name != before.Leader?.Name)
         {
             await events.PublishAsync(
-                entity, "LeaderChanged", $"{leader.Name} leads at ballot {leader.Ballot}.", cancellationToken: cancellationToken);
+                entity, "LeaderChanged",
+                    $"{leader.Name} is the leader, with ballot {leader.Ballot}.", cancellationToken: cancellationToken);
         }
     }
 
@@ -85,7 +86,7 @@ internal sealed class TransitionEvents(EventRecorder events)
     private static string Verb(PlannedAction action) => action switch
     {
         DeletePod or DeleteObject => "Deleted",
-        RequestLeadershipTransfer => "Asked to hand over:",
+        RequestLeadershipTransfer => "Requested a leadership transfer:",
         ChangeAccess or ChangeQuotas => "Asked the cluster to",
         GrowClaim => "Grew",
         _ => "Applied",

@@ -9,7 +9,7 @@ using Paxos.Cli.Streams;
 namespace Paxos.Swarm.Rollout.Docker;
 
 /// <summary>
-/// The container engine. It is used through its command line program, which knows contexts, credentials and remote hosts.
+/// Runs Docker commands. It uses the docker CLI instead of the API, because the CLI handles contexts, credentials and remote hosts.
 /// </summary>
 internal sealed class DockerCli(string program)
 {
@@ -50,7 +50,7 @@ internal sealed class DockerCli(string program)
         {
             process.Kill();
             throw CommandFailure.Unreachable(
-                $"'docker {string.Join(' ', arguments)}' did not end within {allowed.TotalSeconds:0} s.");
+                $"'docker {string.Join(' ', arguments)}' did not finish within {allowed.TotalSeconds:0} s.");
         }
     }
 
@@ -62,7 +62,7 @@ internal sealed class DockerCli(string program)
     public async Task<IReadOnlyList<string>> ReadLinesAsync(CancellationToken cancellationToken, params string[] arguments) =>
         (await RunAsync(arguments, cancellationToken)).Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
 
-    /// <summary>Checks that the engine runs and that this host is a manager of a swarm.</summary>
+    /// <summary>Checks that Docker runs and that this host is a manager of a swarm.</summary>
     public async Task CheckManagerAsync(CancellationToken cancellationToken)
     {
         var swarm = await ReadJsonAsync(cancellationToken, "info", "--format", "{{json .Swarm}}");
@@ -76,16 +76,17 @@ internal sealed class DockerCli(string program)
         if ((bool?)swarm["ControlAvailable"] != true)
         {
             throw CommandFailure.Rejected(
-                "This host must be a manager of its swarm. It is a worker. Call this on a manager, or there: docker node promote "
+                "This host must be a manager of its swarm. It is a worker. Run this command on a manager, or promote this host from one: "
+                    + "docker node promote "
                 + (string?)swarm["NodeID"]);
         }
     }
 
-    /// <summary>The driver of containers that name none.</summary>
+    /// <summary>Returns Docker's default logging driver.</summary>
     public async Task<string> LoggingDriverAsync(CancellationToken cancellationToken) =>
         (await RunAsync(["info", "--format", "{{.LoggingDriver}}"], cancellationToken)).Trim();
 
-    /// <summary>The major version of the engine or of its client, whichever is older; 0 where it is unknown.</summary>
+    /// <summary>The major version of Docker or of its client, whichever is older; 0 if it is unknown.</summary>
     public async Task<int> MajorVersionAsync(CancellationToken cancellationToken)
     {
         var versions = await ReadLinesAsync(cancellationToken, "version", "--format", "{{println .Client.Version}}{{.Server.Version}}");
@@ -126,12 +127,12 @@ internal sealed class DockerCli(string program)
         if (error.Contains("permission denied", StringComparison.OrdinalIgnoreCase))
         {
             return CommandFailure.Rejected(
-                $"This user may not use the engine: {error} Be root, or a member of the group docker: sudo usermod -aG docker \"$USER\", "
-                + "and log in again.");
+                $"This user may not access the Docker daemon: {error} Run as root, or join the docker group: sudo usermod -aG docker "
+                + "\"$USER\", and log in again.");
         }
 
         return error.Contains("Is the docker daemon running", StringComparison.Ordinal)
-            ? CommandFailure.Rejected($"The engine does not run: {error} Start it: sudo systemctl start docker")
+            ? CommandFailure.Rejected($"The Docker daemon is not running: {error} Start it: sudo systemctl start docker")
             : CommandFailure.Rejected($"'docker {string.Join(' ', arguments)}' failed: {error}");
     }
 }

@@ -5,8 +5,8 @@ using Paxos.Cli.Streams;
 namespace Paxos.Swarm.Rollout.Docker;
 
 /// <summary>
-/// Finds the exact build that an image's name means now, so that a node that starts again later or on another host runs the same program.
-/// An engine that has this build does not ask the registry, and so starts nodes even when no name server responds.
+/// Resolves an image tag to a digest or ID, so that a node runs the same build after a restart or on another host. A host that has that
+/// build does not contact the registry, so nodes start even when DNS is down.
 /// </summary>
 internal sealed class ImageResolver(CommandContext context, DockerCli docker, SwarmHosts hosts)
 {
@@ -42,7 +42,7 @@ internal sealed class ImageResolver(CommandContext context, DockerCli docker, Sw
         }
 
         context.WriteWarning(
-            $"{image} came from no registry, so each of the {hosts.All.Count} hosts must have it: docker push {image}, or load it there.");
+            $"{image} is not from a registry, so each of the {hosts.All.Count} hosts must have it: docker push {image}, or load it there.");
         return image;
     }
 
@@ -85,12 +85,12 @@ internal sealed class ImageResolver(CommandContext context, DockerCli docker, Sw
         catch (CommandFailure failure) when (hosts.All.Count > 1)
         {
             context.WriteWarning(
-                $"{image} is not here and cannot be pulled, so each host takes what it finds under that name. {failure.Message}");
+                $"{image} is not on this host and cannot be pulled, so each host will run its own image of that name. {failure.Message}");
             return null;
         }
         catch (CommandFailure failure)
         {
-            throw CommandFailure.Rejected($"No such image: {image}. It is not here, and cannot be pulled. {failure.Message}");
+            throw CommandFailure.Rejected($"No such image: {image}. It is not on this host and cannot be pulled. {failure.Message}");
         }
         finally
         {

@@ -3,7 +3,7 @@ using Paxos.Cli.Failures;
 
 namespace Paxos.Swarm.Rollout.Docker;
 
-/// <summary>Keeps each node with a disk on one host, which a label or the host's name selects.</summary>
+/// <summary>Pins each node with a volume to one host, by a label or the host's name.</summary>
 /// <param name="name">The cluster's name.</param>
 internal sealed class PlacementLabels(CommandContext context, DockerCli docker, SwarmHosts hosts, string name)
 {
@@ -23,13 +23,13 @@ internal sealed class PlacementLabels(CommandContext context, DockerCli docker, 
             if (found.Length > 1)
             {
                 var what = IsLabel(constraint)
-                    ? $"The label {LabelOf(constraint)} must be on one host: the one with the disk. On another one the node would start "
-                        + "on an empty disk."
-                    : $"The name {constraint[HostPrefix.Length..]} must be that of one host, because a disk stays on it.";
+                    ? $"The label {LabelOf(constraint)} must be on exactly one host, the one with the node's volume. On any other host the "
+                        + "node would start with no data."
+                    : $"The host name {constraint[HostPrefix.Length..]} must be unique, because it ties a node to its volume.";
                 var step = IsLabel(constraint)
-                    ? $"'docker volume ls' shows where that is. Remove the label from the other one: docker node update --label-rm "
-                        + $"{LabelOf(constraint)} HOST"
-                    : "Give one another name, or leave the placement out and name the hosts by labels.";
+                    ? "'docker volume ls' shows which host has the volume. Remove the label from the other one: docker node update "
+                        + $"--label-rm {LabelOf(constraint)} HOST"
+                    : "Rename one of the hosts, or omit spec.placement and use host labels.";
                 throw CommandFailure.Rejected($"{what} It is on {string.Join(" and ", found.Select(host => host.ToString()))}. {step}");
             }
         }
@@ -47,7 +47,7 @@ internal sealed class PlacementLabels(CommandContext context, DockerCli docker, 
         if (missing.FirstOrDefault(constraint => !IsLabel(constraint)) is { } unknown)
         {
             throw CommandFailure.Rejected(
-                $"No host of this swarm is called {unknown[HostPrefix.Length..]}, as the resource's placement says. There are: "
+                $"spec.placement names the host {unknown[HostPrefix.Length..]}, which is not in this swarm. The hosts are: "
                 + $"{string.Join(", ", hosts.All.Select(host => host.Name))}.");
         }
 
@@ -60,13 +60,13 @@ internal sealed class PlacementLabels(CommandContext context, DockerCli docker, 
         if (hosts.All.Count > 1)
         {
             throw CommandFailure.Rejected(
-                $"Each node with a disk stays on one host, and a label says on which. No host has: {string.Join(", ", labels)}. Give "
-                + $"each to one: docker node update --label-add {labels[0]}=true HOST");
+                $"Each node with a volume is pinned to a host by a label. No host has: {string.Join(", ", labels)}. Add each label to one "
+                + $"host: docker node update --label-add {labels[0]}=true HOST");
         }
 
         string[] options = [.. labels.SelectMany(label => new[] { "--label-add", $"{label}=true" })];
         await docker.RunAsync(["node", "update", .. options, hosts.All[0].Id], cancellationToken);
-        context.WriteWarning($"this host, the swarm's only one, keeps the disks of {name}: {string.Join(", ", labels)}.");
+        context.WriteWarning($"labelled the swarm's only host to hold the volumes of {name}: {string.Join(", ", labels)}.");
     }
 
     private bool IsPlacement(string constraint) => IsLabel(constraint) || constraint.StartsWith(HostPrefix, StringComparison.Ordinal);

@@ -28,7 +28,7 @@ internal sealed record TaskState(string Id, string Host, string Image, string St
 
 /// <summary>A service of a running stack.</summary>
 /// <param name="Name">The full name, such as <c>paxos_acceptor1</c>.</param>
-/// <param name="Image">The wanted image: a name, with or without a digest, or an id.</param>
+/// <param name="Image">The desired image: a name, with or without a digest, or an id.</param>
 /// <param name="Spec">The <c>Spec</c> of <c>docker service inspect</c>.</param>
 /// <param name="Ports">Published ports by the container's ports.</param>
 /// <param name="UpdatePaused">Whether Swarm has stopped the latest update because the new task failed.</param>
@@ -119,7 +119,7 @@ internal static class StackState
         {
             throw CommandFailure.Rejected(
                 $"There is a stack '{stack}' that was not made from a PaxosCluster of that name: its service {name} has no label "
-                + $"{ClusterLabels.Cluster}={stack}. It is left alone; give your cluster another metadata.name.");
+                + $"{ClusterLabels.Cluster}={stack}. It was not changed; give your cluster another metadata.name.");
         }
 
         var ports = new Dictionary<int, int>();

@@ -19,7 +19,8 @@ public sealed class LoginTests
         Assert.Equal("User root created", await TypeAsync("user add root", "\uFEFFpão doce\r\npão doce\r\n", Encoding.Unicode));
         Assert.Matches("^Authentication Enabled.*warning: .*plaintext", await TypeAsync("auth enable", "", Encoding.UTF8));
         Assert.Equal("OK", await TypeAsync("--user root put a", "pão doce\nvalue", Encoding.UTF8));
-        Assert.Equal("a value", await RunningCommand.OutputOfAsync(etcd.Endpoint, "ETCDCTL_USER=root \"ETCDCTL_PASSWORD=pão doce\" get a"));
+        Assert.Equal(
+            "a value", await RunningCommand.OutputOfAsync(etcd.Endpoint, "ETCDCTL_USER=root \"ETCDCTL_PASSWORD=pão doce\" get a"));
 
         async Task<string> TypeAsync(string line, string input, Encoding encoding)
         {

@@ -6,12 +6,15 @@ using Paxos.Processes.Load;
 
 namespace Paxos.Operator.EndToEnd.Tests.Clusters;
 
-/// <summary>Leads each call to one of the ready client pods, as the Service would. It lists them again every second.</summary>
+/// <summary>Routes each call to one of the ready client pods, as the Service would. It lists them again every second.</summary>
 /// <param name="tls">Null for plaintext.</param>
 internal sealed class ServiceRoute(TestCluster cluster, ClientTls? tls) : IRoute, IDisposable
 {
     private const int ClientPort = 6001;
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(3);
+
+    // kube-proxy's default minSyncPeriod. A terminating pod gets calls for this long, which its stop delay must cover.
+    private static readonly TimeSpan SyncPeriod = TimeSpan.FromSeconds(1);
 
     private readonly ConcurrentDictionary<string, Lazy<StoreClient>> connections = new();
     private readonly System.Threading.Lock gate = new();
@@ -38,7 +41,7 @@ internal sealed class ServiceRoute(TestCluster cluster, ClientTls? tls) : IRoute
     // Like kube-proxy, it keeps its addresses while the API server is away. Open connections also outlast the readiness of all pods.
     private async Task ListAsync()
     {
-        await Task.Delay(TimeSpan.FromSeconds(1));
+        await Task.Delay(SyncPeriod);
         if (await cluster.ClientsAsync() is { Count: > 0 } addresses)
         {
             ready = Task.FromResult(addresses);

@@ -147,7 +147,7 @@ public sealed class ClusterControllerTests(ITestOutputHelper output)
 
         await simulation.RunUntilAsync(simulation.Api.UntilAsync(Kind.Event, events => events.Any(one =>
             (string?)one["reason"] == "ActionFailed"
-            && ((string)one["message"]!).Contains("exists and is not of this cluster", StringComparison.Ordinal))));
+            && ((string)one["message"]!).Contains("exists but does not belong to this cluster", StringComparison.Ordinal))));
         Assert.Equal("somebody", (string?)(await simulation.Api.GetAsync(Kind.Service, "paxos-client"))["metadata"]!["labels"]!["owner"]);
     }
 

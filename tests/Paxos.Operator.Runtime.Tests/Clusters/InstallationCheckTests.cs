@@ -31,8 +31,8 @@ public sealed partial class InstallationCheckTests : IAsyncLifetime
         using var web = new HttpClient();
         Assert.True(await CheckAsync(instance, web));
         Assert.Equal(
-            $"The operator is ready: {AddressOf(instance)}readyz says ok.\n"
-                + $"The API server serves PaxosClusters of the namespace {space.Name}: 0.\n",
+            $"The operator is ready: {AddressOf(instance)}readyz returned ok.\nThe API server serves PaxosClusters of the namespace "
+                + $"{space.Name}: 0.\n",
             said.ToString());
     }
 
@@ -45,7 +45,7 @@ public sealed partial class InstallationCheckTests : IAsyncLifetime
         using var web = new HttpClient();
         Assert.False(await CheckAsync(instance, web));
         Assert.Contains("404 NotFound", said.ToString(), StringComparison.Ordinal);
-        Assert.EndsWith("The definition is not there; crds.enabled of the chart makes it.\n", said.ToString(), StringComparison.Ordinal);
+        Assert.EndsWith("The CRD is missing; install the chart with crds.enabled=true.\n", said.ToString(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -58,7 +58,7 @@ public sealed partial class InstallationCheckTests : IAsyncLifetime
         var told = said.ToString().Split('\n').Where(line => line.StartsWith("The operator", StringComparison.Ordinal));
         Assert.Equal(
             ["does not respond", "is not ready", "is ready"], told.Select(line => Words().Match(line).Value));
-        Assert.Contains("/readyz says 503: pods was not listed yet.", said.ToString(), StringComparison.Ordinal);
+        Assert.Contains("/readyz returned 503: pods was not listed yet.", said.ToString(), StringComparison.Ordinal);
     }
 
     private static Uri AddressOf(TestOperator instance) => instance.Services.GetRequiredService<HealthServer>().Address!;

@@ -73,7 +73,7 @@ public sealed class NodeProbeTests : IAsyncLifetime
         Assert.Empty(await probe.ReadStatusAsync([pod], ObservedSecrets.None, CancellationToken.None));
         var failure = await Assert.ThrowsAsync<ActionFailedException>(
             () => probe.TransferLeadershipAsync(pod, "proposer2", ObservedSecrets.None, CancellationToken.None));
-        Assert.StartsWith("paxos-proposer-1 does not hand over to proposer2: ", failure.Message, StringComparison.Ordinal);
+        Assert.StartsWith("paxos-proposer-1 failed to transfer leadership to proposer2: ", failure.Message, StringComparison.Ordinal);
     }
 
     [LongFact]

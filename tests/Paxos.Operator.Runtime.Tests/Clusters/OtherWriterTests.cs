@@ -29,7 +29,7 @@ public sealed class OtherWriterTests
         var writes = simulation.Faults.Requests.Count(request => request is { IsWrite: true, Resource: "statefulsets.apps" });
         var seconds = (simulation.Clock.GetUtcNow() - start).TotalSeconds;
         Assert.True(writes <= 6 * (1 + (int)Math.Log2(1 + (seconds / 5))), $"{writes} writes in {seconds:0} s");
-        await simulation.UntilAsync(resource => Advice(resource).Contains("a webhook does it", StringComparison.Ordinal));
+        await simulation.UntilAsync(resource => Advice(resource).Contains("a webhook changes it", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -41,7 +41,7 @@ public sealed class SavedFileTests
 
     [Fact]
     public void A_file_that_is_too_long_is_refused_in_bytes_already() => Assert.Equal(
-        "The text must have at most 1048576 characters. It has more.",
+        "The input must have at most 1048576 characters. It has more.",
         Assert.Single(ClusterReader.ReadFile(new byte[ClusterReader.BytesMax + 1]).Findings).ToString());
 
     [Fact]
@@ -105,8 +105,8 @@ public sealed class SavedFileTests
     [InlineData("apiVersion: v2\nname: chart\nversion: 0.1.0\n", "line 1, column 1: kind is missing. It must be PaxosCluster.")]
     [InlineData("services:\n  web: {image: nginx}\n", "line 1, column 1: kind is missing. It must be PaxosCluster.")]
     [InlineData("{\"kind\": \"Pod\", \"spec\": {}}", "line 1, column 10: kind must be PaxosCluster. It is 'Pod'.")]
-    [InlineData("apiVersion: v1\nkind: List\nitems: []\n", "The text must hold one PaxosCluster. It is empty.")]
-    [InlineData("kind: Secret\n---\nkind: Pod\n", "line 1, column 1: The text must hold one PaxosCluster. None of its 2 objects is one: Secret, Pod.")]
+    [InlineData("apiVersion: v1\nkind: List\nitems: []\n", "The input must contain exactly one PaxosCluster. It is empty.")]
+    [InlineData("kind: Secret\n---\nkind: Pod\n", "line 1, column 1: The input must contain exactly one PaxosCluster. None of its 2 objects has that kind: Secret, Pod.")]
     public void A_file_of_another_kind_is_one_mistake(string text, string expected)
     {
         var reading = ClusterReader.Read(text);
@@ -130,7 +130,8 @@ public sealed class SavedFileTests
         {
             var finding = Assert.Single(ClusterReader.Read(text).Findings);
             Assert.Matches(
-                @"^line \d+, column \d+: The text must hold one PaxosCluster\. It has 2, 'orders' on line \d+, 'bills' on line \d+; "
+                @"^line \d+, column \d+: The input must contain exactly one PaxosCluster\. It has 2, "
+                + @"'orders' on line \d+, 'bills' on line \d+; "
                     + @"the second begins here\.$",
                 finding.ToString());
         }
@@ -146,7 +147,7 @@ public sealed class SavedFileTests
         Assert.Equal("orders", reading.Cluster?.Metadata.Name);
         var warning = Assert.Single(reading.Findings);
         Assert.Equal(Severity.Warning, warning.Severity);
-        Assert.Equal("line 1, column 1: Only the PaxosCluster is read. What stands beside it is not: Namespace.", warning.ToString());
+        Assert.Equal("line 1, column 1: Only the PaxosCluster is read. The other objects are ignored: Namespace.", warning.ToString());
     }
 
     private static PaxosCluster Only(ClusterReadResult reading)

@@ -34,7 +34,7 @@ public sealed class ConnectCommandTests
     [InlineData("", false, 2, "root, billing, reports. It is missing.")]
     [InlineData(" --user biling", false, 2, "Did you mean 'billing'")]
     [InlineData(" --user root", false, 1, "There is no Secret 'paxos-root'")]
-    [InlineData(" --user billing", true, 1, "does not allow to read the Secret 'billing-etcd'")]
+    [InlineData(" --user billing", true, 1, "denies permission to read the Secret 'billing-etcd'")]
     public async Task A_refusal_saves_nothing(string options, bool isForbidden, int exitCode, string expected)
     {
         await using var staged = await SecuredAsync();

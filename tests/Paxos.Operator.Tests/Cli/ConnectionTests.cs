@@ -23,7 +23,7 @@ public sealed class ConnectionTests
     }
 
     [Theory]
-    [InlineData("default", "There is no PaxosCluster 'paxos' in namespace 'default' of {0}, nor any other there.")]
+    [InlineData("default", "There is no PaxosCluster 'paxos' in namespace 'default' of {0}. The namespace has no PaxosClusters.")]
     [InlineData("nowhere", "There is no namespace 'nowhere' on {0}.")]
     public async Task An_empty_namespace_and_one_that_is_not_there_are_told_apart(string @namespace, string message)
     {
@@ -37,7 +37,7 @@ public sealed class ConnectionTests
 
     [Theory]
     [InlineData(401, "does not accept these credentials")]
-    [InlineData(403, "does not allow to read the PaxosCluster 'paxos' in namespace 'default'")]
+    [InlineData(403, "denies permission to read the PaxosCluster 'paxos' in namespace 'default'")]
     [InlineData(500, "refuses to read the PaxosCluster 'paxos' in namespace 'default': 500")]
     public async Task A_rejection_is_reported_with_server_and_namespace(int code, string message)
     {
@@ -111,13 +111,13 @@ public sealed class ConnectionTests
         var nothing = await CommandLine.RunAsync("paxosctl", [], null, Status);
 
         Assert.Equal(
-            (2, "paxosctl: --kubeconfig must name a file. There is none at '/no/such/file'.\n"), (missing.ExitCode, missing.Error));
+            (2, "paxosctl: --kubeconfig must name a file. '/no/such/file' does not exist.\n"), (missing.ExitCode, missing.Error));
         Assert.Equal(2, unknown.ExitCode);
         Assert.Contains("--context must be one of loopback, the contexts of", unknown.Error, StringComparison.Ordinal);
         Assert.Equal(2, unreadable.ExitCode);
-        Assert.Contains($"{broken} is no usable kubeconfig", unreadable.Error, StringComparison.Ordinal);
-        Assert.Equal((2, "paxosctl: KUBECONFIG must name a file. There is none at '/no/such/file'.\n"), (nowhere.ExitCode, nowhere.Error));
+        Assert.Contains($"{broken} is not a usable kubeconfig", unreadable.Error, StringComparison.Ordinal);
+        Assert.Equal((2, "paxosctl: KUBECONFIG must name a file. '/no/such/file' does not exist.\n"), (nowhere.ExitCode, nowhere.Error));
         Assert.Equal(2, nothing.ExitCode);
-        Assert.Contains("Nothing says which Kubernetes is meant", nothing.Error, StringComparison.Ordinal);
+        Assert.Contains("No Kubernetes cluster is configured", nothing.Error, StringComparison.Ordinal);
     }
 }

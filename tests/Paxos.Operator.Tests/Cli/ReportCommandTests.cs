@@ -118,7 +118,7 @@ public sealed class ReportCommandTests
         Assert.True(missing.Count > 10);
         Assert.Equal(
             missing.Count - 3,
-            missing.Count(one => ((string)one!["why"]!).StartsWith("not asked for", StringComparison.Ordinal)
+            missing.Count(one => ((string)one!["why"]!).StartsWith("skipped: the server", StringComparison.Ordinal)
                 || ((string)one["why"]!).Contains("404", StringComparison.Ordinal)));
     }
 

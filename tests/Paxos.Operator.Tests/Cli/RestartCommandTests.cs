@@ -67,7 +67,7 @@ public sealed class RestartCommandTests
         Assert.Equal((2, 1, 1, 3), (role.ExitCode, missing.ExitCode, forbidden.ExitCode, away.ExitCode));
         Assert.Contains("--role must be acceptors, proposers, learners or clients. It is 'voters'.", role.Error, StringComparison.Ordinal);
         Assert.Contains("There is no PaxosCluster 'paxo'", missing.Error, StringComparison.Ordinal);
-        Assert.Contains("does not allow to change the PaxosCluster 'paxos'", forbidden.Error, StringComparison.Ordinal);
+        Assert.Contains("denies permission to change the PaxosCluster 'paxos'", forbidden.Error, StringComparison.Ordinal);
     }
 
     private static Task<CommandLine> RunAsync(StagedCluster staged, params string[] more) =>

@@ -116,7 +116,7 @@ public sealed class StatusCommandTests
         var world = SimulatedClusters.Settled();
         world.Sentence = "serves, and 1 may fail";
         Assert.StartsWith("The cluster serves, and 1 may fail.\n", await FirstAsync(world, 1), StringComparison.Ordinal);
-        Assert.StartsWith("No operator runs. When one looked last: The cluster serves", await FirstAsync(world, 0),
+        Assert.StartsWith("No operator is running. Last known state: The cluster serves", await FirstAsync(world, 0),
             StringComparison.Ordinal);
 
         foreach (var pod in world.Pods.Values)
@@ -126,7 +126,7 @@ public sealed class StatusCommandTests
 
         var unheard = await FirstAsync(world, 1);
         Assert.StartsWith(
-            "No node responds to the operator, so whether the cluster serves is not known.", unheard, StringComparison.Ordinal);
+            "No node responds to the operator, so the cluster's availability is unknown.", unheard, StringComparison.Ordinal);
         Assert.Matches("QUORUM +unknown: ", unheard);
         Assert.Contains("NodeNotHeard: Let the operator's pods connect to port 8000", unheard, StringComparison.Ordinal);
     }
@@ -151,7 +151,7 @@ public sealed class StatusCommandTests
         var text = await TextAsync(staged);
 
         Assert.DoesNotContain("NOT AS IT SHOULD BE", text, StringComparison.Ordinal);
-        Assert.Contains("GOOD TO KNOW\nspec.publish is not used by Kubernetes", text, StringComparison.Ordinal);
+        Assert.Contains("GOOD TO KNOW\nspec.publish has no effect on Kubernetes", text, StringComparison.Ordinal);
     }
 
     [Fact]

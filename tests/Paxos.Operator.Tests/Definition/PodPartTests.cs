@@ -27,14 +27,14 @@ public sealed class PodPartTests
     [InlineData("tolerations: [{operator: Equals}]", "spec.podTemplate.tolerations[0].operator must be Exists or Equal. It is 'Equals'.")]
     [InlineData("env: [{value: a}]", "spec.podTemplate.env[0].name is missing.")]
     [InlineData("env: [{name: A, value: 1}]",
-        "spec.podTemplate.env[0].value must be a text, in quotes where it looks like a number or a truth value. It is '1'.")]
+        "spec.podTemplate.env[0].value must be a string, quoted if it looks like a number or a boolean. It is '1'.")]
     [InlineData("securityContext: {fsGroup: \"7\"}", "spec.podTemplate.securityContext.fsGroup must be a whole number without quotes. It is '7'.")]
     [InlineData("volumes: [{name: a, secret: {name: b}}]",
-        "spec.podTemplate.volumes[0].secret has no field 'name'. It has secretName, items, optional, defaultMode.")]
+        "spec.podTemplate.volumes[0].secret has no field 'name'. Its fields are secretName, items, optional, defaultMode.")]
     [InlineData("env: [{name: PAXOS_ROLE, value: a}]", "spec.podTemplate.env must not have a name that begins with PAXOS_")]
-    [InlineData("env: [{name: POD_NAME, value: a}]", "spec.podTemplate.env must not have a name that is the operator's own. It has 'POD_NAME'.")]
-    [InlineData("volumes: [{name: data, emptyDir: {}}]", "spec.podTemplate.volumes must not have a name that is the operator's own.")]
-    [InlineData("volumeMounts: [{name: a, mountPath: /data/}]", "spec.podTemplate.volumeMounts must not have a mountPath that is the operator's")]
+    [InlineData("env: [{name: POD_NAME, value: a}]", "spec.podTemplate.env must not have a name that the operator reserves. It has 'POD_NAME'.")]
+    [InlineData("volumes: [{name: data, emptyDir: {}}]", "spec.podTemplate.volumes must not have a name that the operator reserves.")]
+    [InlineData("volumeMounts: [{name: a, mountPath: /data/}]", "spec.podTemplate.volumeMounts must not have a mountPath that the operator reserves")]
     [InlineData("env: [{name: A}, {name: A}]", "spec.podTemplate.env must have each name once. It has 'A' more than once.")]
     public void A_slip_is_reported_with_its_place_and_what_is_right(string line, string message)
     {

@@ -12,6 +12,18 @@ public sealed class DesiredObjectTests
     public static TheoryData<string> Names => ResourceCase.Names;
 
     [Theory]
+    [InlineData(NodeLayout.Separate, "proposer")]
+    [InlineData(NodeLayout.Combined, "acceptor")]
+    public void Only_nodes_with_the_proposer_role_get_the_preferred_leaders(NodeLayout layout, string role)
+    {
+        var cluster = Api.Samples.Valid(Api.Samples.Read("minimal.yaml") + $"  layout: {layout}\n  preferredLeaders: [{role}2, {role}1]");
+
+        Assert.All(Workloads(cluster), workload => Assert.Equal(
+            workload.GetLabel(ClusterLabels.Role) == role ? $"{role}2,{role}1" : null,
+            workload.Spec.Template.Spec.Containers[0].Env.SingleOrDefault(it => it.Name == "PAXOS_PREFERRED_LEADERS")?.Value));
+    }
+
+    [Theory]
     [MemberData(nameof(Names))]
     public void Every_pod_is_restricted_and_has_no_token_and_no_service_links(string name)
     {

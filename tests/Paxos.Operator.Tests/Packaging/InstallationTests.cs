@@ -46,7 +46,7 @@ public sealed partial class InstallationTests(WholeKubernetes whole) : IAsyncLif
             "operator", "status", "paxos", "--kubeconfig", Path.Combine(installation.Home, "kubeconfig"));
 
         Assert.Equal(1, run.ExitCode);
-        Assert.Contains("has no kind PaxosCluster: the operator's chart", run.Error, StringComparison.Ordinal);
+        Assert.Contains("does not know the kind PaxosCluster. Install the operator's chart", run.Error, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -111,7 +111,7 @@ public sealed class AcceptorChangeTests
 
         Assert.Equal(["The acceptors of epoch 1 are acceptor1, acceptor2 with a new disk, acceptor3."], simulation.Acceptors.Changes);
         Assert.All(simulation.Pods.Values, pod => Assert.Equal("0.3.1", pod.Version));
-        Assert.Contains("waits for acceptor5 to respond", simulation.Status().Acceptors!.Change!.Waiting, StringComparison.Ordinal);
+        Assert.Contains("is waiting for acceptor5 to respond", simulation.Status().Acceptors!.Change!.Waiting, StringComparison.Ordinal);
         simulation.Resize(3);
         simulation.RunTo(1, 2, 3);
     }
@@ -123,8 +123,8 @@ public sealed class AcceptorChangeTests
         simulation.Resize(5);
         Assert.Empty(simulation.Plan().Actions);
         Assert.Equal(
-            "spec.acceptors.replicas is 5, and the cluster has 3. Nodes change their acceptors from version 0.3.0 on, and spec.version is "
-                + "0.1.0. Raise it, or set the number back to 3.",
+            "spec.acceptors.replicas is 5, and the cluster has 3. Changing the acceptors requires version 0.3.0 or later, and spec.version "
+                + "is 0.1.0. Upgrade, or set the number back to 3.",
             simulation.Condition("Stalled").Message);
 
         simulation.Edit(spec => spec with { Version = "0.3.0" });

@@ -45,7 +45,7 @@ public sealed class AcceptorLossTests
         Assert.Equal(
             [
                 "The claim paxos-acceptor3-g1 of acceptor3 has a disk that is Quarantined: It does not vote. The empty claim "
-                    + "paxos-acceptor3-g2 takes its place.",
+                    + "paxos-acceptor3-g2 replaces it.",
                 "The acceptors of epoch 1 are acceptor1, acceptor2, acceptor3 with a new disk.",
                 "The claim paxos-acceptor3-g1 is not needed any more: kubectl delete pvc paxos-acceptor3-g1 -n prod.",
             ],

@@ -21,7 +21,7 @@ public sealed class AccessTests
     [InlineData("roles: [billing]", "roles: [biling]", "'billing' has 'biling'.")]
     [InlineData("- name: reports\n      roles", "- name: root\n      roles", "must not have the name root")]
     [InlineData("- name: reports\n      roles", "- name: billing\n      roles", "It has 'billing' more than once.")]
-    [InlineData("- name: reports\n      roles", "- name: Re_ports\n      roles", "as its Secret does. It is 'Re_ports'.")]
+    [InlineData("- name: reports\n      roles", "- name: Re_ports\n      roles", "part of a Secret's name. It is 'Re_ports'.")]
     [InlineData("key: /reports/last-run", "key: a, prefix: b", "One of 'reports' has both.")]
     [InlineData("key: /reports/last-run", "prefix: /billing/", "'reports' repeats one")]
     [InlineData("access: Read,", "access: read,", "spec.auth.roles[1].permissions[0].access must be Read, Write or ReadWrite.")]
@@ -74,7 +74,7 @@ public sealed class AccessTests
     public void Users_are_switched_on_last_and_only_when_every_password_is_there()
     {
         var simulation = WithUsers(isEnabled: false);
-        simulation.Expect("Ready", "False", "Secret/billing-etcd. That Secret does not exist. Users are not switched on until then.");
+        simulation.Expect("Ready", "False", "Secret/billing-etcd. That Secret does not exist. Authentication stays disabled");
         simulation.Secrets.Give("billing-etcd", ("password", new string('ä', 37)));
         simulation.Expect("Ready", "False", "It has 74.");
         Assert.Empty(simulation.Done.OfType<ChangeAccess>());

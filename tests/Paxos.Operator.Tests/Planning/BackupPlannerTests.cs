@@ -40,7 +40,7 @@ public sealed class BackupPlannerTests
 
     [Theory]
     [InlineData("no such bucket", 10, "No backup was possible for 10 minutes: no such bucket.")]
-    [InlineData(null, 720, "It was not complete after 12 hours.")]
+    [InlineData(null, 720, "The backup did not complete within 12 hours.")]
     public void A_request_fails_for_good_when_it_is_blocked_or_runs_for_too_long(string? obstacle, int minutes, string message)
     {
         var archive = Listing() with { Obstacle = obstacle, WantedSlot = 9 };

@@ -76,7 +76,8 @@ public sealed class CapacityTests
 
         Assert.Equal(isAdvised ? 1 : 0, advice.Count);
         Assert.All(advice, text => Assert.Matches(
-            @"limit of 256Mi, too little for the quota of 2048 MiB: writes are refused at a store of \d+ MiB. Set spec.learners", text));
+            @"limit of 256Mi, too little for the quota of 2048 MiB: writes are refused once the store reaches \d+ MiB. Set spec.learners",
+            text));
     }
 
     [Fact]
@@ -87,14 +88,15 @@ public sealed class CapacityTests
             Learners = spec.Learners with { Resources = new() { Limits = new() { Memory = Quantity.Parse("1Gi") } } },
         });
 
-        Assert.Matches(@"memory 1Gi: writes are refused at a store of \d+ MiB", simulation.Condition(ConditionReport.Advice).Message);
+        Assert.Matches(
+            @"memory is 1Gi: writes are refused once the store reaches \d+ MiB", simulation.Condition(ConditionReport.Advice).Message);
     }
 
     [Theory]
-    [InlineData(100, "is full in a few minutes.")]
-    [InlineData(4_000, "is full in 60 minutes.")]
-    [InlineData(30_000, "is full in 8 hours.")]
-    [InlineData(90_000, "Nothing is broken.")]
+    [InlineData(100, "will be full in a few minutes.")]
+    [InlineData(4_000, "will be full in 60 minutes.")]
+    [InlineData(30_000, "will be full in 8 hours.")]
+    [InlineData(90_000, "No problems were found.")]
     public void A_disk_that_fills_within_a_day_degrades_the_cluster(long seconds, string text)
     {
         simulation.PodOf("acceptor2").DiskFullInSeconds = seconds;

@@ -74,7 +74,7 @@ public sealed class CertificateTests
         simulation.Secrets.Stuck["acceptor1"] = "It is not valid yet.";
         simulation.Run(passes: 10);
         Assert.Equal(["paxos-acceptor1-tls"], simulation.Written());
-        simulation.Expect(Valid, "False", "CertificateRefused: acceptor1 refuses");
+        simulation.Expect(Valid, "False", "CertificateRefused: acceptor1 rejected");
 
         simulation.Secrets.Stuck.Clear();
         simulation.RunWithoutRestart();
@@ -104,7 +104,7 @@ public sealed class CertificateTests
         simulation.AskForAuthority("nodes");
 
         simulation.Run(passes: 10);
-        simulation.Expect(Valid, "True", "learner2 does not have the new one yet");
+        simulation.Expect(Valid, "True", "learner2 does not trust the new CA yet");
         simulation.Now += TimeSpan.FromMinutes(10);
         simulation.Run(passes: 15);
 
@@ -223,7 +223,7 @@ public sealed class CertificateTests
 
         simulation.Run(passes: 12);
 
-        simulation.Expect("Stalled", "True", "SecretUnusable: Secret/paxos-web exists and is not of this cluster");
+        simulation.Expect("Stalled", "True", "SecretUnusable: Secret/paxos-web exists but does not belong to this cluster");
         Assert.DoesNotContain("paxos-web", simulation.Written());
         Assert.All(simulation.Done, action => Assert.IsType<WriteSecret>(action));
     }

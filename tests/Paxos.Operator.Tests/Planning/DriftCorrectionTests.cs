@@ -98,7 +98,7 @@ public sealed class DriftCorrectionTests
 
     [Theory]
     [InlineData("kyverno", "\"kyverno\" set it")]
-    [LongInlineData(null, "a webhook does it")]
+    [LongInlineData(null, "a webhook changes it")]
     [Trait("Area", "kubernetes")]
     public void A_manager_that_reverts_a_field_each_time_is_named_and_repairs_become_rare(string? who, string named)
     {

@@ -44,7 +44,7 @@ public sealed class GivenCertificateTests
         Check("must have the URI paxos://paxos/acceptor/acceptor1. It has none.", one => authority.Issue(one with { Uris = [] }, month));
         Check("usage server and client. It has Server.", one => authority.Issue(one with { Usages = CertificateUsages.Server }, month));
         Check("must be valid now", one => authority.Issue(one, month with { NotBefore = simulation.Now.AddDays(1) }));
-        Check("must lead to a root CA in ca.crt", one => other.Issue(one, month));
+        Check("must chain to a root CA", one => other.Issue(one, month));
         Check("its unencrypted key in acceptor1.key", one => authority.Issue(one, month) with { Key = other.Pair.Key });
         Check("a certificate in acceptor1.crt", _ => new CertificatePair("text", "text"));
 

@@ -58,7 +58,7 @@ public sealed class NextStepTests
 
     [Theory]
     [InlineData("The image of paxos-learner-1 cannot be pulled.", "paxos-learner-1")]
-    [InlineData("acceptor10 is slow, acceptor2 crashes.", "paxos-acceptor2-0")]
+    [InlineData("acceptor10 is slow, acceptor2 keeps crashing.", "paxos-acceptor2-0")]
     [InlineData("No node is named.", "POD")]
     public void The_pod_in_a_command_is_the_one_that_the_message_names(string message, string pod) =>
         Assert.Contains($"kubectl logs {pod} -n prod --previous", StepFor(Reasons.PodCrashes, message), StringComparison.Ordinal);

@@ -113,7 +113,7 @@ public sealed class NodeDisruptionTests
             simulation.Pods.Values.Where(pod => pod.Version != "0.2.0").Select(pod => pod.Node).Order(StringComparer.Ordinal));
         var waits = simulation.Plan().Waits;
         Assert.Equal(["VolumeLost", "NoQuorumWithoutIt", "NoQuorumWithoutIt"], waits.Select(wait => wait.Reason));
-        Assert.Contains("without it, the others that vote are not a quorum", waits[1].Message, StringComparison.Ordinal);
+        Assert.Contains("the other voting acceptors would not be a quorum", waits[1].Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -170,7 +170,9 @@ public sealed class RepairTests
 
         simulation.Execute(simulation.Plan());
         Assert.Equal(3, simulation.Find<V1StatefulSet>("paxos-learner").Spec.Replicas);
-        Assert.Contains("has a snapshot to slot 800, and acceptors trimmed to slot 900", simulation.Plan().Waits.Single().Message,
+        Assert.Contains(
+            "has a snapshot only up to slot 800, but the acceptors have trimmed their log up to slot 900",
+            simulation.Plan().Waits.Single().Message,
             StringComparison.Ordinal);
         simulation.Snapshots["learner1"] = 900;
         simulation.Execute(simulation.Plan());

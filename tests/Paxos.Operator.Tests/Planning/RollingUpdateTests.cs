@@ -71,7 +71,7 @@ public sealed class RollingUpdateTests
 
         Assert.Equal(["learner1"], simulation.Pods.Values.Where(pod => pod.Version == "0.2.0").Select(pod => pod.Node));
         Assert.Equal("Stalled", simulation.Status().Phase);
-        Assert.Contains("learner1 crashes", simulation.Status().Conditions.Single(condition => condition.Type == "Stalled").Message,
+        Assert.Contains("learner1 keeps crashing", simulation.Status().Conditions.Single(condition => condition.Type == "Stalled").Message,
             StringComparison.Ordinal);
 
         simulation.Edit(spec => spec with { Version = "0.1.0" });

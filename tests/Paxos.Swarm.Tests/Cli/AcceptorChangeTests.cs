@@ -91,8 +91,8 @@ public sealed class AcceptorChangeTests : IAsyncLifetime, IDisposable
 
     [Theory]
     [InlineData("abc", "abcde", 1, "Acceptors can be added only while all members vote, and acceptor3 cannot.")]
-    [InlineData("abc", "dbc", 3, "acceptor1 moves only while all other acceptors vote, and acceptor3 does not")]
-    [InlineData("a", "b", 1, "acceptor1 would move to an empty volume, and of 1 acceptors none can be spared.")]
+    [InlineData("abc", "dbc", 3, "acceptor1 can move only while all other acceptors vote, and acceptor3 does not")]
+    [InlineData("a", "b", 1, "acceptor1 would move to an empty volume, but with 1 acceptors the quorum needs all of them.")]
     public async Task Nothing_is_deployed_for_a_change_that_risks_the_quorum(string before, string after, int exitCode, string words)
     {
         Run(before);
@@ -113,7 +113,7 @@ public sealed class AcceptorChangeTests : IAsyncLifetime, IDisposable
             "127.0.0.1", $"{client.Port}", "swarm", "scale", "acceptors=5", "-f", docker.WriteResource(client.Port, Unpublished));
 
         Assert.Equal((1, 0), (outcome.ExitCode, docker.Deployments.Count));
-        Assert.Contains("deploy spec.publish.clientFrom first", outcome.Error, StringComparison.Ordinal);
+        Assert.Contains("Set spec.publish.clientFrom and deploy first", outcome.Error, StringComparison.Ordinal);
 
         static ClusterSpec Unpublished(ClusterSpec spec) => spec with { Version = "0.6.0", Publish = new PublishSpec() };
     }
@@ -128,8 +128,8 @@ public sealed class AcceptorChangeTests : IAsyncLifetime, IDisposable
         var upgrade = await RunAsync("swarm", "upgrade", "--image", "paxos-node:0.1.0");
 
         Assert.Equal((1, 1, 0, 0), (scale.ExitCode, upgrade.ExitCode, docker.Deployments.Count, docker.Updated.Count));
-        Assert.Contains("has 3 where the stack has 5", scale.Error, StringComparison.Ordinal);
-        Assert.Contains("no version before 0.3.0 can read its data", upgrade.Error, StringComparison.Ordinal);
+        Assert.Contains("has 3 and the stack has 5", scale.Error, StringComparison.Ordinal);
+        Assert.Contains("versions before 0.3.0 cannot read its data", upgrade.Error, StringComparison.Ordinal);
     }
 
     private static Func<ClusterSpec, ClusterSpec> On(string hosts) => spec => spec with

@@ -43,7 +43,7 @@ public sealed class DockerCommandTests : IDisposable
         var outcome = await RunAsync(verb);
 
         Assert.Equal(1, outcome.ExitCode);
-        Assert.Contains("The engine does not run: Cannot connect", outcome.Error, StringComparison.Ordinal);
+        Assert.Contains("The Docker daemon is not running: Cannot connect", outcome.Error, StringComparison.Ordinal);
         Assert.Contains("sudo systemctl start docker", outcome.Error, StringComparison.Ordinal);
     }
 
@@ -56,7 +56,7 @@ public sealed class DockerCommandTests : IDisposable
         var outcome = await RunAsync(verb);
 
         Assert.Equal(1, outcome.ExitCode);
-        Assert.Contains("This user may not use the engine: permission denied", outcome.Error, StringComparison.Ordinal);
+        Assert.Contains("This user may not access the Docker daemon: permission denied", outcome.Error, StringComparison.Ordinal);
         Assert.Contains("sudo usermod -aG docker", outcome.Error, StringComparison.Ordinal);
     }
 
@@ -97,7 +97,7 @@ public sealed class DockerCommandTests : IDisposable
         Assert.Equal(1, outcome.ExitCode);
         Assert.Contains(
             "There is a stack 'paxos' that was not made from a PaxosCluster of that name: its service paxos_web has no label "
-            + "paxos.dev/cluster=paxos. It is left alone",
+            + "paxos.dev/cluster=paxos. It was not changed",
             outcome.Error,
             StringComparison.Ordinal);
         Assert.Empty(docker.Updated);
@@ -213,8 +213,8 @@ public sealed class DockerCommandTests : IDisposable
 
         Assert.Equal(1, outcome.ExitCode);
         Assert.Contains(
-            "The label paxos.acceptor2 must be on one host: the one with the disk. On another one the node would start on an empty disk. "
-            + "It is on host1 (host1id) and host2 (host2id).",
+            "The label paxos.acceptor2 must be on exactly one host, the one with the node's volume. On any other host the node would start "
+            + "with no data. It is on host1 (host1id) and host2 (host2id).",
             outcome.Error,
             StringComparison.Ordinal);
         Assert.Empty(docker.Deployed);
@@ -229,7 +229,7 @@ public sealed class DockerCommandTests : IDisposable
         var outcome = await RunAsync($"swarm deploy -f {docker.WriteResource(6001)}");
 
         Assert.Equal(1, outcome.ExitCode);
-        Assert.Matches("is 3 and the stack has 1, .+ That takes version 0.3.0, and the nodes have 0.1.0", outcome.Error);
+        Assert.Matches("is 3 and the stack has 1, .+ This requires version 0.3.0 or later, and the nodes run 0.1.0", outcome.Error);
         Assert.Empty(docker.Deployed);
     }
 
@@ -257,7 +257,7 @@ public sealed class DockerCommandTests : IDisposable
         var outcome = await RunAsync($"swarm deploy -f {docker.WriteResource(client.Port)}");
 
         Assert.Equal(0, outcome.ExitCode);
-        Assert.Contains("Every service is as the resource says.", outcome.Error, StringComparison.Ordinal);
+        Assert.Contains("All services are up to date.", outcome.Error, StringComparison.Ordinal);
         Assert.Empty(docker.Deployments);
     }
 
@@ -312,7 +312,7 @@ public sealed class DockerCommandTests : IDisposable
 
         Assert.Equal((1, ""), (refused.ExitCode, deployedFirst));
         Assert.Contains(
-            "acceptor1 must restart, and of 1 acceptors 1 must run: nothing can be written until it is back. If that may be: "
+            "acceptor1 must restart, but 1 of the 1 acceptors must be running to accept writes. To accept the outage, pass "
             + "--allow-downtime.",
             refused.Error,
             StringComparison.Ordinal);
@@ -330,7 +330,7 @@ public sealed class DockerCommandTests : IDisposable
 
         Assert.Equal(1, outcome.ExitCode);
         Assert.Contains(
-            "encrypted=(none), and the resource wants true. Swarm cannot change a network.", outcome.Error, StringComparison.Ordinal);
+            "encrypted=(none), and the resource specifies true. Swarm cannot change a network.", outcome.Error, StringComparison.Ordinal);
         Assert.Empty(docker.Deployed);
     }
 

@@ -43,7 +43,7 @@ public sealed class ScaleAndStatusTests : IDisposable
     [InlineData("acceptors=4", 2, "with acceptors=4: spec.acceptors.replicas must be odd")]
     [InlineData("learners=0", 2, "with learners=0: spec.learners.replicas must be a whole number from 1 to 32. It is 0")]
     [InlineData("clients=0", 2, "with clients=0: spec.clients.replicas must be a whole number from ")]
-    [InlineData("learners=-1", 2, "must be ROLE=NUMBER with proposers, acceptors, learners or clients. It is 'learners=-1'.")]
+    [InlineData("learners=-1", 2, "must be ROLE=NUMBER where ROLE is proposers, acceptors, learners or clients. It is 'learners=-1'.")]
     [InlineData("learners=99999999999", 2, "It is 'learners=99999999999'.")]
     [InlineData("voters=3", 2, "It is 'voters=3'.")]
     [InlineData("learners", 2, "It is 'learners'.")]

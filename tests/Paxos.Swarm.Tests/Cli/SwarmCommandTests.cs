@@ -5,7 +5,7 @@ namespace Paxos.Swarm.Tests.Cli;
 
 public sealed class SwarmCommandTests : IDisposable
 {
-    private const string Warning = "warning: spec.placement.acceptorNodes is not given, so a label says on which host each acceptor";
+    private const string Warning = "warning: spec.placement.acceptorNodes is not set, so host labels pin each acceptor";
 
     private readonly string folder = Directory.CreateTempSubdirectory("paxos-swarm-").FullName;
 
@@ -75,8 +75,8 @@ public sealed class SwarmCommandTests : IDisposable
                 "  line 7, column 3: spec has no field 'vresion'. Did you mean 'version'?",
                 "  line 7, column 3: spec.version is missing. It must be at most 63 characters: a version such as 0.1.0 or 1.2.0-rc.1, "
                     + "in quotes.",
-                "  line 41, column 17: spec.publish.clientFrom must leave the pages' ports alone. They are 6001–6002 for the client nodes "
-                    + "and 6000–6009 for the pages (spec.publish.webFrom).",
+                "  line 41, column 17: The ports from spec.publish.clientFrom must not overlap the web UI ports. The client ports are "
+                    + "6001–6002, and the web UI ports are 6000–6009 (spec.publish.webFrom).",
                 "",
             ],
             error.Split('\n'));

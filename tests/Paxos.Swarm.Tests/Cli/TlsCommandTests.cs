@@ -57,7 +57,7 @@ public sealed class TlsCommandTests : IAsyncLifetime, IDisposable
     {
         await AssertRefusedAsync("is CertManager.", "deploy", new() { Source = TlsSource.CertManager, IssuerRef = new() { Name = "c" } });
         await AssertRefusedAsync("It is Secrets.", "generate", new() { Source = TlsSource.Secrets, NodesSecret = "nodes" });
-        await AssertRefusedAsync("spec.tls.serverSecret must not be given", "deploy", Required with { ServerSecret = "public" });
+        await AssertRefusedAsync("spec.tls.serverSecret must not be set", "deploy", Required with { ServerSecret = "public" });
         await AssertRefusedAsync("needs spec.publish.clientFrom", "deploy", Required, spec => WithUsers(spec) with { Publish = new() });
         await AssertRefusedAsync("no certificates to renew", "renew", new());
         await AssertRefusedAsync("There is no stack 'paxos'", "renew", Required);
@@ -78,11 +78,11 @@ public sealed class TlsCommandTests : IAsyncLifetime, IDisposable
     public async Task Applications_get_time_to_change_in_both_directions()
     {
         docker.Run(FakeDocker.Documented(client.Port, Spec(new())));
-        await AssertRefusedAsync("takes only plaintext and the resource only TLS", "deploy", Required);
+        await AssertRefusedAsync("accepts only plaintext and the resource allows only TLS", "deploy", Required);
         Assert.False(Folder.Exists);
 
         await RunWithTlsAsync();
-        await AssertRefusedAsync("takes only TLS and the resource only plaintext", "deploy", new());
+        await AssertRefusedAsync("accepts only TLS and the resource allows only plaintext", "deploy", new());
     }
 
     [Fact]
@@ -90,7 +90,7 @@ public sealed class TlsCommandTests : IAsyncLifetime, IDisposable
     {
         await RunWithTlsAsync();
 
-        await AssertRefusedAsync("Scaling never switches TLS or users off", "scale learners=3 --allow-downtime", new());
+        await AssertRefusedAsync("would disable TLS or authentication", "scale learners=3 --allow-downtime", new());
     }
 
     [Fact]
@@ -148,7 +148,7 @@ public sealed class TlsCommandTests : IAsyncLifetime, IDisposable
 
         var outcome = await CommandLine.RunAsync(docker.Program, "", "swarm", "upgrade", "--image", "paxos-node:0.3.0");
 
-        Assert.Contains("has TLS, which no version before 0.4.0 knows", outcome.Error, StringComparison.Ordinal);
+        Assert.Contains("uses TLS, which requires version 0.4.0", outcome.Error, StringComparison.Ordinal);
         Assert.Empty(docker.Updated);
     }
 

@@ -33,7 +33,7 @@ public sealed class UpgradeCommandTests : IDisposable
             + "paxos.dev/version=0.6.0 --env-add PAXOS_QUOTA_COMPACTION=true --env-add PAXOS_AUTO_COMPACTION_MODE=periodic "
             + "--env-add PAXOS_AUTO_COMPACTION_RETENTION=1h paxos_acceptor1",
             docker.Calls);
-        Assert.Contains("proposer1 leads and transfers its leadership.", outcome.Error, StringComparison.Ordinal);
+        Assert.Contains("Transferring leadership away from proposer1.", outcome.Error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -47,7 +47,7 @@ public sealed class UpgradeCommandTests : IDisposable
 
         Assert.NotEqual(0, outcome.ExitCode);
         Assert.Equal(["learner1", "learner1", "learner1"], docker.Updated);
-        Assert.Contains("learner1 was changed 3 times and is still not as wanted", outcome.Error, StringComparison.Ordinal);
+        Assert.Contains("learner1 was changed 3 times and still differs from the desired state", outcome.Error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -62,7 +62,7 @@ public sealed class UpgradeCommandTests : IDisposable
 
         Assert.Equal(0, outcome.ExitCode);
         Assert.Equal(["proposer1", "proposer1"], client.Transfers);
-        Assert.Contains("proposer1 does not transfer its leadership: ", outcome.Error, StringComparison.Ordinal);
+        Assert.Contains("proposer1 failed to transfer its leadership: ", outcome.Error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -101,8 +101,8 @@ public sealed class UpgradeCommandTests : IDisposable
 
         Assert.Equal(3, outcome.ExitCode);
         Assert.Contains(
-            $"learner1 does not run {New} and Swarm has paused its update: Rejected 1 second ago. no such file No further node is "
-            + "replaced. Repair it and run the same command again, or go back: docker service rollback paxos_learner1",
+            $"learner1 does not run {New} and Swarm has paused its update: Rejected 1 second ago. no such file The rolling update has "
+            + "stopped. Fix the node and run the same command again, or roll back: docker service rollback paxos_learner1",
             outcome.Error,
             StringComparison.Ordinal);
         Assert.Equal(["learner1"], docker.Updated);
@@ -192,8 +192,8 @@ public sealed class UpgradeCommandTests : IDisposable
 
         Assert.Equal(1, outcome.ExitCode);
         Assert.Contains(
-            "No further node is replaced: without acceptor2 only 1 acceptors would run, and 2 must; not ready: acceptor3. Repair "
-            + "that and run the same command again.",
+            "The rolling update has stopped: without acceptor2 only 1 acceptors would run, and the quorum needs 2; not ready: acceptor3. "
+            + "Fix that and run the same command again.",
             outcome.Error,
             StringComparison.Ordinal);
         Assert.Empty(docker.Updated);
@@ -209,7 +209,7 @@ public sealed class UpgradeCommandTests : IDisposable
         var outcome = await UpgradeAsync(New, "--timeout", "100ms");
 
         Assert.Equal(1, outcome.ExitCode);
-        Assert.Contains("No further node is replaced: ", outcome.Error, StringComparison.Ordinal);
+        Assert.Contains("The rolling update has stopped: ", outcome.Error, StringComparison.Ordinal);
         Assert.Empty(docker.Updated);
     }
 
@@ -225,7 +225,7 @@ public sealed class UpgradeCommandTests : IDisposable
 
         Assert.Equal(1, refused.ExitCode);
         Assert.Contains(
-            "Of 1 acceptors 1 must run, so writes stop while one of them is replaced. If that may be: --allow-downtime.",
+            "The quorum needs 1 of 1 acceptors, so writes stop while one restarts. To accept the outage, pass --allow-downtime.",
             refused.Error,
             StringComparison.Ordinal);
         Assert.Equal(0, allowed.ExitCode);

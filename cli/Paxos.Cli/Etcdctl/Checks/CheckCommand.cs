@@ -59,7 +59,8 @@ internal static class CheckCommand
                 Duration = parsed.GetValue(duration) ?? TimeSpan.FromMinutes(1),
                 Interval = TimeSpan.FromSeconds(1) / model.WritesPerSecond,
             };
-            if (!Evaluate(printer, await grammar.MeasureAsync(parsed, context, printer, WriteAsync, cancellationToken), model.WritesPerSecond))
+            var result = await grammar.MeasureAsync(parsed, context, printer, WriteAsync, cancellationToken);
+            if (!Evaluate(printer, result, model.WritesPerSecond))
             {
                 throw CommandFailure.Rejected($"The cluster has failed the check at {model.WritesPerSecond} writes a second.");
             }

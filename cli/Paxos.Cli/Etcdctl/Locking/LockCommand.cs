@@ -19,11 +19,11 @@ internal static class LockCommand
         };
         var ttl = TypedOptions.Number(
             "--ttl", "The seconds after which the lock of a dead holder is free; 0: 60.", 0, int.MaxValue, fallback: 10);
-        var verb = new EtcdctlCommand("lock", "Waits for a lock, and holds it until Ctrl-C or while a command runs.", showsKeys: true)
+        var grammar = new EtcdctlCommand("lock", "Waits for a lock, and holds it until Ctrl-C or while a command runs.", showsKeys: true)
         {
             name, words, ttl,
         };
-        return binder.Bind(verb, (parsed, context, printer, cancellationToken) =>
+        return binder.Bind(grammar, (parsed, context, printer, cancellationToken) =>
         {
             var contender = new Contender(
                 context,

@@ -287,7 +287,7 @@ kind: Service
 metadata:
   annotations:
     example.com/balancer: internal
-    paxos.dev/applied-hash: "4ca3a8c92771b07d"
+    paxos.dev/applied-hash: "6c6e91bd933e5e92"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -323,6 +323,7 @@ spec:
   selector:
     paxos.dev/cluster: everything
     paxos.dev/role: client
+  trafficDistribution: PreferClose
   type: LoadBalancer
 ---
 apiVersion: policy/v1
@@ -1447,7 +1448,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: aae36e12fe11dcc0
+    paxos.dev/applied-hash: "7bc9129d239360b2"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -1481,7 +1482,7 @@ spec:
         example.com/duty: orders
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp,scratch"
-        paxos.dev/template-hash: f4d5c0920d20ad2e
+        paxos.dev/template-hash: b0e30123c7e48a10
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -1532,6 +1533,8 @@ spec:
           value: "$(POD_NAME).everything-peers"
         - name: PAXOS_ACCEPTORS
           value: "acceptor1=everything-acceptor1-0.everything-peers:7000,acceptor2=everything-acceptor2-0.everything-peers:7000,acceptor3=everything-acceptor3-0.everything-peers:7000,acceptor4=everything-acceptor4-0.everything-peers:7000"
+        - name: PAXOS_PREFERRED_LEADERS
+          value: "proposer2,proposer1"
         - name: PAXOS_HEARTBEAT_MILLISECONDS
           value: "50"
         - name: PAXOS_ELECTION_MINIMUM_MILLISECONDS

@@ -100,7 +100,7 @@ spec:
   - ReadWriteOnce
   resources:
     requests:
-      storage: "2Gi"
+      storage: "10Gi"
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -120,7 +120,7 @@ spec:
   - ReadWriteOnce
   resources:
     requests:
-      storage: "2Gi"
+      storage: "10Gi"
 ---
 apiVersion: v1
 kind: Service
@@ -388,7 +388,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: af1f342043baaac7
+    paxos.dev/applied-hash: "98d39ec1d3ed464e"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -420,7 +420,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "2d4f84ceb976fe10"
+        paxos.dev/template-hash: "8c556d4f89e05e35"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -473,7 +473,7 @@ spec:
         - name: PAXOS_SNAPSHOT_MEBIBYTES
           value: "64"
         - name: PAXOS_QUOTA_MEBIBYTES
-          value: "128"
+          value: "2048"
         - name: PAXOS_QUOTA_COMPACTION
           value: "true"
         - name: PAXOS_AUTO_COMPACTION_MODE
@@ -524,8 +524,6 @@ spec:
         - resourceName: memory
           restartPolicy: RestartContainer
         resources:
-          limits:
-            memory: "512Mi"
           requests:
             cpu: "100m"
             memory: "128Mi"
@@ -573,7 +571,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "186486dcabbcedc7"
+    paxos.dev/applied-hash: "7ed8ad1a8888656c"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -605,7 +603,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "01df1039014fab7e"
+        paxos.dev/template-hash: "5e25976da0283d4b"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -658,7 +656,7 @@ spec:
         - name: PAXOS_SNAPSHOT_MEBIBYTES
           value: "64"
         - name: PAXOS_QUOTA_MEBIBYTES
-          value: "128"
+          value: "2048"
         - name: PAXOS_QUOTA_COMPACTION
           value: "true"
         - name: PAXOS_AUTO_COMPACTION_MODE
@@ -709,8 +707,6 @@ spec:
         - resourceName: memory
           restartPolicy: RestartContainer
         resources:
-          limits:
-            memory: "512Mi"
           requests:
             cpu: "100m"
             memory: "128Mi"
@@ -758,7 +754,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "15e2851540ab246b"
+    paxos.dev/applied-hash: "50c835e788d6e7c2"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -790,7 +786,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: c46369b4e286bdf1
+        paxos.dev/template-hash: "229abdcc1569dfb5"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -843,7 +839,7 @@ spec:
         - name: PAXOS_SNAPSHOT_MEBIBYTES
           value: "64"
         - name: PAXOS_QUOTA_MEBIBYTES
-          value: "128"
+          value: "2048"
         - name: PAXOS_QUOTA_COMPACTION
           value: "true"
         - name: PAXOS_AUTO_COMPACTION_MODE
@@ -894,8 +890,6 @@ spec:
         - resourceName: memory
           restartPolicy: RestartContainer
         resources:
-          limits:
-            memory: "512Mi"
           requests:
             cpu: "100m"
             memory: "128Mi"
@@ -943,7 +937,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: d2ec67f1244adbe9
+    paxos.dev/applied-hash: "97ff20b2a3bd1493"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -975,7 +969,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "3a610e52935d5632"
+        paxos.dev/template-hash: "5aaa934b09485b6d"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -1020,7 +1014,7 @@ spec:
         - name: PAXOS_SNAPSHOT_MEBIBYTES
           value: "64"
         - name: PAXOS_QUOTA_MEBIBYTES
-          value: "128"
+          value: "2048"
         - name: PAXOS_QUOTA_COMPACTION
           value: "true"
         - name: PAXOS_AUTO_COMPACTION_MODE
@@ -1071,8 +1065,6 @@ spec:
         - resourceName: memory
           restartPolicy: RestartContainer
         resources:
-          limits:
-            memory: "512Mi"
           requests:
             cpu: "100m"
             memory: "128Mi"
@@ -1123,7 +1115,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "5134f527fbfe9d0c"
+    paxos.dev/applied-hash: "2bfb1795873f7617"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -1155,7 +1147,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "913ab67a9d63eb6c"
+        paxos.dev/template-hash: b1dbe437b9620b53
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -1202,7 +1194,7 @@ spec:
         - name: PAXOS_SNAPSHOT_MEBIBYTES
           value: "64"
         - name: PAXOS_QUOTA_MEBIBYTES
-          value: "128"
+          value: "2048"
         - name: PAXOS_QUOTA_COMPACTION
           value: "true"
         - name: PAXOS_AUTO_COMPACTION_MODE
@@ -1253,8 +1245,6 @@ spec:
         - resourceName: memory
           restartPolicy: RestartContainer
         resources:
-          limits:
-            memory: "512Mi"
           requests:
             cpu: "100m"
             memory: "128Mi"
@@ -1316,7 +1306,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "424dedad46c3c9e8"
+    paxos.dev/applied-hash: "7f4103854f11ed95"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -1348,7 +1338,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "8190414c3289427a"
+        paxos.dev/template-hash: "9df8f7359f61468e"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -1398,7 +1388,7 @@ spec:
         - name: PAXOS_SNAPSHOT_MEBIBYTES
           value: "64"
         - name: PAXOS_QUOTA_MEBIBYTES
-          value: "128"
+          value: "2048"
         - name: PAXOS_QUOTA_COMPACTION
           value: "true"
         - name: PAXOS_AUTO_COMPACTION_MODE
@@ -1456,8 +1446,6 @@ spec:
         - resourceName: memory
           restartPolicy: RestartContainer
         resources:
-          limits:
-            memory: "512Mi"
           requests:
             cpu: "100m"
             memory: "128Mi"

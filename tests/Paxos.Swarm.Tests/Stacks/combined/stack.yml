@@ -14,6 +14,7 @@ services:
       PAXOS_ADVERTISE_ADDRESS: acceptor1
       PAXOS_DATA: "/data"
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000"
+      PAXOS_PREFERRED_LEADERS: acceptor2
       PAXOS_HEARTBEAT_MILLISECONDS: "100"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "500"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
@@ -121,6 +122,7 @@ services:
       PAXOS_ADVERTISE_ADDRESS: acceptor2
       PAXOS_DATA: "/data"
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000"
+      PAXOS_PREFERRED_LEADERS: acceptor2
       PAXOS_HEARTBEAT_MILLISECONDS: "100"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "500"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
@@ -228,6 +230,7 @@ services:
       PAXOS_ADVERTISE_ADDRESS: acceptor3
       PAXOS_DATA: "/data"
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000"
+      PAXOS_PREFERRED_LEADERS: acceptor2
       PAXOS_HEARTBEAT_MILLISECONDS: "100"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "500"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"

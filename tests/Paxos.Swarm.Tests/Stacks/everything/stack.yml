@@ -13,6 +13,7 @@ services:
       PAXOS_LISTEN_ADDRESS: "0.0.0.0"
       PAXOS_ADVERTISE_ADDRESS: proposer1
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
+      PAXOS_PREFERRED_LEADERS: "proposer2,proposer1"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -117,6 +118,7 @@ services:
       PAXOS_LISTEN_ADDRESS: "0.0.0.0"
       PAXOS_ADVERTISE_ADDRESS: proposer2
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
+      PAXOS_PREFERRED_LEADERS: "proposer2,proposer1"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -221,6 +223,7 @@ services:
       PAXOS_LISTEN_ADDRESS: "0.0.0.0"
       PAXOS_ADVERTISE_ADDRESS: proposer3
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
+      PAXOS_PREFERRED_LEADERS: "proposer2,proposer1"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"

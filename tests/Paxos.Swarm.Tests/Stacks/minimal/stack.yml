@@ -18,7 +18,7 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "128"
+      PAXOS_QUOTA_MEBIBYTES: "2048"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
@@ -64,8 +64,6 @@ services:
         paxos.dev/node: proposer1
         paxos.dev/version: "0.6.0"
       resources:
-        limits:
-          memory: "512M"
         reservations:
           cpus: "0.1"
           memory: "128M"
@@ -98,7 +96,7 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "128"
+      PAXOS_QUOTA_MEBIBYTES: "2048"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
@@ -144,8 +142,6 @@ services:
         paxos.dev/node: proposer2
         paxos.dev/version: "0.6.0"
       resources:
-        limits:
-          memory: "512M"
         reservations:
           cpus: "0.1"
           memory: "128M"
@@ -179,7 +175,7 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "128"
+      PAXOS_QUOTA_MEBIBYTES: "2048"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
@@ -232,8 +228,6 @@ services:
         constraints:
         - "node.labels.minimal.acceptor1 == true"
       resources:
-        limits:
-          memory: "512M"
         reservations:
           cpus: "0.1"
           memory: "128M"
@@ -267,7 +261,7 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "128"
+      PAXOS_QUOTA_MEBIBYTES: "2048"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
@@ -320,8 +314,6 @@ services:
         constraints:
         - "node.labels.minimal.acceptor2 == true"
       resources:
-        limits:
-          memory: "512M"
         reservations:
           cpus: "0.1"
           memory: "128M"
@@ -355,7 +347,7 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "128"
+      PAXOS_QUOTA_MEBIBYTES: "2048"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
@@ -408,8 +400,6 @@ services:
         constraints:
         - "node.labels.minimal.acceptor3 == true"
       resources:
-        limits:
-          memory: "512M"
         reservations:
           cpus: "0.1"
           memory: "128M"
@@ -443,7 +433,7 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "128"
+      PAXOS_QUOTA_MEBIBYTES: "2048"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
@@ -496,8 +486,6 @@ services:
         constraints:
         - "node.labels.minimal.learner1 == true"
       resources:
-        limits:
-          memory: "512M"
         reservations:
           cpus: "0.1"
           memory: "128M"
@@ -531,7 +519,7 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "128"
+      PAXOS_QUOTA_MEBIBYTES: "2048"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
@@ -584,8 +572,6 @@ services:
         constraints:
         - "node.labels.minimal.learner2 == true"
       resources:
-        limits:
-          memory: "512M"
         reservations:
           cpus: "0.1"
           memory: "128M"
@@ -618,7 +604,7 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "128"
+      PAXOS_QUOTA_MEBIBYTES: "2048"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
@@ -664,8 +650,6 @@ services:
         paxos.dev/node: client1
         paxos.dev/version: "0.6.0"
       resources:
-        limits:
-          memory: "512M"
         reservations:
           cpus: "0.1"
           memory: "128M"
@@ -698,7 +682,7 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "128"
+      PAXOS_QUOTA_MEBIBYTES: "2048"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
@@ -744,8 +728,6 @@ services:
         paxos.dev/node: client2
         paxos.dev/version: "0.6.0"
       resources:
-        limits:
-          memory: "512M"
         reservations:
           cpus: "0.1"
           memory: "128M"
