@@ -36,7 +36,7 @@ internal sealed class StackDeployment(
         }
 
         var hosts = await SwarmHosts.ReadAsync(docker, cancellationToken);
-        StackLayout.Check(cluster, services, hosts);
+        await StackLayout.CheckAsync(docker, cluster, services, hosts, cancellationToken);
         await new PlacementLabels(context, docker, hosts, Name)
             .EnsureAsync([.. stack.Services.SelectMany(service => service.Constraints)], cancellationToken);
         var pinned = await new ImageResolver(context, docker, hosts).ResolveAsync(image, cancellationToken);

@@ -7,39 +7,66 @@ using Paxos.Swarm.Rollout.Docker;
 namespace Paxos.Swarm.Rollout;
 
 /// <summary>
-/// Keeps a stack in its layout. Volumes outlive <c>docker stack rm</c>, and nodes of the other layout would not find the store in them, so
-/// a label of a host records the layout too.
+/// Prevents a change of a stack's layout. Volumes outlive <c>docker stack rm</c>, and nodes of the other layout would not find the store in
+/// them, so a host label also records the layout.
 /// </summary>
 internal static class StackLayout
 {
-    /// <exception cref="CommandFailure">The stack or its volumes have another layout than the resource.</exception>
-    public static void Check(PaxosCluster cluster, IReadOnlyList<StackService> services, SwarmHosts hosts)
+    private static readonly string FirstLearner = NodeNames.NameOf(NodeNames.Learner, 1);
+
+    /// <exception cref="CommandFailure">The stack or its volumes have a different layout than the resource.</exception>
+    public static async Task CheckAsync(
+        DockerCli docker, PaxosCluster cluster, IReadOnlyList<StackService> services, SwarmHosts hosts, CancellationToken cancellationToken)
     {
         var name = cluster.Metadata.Name;
-        var wanted = cluster.Spec.Layout ?? NodeLayout.Separate;
-        if (services.Any(service => !service.Roles.SequenceEqual(NodeNames.RolesOf(wanted, service.Role))))
+        var layout = cluster.Spec.Layout ?? NodeLayout.Separate;
+        if (services.Any(service => !service.Roles.SequenceEqual(NodeNames.RolesOf(layout, service.Role))))
         {
-            throw CommandFailure.Rejected($"spec.layout is {wanted}, and the stack '{name}' has the other one. {LayoutRules.ChangeRule}");
+            throw Refusal($"the stack '{name}' uses the other layout");
         }
 
-        // Only the Separate layout has learners with volumes of their own.
-        var label = cluster.Spec.IsCombined ? SwarmRules.PlacementLabel(cluster, NodeNames.NameOf(NodeNames.Learner, 1)) : LabelOf(cluster);
-        if (services.Count == 0 && hosts.All.FirstOrDefault(host => host.Labels.ContainsKey(label)) is { } marked)
+        if (services.Count > 0)
         {
-            throw CommandFailure.Rejected($"spec.layout is {wanted}, and the host {marked.Name} has had volumes of '{name}' in the other "
-                + $"one. {LayoutRules.ChangeRule} If those volumes are deleted: docker node update --label-rm {label} {marked.Id}");
+            return;
         }
+
+        // Only the Separate layout has learners with their own placement labels and volumes.
+        string[] labels = cluster.Spec.IsCombined
+            ? [LabelOf(name, isCombined: false), SwarmRules.PlacementLabel(cluster, FirstLearner)]
+            : [LabelOf(name, isCombined: true)];
+        foreach (var host in hosts.All)
+        {
+            if (labels.FirstOrDefault(host.Labels.ContainsKey) is { } label)
+            {
+                throw Refusal(
+                    $"the host {host.Name} is labelled as holding volumes of '{name}' in the other layout",
+                    $" If you have deleted those volumes, run: docker node update --label-rm {label} {host.Id}");
+            }
+        }
+
+        // Before 0.6.0, a stack that was placed by host names left no label. Only this host's volumes can be listed.
+        var volume = $"{name}_{FirstLearner}";
+        if (cluster.Spec.IsCombined && (await docker.ReadLinesAsync(cancellationToken, "volume", "ls", "--quiet")).Contains(volume))
+        {
+            throw Refusal($"the volume {volume} on this host belongs to the other layout");
+        }
+
+        CommandFailure Refusal(string cause, string hint = "") =>
+            CommandFailure.Rejected($"spec.layout is {layout}, but {cause}. {LayoutRules.ChangeRule}{hint}");
     }
 
+    /// <summary>Labels the first learner's host with the layout, unless the learners' placement labels already show it.</summary>
     public static async Task RecordAsync(
         DockerCli docker, PaxosCluster cluster, StackPlan stack, SwarmHosts hosts, CancellationToken cancellationToken)
     {
-        if (cluster.Spec.IsCombined && !hosts.All.Any(host => host.Labels.ContainsKey(LabelOf(cluster)))
-            && AcceptorVolumes.HostOf(stack.Services[0], hosts) is { } first)
+        var label = LabelOf(cluster.Metadata.Name, cluster.Spec.IsCombined);
+        var needsLabel = cluster.Spec.IsCombined || cluster.Spec.Placement.LearnerNodes.Count > 0;
+        var learner = stack.Services.First(service => service.Roles.Contains(NodeNames.Learner));
+        if (needsLabel && !hosts.All.Any(host => host.Labels.ContainsKey(label)) && AcceptorVolumes.HostOf(learner, hosts) is { } first)
         {
-            await docker.RunAsync(["node", "update", "--label-add", $"{LabelOf(cluster)}=true", first.Id], cancellationToken);
+            await docker.RunAsync(["node", "update", "--label-add", $"{label}=true", first.Id], cancellationToken);
         }
     }
 
-    private static string LabelOf(PaxosCluster cluster) => $"{cluster.Metadata.Name}.combined";
+    private static string LabelOf(string stack, bool isCombined) => isCombined ? $"{stack}.combined" : $"{stack}.separate";
 }

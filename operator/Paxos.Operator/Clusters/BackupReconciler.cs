@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json;
 using Grpc.Core;
 using k8s.Models;
@@ -27,15 +28,28 @@ internal sealed class BackupReconciler(KubernetesClient client, TimeProvider tim
     /// <exception cref="ApiServerException">The server rejects a request.</exception>
     public async Task<bool> ReconcileAsync(PaxosCluster cluster, ObservedState observed, CancellationToken cancellationToken)
     {
-        var hadArchive = cluster.Status.Conditions.Any(condition => condition.Type == ArchiveConditions.Healthy);
-        if ((cluster.Spec.Backup is null && !hadArchive) || cluster.Spec.Paused || cluster.Status.ClusterId is not { } id)
+        if (cluster.Spec.Paused || cluster.Status.ClusterId is not { } id)
         {
             return false;
         }
 
         // The backups come first, so that a CronJob which the server refuses does not stop them.
-        var isBackingUp = cluster.Spec.Backup is not null && await ReconcileBackupsAsync(cluster, observed, id, cancellationToken);
-        await ReconcileCronJobAsync(cluster, id, cancellationToken);
+        var isBackingUp = false;
+        try
+        {
+            isBackingUp = await ReconcileBackupsAsync(cluster, observed, id, cancellationToken);
+        }
+        catch (ApiServerException failure)
+            when (cluster.Spec.Backup is null && failure.Code is HttpStatusCode.NotFound or HttpStatusCode.Forbidden)
+        {
+            // A cluster without an archive needs neither the PaxosBackup CRD nor permissions for it.
+        }
+
+        if (cluster.Spec.Backup is not null || cluster.Status.Conditions.Any(condition => condition.Type == ArchiveConditions.Healthy))
+        {
+            await ReconcileCronJobAsync(cluster, id, cancellationToken);
+        }
+
         return isBackingUp;
     }
 
@@ -45,7 +59,11 @@ internal sealed class BackupReconciler(KubernetesClient client, TimeProvider tim
         var all = await client.ListAsync<BackupResource>(cluster.Metadata.Namespace, null, transform: null, cancellationToken);
         var resources = all.Items.Where(it => it.Read().Spec.Cluster == cluster.Metadata.Name).ToDictionary(it => it.Metadata.Name);
         List<PaxosBackup> present = [.. resources.Values.Select(resource => resource.Read())];
-        var archive = await AskAsync(observed, id, BackupPlanner.FindRequest(present, id), cancellationToken);
+
+        // A missing spec.backup fails a backup only after the usual timeout, because both resources may be applied together.
+        var archive = cluster.Spec.Backup is null
+            ? new ArchiveListing(id, "The cluster has no archive. Set spec.backup in the PaxosCluster.", [], IsWhole: false, WantedSlot: 0)
+            : await QueryArchiveAsync(observed, id, BackupPlanner.FindRequest(present, id), cancellationToken);
         var wanted = BackupPlanner.Plan(cluster.Metadata.Name, present, archive with { ListedAt = time.GetUtcNow() });
         foreach (var backup in wanted)
         {
@@ -62,7 +80,8 @@ internal sealed class BackupReconciler(KubernetesClient client, TimeProvider tim
         return wanted.Any(backup => backup.Status.Phase == PaxosBackupStatus.Running);
     }
 
-    private static async Task<ArchiveListing> AskAsync(ObservedState observed, string id, long? slot, CancellationToken cancellationToken)
+    private static async Task<ArchiveListing> QueryArchiveAsync(
+        ObservedState observed, string id, long? slot, CancellationToken cancellationToken)
     {
         var learner = observed.ActivePods.FirstOrDefault(pod => !string.IsNullOrEmpty(pod.Status?.PodIP)
             && observed.ReportOf(NodeConnection.NodeOf(pod)) is { Ready: true, Learner: not null });
