@@ -20,7 +20,7 @@ metadata:
     helm.sh/chart: paxos-operator-0.6.0
 ---
 # Source: paxos-operator/templates/crd.yaml
-# Made of operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 regenerates it.
+# Generated from operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 regenerates it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -47,7 +47,7 @@ spec:
     - name: Ready
       type: string
       jsonPath: ".status.conditions[?(@.type==\"Ready\")].status"
-      description: "Whether the cluster is as it is wanted."
+      description: "Whether the cluster is ready."
     - name: Leader
       type: string
       jsonPath: ".status.leader.name"
@@ -55,11 +55,11 @@ spec:
     - name: Acceptors
       type: string
       jsonPath: ".status.acceptors.summary"
-      description: "Ready and wanted acceptors."
+      description: "Ready and desired acceptors."
     - name: Learners
       type: string
       jsonPath: ".status.learners.summary"
-      description: "Ready and wanted learners."
+      description: "Ready and desired learners."
     - name: Version
       type: string
       jsonPath: ".status.version.current"
@@ -67,11 +67,11 @@ spec:
     - name: Phase
       type: string
       jsonPath: ".status.phase"
-      description: "For people; conditions are for programs."
+      description: "A summary for people. Programs should read the conditions."
     - name: Age
       type: date
       jsonPath: ".metadata.creationTimestamp"
-      description: "How long it exists."
+      description: "The time since the resource was created."
     - name: Backup
       type: date
       jsonPath: ".status.backup.lastBackup"
@@ -79,17 +79,17 @@ spec:
     - name: Epoch
       type: integer
       jsonPath: ".status.epoch"
-      description: "The epoch of the configuration."
+      description: "The acceptor configuration's epoch, which increases with each membership change."
       priority: 1
     - name: Message
       type: string
       jsonPath: ".status.conditions[?(@.type==\"Ready\")].message"
-      description: "Why it is not ready."
+      description: "Why the cluster is not ready."
       priority: 1
     - name: Service
       type: string
       jsonPath: ".status.service"
-      description: "Whether it serves, as its nodes say."
+      description: "Whether the cluster serves requests, as reported by its nodes."
       priority: 1
     subresources:
       status: {}
@@ -113,7 +113,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: "The cluster that is wanted."
+            description: "The cluster's desired state."
             type: object
             required:
             - version
@@ -121,7 +121,7 @@ spec:
             - acceptors
             properties:
               version:
-                description: "The version of the nodes; the tag of the image. It must be a version such as 0.1.0 or 1.2.0-rc.1, in quotes."
+                description: "The version of the nodes, which is also the image tag. It must be a version such as 0.1.0 or 1.2.0-rc.1, in quotes."
                 type: string
                 pattern: "^[0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z]([-.0-9A-Za-z]*[0-9A-Za-z])?)?$"
                 maxLength: 63
@@ -137,11 +137,11 @@ spec:
                     pattern: "^[a-z0-9]([-._a-z0-9]*[a-z0-9])?(:[0-9]{1,5}/[a-z0-9]([-._a-z0-9]*[a-z0-9])?)?(/[a-z0-9]([-._a-z0-9]*[a-z0-9])?)*$"
                     maxLength: 200
                   digest:
-                    description: "The digest of exactly one image; version must still say which it is. It must be sha256: and 64 hexadecimal digits."
+                    description: "Pins the image to a digest. spec.version must still match the image's version. It must be sha256: and 64 hexadecimal digits."
                     type: string
                     pattern: "^sha256:[0-9a-f]{64}$"
                   pullPolicy:
-                    description: "When a host pulls the image."
+                    description: "The image pull policy."
                     type: string
                     enum:
                     - IfNotPresent
@@ -156,36 +156,36 @@ spec:
                       type: string
                       pattern: "^[A-Za-z0-9]([-._A-Za-z0-9]{0,251}[A-Za-z0-9])?$"
               layout:
-                description: "Separate, the default, runs each role in nodes of its own. Combined runs one, three or five nodes with all four roles, like the members of etcd; spec.acceptors describes them. It cannot be changed later. Combined needs nodes from 0.5.0 on."
+                description: "Separate, the default, runs each role in nodes of its own. Combined runs one, three or five nodes with all four roles, like the members of etcd; spec.acceptors describes them. It cannot be changed later. Combined requires version 0.5.0 or later."
                 type: string
                 enum:
                 - Separate
                 - Combined
               acceptors:
-                description: "The nodes that vote and keep the votes on disk. A majority of them must run. In the layout Combined they have all roles."
+                description: "The nodes that vote and keep the votes on disk. A majority of them must run. In the Combined layout they have all roles."
                 type: object
                 required:
                 - storage
                 properties:
                   replicas:
-                    description: "How many vote. Odd: 3 survive one failure, 5 survive two. With nodes from 0.3.0 on it can change while the cluster serves."
+                    description: "The number of acceptors (voting members). Use an odd number: 3 tolerate one failure, 5 tolerate two. Since version 0.3.0 it can be changed online."
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 9
                     default: 3
                   allowEven:
-                    description: "Takes an even number of acceptors, which survives no more failures than one fewer."
+                    description: "Allows an even number of acceptors, although 4 tolerate no more failures than 3."
                     type: boolean
                     default: false
                   storage:
-                    description: "The disk of each acceptor: its votes, and in the layout Combined the store. A majority must never be lost at once."
+                    description: "Each acceptor's volume, which holds its votes, and in the Combined layout also the store. A majority of these volumes must survive."
                     type: object
                     required:
                     - size
                     properties:
                       size:
-                        description: "The size of each acceptor's disk. It can grow and never shrinks, so there is no default. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                        description: "The size of each acceptor's volume. It can be increased but never decreased, so there is no default. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                         x-kubernetes-int-or-string: true
                         anyOf:
                         - type: integer
@@ -193,11 +193,11 @@ spec:
                         minimum: 0
                         pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                       storageClassName:
-                        description: "The Kubernetes storage class; the cluster's default class where it is not given. It must be the name of a storage class."
+                        description: "The Kubernetes storage class. Defaults to the cluster's default class. It must be the name of a storage class."
                         type: string
                         pattern: "^[A-Za-z0-9]([-._A-Za-z0-9]{0,251}[A-Za-z0-9])?$"
                       maxSize:
-                        description: "The size up to which the operator expands a volume that is filling up. The storage class must allow expansion. Volumes keep their size where it is not given. For nodes from 0.6.0 on. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                        description: "The size up to which the operator expands a volume that is filling up. The storage class must allow expansion. Volumes keep their size if unset. Requires version 0.6.0 or later. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                         x-kubernetes-int-or-string: true
                         anyOf:
                         - type: integer
@@ -205,36 +205,36 @@ spec:
                         minimum: 0
                         pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                       reclaimPolicy:
-                        description: "What becomes of the disks when the resource is deleted. Re-creating the resource finds retained ones again."
+                        description: "What happens to the claims when the resource is deleted. A recreated resource reuses retained claims."
                         type: string
                         enum:
                         - Retain
                         - Delete
                         default: Retain
                   onDataLoss:
-                    description: "What the operator does when an acceptor's disk or host is lost. For nodes from 0.3.0 on. Not used by Swarm."
+                    description: "What the operator does when an acceptor's disk or host is lost. Requires version 0.3.0 or later. Not used by Swarm."
                     type: object
                     properties:
                       policy:
-                        description: "Replace makes a new disk for a lost claim, a quarantined disk or a lost host. Wait only reports the loss."
+                        description: "Replace creates a new volume after a lost claim, a quarantined disk or a lost host. Wait only reports the loss."
                         type: string
                         enum:
                         - Replace
                         - Wait
                         default: Replace
                       nodeLossDelay:
-                        description: "How long an acceptor may be silent, or without a host for its volume, before one on another host takes its place. It must be a time of at least 10s with one unit, such as 20s, 5m or 1h."
+                        description: "How long an acceptor may be unreachable, or unschedulable with its volume, before it is replaced on another host. It must be a duration of at least 10s with one unit, such as 20s, 5m or 1h."
                         type: string
                         pattern: "^([1-9][0-9]{1,4}s|[1-9][0-9]{0,3}[mh])$"
                         maxLength: 6
                         default: "20s"
                     default: {}
                   resources:
-                    description: "Processor and memory of each of these nodes."
+                    description: "CPU and memory for each node of this role."
                     type: object
                     properties:
                       requests:
-                        description: "What is reserved for the node on its host."
+                        description: "The node's resource requests."
                         type: object
                         properties:
                           cpu:
@@ -257,7 +257,7 @@ spec:
                             default: "128Mi"
                         default: {}
                       limits:
-                        description: "The most that the node gets. Without it a node takes what its host has."
+                        description: "The node's resource limits. Without them, a node can use all of its host's resources."
                         type: object
                         properties:
                           cpu:
@@ -269,7 +269,7 @@ spec:
                             minimum: 0
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                           memory:
-                            description: "Memory; a node keeps within it. A learner holds keys and small values, up to about a third of this. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The memory limit, which the node adapts to. A learner can hold keys and small values up to about a third of it. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -279,7 +279,7 @@ spec:
                         default: {}
                     default: {}
                   podTemplate:
-                    description: "What the pods of this role carry besides spec.podTemplate. Where both say something by the same name, this counts."
+                    description: "Additions to this role's pods. They override entries of the same name in spec.podTemplate."
                     type: object
                     properties:
                       nodeSelector:
@@ -326,9 +326,9 @@ spec:
                             tolerationSeconds:
                               type: integer
                               format: int64
-                        description: "Taints of hosts that do not keep the pods away, as in a pod's spec.tolerations."
+                        description: "The pods' tolerations, as in a pod's spec.tolerations."
                       priorityClassName:
-                        description: "The priority class of the pods: which others give way when hosts are full. It must be the name of a priority class."
+                        description: "The pods' PriorityClass. It must be the name of a priority class."
                         type: string
                         pattern: "^[A-Za-z0-9]([-._A-Za-z0-9]{0,251}[A-Za-z0-9])?$"
                       affinity:
@@ -827,7 +827,7 @@ spec:
                                           maxItems: 64
                                           items:
                                             type: string
-                        description: "Which hosts and neighbours the pods want, as in a pod's spec.affinity, besides what spec.placement says."
+                        description: "Affinity rules, as in a pod's spec.affinity. They are added to those from spec.placement."
                       securityContext:
                         type: object
                         properties:
@@ -903,7 +903,7 @@ spec:
                                   type: string
                                 value:
                                   type: string
-                        description: "Users, groups and profiles of the pods, as in a pod's spec.securityContext. What it names takes the place of the operator's."
+                        description: "The pods' security context, as in a pod's spec.securityContext. Fields set here override the operator's defaults."
                       env:
                         type: array
                         maxItems: 64
@@ -963,7 +963,7 @@ spec:
                                       type: string
                                     divisor:
                                       x-kubernetes-int-or-string: true
-                        description: "More variables of the node's container, as in a pod's containers. Those that begin with PAXOS_ are fields of this resource."
+                        description: "Additional environment variables for the node's container. Names starting with PAXOS_ are reserved; use this resource's fields instead."
                       volumes:
                         type: array
                         maxItems: 64
@@ -1238,7 +1238,7 @@ spec:
                                 defaultMode:
                                   type: integer
                                   format: int64
-                        description: "More volumes of the pods, as in a pod's spec.volumes."
+                        description: "Additional volumes for the pods, as in a pod's spec.volumes."
                       volumeMounts:
                         type: array
                         maxItems: 64
@@ -1264,25 +1264,25 @@ spec:
                               - None
                               - HostToContainer
                               - Bidirectional
-                        description: "Where the node's container has those volumes, as in a pod's containers."
+                        description: "Additional volume mounts for the node's container."
                     default: {}
               proposers:
-                description: "The nodes that order the commands; one of them leads, the others stand by."
+                description: "The nodes that order writes. One is the leader, and the others are standbys."
                 type: object
                 properties:
                   replicas:
-                    description: "How many there are. One leads; each further one survives the loss of a leader."
+                    description: "The number of proposers. One is the leader, and the others take over if it fails."
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 9
                     default: 2
                   resources:
-                    description: "Processor and memory of each of these nodes."
+                    description: "CPU and memory for each node of this role."
                     type: object
                     properties:
                       requests:
-                        description: "What is reserved for the node on its host."
+                        description: "The node's resource requests."
                         type: object
                         properties:
                           cpu:
@@ -1305,7 +1305,7 @@ spec:
                             default: "128Mi"
                         default: {}
                       limits:
-                        description: "The most that the node gets. Without it a node takes what its host has."
+                        description: "The node's resource limits. Without them, a node can use all of its host's resources."
                         type: object
                         properties:
                           cpu:
@@ -1317,7 +1317,7 @@ spec:
                             minimum: 0
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                           memory:
-                            description: "Memory; a node keeps within it. A learner holds keys and small values, up to about a third of this. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The memory limit, which the node adapts to. A learner can hold keys and small values up to about a third of it. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -1327,7 +1327,7 @@ spec:
                         default: {}
                     default: {}
                   podTemplate:
-                    description: "What the pods of this role carry besides spec.podTemplate. Where both say something by the same name, this counts."
+                    description: "Additions to this role's pods. They override entries of the same name in spec.podTemplate."
                     type: object
                     properties:
                       nodeSelector:
@@ -1374,9 +1374,9 @@ spec:
                             tolerationSeconds:
                               type: integer
                               format: int64
-                        description: "Taints of hosts that do not keep the pods away, as in a pod's spec.tolerations."
+                        description: "The pods' tolerations, as in a pod's spec.tolerations."
                       priorityClassName:
-                        description: "The priority class of the pods: which others give way when hosts are full. It must be the name of a priority class."
+                        description: "The pods' PriorityClass. It must be the name of a priority class."
                         type: string
                         pattern: "^[A-Za-z0-9]([-._A-Za-z0-9]{0,251}[A-Za-z0-9])?$"
                       affinity:
@@ -1875,7 +1875,7 @@ spec:
                                           maxItems: 64
                                           items:
                                             type: string
-                        description: "Which hosts and neighbours the pods want, as in a pod's spec.affinity, besides what spec.placement says."
+                        description: "Affinity rules, as in a pod's spec.affinity. They are added to those from spec.placement."
                       securityContext:
                         type: object
                         properties:
@@ -1951,7 +1951,7 @@ spec:
                                   type: string
                                 value:
                                   type: string
-                        description: "Users, groups and profiles of the pods, as in a pod's spec.securityContext. What it names takes the place of the operator's."
+                        description: "The pods' security context, as in a pod's spec.securityContext. Fields set here override the operator's defaults."
                       env:
                         type: array
                         maxItems: 64
@@ -2011,7 +2011,7 @@ spec:
                                       type: string
                                     divisor:
                                       x-kubernetes-int-or-string: true
-                        description: "More variables of the node's container, as in a pod's containers. Those that begin with PAXOS_ are fields of this resource."
+                        description: "Additional environment variables for the node's container. Names starting with PAXOS_ are reserved; use this resource's fields instead."
                       volumes:
                         type: array
                         maxItems: 64
@@ -2286,7 +2286,7 @@ spec:
                                 defaultMode:
                                   type: integer
                                   format: int64
-                        description: "More volumes of the pods, as in a pod's spec.volumes."
+                        description: "Additional volumes for the pods, as in a pod's spec.volumes."
                       volumeMounts:
                         type: array
                         maxItems: 64
@@ -2312,26 +2312,26 @@ spec:
                               - None
                               - HostToContainer
                               - Bidirectional
-                        description: "Where the node's container has those volumes, as in a pod's containers."
+                        description: "Additional volume mounts for the node's container."
                     default: {}
                 default: {}
               learners:
-                description: "The nodes that apply what is chosen and serve reads."
+                description: "The nodes that apply committed writes to the store and serve reads."
                 type: object
                 properties:
                   replicas:
-                    description: "How many there are. More learners serve more reads; the leader sends each of them everything."
+                    description: "The number of learners. More learners serve more reads, but the leader sends every write to each of them."
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 32
                     default: 2
                   storage:
-                    description: "The disk of each learner: its log and its snapshots. A lost one is filled again by the other learners."
+                    description: "Each learner's volume, which holds its log and snapshots. A lost volume is rebuilt from the other learners."
                     type: object
                     properties:
                       size:
-                        description: "The size of each learner's disk: two snapshots of the store, and the log after them. It can grow and never shrinks. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                        description: "The size of each learner's volume, which must hold two snapshots of the store and the log after them. It can be increased but never decreased. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                         x-kubernetes-int-or-string: true
                         anyOf:
                         - type: integer
@@ -2340,11 +2340,11 @@ spec:
                         pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                         default: "10Gi"
                       storageClassName:
-                        description: "The Kubernetes storage class; the cluster's default class where it is not given. It must be the name of a storage class."
+                        description: "The Kubernetes storage class. Defaults to the cluster's default class. It must be the name of a storage class."
                         type: string
                         pattern: "^[A-Za-z0-9]([-._A-Za-z0-9]{0,251}[A-Za-z0-9])?$"
                       maxSize:
-                        description: "The size up to which the operator expands a volume that is filling up. The storage class must allow expansion. Volumes keep their size where it is not given. For nodes from 0.6.0 on. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                        description: "The size up to which the operator expands a volume that is filling up. The storage class must allow expansion. Volumes keep their size if unset. Requires version 0.6.0 or later. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                         x-kubernetes-int-or-string: true
                         anyOf:
                         - type: integer
@@ -2352,7 +2352,7 @@ spec:
                         minimum: 0
                         pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                       reclaimPolicy:
-                        description: "What becomes of the disks when the resource is deleted. Re-creating the resource finds retained ones again."
+                        description: "What happens to the claims when the resource is deleted. A recreated resource reuses retained claims."
                         type: string
                         enum:
                         - Retain
@@ -2360,26 +2360,26 @@ spec:
                         default: Retain
                     default: {}
                   serviceAccount:
-                    description: "The service account of the learners and of the Job that verifies, by which a cloud lets them reach the archive."
+                    description: "The ServiceAccount of the learners and the verification Job, for access to the archive through a cloud identity."
                     type: object
                     properties:
                       name:
-                        description: "An account that exists. Without it the operator makes one, CLUSTER-learner. It must be a name of lower-case letters, digits, hyphens and dots."
+                        description: "An existing ServiceAccount. If unset, the operator creates CLUSTER-learner. It must be a name of lower-case letters, digits, hyphens and dots."
                         type: string
                         pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                         maxLength: 253
                       annotations:
-                        description: "Annotations of the account that the operator makes, such as eks.amazonaws.com/role-arn."
+                        description: "Annotations of the ServiceAccount that the operator creates, such as eks.amazonaws.com/role-arn."
                         type: object
                         maxProperties: 32
                         additionalProperties:
                           type: string
                   resources:
-                    description: "Processor and memory of each of these nodes."
+                    description: "CPU and memory for each node of this role."
                     type: object
                     properties:
                       requests:
-                        description: "What is reserved for the node on its host."
+                        description: "The node's resource requests."
                         type: object
                         properties:
                           cpu:
@@ -2402,7 +2402,7 @@ spec:
                             default: "128Mi"
                         default: {}
                       limits:
-                        description: "The most that the node gets. Without it a node takes what its host has."
+                        description: "The node's resource limits. Without them, a node can use all of its host's resources."
                         type: object
                         properties:
                           cpu:
@@ -2414,7 +2414,7 @@ spec:
                             minimum: 0
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                           memory:
-                            description: "Memory; a node keeps within it. A learner holds keys and small values, up to about a third of this. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The memory limit, which the node adapts to. A learner can hold keys and small values up to about a third of it. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -2424,7 +2424,7 @@ spec:
                         default: {}
                     default: {}
                   podTemplate:
-                    description: "What the pods of this role carry besides spec.podTemplate. Where both say something by the same name, this counts."
+                    description: "Additions to this role's pods. They override entries of the same name in spec.podTemplate."
                     type: object
                     properties:
                       nodeSelector:
@@ -2471,9 +2471,9 @@ spec:
                             tolerationSeconds:
                               type: integer
                               format: int64
-                        description: "Taints of hosts that do not keep the pods away, as in a pod's spec.tolerations."
+                        description: "The pods' tolerations, as in a pod's spec.tolerations."
                       priorityClassName:
-                        description: "The priority class of the pods: which others give way when hosts are full. It must be the name of a priority class."
+                        description: "The pods' PriorityClass. It must be the name of a priority class."
                         type: string
                         pattern: "^[A-Za-z0-9]([-._A-Za-z0-9]{0,251}[A-Za-z0-9])?$"
                       affinity:
@@ -2972,7 +2972,7 @@ spec:
                                           maxItems: 64
                                           items:
                                             type: string
-                        description: "Which hosts and neighbours the pods want, as in a pod's spec.affinity, besides what spec.placement says."
+                        description: "Affinity rules, as in a pod's spec.affinity. They are added to those from spec.placement."
                       securityContext:
                         type: object
                         properties:
@@ -3048,7 +3048,7 @@ spec:
                                   type: string
                                 value:
                                   type: string
-                        description: "Users, groups and profiles of the pods, as in a pod's spec.securityContext. What it names takes the place of the operator's."
+                        description: "The pods' security context, as in a pod's spec.securityContext. Fields set here override the operator's defaults."
                       env:
                         type: array
                         maxItems: 64
@@ -3108,7 +3108,7 @@ spec:
                                       type: string
                                     divisor:
                                       x-kubernetes-int-or-string: true
-                        description: "More variables of the node's container, as in a pod's containers. Those that begin with PAXOS_ are fields of this resource."
+                        description: "Additional environment variables for the node's container. Names starting with PAXOS_ are reserved; use this resource's fields instead."
                       volumes:
                         type: array
                         maxItems: 64
@@ -3383,7 +3383,7 @@ spec:
                                 defaultMode:
                                   type: integer
                                   format: int64
-                        description: "More volumes of the pods, as in a pod's spec.volumes."
+                        description: "Additional volumes for the pods, as in a pod's spec.volumes."
                       volumeMounts:
                         type: array
                         maxItems: 64
@@ -3409,7 +3409,7 @@ spec:
                               - None
                               - HostToContainer
                               - Bidirectional
-                        description: "Where the node's container has those volumes, as in a pod's containers."
+                        description: "Additional volume mounts for the node's container."
                     default: {}
                 default: {}
               clients:
@@ -3417,7 +3417,7 @@ spec:
                 type: object
                 properties:
                   replicas:
-                    description: "How many there are. Each takes thousands of connections."
+                    description: "The number of client nodes. Each handles thousands of connections."
                     type: integer
                     format: int32
                     minimum: 1
@@ -3431,7 +3431,7 @@ spec:
                     maximum: 300
                     default: 5
                   service:
-                    description: "The Kubernetes service in front of the client nodes. In Swarm publish says how applications come in."
+                    description: "The Kubernetes Service in front of the client nodes. On Swarm, use spec.publish instead."
                     type: object
                     properties:
                       type:
@@ -3443,17 +3443,17 @@ spec:
                         - LoadBalancer
                         default: ClusterIP
                       annotations:
-                        description: "Annotations of the service, such as a cloud's load balancer reads."
+                        description: "Annotations of the Service, for example to configure a cloud load balancer."
                         type: object
                         maxProperties: 64
                         additionalProperties:
                           type: string
                       loadBalancerClass:
-                        description: "Which of several makers of load balancers makes this one. Only with the type LoadBalancer; it cannot be changed later. It must be a load balancer class, such as service.k8s.aws/nlb."
+                        description: "The Service's loadBalancerClass. Only for type LoadBalancer; it cannot be changed later. It must be a load balancer class, such as service.k8s.aws/nlb."
                         type: string
                         pattern: "^([a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-._A-Za-z0-9]{0,61}[A-Za-z0-9])?$"
                       loadBalancerSourceRanges:
-                        description: "The only networks from which the load balancer takes connections; all where it is not given. Only with the type LoadBalancer. It must be a network such as 10.0.0.0/8 or fd00::/8."
+                        description: "The CIDR ranges that may connect to the load balancer; all if unset. Only for type LoadBalancer. It must be a network such as 10.0.0.0/8 or fd00::/8."
                         type: array
                         maxItems: 64
                         items:
@@ -3461,18 +3461,25 @@ spec:
                           pattern: "^[0-9a-fA-F.:]+/[0-9]{1,3}$"
                           maxLength: 43
                       externalTrafficPolicy:
-                        description: "Where a host sends connections from outside: Cluster takes any client node; Local takes one on that host only, and keeps the application's address. Not with the type ClusterIP."
+                        description: "The Service's externalTrafficPolicy: Cluster routes to any client node; Local routes only within the host and preserves the source IP. Not for type ClusterIP."
                         type: string
                         enum:
                         - Cluster
                         - Local
+                      trafficDistribution:
+                        description: "The Service's trafficDistribution, which routes connections to nearby client nodes. PreferClose (the same zone) requires Kubernetes 1.31 or later, and the other values 1.34."
+                        type: string
+                        enum:
+                        - PreferClose
+                        - PreferSameZone
+                        - PreferSameNode
                     default: {}
                   resources:
-                    description: "Processor and memory of each of these nodes."
+                    description: "CPU and memory for each node of this role."
                     type: object
                     properties:
                       requests:
-                        description: "What is reserved for the node on its host."
+                        description: "The node's resource requests."
                         type: object
                         properties:
                           cpu:
@@ -3495,7 +3502,7 @@ spec:
                             default: "128Mi"
                         default: {}
                       limits:
-                        description: "The most that the node gets. Without it a node takes what its host has."
+                        description: "The node's resource limits. Without them, a node can use all of its host's resources."
                         type: object
                         properties:
                           cpu:
@@ -3507,7 +3514,7 @@ spec:
                             minimum: 0
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                           memory:
-                            description: "Memory; a node keeps within it. A learner holds keys and small values, up to about a third of this. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The memory limit, which the node adapts to. A learner can hold keys and small values up to about a third of it. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -3517,7 +3524,7 @@ spec:
                         default: {}
                     default: {}
                   podTemplate:
-                    description: "What the pods of this role carry besides spec.podTemplate. Where both say something by the same name, this counts."
+                    description: "Additions to this role's pods. They override entries of the same name in spec.podTemplate."
                     type: object
                     properties:
                       nodeSelector:
@@ -3564,9 +3571,9 @@ spec:
                             tolerationSeconds:
                               type: integer
                               format: int64
-                        description: "Taints of hosts that do not keep the pods away, as in a pod's spec.tolerations."
+                        description: "The pods' tolerations, as in a pod's spec.tolerations."
                       priorityClassName:
-                        description: "The priority class of the pods: which others give way when hosts are full. It must be the name of a priority class."
+                        description: "The pods' PriorityClass. It must be the name of a priority class."
                         type: string
                         pattern: "^[A-Za-z0-9]([-._A-Za-z0-9]{0,251}[A-Za-z0-9])?$"
                       affinity:
@@ -4065,7 +4072,7 @@ spec:
                                           maxItems: 64
                                           items:
                                             type: string
-                        description: "Which hosts and neighbours the pods want, as in a pod's spec.affinity, besides what spec.placement says."
+                        description: "Affinity rules, as in a pod's spec.affinity. They are added to those from spec.placement."
                       securityContext:
                         type: object
                         properties:
@@ -4141,7 +4148,7 @@ spec:
                                   type: string
                                 value:
                                   type: string
-                        description: "Users, groups and profiles of the pods, as in a pod's spec.securityContext. What it names takes the place of the operator's."
+                        description: "The pods' security context, as in a pod's spec.securityContext. Fields set here override the operator's defaults."
                       env:
                         type: array
                         maxItems: 64
@@ -4201,7 +4208,7 @@ spec:
                                       type: string
                                     divisor:
                                       x-kubernetes-int-or-string: true
-                        description: "More variables of the node's container, as in a pod's containers. Those that begin with PAXOS_ are fields of this resource."
+                        description: "Additional environment variables for the node's container. Names starting with PAXOS_ are reserved; use this resource's fields instead."
                       volumes:
                         type: array
                         maxItems: 64
@@ -4476,7 +4483,7 @@ spec:
                                 defaultMode:
                                   type: integer
                                   format: int64
-                        description: "More volumes of the pods, as in a pod's spec.volumes."
+                        description: "Additional volumes for the pods, as in a pod's spec.volumes."
                       volumeMounts:
                         type: array
                         maxItems: 64
@@ -4502,11 +4509,11 @@ spec:
                               - None
                               - HostToContainer
                               - Bidirectional
-                        description: "Where the node's container has those volumes, as in a pod's containers."
+                        description: "Additional volume mounts for the node's container."
                     default: {}
                 default: {}
               tls:
-                description: "Encryption on all ports, and certificates by which nodes prove who they are. For nodes from 0.4.0 on."
+                description: "TLS on all ports, with mutual TLS between nodes. Requires version 0.4.0 or later."
                 type: object
                 properties:
                   source:
@@ -4519,7 +4526,7 @@ spec:
                     - Secrets
                     default: None
                   clients:
-                    description: "Whether applications must use TLS. Optional also takes plaintext on the same port, while applications change."
+                    description: "Whether applications must use TLS. Optional also accepts plaintext on the same port, while applications migrate."
                     type: string
                     enum:
                     - Required
@@ -4550,11 +4557,11 @@ spec:
                     type: string
                     pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                   serverSecret:
-                    description: "A Secret with tls.crt and tls.key for the client and web ports, of a public CA for instance. With any source. It must be a name of lower-case letters, digits, hyphens and dots."
+                    description: "A Secret with tls.crt and tls.key for the client and web ports, for example from a public CA. Works with any source. It must be a name of lower-case letters, digits, hyphens and dots."
                     type: string
                     pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                   serverNames:
-                    description: "Further names and addresses under which applications reach the cluster, for the certificate of the client port. It must be a DNS name or an IP address in lower case and without a port, such as orders.example.com."
+                    description: "Additional DNS names and IP addresses (SANs) for the client port's certificate. It must be a DNS name or an IP address in lower case and without a port, such as orders.example.com."
                     type: array
                     maxItems: 32
                     items:
@@ -4562,32 +4569,32 @@ spec:
                       pattern: "^((\\*\\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?|[0-9a-f]*:[0-9a-f:.]+)$"
                       maxLength: 253
                   validityDays:
-                    description: "How long a new certificate is valid. Where it is not given, 90 in Kubernetes and 365 in Swarm. In days."
+                    description: "How long a new certificate is valid. Defaults to 90 days on Kubernetes and 365 on Swarm. In days."
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 365
                 default: {}
               auth:
-                description: "Users and their rights. For nodes from 0.4.0 on."
+                description: "Authentication, users and roles. Requires version 0.4.0 or later."
                 type: object
                 properties:
                   enabled:
-                    description: "Whether every call needs a user with the right to it. Needs spec.tls."
+                    description: "Enables authentication and role-based access control. Requires spec.tls."
                     type: boolean
                     default: false
                   anonymousMemberList:
-                    description: "Whether etcd's member list needs no login, for clients such as Patroni up to 4.1.0. Nodes from 0.5.0 on."
+                    description: "Allows etcd's MemberList call without authentication, for clients such as Patroni up to 4.1.0. Requires version 0.5.0 or later."
                     type: boolean
                   roles:
-                    description: "Roles that are kept as they are listed here. Other roles are left alone."
+                    description: "Roles to create and keep in sync with this list. Other roles are not changed."
                     type: array
                     maxItems: 64
                     x-kubernetes-list-type: map
                     x-kubernetes-list-map-keys:
                     - name
                     items:
-                      description: "One of them."
+                      description: "An item of the list."
                       type: object
                       required:
                       - name
@@ -4597,41 +4604,41 @@ spec:
                           type: string
                           pattern: "^[A-Za-z0-9][-._@:A-Za-z0-9]{0,63}$"
                         permissions:
-                          description: "All that the role may do."
+                          description: "The complete list of the role's permissions."
                           type: array
                           maxItems: 64
                           items:
-                            description: "One of them."
+                            description: "An item of the list."
                             type: object
                             required:
                             - access
                             properties:
                               access:
-                                description: "What may be done with the keys."
+                                description: "The type of access to the keys."
                                 type: string
                                 enum:
                                 - Read
                                 - Write
                                 - ReadWrite
                               prefix:
-                                description: "All keys that begin with this; every key if it is empty. Either this or key. It must be a text of one line."
+                                description: "A key prefix; the empty prefix matches every key. Set either prefix or key. It must be a single-line string."
                                 type: string
                                 pattern: "^.*$"
                                 maxLength: 1024
                               key:
-                                description: "A single key. Either this or prefix. It must be a text of one line, not empty."
+                                description: "A single key. Set either prefix or key. It must be a non-empty single-line string."
                                 type: string
                                 pattern: "^.+$"
                                 maxLength: 1024
                   users:
-                    description: "Users that are kept as they are listed here; other users are left alone. In Kubernetes the Secret CLUSTER-user-NAME has all that an application needs to connect as the user."
+                    description: "Users to create and keep in sync with this list. Other users are not changed. On Kubernetes, the Secret CLUSTER-user-NAME contains everything that an application needs to connect as the user."
                     type: array
                     maxItems: 64
                     x-kubernetes-list-type: map
                     x-kubernetes-list-map-keys:
                     - name
                     items:
-                      description: "One of them."
+                      description: "An item of the list."
                       type: object
                       required:
                       - name
@@ -4641,14 +4648,14 @@ spec:
                           type: string
                           pattern: "^[A-Za-z0-9][-._@:A-Za-z0-9]{0,63}$"
                         roles:
-                          description: "All roles of the user: listed ones, or root. It must be a name of 1 to 64 letters, digits, '-', '.', '_', '@' and ':'."
+                          description: "The complete list of the user's roles: root, or names from spec.auth.roles. It must be a name of 1 to 64 letters, digits, '-', '.', '_', '@' and ':'."
                           type: array
                           maxItems: 32
                           items:
                             type: string
                             pattern: "^[A-Za-z0-9][-._@:A-Za-z0-9]{0,63}$"
                         passwordSecret:
-                          description: "Where the user's password is; a change is applied. Without this and without certificate, a password is generated."
+                          description: "The Secret with the user's password. Changes to it are applied. If neither this nor certificate is set, a password is generated."
                           type: object
                           required:
                           - name
@@ -4658,7 +4665,7 @@ spec:
                               type: string
                               pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                             key:
-                              description: "The key in it. It must be a key of letters, digits, '-', '.' and '_'."
+                              description: "The key within the Secret. It must be a key of letters, digits, '-', '.' and '_'."
                               type: string
                               pattern: "^[-._A-Za-z0-9]{1,253}$"
                               default: password
@@ -4667,33 +4674,33 @@ spec:
                           type: boolean
                           default: false
                         ensure:
-                          description: "Absent deletes the user and its Secret; removing the entry alone would leave both. Present where it is not given."
+                          description: "Absent deletes the user and its Secret; only removing the entry keeps both. Defaults to Present."
                           type: string
                           enum:
                           - Present
                           - Absent
                 default: {}
               quotas:
-                description: "Limits for prefixes, so that one application cannot fill the store. Quotas that were set by hand are left alone. For nodes from 0.5.0 on."
+                description: "Size limits for key prefixes, so that one application cannot fill the store. Quotas that were set manually are not changed. Requires version 0.5.0 or later."
                 type: array
                 maxItems: 256
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - prefix
                 items:
-                  description: "One of them."
+                  description: "An item of the list."
                   type: object
                   required:
                   - prefix
                   - size
                   properties:
                     prefix:
-                      description: "The keys that begin with this. It must be a text of one line, not empty."
+                      description: "The key prefix that the quota applies to. It must be a non-empty single-line string."
                       type: string
                       pattern: "^.+$"
                       maxLength: 256
                     size:
-                      description: "What they may take. Each key counts with its value and 240 bytes. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                      description: "The maximum total size of the keys under the prefix. Each key counts with its value and 240 bytes of overhead. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                       x-kubernetes-int-or-string: true
                       anyOf:
                       - type: integer
@@ -4701,17 +4708,17 @@ spec:
                       minimum: 0
                       pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
               backup:
-                description: "The archive, to which the learners upload backups and the log all the time. For nodes from 0.5.0 on."
+                description: "Continuous archiving of base backups and the log, for point-in-time recovery. Requires version 0.5.0 or later."
                 type: object
                 required:
                 - destination
                 properties:
                   destination:
-                    description: "Where the archive is. Several clusters may share one."
+                    description: "The location of the backup archive. Several clusters may share one."
                     type: object
                     properties:
                       s3:
-                        description: "A bucket of S3, or of a store that speaks its protocol. Either this or volume."
+                        description: "A bucket in S3 or an S3-compatible store. Set either s3 or volume."
                         type: object
                         required:
                         - bucket
@@ -4721,33 +4728,33 @@ spec:
                             type: string
                             pattern: "^[a-z0-9][-._a-z0-9]{1,62}$"
                           prefix:
-                            description: "The beginning of all names in it. It must be letters, digits, '-', '.', '_', '/'."
+                            description: "The prefix of all object names in the bucket. It must be letters, digits, '-', '.', '_', '/'."
                             type: string
                             pattern: "^[-._/A-Za-z0-9]{0,200}$"
                           endpoint:
-                            description: "The server; Amazon S3 where it is not given. It must be a URL such as https://s3.example.com:9000."
+                            description: "The S3 endpoint. Defaults to Amazon S3. It must be a URL such as https://s3.example.com:9000."
                             type: string
                             pattern: "^(https?://[-.:A-Za-z0-9\\[\\]]{1,260}/?)?$"
                           region:
-                            description: "The region; us-east-1 where it is not given. It must be a region such as eu-west-1."
+                            description: "The region. Defaults to us-east-1. It must be a region such as eu-west-1."
                             type: string
                             pattern: "^[-A-Za-z0-9]{0,64}$"
                           credentialsSecret:
-                            description: "A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; in Swarm as lines NAME=VALUE. Without one the pod's identity counts. It must be a name of lower-case letters, digits, hyphens and dots."
+                            description: "A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; in Swarm as lines NAME=VALUE. Without one the pod's cloud identity is used. It must be a name of lower-case letters, digits, hyphens and dots."
                             type: string
                             pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                           caSecret:
-                            description: "A Secret with the server's private CA as PEM; in Kubernetes under the name ca.crt. For nodes from 0.6.0 on. It must be a name of lower-case letters, digits, hyphens and dots."
+                            description: "A Secret with the server's private CA as PEM; in Kubernetes in the entry ca.crt. Requires version 0.6.0 or later. It must be a name of lower-case letters, digits, hyphens and dots."
                             type: string
                             pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                           addressing:
-                            description: "Where a request names the bucket: Virtual in the host's name. Path where only an endpoint is given. For nodes from 0.6.0 on."
+                            description: "The S3 addressing style: Virtual puts the bucket in the host name, Path in the path. Defaults to Path if endpoint is set. Requires version 0.6.0 or later."
                             type: string
                             enum:
                             - Path
                             - Virtual
                       volume:
-                        description: "A claim that all learners can mount at once, in Kubernetes. Either this or s3."
+                        description: "A PersistentVolumeClaim that all learners can mount at once. Kubernetes only. Set either s3 or volume."
                         type: object
                         required:
                         - claimName
@@ -4757,46 +4764,46 @@ spec:
                             type: string
                             pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                   keep:
-                    description: "How far back a restore reaches; the two newest backups always stay. It must be whole days or hours, such as 14d or 36h."
+                    description: "The retention period for point-in-time recovery. The two newest backups are always kept. It must be whole days or hours, such as 14d or 36h."
                     type: string
                     pattern: "^[1-9][0-9]{0,3}[dh]$"
                     maxLength: 5
                     default: "14d"
                   intervalSeconds:
-                    description: "How often the log is uploaded; so much is lost when every disk is. In seconds."
+                    description: "How often the log is uploaded. This is the RPO: the span of writes that is lost if all disks are lost. In seconds."
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 3600
                     default: 10
                   encryptionSecret:
-                    description: "A Secret with the keys that encrypt the archive, one on each line; in Kubernetes under the name keys. Keep a copy elsewhere. It must be a name of lower-case letters, digits, hyphens and dots."
+                    description: "A Secret with the archive's encryption keys, one per line; on Kubernetes in the entry named keys. Keep a copy elsewhere. It must be a name of lower-case letters, digits, hyphens and dots."
                     type: string
                     pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                   verifySchedule:
-                    description: "When a Job verifies the archive, in Kubernetes. It must be never, or a CronJob's schedule such as @daily or 0 3 * * 0 (minute 0-59, hour 0-23, day, month, weekday 0-6)."
+                    description: "The schedule of the CronJob that verifies the archive. Kubernetes only. It must be never, or a CronJob's schedule such as @daily or 0 3 * * 0 (minute 0-59, hour 0-23, day, month, weekday 0-6)."
                     type: string
                     pattern: "^(never|@(hourly|daily|weekly|monthly)|(([*]|[0-5]?[0-9](-[0-5]?[0-9])?)(/[1-9][0-9]*)?,)*([*]|[0-5]?[0-9](-[0-5]?[0-9])?)(/[1-9][0-9]*)? (([*]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/[1-9][0-9]*)?,)*([*]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/[1-9][0-9]*)? (([*]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/[1-9][0-9]*)?,)*([*]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/[1-9][0-9]*)? (([*]|(0?[1-9]|1[0-2]|[A-Za-z]{3})(-(0?[1-9]|1[0-2]|[A-Za-z]{3}))?)(/[1-9][0-9]*)?,)*([*]|(0?[1-9]|1[0-2]|[A-Za-z]{3})(-(0?[1-9]|1[0-2]|[A-Za-z]{3}))?)(/[1-9][0-9]*)? (([*]|(0?[0-6]|[A-Za-z]{3})(-(0?[0-6]|[A-Za-z]{3}))?)(/[1-9][0-9]*)?,)*(([*]|(0?[0-6]|[A-Za-z]{3})(-(0?[0-6]|[A-Za-z]{3}))?)(/[1-9][0-9]*)?|7))$"
                     maxLength: 100
                     default: "@weekly"
               bootstrap:
-                description: "Restores a new cluster from an archive. A store that has data ignores it. For nodes from 0.5.0 on."
+                description: "Restores a new cluster from an archive. Ignored if the store already has data. Requires version 0.5.0 or later."
                 type: object
                 required:
                 - fromBackup
                 properties:
                   fromBackup:
-                    description: "The archive, and the state in it. The newest one unless at, revision or name is given."
+                    description: "The archive to restore from, and the recovery target. Restores the latest state unless at, revision or name is set."
                     type: object
                     required:
                     - destination
                     properties:
                       destination:
-                        description: "Where the archive is."
+                        description: "The location of the archive."
                         type: object
                         properties:
                           s3:
-                            description: "A bucket of S3, or of a store that speaks its protocol. Either this or volume."
+                            description: "A bucket in S3 or an S3-compatible store. Set either s3 or volume."
                             type: object
                             required:
                             - bucket
@@ -4806,33 +4813,33 @@ spec:
                                 type: string
                                 pattern: "^[a-z0-9][-._a-z0-9]{1,62}$"
                               prefix:
-                                description: "The beginning of all names in it. It must be letters, digits, '-', '.', '_', '/'."
+                                description: "The prefix of all object names in the bucket. It must be letters, digits, '-', '.', '_', '/'."
                                 type: string
                                 pattern: "^[-._/A-Za-z0-9]{0,200}$"
                               endpoint:
-                                description: "The server; Amazon S3 where it is not given. It must be a URL such as https://s3.example.com:9000."
+                                description: "The S3 endpoint. Defaults to Amazon S3. It must be a URL such as https://s3.example.com:9000."
                                 type: string
                                 pattern: "^(https?://[-.:A-Za-z0-9\\[\\]]{1,260}/?)?$"
                               region:
-                                description: "The region; us-east-1 where it is not given. It must be a region such as eu-west-1."
+                                description: "The region. Defaults to us-east-1. It must be a region such as eu-west-1."
                                 type: string
                                 pattern: "^[-A-Za-z0-9]{0,64}$"
                               credentialsSecret:
-                                description: "A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; in Swarm as lines NAME=VALUE. Without one the pod's identity counts. It must be a name of lower-case letters, digits, hyphens and dots."
+                                description: "A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; in Swarm as lines NAME=VALUE. Without one the pod's cloud identity is used. It must be a name of lower-case letters, digits, hyphens and dots."
                                 type: string
                                 pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                               caSecret:
-                                description: "A Secret with the server's private CA as PEM; in Kubernetes under the name ca.crt. For nodes from 0.6.0 on. It must be a name of lower-case letters, digits, hyphens and dots."
+                                description: "A Secret with the server's private CA as PEM; in Kubernetes in the entry ca.crt. Requires version 0.6.0 or later. It must be a name of lower-case letters, digits, hyphens and dots."
                                 type: string
                                 pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                               addressing:
-                                description: "Where a request names the bucket: Virtual in the host's name. Path where only an endpoint is given. For nodes from 0.6.0 on."
+                                description: "The S3 addressing style: Virtual puts the bucket in the host name, Path in the path. Defaults to Path if endpoint is set. Requires version 0.6.0 or later."
                                 type: string
                                 enum:
                                 - Path
                                 - Virtual
                           volume:
-                            description: "A claim that all learners can mount at once, in Kubernetes. Either this or s3."
+                            description: "A PersistentVolumeClaim that all learners can mount at once. Kubernetes only. Set either s3 or volume."
                             type: object
                             required:
                             - claimName
@@ -4842,18 +4849,18 @@ spec:
                                 type: string
                                 pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                       encryptionSecret:
-                        description: "The Secret with its keys. It must be a name of lower-case letters, digits, hyphens and dots."
+                        description: "The Secret with the archive's encryption keys. It must be a name of lower-case letters, digits, hyphens and dots."
                         type: string
                         pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                       allowEmpty:
-                        description: "Whether the cluster starts with an empty store if the archive is empty and no state of it is named. So one manifest serves the first day and a disaster. For nodes from 0.6.0 on."
+                        description: "Starts with an empty store if the archive is empty and no recovery target is set, so that one manifest works for both the first deployment and disaster recovery. Requires version 0.6.0 or later."
                         type: boolean
                       clusterId:
-                        description: "Whose state, where the archive has several clusters. It must be 16 hexadecimal digits, in quotes."
+                        description: "The ID of the cluster to restore, if the archive contains several. It must be 16 hexadecimal digits, in quotes."
                         type: string
                         pattern: "^([0-9a-f]{16})?$"
                       timeline:
-                        description: "Which history of that cluster, where it has several. For nodes from 0.6.0 on. It must be 8 hexadecimal digits, in quotes."
+                        description: "The timeline to restore, if that cluster has several. Requires version 0.6.0 or later. It must be 8 hexadecimal digits, in quotes."
                         type: string
                         pattern: "^[0-9a-f]{8}$"
                       at:
@@ -4867,130 +4874,130 @@ spec:
                         pattern: "^[1-9][0-9]{0,17}$"
                         maxLength: 18
                       name:
-                        description: "A backup, as the column BACKUP of kubectl get paxosbackups has it. It must be a backup's name, such as 20261218-060000-90000."
+                        description: "The backup to restore, as shown in the BACKUP column of kubectl get paxosbackups. It must be a backup's name, such as 20261218-060000-90000."
                         type: string
                         pattern: "^[0-9]{8}-[0-9]{6}-[0-9]{1,20}$"
                         maxLength: 36
               consensus:
-                description: "Timings and sizes of agreement: the node's own settings."
+                description: "Node settings for consensus and storage."
                 type: object
                 properties:
                   heartbeatMilliseconds:
-                    description: "How often a leader shows that it lives; lower notices its end sooner and costs more messages. In milliseconds."
+                    description: "The leader's heartbeat interval. Lower values detect a failed leader sooner but send more messages. In milliseconds."
                     type: integer
                     format: int32
                     minimum: 10
                     maximum: 1000
                     default: 100
                   electionMinimumMilliseconds:
-                    description: "The shortest silence of a leader before another campaigns; at least four heartbeats. In milliseconds."
+                    description: "The minimum election timeout; at least four heartbeat intervals. In milliseconds."
                     type: integer
                     format: int32
                     minimum: 40
                     maximum: 60000
                     default: 500
                   electionMaximumMilliseconds:
-                    description: "The longest such silence; above the shortest, so that two proposers seldom campaign together. In milliseconds."
+                    description: "The maximum election timeout. It must exceed the minimum, so that proposers rarely campaign at the same time. In milliseconds."
                     type: integer
                     format: int32
                     minimum: 41
                     maximum: 120000
                     default: 1000
                   journalSegmentMebibytes:
-                    description: "The size of one file of a disk's journal; one more of this size is kept in reserve. In MiB."
+                    description: "The size of one journal (write-ahead log) segment. One extra segment is preallocated. In MiB."
                     type: integer
                     format: int32
                     minimum: 4
                     maximum: 1024
                     default: 64
                   snapshotMebibytes:
-                    description: "How much log may follow a learner's snapshot before the next. In MiB."
+                    description: "How much log a learner writes before it takes the next snapshot. In MiB."
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 4096
                     default: 64
                   quotaMebibytes:
-                    description: "How large the store may grow before an alarm stops what makes it larger; 0 for no bound. It is limited to about a third of a learner's memory. In MiB."
+                    description: "The store size at which the NOSPACE alarm blocks further growth; 0 for no quota. The effective limit is at most about a third of a learner's memory. In MiB."
                     type: integer
                     format: int32
                     minimum: 0
                     maximum: 1048576
                     default: 2048
                   quotaCompaction:
-                    description: "Whether old revisions are given up, the oldest first, before the store reaches its quota; false keeps them, and the alarm stops the writes."
+                    description: "Compacts the oldest revisions before the store reaches its quota. If false, they are kept and the NOSPACE alarm blocks writes."
                     type: boolean
                     default: true
                   autoCompactionMode:
-                    description: "Whether autoCompactionRetention is a time or a number of revisions."
+                    description: "Whether autoCompactionRetention is a duration or a number of revisions."
                     type: string
                     enum:
                     - periodic
                     - revision
                     default: periodic
                   autoCompactionRetention:
-                    description: "How much history is kept; older revisions are given up by themselves. When periodic a time or whole hours, else as many revisions; \"0\" keeps all up to the quota. A watch can go on from what is kept. It must be a time such as 1h30m or 45m, or a whole number in quotes."
+                    description: "How much history automatic compaction keeps: a duration or a number of hours in periodic mode, otherwise a number of revisions. \"0\" keeps everything up to the quota. Watches can resume within this history. It must be a duration such as 1h30m or 45m, or a whole number in quotes."
                     type: string
                     pattern: "^([0-9]{1,9}|[0-9]{1,4}h([0-9]{1,5}m)?([0-9]{1,6}s)?|[0-9]{1,5}m([0-9]{1,6}s)?|[0-9]{1,6}s)$"
                     maxLength: 18
                     default: "1h"
                   trimCopies:
-                    description: "How many learners must hold something in a durable snapshot before acceptors forget it; 2 where it is not given, and 1 where there is one learner."
+                    description: "How many learners must have a log entry in a durable snapshot before acceptors trim it. Defaults to 2, or to 1 with a single learner."
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 8
                   replaceAfterSeconds:
-                    description: "How long an acceptor's disk must be silent before an empty one under its name takes its place; 0 for never, and 30 where it is not given. A disk that the operator makes for a lost one does not wait. In seconds."
+                    description: "How long an acceptor must be unreachable before one with the same name and an empty disk replaces it; 0 for never. Defaults to 30. Replacements by the operator do not wait. In seconds."
                     type: integer
                     format: int32
                     minimum: 0
                     maximum: 86400
                   watchProgressNotifyInterval:
-                    description: "How often an idle watch that asks for progress notifications gets one; 10m where it is not given. 5s suits Kubernetes. It must be a time from 100ms to 24h in one unit, such as 500ms, 5s or 10m."
+                    description: "How often an idle watch that asks for progress notifications gets one. Defaults to 10m. 5s suits Kubernetes. It must be a duration from 100ms to 24h in one unit, such as 500ms, 5s or 10m."
                     type: string
                     pattern: "^([1-9][0-9]{2,4}ms|[1-9][0-9]{0,3}s|[1-9][0-9]{0,2}m|([1-9]|1[0-9]|2[0-4])h)$"
                     maxLength: 7
                   maxTxnOps:
-                    description: "The most comparisons, or operations of one branch, in a transaction; 128 where it is not given."
+                    description: "The maximum number of comparisons, or of operations in one branch, of a transaction. Defaults to 128."
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 65536
                   maxRequestBytes:
-                    description: "The largest request that writes; 1572864 where it is not given. In bytes."
+                    description: "The maximum size of a write request. Defaults to 1572864. In bytes."
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 4000000
                 default: {}
               gossip:
-                description: "Timings of gossip, by which nodes find each other and notice the dead: the node's own settings."
+                description: "Node settings for gossip, which discovers members and detects failures."
                 type: object
                 properties:
                   probeIntervalMilliseconds:
-                    description: "From one probe to the next; lower finds the dead sooner and costs more messages. In milliseconds."
+                    description: "The interval between gossip probes. Lower values detect failures sooner but send more messages. In milliseconds."
                     type: integer
                     format: int32
                     minimum: 50
                     maximum: 10000
                     default: 500
                   ackTimeoutMilliseconds:
-                    description: "How long a probed node may take to respond before others are asked to try; below the probe interval. In milliseconds."
+                    description: "The timeout of a direct probe, after which other nodes probe indirectly. It must be below the probe interval. In milliseconds."
                     type: integer
                     format: int32
                     minimum: 10
                     maximum: 5000
                     default: 200
                   indirectProbes:
-                    description: "How many other nodes are asked to try one that did not respond."
+                    description: "How many other nodes probe a node that missed a direct probe."
                     type: integer
                     format: int32
                     minimum: 0
                     maximum: 16
                     default: 2
                   suspicionMultiplier:
-                    description: "Scales how long a suspected node has to object, in probe intervals."
+                    description: "Scales how many probe intervals a suspected node has to respond before it is declared dead."
                     type: integer
                     format: int32
                     minimum: 1
@@ -4998,7 +5005,7 @@ spec:
                     default: 4
                 default: {}
               logging:
-                description: "What the nodes log: the node's own settings."
+                description: "Node settings for logging."
                 type: object
                 properties:
                   level:
@@ -5013,7 +5020,7 @@ spec:
                     - critical
                     default: information
                   format:
-                    description: "How log lines are written."
+                    description: "The log format."
                     type: string
                     enum:
                     - text
@@ -5021,31 +5028,31 @@ spec:
                     default: text
                 default: {}
               page:
-                description: "What the nodes' page shows: the node's own settings."
+                description: "Node settings for the web UI."
                 type: object
                 properties:
                   showKeys:
-                    description: "Whether the page shows keys and values to everybody who can open it, while there are no users. Nodes from 0.5.0 on."
+                    description: "Whether the web UI shows keys and values to anyone who can open it while authentication is off. Requires version 0.5.0 or later."
                     type: boolean
                 default: {}
               placement:
-                description: "On which hosts the nodes run."
+                description: "Controls which hosts the nodes run on."
                 type: object
                 properties:
                   acceptorSpread:
-                    description: "Whether two acceptors may be on one host: Preferred spreads them where it can, Required leaves them waiting otherwise."
+                    description: "Anti-affinity between acceptors: Preferred uses different hosts if possible; Required leaves a pod Pending rather than share a host."
                     type: string
                     enum:
                     - Preferred
                     - Required
                     default: Preferred
                   topologyKey:
-                    description: "The label of Kubernetes nodes that tells one failure domain from another. It must be a label's key: an optional DNS prefix with a slash, and 1 to 63 letters, digits, '-', '_' and '.'."
+                    description: "The Kubernetes node label that identifies a failure domain. It must be a label's key: an optional DNS prefix with a slash, and 1 to 63 letters, digits, '-', '_' and '.'."
                     type: string
                     pattern: "^([a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-._A-Za-z0-9]{0,61}[A-Za-z0-9])?$"
                     default: kubernetes.io/hostname
                   zoneSpread:
-                    description: "Whether the nodes of each role are spread over zones (topology.kubernetes.io/zone), besides hosts: Preferred where it can be, Required leaves them waiting otherwise. Zones do not matter where it is not given."
+                    description: "Spreads each role's pods across zones (topology.kubernetes.io/zone): Preferred does so if possible; Required otherwise leaves pods Pending. If unset, zones are ignored."
                     type: string
                     enum:
                     - Preferred
@@ -5058,7 +5065,7 @@ spec:
                       type: string
                       pattern: "^([A-Za-z0-9]([-._A-Za-z0-9]{0,61}[A-Za-z0-9])?)?$"
                   acceptorNodes:
-                    description: "The host of each acceptor, in their order; one for each. A disk stays on its host: in Kubernetes a changed entry moves the acceptor to a new disk. It must be a host's name of letters, digits, hyphens, dots and underscores."
+                    description: "One host for each acceptor, in order. Volumes stay on their host, so on Kubernetes changing an entry moves the acceptor to a new volume. It must be a host's name of letters, digits, hyphens, dots and underscores."
                     type: array
                     maxItems: 9
                     items:
@@ -5066,7 +5073,7 @@ spec:
                       pattern: "^[A-Za-z0-9]([-._A-Za-z0-9]{0,251}[A-Za-z0-9])?$"
                       maxLength: 253
                   learnerNodes:
-                    description: "The hosts of the learners, one for each; in Swarm in their order. It must be a host's name of letters, digits, hyphens, dots and underscores."
+                    description: "One host for each learner. On Swarm they are assigned in order. It must be a host's name of letters, digits, hyphens, dots and underscores."
                     type: array
                     maxItems: 32
                     items:
@@ -5074,31 +5081,39 @@ spec:
                       pattern: "^[A-Za-z0-9]([-._A-Za-z0-9]{0,251}[A-Za-z0-9])?$"
                       maxLength: 253
                 default: {}
+              preferredLeaders:
+                description: "The nodes that should be the leader, such as proposer1, or acceptor1 in the Combined layout. Leadership returns to a listed node after it has been healthy for a minute. Requires version 0.6.0 or later. It must be a node name such as proposer1, or acceptor1 in the Combined layout."
+                type: array
+                maxItems: 9
+                items:
+                  type: string
+                  pattern: "^(proposer|acceptor)[1-9][0-9]?$"
+                  maxLength: 10
               publish:
-                description: "Ports that Swarm opens on its hosts. Not used by Kubernetes, where clients.service says how applications come in."
+                description: "The ports that Swarm publishes on its hosts. On Kubernetes, use clients.service instead."
                 type: object
                 properties:
                   webFrom:
-                    description: "The port of the first node's page; the next ones follow, over proposers, acceptors, learners and clients in this order. No page is published where it is not given."
+                    description: "The first published web UI port. Nodes get consecutive ports in the order proposers, acceptors, learners, clients. If unset, none is published."
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 65535
                   clientFrom:
-                    description: "The port of the first client node for applications; the next ones follow. None is published where it is not given."
+                    description: "The first published client port. Client nodes get consecutive ports. If unset, none is published."
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 65535
                   mode:
-                    description: "Host opens a port on the host that runs the node; Ingress opens it on every host and passes connections on (routing mesh)."
+                    description: "Host opens a port on the host that runs the node; Ingress opens it on every host and forwards connections (routing mesh)."
                     type: string
                     enum:
                     - Host
                     - Ingress
                     default: Host
                   endpointMode:
-                    description: "What a service's name leads to inside the stack: the container itself, or a virtual address, which Ingress needs."
+                    description: "What a service name resolves to inside the stack: the container's address, or a virtual IP, which Ingress requires."
                     type: string
                     enum:
                     - DnsRoundRobin
@@ -5106,42 +5121,42 @@ spec:
                     default: DnsRoundRobin
                 default: {}
               swarm:
-                description: "What only Swarm has."
+                description: "Settings that apply only to Docker Swarm."
                 type: object
                 properties:
                   encryptNetwork:
-                    description: "Encrypts what the nodes send from host to host (IPsec). Needs its kernel modules on every host, and protocol 50 open between them; costs throughput. Use it wherever others share the network."
+                    description: "Encrypts the overlay network with IPsec, at some cost in throughput. Every host needs the IPsec kernel modules and IP protocol 50 open. Use it on shared networks."
                     type: boolean
                     default: false
                   mtu:
-                    description: "The largest packet that the hosts' network takes (MTU): set it where that is less than 1500, as in many clouds and VPNs. The engine takes off what the stack's own network adds. The engine's default, 1500, where it is not given. In bytes."
+                    description: "The MTU of the hosts' network. Set it if it is below Docker's default of 1500, as in many clouds and VPNs. Docker subtracts the overlay network's overhead. In bytes."
                     type: integer
                     format: int32
                     minimum: 576
                     maximum: 65535
                 default: {}
               networkPolicy:
-                description: "Who may connect to the nodes in Kubernetes. In Swarm the stack's own network keeps others out."
+                description: "NetworkPolicies for the nodes. Kubernetes only; on Swarm, the stack's overlay network isolates them."
                 type: object
                 properties:
                   enabled:
-                    description: "Whether only the nodes themselves, the operator and applications get to the ports that are theirs."
+                    description: "Creates NetworkPolicies that let nodes, the operator and applications reach only the ports that each needs."
                     type: boolean
                     default: true
                 default: {}
               network:
-                description: "Which addresses the services have in Kubernetes."
+                description: "The IP families of the Services. Kubernetes only."
                 type: object
                 properties:
                   ipFamilyPolicy:
-                    description: "Whether the services have addresses of one family or of both, IPv4 and IPv6. The cluster's own family where it is not given."
+                    description: "The Services' ipFamilyPolicy: single-stack or dual-stack. Defaults to the Kubernetes cluster's primary family only."
                     type: string
                     enum:
                     - SingleStack
                     - PreferDualStack
                     - RequireDualStack
                   ipFamilies:
-                    description: "The families of the services' addresses, the first one first. It cannot be changed later. The cluster's where it is not given. It must be IPv4 or IPv6."
+                    description: "The Services' IP families, primary first. It cannot be changed later. Defaults to those of the Kubernetes cluster. It must be IPv4 or IPv6."
                     type: array
                     maxItems: 2
                     items:
@@ -5149,13 +5164,13 @@ spec:
                       pattern: "^IPv[46]$"
                 default: {}
               podUser:
-                description: "Who says under which user and group the pods run: Image for 10001, Platform where each namespace has its own, as on OpenShift. What the operator finds where it is not given."
+                description: "How the pods get their user and group IDs: Image uses 10001; Platform lets the platform assign them, as OpenShift does. If unset, the operator detects it."
                 type: string
                 enum:
                 - Image
                 - Platform
               podTemplate:
-                description: "What the pods and containers of all nodes carry besides the tools' own labels."
+                description: "Additions to the pods and containers of all nodes, such as labels and tolerations."
                 type: object
                 properties:
                   labels:
@@ -5195,9 +5210,9 @@ spec:
                         tolerationSeconds:
                           type: integer
                           format: int64
-                    description: "Taints of hosts that do not keep the pods away, as in a pod's spec.tolerations."
+                    description: "The pods' tolerations, as in a pod's spec.tolerations."
                   priorityClassName:
-                    description: "The priority class of the pods: which others give way when hosts are full. It must be the name of a priority class."
+                    description: "The pods' PriorityClass. It must be the name of a priority class."
                     type: string
                     pattern: "^[A-Za-z0-9]([-._A-Za-z0-9]{0,251}[A-Za-z0-9])?$"
                   affinity:
@@ -5696,7 +5711,7 @@ spec:
                                       maxItems: 64
                                       items:
                                         type: string
-                    description: "Which hosts and neighbours the pods want, as in a pod's spec.affinity, besides what spec.placement says."
+                    description: "Affinity rules, as in a pod's spec.affinity. They are added to those from spec.placement."
                   securityContext:
                     type: object
                     properties:
@@ -5772,7 +5787,7 @@ spec:
                               type: string
                             value:
                               type: string
-                    description: "Users, groups and profiles of the pods, as in a pod's spec.securityContext. What it names takes the place of the operator's."
+                    description: "The pods' security context, as in a pod's spec.securityContext. Fields set here override the operator's defaults."
                   env:
                     type: array
                     maxItems: 64
@@ -5832,7 +5847,7 @@ spec:
                                   type: string
                                 divisor:
                                   x-kubernetes-int-or-string: true
-                    description: "More variables of the node's container, as in a pod's containers. Those that begin with PAXOS_ are fields of this resource."
+                    description: "Additional environment variables for the node's container. Names starting with PAXOS_ are reserved; use this resource's fields instead."
                   volumes:
                     type: array
                     maxItems: 64
@@ -6107,7 +6122,7 @@ spec:
                             defaultMode:
                               type: integer
                               format: int64
-                    description: "More volumes of the pods, as in a pod's spec.volumes."
+                    description: "Additional volumes for the pods, as in a pod's spec.volumes."
                   volumeMounts:
                     type: array
                     maxItems: 64
@@ -6133,84 +6148,92 @@ spec:
                           - None
                           - HostToContainer
                           - Bidirectional
-                    description: "Where the node's container has those volumes, as in a pod's containers."
+                    description: "Additional volume mounts for the node's container."
                 default: {}
               paused:
-                description: "Whether the operator only watches and changes nothing. Swarm has nothing that would have to be paused."
+                description: "Pauses reconciliation: the operator updates the status but changes nothing else. No effect on Swarm."
                 type: boolean
                 default: false
             x-kubernetes-validations:
             - rule: "(has(self.layout) ? self.layout : 'Separate') == (has(oldSelf.layout) ? oldSelf.layout : 'Separate')"
-              message: "spec.layout cannot be changed. Create a cluster of another name in the new layout, and restore a backup into it with spec.bootstrap.fromBackup or paxosctl snapshot restore. (rule layout-fixed)"
-              messageExpression: "'spec.layout cannot be changed. Create a cluster of another name in the new layout, and restore a backup into it with spec.bootstrap.fromBackup or paxosctl snapshot restore. Given: %s before, now %s (rule layout-fixed).'.format([(has(oldSelf.layout) ? oldSelf.layout : 'Separate'), (has(self.layout) ? self.layout : 'Separate')])"
+              message: "spec.layout cannot be changed. Create a cluster with another name in the new layout, and restore a backup into it with spec.bootstrap.fromBackup or paxosctl snapshot restore. (rule layout-fixed)"
+              messageExpression: "'spec.layout cannot be changed. Create a cluster with another name in the new layout, and restore a backup into it with spec.bootstrap.fromBackup or paxosctl snapshot restore. Given: %s before, now %s (rule layout-fixed).'.format([(has(oldSelf.layout) ? oldSelf.layout : 'Separate'), (has(self.layout) ? self.layout : 'Separate')])"
               fieldPath: ".layout"
             - rule: "!(has(self.layout) && self.layout == 'Combined') || self.acceptors.replicas in [1, 3, 5]"
-              message: "spec.acceptors.replicas must be 1, 3 or 5 where spec.layout is Combined. (rule layout-replicas)"
-              messageExpression: "'spec.acceptors.replicas must be 1, 3 or 5 where spec.layout is Combined. Given: %s (rule layout-replicas).'.format([self.acceptors.replicas])"
+              message: "spec.acceptors.replicas must be 1, 3 or 5 when spec.layout is Combined. (rule layout-replicas)"
+              messageExpression: "'spec.acceptors.replicas must be 1, 3 or 5 when spec.layout is Combined. Given: %s (rule layout-replicas).'.format([self.acceptors.replicas])"
               fieldPath: ".acceptors.replicas"
             - rule: "!(has(self.layout) && self.layout == 'Combined') || !self.version.matches('^0+[.]0*[0-4][.]')"
-              message: "spec.version must be 0.5.0 or later where spec.layout is Combined. (rule layout-version)"
-              messageExpression: "'spec.version must be 0.5.0 or later where spec.layout is Combined. Given: %s (rule layout-version).'.format([self.version])"
+              message: "spec.version must be 0.5.0 or later when spec.layout is Combined. (rule layout-version)"
+              messageExpression: "'spec.version must be 0.5.0 or later when spec.layout is Combined. Given: %s (rule layout-version).'.format([self.version])"
               fieldPath: ".version"
             - rule: "!(has(self.layout) && self.layout == 'Combined') || (self.proposers.replicas == 2)"
-              message: "spec.proposers.replicas must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.replicas. (rule layout-fields)"
-              messageExpression: "'spec.proposers.replicas must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.replicas. Given: %s (rule layout-fields).'.format([self.layout])"
+              message: "spec.proposers.replicas must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.replicas. (rule layout-fields)"
+              messageExpression: "'spec.proposers.replicas must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.replicas. Given: %s (rule layout-fields).'.format([self.layout])"
               fieldPath: ".proposers.replicas"
             - rule: "!(has(self.layout) && self.layout == 'Combined') || (self.proposers.resources.requests.cpu == '100m' && self.proposers.resources.requests.memory == '128Mi' && !has(self.proposers.resources.limits.cpu) && !has(self.proposers.resources.limits.memory))"
-              message: "spec.proposers.resources must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.resources. (rule layout-fields)"
-              messageExpression: "'spec.proposers.resources must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.resources. Given: %s (rule layout-fields).'.format([self.layout])"
+              message: "spec.proposers.resources must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.resources. (rule layout-fields)"
+              messageExpression: "'spec.proposers.resources must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.resources. Given: %s (rule layout-fields).'.format([self.layout])"
               fieldPath: ".proposers.resources"
             - rule: "!(has(self.layout) && self.layout == 'Combined') || ((!has(self.proposers.podTemplate.nodeSelector) || size(self.proposers.podTemplate.nodeSelector) == 0) && (!has(self.proposers.podTemplate.labels) || size(self.proposers.podTemplate.labels) == 0) && (!has(self.proposers.podTemplate.annotations) || size(self.proposers.podTemplate.annotations) == 0) && !has(self.proposers.podTemplate.tolerations) && !has(self.proposers.podTemplate.priorityClassName) && !has(self.proposers.podTemplate.affinity) && !has(self.proposers.podTemplate.securityContext) && !has(self.proposers.podTemplate.env) && !has(self.proposers.podTemplate.volumes) && !has(self.proposers.podTemplate.volumeMounts))"
-              message: "spec.proposers.podTemplate must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.podTemplate. (rule layout-fields)"
-              messageExpression: "'spec.proposers.podTemplate must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.podTemplate. Given: %s (rule layout-fields).'.format([self.layout])"
+              message: "spec.proposers.podTemplate must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.podTemplate. (rule layout-fields)"
+              messageExpression: "'spec.proposers.podTemplate must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.podTemplate. Given: %s (rule layout-fields).'.format([self.layout])"
               fieldPath: ".proposers.podTemplate"
             - rule: "!(has(self.layout) && self.layout == 'Combined') || (self.learners.replicas == 2)"
-              message: "spec.learners.replicas must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.replicas. (rule layout-fields)"
-              messageExpression: "'spec.learners.replicas must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.replicas. Given: %s (rule layout-fields).'.format([self.layout])"
+              message: "spec.learners.replicas must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.replicas. (rule layout-fields)"
+              messageExpression: "'spec.learners.replicas must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.replicas. Given: %s (rule layout-fields).'.format([self.layout])"
               fieldPath: ".learners.replicas"
             - rule: "!(has(self.layout) && self.layout == 'Combined') || (self.learners.resources.requests.cpu == '100m' && self.learners.resources.requests.memory == '128Mi' && !has(self.learners.resources.limits.cpu) && !has(self.learners.resources.limits.memory))"
-              message: "spec.learners.resources must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.resources. (rule layout-fields)"
-              messageExpression: "'spec.learners.resources must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.resources. Given: %s (rule layout-fields).'.format([self.layout])"
+              message: "spec.learners.resources must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.resources. (rule layout-fields)"
+              messageExpression: "'spec.learners.resources must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.resources. Given: %s (rule layout-fields).'.format([self.layout])"
               fieldPath: ".learners.resources"
             - rule: "!(has(self.layout) && self.layout == 'Combined') || ((!has(self.learners.podTemplate.nodeSelector) || size(self.learners.podTemplate.nodeSelector) == 0) && (!has(self.learners.podTemplate.labels) || size(self.learners.podTemplate.labels) == 0) && (!has(self.learners.podTemplate.annotations) || size(self.learners.podTemplate.annotations) == 0) && !has(self.learners.podTemplate.tolerations) && !has(self.learners.podTemplate.priorityClassName) && !has(self.learners.podTemplate.affinity) && !has(self.learners.podTemplate.securityContext) && !has(self.learners.podTemplate.env) && !has(self.learners.podTemplate.volumes) && !has(self.learners.podTemplate.volumeMounts))"
-              message: "spec.learners.podTemplate must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.podTemplate. (rule layout-fields)"
-              messageExpression: "'spec.learners.podTemplate must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.podTemplate. Given: %s (rule layout-fields).'.format([self.layout])"
+              message: "spec.learners.podTemplate must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.podTemplate. (rule layout-fields)"
+              messageExpression: "'spec.learners.podTemplate must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.podTemplate. Given: %s (rule layout-fields).'.format([self.layout])"
               fieldPath: ".learners.podTemplate"
             - rule: "!(has(self.layout) && self.layout == 'Combined') || (self.clients.replicas == 2)"
-              message: "spec.clients.replicas must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.replicas. (rule layout-fields)"
-              messageExpression: "'spec.clients.replicas must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.replicas. Given: %s (rule layout-fields).'.format([self.layout])"
+              message: "spec.clients.replicas must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.replicas. (rule layout-fields)"
+              messageExpression: "'spec.clients.replicas must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.replicas. Given: %s (rule layout-fields).'.format([self.layout])"
               fieldPath: ".clients.replicas"
             - rule: "!(has(self.layout) && self.layout == 'Combined') || (self.clients.resources.requests.cpu == '100m' && self.clients.resources.requests.memory == '128Mi' && !has(self.clients.resources.limits.cpu) && !has(self.clients.resources.limits.memory))"
-              message: "spec.clients.resources must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.resources. (rule layout-fields)"
-              messageExpression: "'spec.clients.resources must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.resources. Given: %s (rule layout-fields).'.format([self.layout])"
+              message: "spec.clients.resources must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.resources. (rule layout-fields)"
+              messageExpression: "'spec.clients.resources must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.resources. Given: %s (rule layout-fields).'.format([self.layout])"
               fieldPath: ".clients.resources"
             - rule: "!(has(self.layout) && self.layout == 'Combined') || ((!has(self.clients.podTemplate.nodeSelector) || size(self.clients.podTemplate.nodeSelector) == 0) && (!has(self.clients.podTemplate.labels) || size(self.clients.podTemplate.labels) == 0) && (!has(self.clients.podTemplate.annotations) || size(self.clients.podTemplate.annotations) == 0) && !has(self.clients.podTemplate.tolerations) && !has(self.clients.podTemplate.priorityClassName) && !has(self.clients.podTemplate.affinity) && !has(self.clients.podTemplate.securityContext) && !has(self.clients.podTemplate.env) && !has(self.clients.podTemplate.volumes) && !has(self.clients.podTemplate.volumeMounts))"
-              message: "spec.clients.podTemplate must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.podTemplate. (rule layout-fields)"
-              messageExpression: "'spec.clients.podTemplate must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.podTemplate. Given: %s (rule layout-fields).'.format([self.layout])"
+              message: "spec.clients.podTemplate must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.podTemplate. (rule layout-fields)"
+              messageExpression: "'spec.clients.podTemplate must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.podTemplate. Given: %s (rule layout-fields).'.format([self.layout])"
               fieldPath: ".clients.podTemplate"
             - rule: "!(has(self.layout) && self.layout == 'Combined') || (self.learners.storage.size == '10Gi' && !has(self.learners.storage.storageClassName) && !has(self.learners.storage.maxSize) && self.learners.storage.reclaimPolicy == 'Retain')"
-              message: "spec.learners.storage must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.storage. (rule layout-fields)"
-              messageExpression: "'spec.learners.storage must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.storage. Given: %s (rule layout-fields).'.format([self.layout])"
+              message: "spec.learners.storage must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.storage. (rule layout-fields)"
+              messageExpression: "'spec.learners.storage must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.storage. Given: %s (rule layout-fields).'.format([self.layout])"
               fieldPath: ".learners.storage"
             - rule: "!(has(self.layout) && self.layout == 'Combined') || ((!has(self.placement.learnerNodes) || size(self.placement.learnerNodes) == 0))"
-              message: "spec.placement.learnerNodes must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.placement.acceptorNodes. (rule layout-fields)"
-              messageExpression: "'spec.placement.learnerNodes must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.placement.acceptorNodes. Given: %s (rule layout-fields).'.format([self.layout])"
+              message: "spec.placement.learnerNodes must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.placement.acceptorNodes. (rule layout-fields)"
+              messageExpression: "'spec.placement.learnerNodes must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.placement.acceptorNodes. Given: %s (rule layout-fields).'.format([self.layout])"
               fieldPath: ".placement.learnerNodes"
+            - rule: "!has(self.preferredLeaders) || self.preferredLeaders.all(name, name.startsWith((has(self.layout) && self.layout == 'Combined') ? 'acceptor' : 'proposer') && int(name.substring(8)) <= ((has(self.layout) && self.layout == 'Combined') ? self.acceptors.replicas : self.proposers.replicas))"
+              message: "spec.preferredLeaders must list only existing nodes with the proposer role: proposers, or acceptors in the Combined layout. (rule preferred-leaders)"
+              messageExpression: "'spec.preferredLeaders must list only existing nodes with the proposer role: proposers, or acceptors in the Combined layout. Given: %s (rule preferred-leaders).'.format([self.preferredLeaders])"
+              fieldPath: ".preferredLeaders"
+            - rule: "!has(self.preferredLeaders) || size(self.preferredLeaders) == 0 || !self.version.matches('^0+[.]0*[0-5][.]')"
+              message: "spec.version must be 0.6.0 or later to use spec.preferredLeaders. (rule preferred-leaders-version)"
+              messageExpression: "'spec.version must be 0.6.0 or later to use spec.preferredLeaders. Given: %s (rule preferred-leaders-version).'.format([self.version])"
+              fieldPath: ".version"
             - rule: "self.acceptors.allowEven || self.acceptors.replicas % 2 == 1"
-              message: "spec.acceptors.replicas must be odd: an even number survives no more failures than one fewer; spec.acceptors.allowEven: true takes it. (rule acceptors-odd)"
-              messageExpression: "'spec.acceptors.replicas must be odd: an even number survives no more failures than one fewer; spec.acceptors.allowEven: true takes it. Given: %s (rule acceptors-odd).'.format([self.acceptors.replicas])"
+              message: "spec.acceptors.replicas must be odd: an even number adds no fault tolerance. To allow it, set spec.acceptors.allowEven: true. (rule acceptors-odd)"
+              messageExpression: "'spec.acceptors.replicas must be odd: an even number adds no fault tolerance. To allow it, set spec.acceptors.allowEven: true. Given: %s (rule acceptors-odd).'.format([self.acceptors.replicas])"
               fieldPath: ".acceptors.replicas"
             - rule: "!has(self.consensus.trimCopies) || self.consensus.trimCopies <= ((has(self.layout) && self.layout == 'Combined') ? self.acceptors.replicas : self.learners.replicas)"
-              message: "spec.consensus.trimCopies must be at most the number of learners, or acceptors never trim and their disks fill. (rule trim-copies)"
-              messageExpression: "'spec.consensus.trimCopies must be at most the number of learners, or acceptors never trim and their disks fill. Given: %s and %s (rule trim-copies).'.format([self.consensus.trimCopies, ((has(self.layout) && self.layout == 'Combined') ? self.acceptors.replicas : self.learners.replicas)])"
+              message: "spec.consensus.trimCopies must be at most the number of learners, or acceptors never trim their log and their disks fill. (rule trim-copies)"
+              messageExpression: "'spec.consensus.trimCopies must be at most the number of learners, or acceptors never trim their log and their disks fill. Given: %s and %s (rule trim-copies).'.format([self.consensus.trimCopies, ((has(self.layout) && self.layout == 'Combined') ? self.acceptors.replicas : self.learners.replicas)])"
               fieldPath: ".consensus.trimCopies"
             - rule: "self.consensus.electionMinimumMilliseconds >= 4 * self.consensus.heartbeatMilliseconds"
               message: "spec.consensus.electionMinimumMilliseconds must be at least four times spec.consensus.heartbeatMilliseconds. (rule election-heartbeats)"
               messageExpression: "'spec.consensus.electionMinimumMilliseconds must be at least four times spec.consensus.heartbeatMilliseconds. Given: %s and %s (rule election-heartbeats).'.format([self.consensus.electionMinimumMilliseconds, self.consensus.heartbeatMilliseconds])"
               fieldPath: ".consensus.electionMinimumMilliseconds"
             - rule: "!has(self.consensus.maxRequestBytes) || self.consensus.maxRequestBytes <= 1572864 || self.consensus.journalSegmentMebibytes >= 16"
-              message: "spec.consensus.journalSegmentMebibytes must be at least 16 where spec.consensus.maxRequestBytes is above 1572864. (rule request-segment)"
-              messageExpression: "'spec.consensus.journalSegmentMebibytes must be at least 16 where spec.consensus.maxRequestBytes is above 1572864. Given: %s and %s (rule request-segment).'.format([self.consensus.journalSegmentMebibytes, self.consensus.maxRequestBytes])"
+              message: "spec.consensus.journalSegmentMebibytes must be at least 16 when spec.consensus.maxRequestBytes is above 1572864. (rule request-segment)"
+              messageExpression: "'spec.consensus.journalSegmentMebibytes must be at least 16 when spec.consensus.maxRequestBytes is above 1572864. Given: %s and %s (rule request-segment).'.format([self.consensus.journalSegmentMebibytes, self.consensus.maxRequestBytes])"
               fieldPath: ".consensus.journalSegmentMebibytes"
             - rule: "self.consensus.electionMaximumMilliseconds > self.consensus.electionMinimumMilliseconds"
               message: "spec.consensus.electionMaximumMilliseconds must be above spec.consensus.electionMinimumMilliseconds. (rule election-range)"
@@ -6221,76 +6244,76 @@ spec:
               messageExpression: "'spec.gossip.ackTimeoutMilliseconds must be below spec.gossip.probeIntervalMilliseconds. Given: %s and %s (rule gossip-ack).'.format([self.gossip.ackTimeoutMilliseconds, self.gossip.probeIntervalMilliseconds])"
               fieldPath: ".gossip.ackTimeoutMilliseconds"
             - rule: "quantity(string(self.acceptors.storage.size)).asApproximateFloat() >= double(4 * 1048576 * self.consensus.journalSegmentMebibytes)"
-              message: "spec.acceptors.storage.size must be at least four times spec.consensus.journalSegmentMebibytes: four files of the journal. (rule storage-size)"
-              messageExpression: "'spec.acceptors.storage.size must be at least four times spec.consensus.journalSegmentMebibytes: four files of the journal. Given: %s and %s (rule storage-size).'.format([self.acceptors.storage.size, self.consensus.journalSegmentMebibytes])"
+              message: "spec.acceptors.storage.size must be at least four times spec.consensus.journalSegmentMebibytes, to hold four journal segments. (rule storage-size)"
+              messageExpression: "'spec.acceptors.storage.size must be at least four times spec.consensus.journalSegmentMebibytes, to hold four journal segments. Given: %s and %s (rule storage-size).'.format([self.acceptors.storage.size, self.consensus.journalSegmentMebibytes])"
               fieldPath: ".acceptors.storage.size"
             - rule: "!has(self.acceptors.storage.maxSize) || quantity(string(self.acceptors.storage.maxSize)).compareTo(quantity(string(self.acceptors.storage.size))) >= 0"
               message: "spec.acceptors.storage.maxSize must be at least spec.acceptors.storage.size. (rule storage-max)"
               messageExpression: "'spec.acceptors.storage.maxSize must be at least spec.acceptors.storage.size. Given: %s and %s (rule storage-max).'.format([self.acceptors.storage.maxSize, self.acceptors.storage.size])"
               fieldPath: ".acceptors.storage.maxSize"
             - rule: "quantity(string(self.learners.storage.size)).asApproximateFloat() >= double(4 * 1048576 * self.consensus.journalSegmentMebibytes)"
-              message: "spec.learners.storage.size must be at least four times spec.consensus.journalSegmentMebibytes: four files of the journal. (rule storage-size)"
-              messageExpression: "'spec.learners.storage.size must be at least four times spec.consensus.journalSegmentMebibytes: four files of the journal. Given: %s and %s (rule storage-size).'.format([self.learners.storage.size, self.consensus.journalSegmentMebibytes])"
+              message: "spec.learners.storage.size must be at least four times spec.consensus.journalSegmentMebibytes, to hold four journal segments. (rule storage-size)"
+              messageExpression: "'spec.learners.storage.size must be at least four times spec.consensus.journalSegmentMebibytes, to hold four journal segments. Given: %s and %s (rule storage-size).'.format([self.learners.storage.size, self.consensus.journalSegmentMebibytes])"
               fieldPath: ".learners.storage.size"
             - rule: "!has(self.learners.storage.maxSize) || quantity(string(self.learners.storage.maxSize)).compareTo(quantity(string(self.learners.storage.size))) >= 0"
               message: "spec.learners.storage.maxSize must be at least spec.learners.storage.size. (rule storage-max)"
               messageExpression: "'spec.learners.storage.maxSize must be at least spec.learners.storage.size. Given: %s and %s (rule storage-max).'.format([self.learners.storage.maxSize, self.learners.storage.size])"
               fieldPath: ".learners.storage.maxSize"
             - rule: "!has(self.acceptors.resources.limits.cpu) || quantity(string(self.acceptors.resources.limits.cpu)).compareTo(quantity(string(self.acceptors.resources.requests.cpu))) >= 0"
-              message: "spec.acceptors.resources.limits.cpu must be at least spec.acceptors.resources.requests.cpu, which is reserved. (rule requests-limits)"
-              messageExpression: "'spec.acceptors.resources.limits.cpu must be at least spec.acceptors.resources.requests.cpu, which is reserved. Given: %s and %s (rule requests-limits).'.format([self.acceptors.resources.limits.cpu, self.acceptors.resources.requests.cpu])"
+              message: "spec.acceptors.resources.limits.cpu must be at least spec.acceptors.resources.requests.cpu. (rule requests-limits)"
+              messageExpression: "'spec.acceptors.resources.limits.cpu must be at least spec.acceptors.resources.requests.cpu. Given: %s and %s (rule requests-limits).'.format([self.acceptors.resources.limits.cpu, self.acceptors.resources.requests.cpu])"
               fieldPath: ".acceptors.resources.limits.cpu"
             - rule: "!has(self.acceptors.resources.limits.memory) || quantity(string(self.acceptors.resources.limits.memory)).compareTo(quantity(string(self.acceptors.resources.requests.memory))) >= 0"
-              message: "spec.acceptors.resources.limits.memory must be at least spec.acceptors.resources.requests.memory, which is reserved. (rule requests-limits)"
-              messageExpression: "'spec.acceptors.resources.limits.memory must be at least spec.acceptors.resources.requests.memory, which is reserved. Given: %s and %s (rule requests-limits).'.format([self.acceptors.resources.limits.memory, self.acceptors.resources.requests.memory])"
+              message: "spec.acceptors.resources.limits.memory must be at least spec.acceptors.resources.requests.memory. (rule requests-limits)"
+              messageExpression: "'spec.acceptors.resources.limits.memory must be at least spec.acceptors.resources.requests.memory. Given: %s and %s (rule requests-limits).'.format([self.acceptors.resources.limits.memory, self.acceptors.resources.requests.memory])"
               fieldPath: ".acceptors.resources.limits.memory"
             - rule: "!has(self.proposers.resources.limits.cpu) || quantity(string(self.proposers.resources.limits.cpu)).compareTo(quantity(string(self.proposers.resources.requests.cpu))) >= 0"
-              message: "spec.proposers.resources.limits.cpu must be at least spec.proposers.resources.requests.cpu, which is reserved. (rule requests-limits)"
-              messageExpression: "'spec.proposers.resources.limits.cpu must be at least spec.proposers.resources.requests.cpu, which is reserved. Given: %s and %s (rule requests-limits).'.format([self.proposers.resources.limits.cpu, self.proposers.resources.requests.cpu])"
+              message: "spec.proposers.resources.limits.cpu must be at least spec.proposers.resources.requests.cpu. (rule requests-limits)"
+              messageExpression: "'spec.proposers.resources.limits.cpu must be at least spec.proposers.resources.requests.cpu. Given: %s and %s (rule requests-limits).'.format([self.proposers.resources.limits.cpu, self.proposers.resources.requests.cpu])"
               fieldPath: ".proposers.resources.limits.cpu"
             - rule: "!has(self.proposers.resources.limits.memory) || quantity(string(self.proposers.resources.limits.memory)).compareTo(quantity(string(self.proposers.resources.requests.memory))) >= 0"
-              message: "spec.proposers.resources.limits.memory must be at least spec.proposers.resources.requests.memory, which is reserved. (rule requests-limits)"
-              messageExpression: "'spec.proposers.resources.limits.memory must be at least spec.proposers.resources.requests.memory, which is reserved. Given: %s and %s (rule requests-limits).'.format([self.proposers.resources.limits.memory, self.proposers.resources.requests.memory])"
+              message: "spec.proposers.resources.limits.memory must be at least spec.proposers.resources.requests.memory. (rule requests-limits)"
+              messageExpression: "'spec.proposers.resources.limits.memory must be at least spec.proposers.resources.requests.memory. Given: %s and %s (rule requests-limits).'.format([self.proposers.resources.limits.memory, self.proposers.resources.requests.memory])"
               fieldPath: ".proposers.resources.limits.memory"
             - rule: "!has(self.learners.resources.limits.cpu) || quantity(string(self.learners.resources.limits.cpu)).compareTo(quantity(string(self.learners.resources.requests.cpu))) >= 0"
-              message: "spec.learners.resources.limits.cpu must be at least spec.learners.resources.requests.cpu, which is reserved. (rule requests-limits)"
-              messageExpression: "'spec.learners.resources.limits.cpu must be at least spec.learners.resources.requests.cpu, which is reserved. Given: %s and %s (rule requests-limits).'.format([self.learners.resources.limits.cpu, self.learners.resources.requests.cpu])"
+              message: "spec.learners.resources.limits.cpu must be at least spec.learners.resources.requests.cpu. (rule requests-limits)"
+              messageExpression: "'spec.learners.resources.limits.cpu must be at least spec.learners.resources.requests.cpu. Given: %s and %s (rule requests-limits).'.format([self.learners.resources.limits.cpu, self.learners.resources.requests.cpu])"
               fieldPath: ".learners.resources.limits.cpu"
             - rule: "!has(self.learners.resources.limits.memory) || quantity(string(self.learners.resources.limits.memory)).compareTo(quantity(string(self.learners.resources.requests.memory))) >= 0"
-              message: "spec.learners.resources.limits.memory must be at least spec.learners.resources.requests.memory, which is reserved. (rule requests-limits)"
-              messageExpression: "'spec.learners.resources.limits.memory must be at least spec.learners.resources.requests.memory, which is reserved. Given: %s and %s (rule requests-limits).'.format([self.learners.resources.limits.memory, self.learners.resources.requests.memory])"
+              message: "spec.learners.resources.limits.memory must be at least spec.learners.resources.requests.memory. (rule requests-limits)"
+              messageExpression: "'spec.learners.resources.limits.memory must be at least spec.learners.resources.requests.memory. Given: %s and %s (rule requests-limits).'.format([self.learners.resources.limits.memory, self.learners.resources.requests.memory])"
               fieldPath: ".learners.resources.limits.memory"
             - rule: "!has(self.clients.resources.limits.cpu) || quantity(string(self.clients.resources.limits.cpu)).compareTo(quantity(string(self.clients.resources.requests.cpu))) >= 0"
-              message: "spec.clients.resources.limits.cpu must be at least spec.clients.resources.requests.cpu, which is reserved. (rule requests-limits)"
-              messageExpression: "'spec.clients.resources.limits.cpu must be at least spec.clients.resources.requests.cpu, which is reserved. Given: %s and %s (rule requests-limits).'.format([self.clients.resources.limits.cpu, self.clients.resources.requests.cpu])"
+              message: "spec.clients.resources.limits.cpu must be at least spec.clients.resources.requests.cpu. (rule requests-limits)"
+              messageExpression: "'spec.clients.resources.limits.cpu must be at least spec.clients.resources.requests.cpu. Given: %s and %s (rule requests-limits).'.format([self.clients.resources.limits.cpu, self.clients.resources.requests.cpu])"
               fieldPath: ".clients.resources.limits.cpu"
             - rule: "!has(self.clients.resources.limits.memory) || quantity(string(self.clients.resources.limits.memory)).compareTo(quantity(string(self.clients.resources.requests.memory))) >= 0"
-              message: "spec.clients.resources.limits.memory must be at least spec.clients.resources.requests.memory, which is reserved. (rule requests-limits)"
-              messageExpression: "'spec.clients.resources.limits.memory must be at least spec.clients.resources.requests.memory, which is reserved. Given: %s and %s (rule requests-limits).'.format([self.clients.resources.limits.memory, self.clients.resources.requests.memory])"
+              message: "spec.clients.resources.limits.memory must be at least spec.clients.resources.requests.memory. (rule requests-limits)"
+              messageExpression: "'spec.clients.resources.limits.memory must be at least spec.clients.resources.requests.memory. Given: %s and %s (rule requests-limits).'.format([self.clients.resources.limits.memory, self.clients.resources.requests.memory])"
               fieldPath: ".clients.resources.limits.memory"
             - rule: "!has(self.publish.webFrom) || !has(self.publish.clientFrom) || self.publish.webFrom >= self.publish.clientFrom + ((has(self.layout) && self.layout == 'Combined') ? self.acceptors.replicas : self.clients.replicas) || self.publish.clientFrom >= self.publish.webFrom + (self.acceptors.replicas + ((has(self.layout) && self.layout == 'Combined') ? 0 : self.proposers.replicas + self.learners.replicas + self.clients.replicas))"
-              message: "spec.publish.clientFrom must leave alone the ports that are counted up from spec.publish.webFrom. (rule ports-collide)"
-              messageExpression: "'spec.publish.clientFrom must leave alone the ports that are counted up from spec.publish.webFrom. Given: %s and %s (rule ports-collide).'.format([self.publish.webFrom, self.publish.clientFrom])"
+              message: "The ports from spec.publish.clientFrom must not overlap the ports from spec.publish.webFrom. (rule ports-collide)"
+              messageExpression: "'The ports from spec.publish.clientFrom must not overlap the ports from spec.publish.webFrom. Given: %s and %s (rule ports-collide).'.format([self.publish.webFrom, self.publish.clientFrom])"
               fieldPath: ".publish.clientFrom"
             - rule: "!has(self.publish.webFrom) || self.publish.webFrom + (self.acceptors.replicas + ((has(self.layout) && self.layout == 'Combined') ? 0 : self.proposers.replicas + self.learners.replicas + self.clients.replicas)) <= 65536"
               message: "spec.publish.webFrom must be low enough that no port is above 65535. (rule ports-end)"
               messageExpression: "'spec.publish.webFrom must be low enough that no port is above 65535. Given: %s (rule ports-end).'.format([self.publish.webFrom])"
               fieldPath: ".publish.webFrom"
             - rule: "!has(self.publish.webFrom) || [2377, 7946].all(port, port < self.publish.webFrom || port >= self.publish.webFrom + (self.acceptors.replicas + ((has(self.layout) && self.layout == 'Combined') ? 0 : self.proposers.replicas + self.learners.replicas + self.clients.replicas)))"
-              message: "spec.publish.webFrom must not lead over the ports 2377 and 7946, which Swarm itself listens on. (rule ports-reserved)"
-              messageExpression: "'spec.publish.webFrom must not lead over the ports 2377 and 7946, which Swarm itself listens on. Given: %s (rule ports-reserved).'.format([self.publish.webFrom])"
+              message: "The ports from spec.publish.webFrom must not include 2377 or 7946, which Swarm itself listens on. (rule ports-reserved)"
+              messageExpression: "'The ports from spec.publish.webFrom must not include 2377 or 7946, which Swarm itself listens on. Given: %s (rule ports-reserved).'.format([self.publish.webFrom])"
               fieldPath: ".publish.webFrom"
             - rule: "!has(self.publish.clientFrom) || self.publish.clientFrom + ((has(self.layout) && self.layout == 'Combined') ? self.acceptors.replicas : self.clients.replicas) <= 65536"
               message: "spec.publish.clientFrom must be low enough that no port is above 65535. (rule ports-end)"
               messageExpression: "'spec.publish.clientFrom must be low enough that no port is above 65535. Given: %s (rule ports-end).'.format([self.publish.clientFrom])"
               fieldPath: ".publish.clientFrom"
             - rule: "!has(self.publish.clientFrom) || [2377, 7946].all(port, port < self.publish.clientFrom || port >= self.publish.clientFrom + ((has(self.layout) && self.layout == 'Combined') ? self.acceptors.replicas : self.clients.replicas))"
-              message: "spec.publish.clientFrom must not lead over the ports 2377 and 7946, which Swarm itself listens on. (rule ports-reserved)"
-              messageExpression: "'spec.publish.clientFrom must not lead over the ports 2377 and 7946, which Swarm itself listens on. Given: %s (rule ports-reserved).'.format([self.publish.clientFrom])"
+              message: "The ports from spec.publish.clientFrom must not include 2377 or 7946, which Swarm itself listens on. (rule ports-reserved)"
+              messageExpression: "'The ports from spec.publish.clientFrom must not include 2377 or 7946, which Swarm itself listens on. Given: %s (rule ports-reserved).'.format([self.publish.clientFrom])"
               fieldPath: ".publish.clientFrom"
             - rule: "self.publish.mode != 'Ingress' || self.publish.endpointMode == 'VirtualIP'"
-              message: "spec.publish.endpointMode must be VirtualIP where spec.publish.mode is Ingress. (rule ingress-endpoint)"
-              messageExpression: "'spec.publish.endpointMode must be VirtualIP where spec.publish.mode is Ingress. Given: %s (rule ingress-endpoint).'.format([self.publish.endpointMode])"
+              message: "spec.publish.endpointMode must be VirtualIP when spec.publish.mode is Ingress. (rule ingress-endpoint)"
+              messageExpression: "'spec.publish.endpointMode must be VirtualIP when spec.publish.mode is Ingress. Given: %s (rule ingress-endpoint).'.format([self.publish.endpointMode])"
               fieldPath: ".publish.endpointMode"
             - rule: "!has(self.placement.acceptorNodes) || size(self.placement.acceptorNodes) == 0 || size(self.placement.acceptorNodes) == self.acceptors.replicas"
               message: "spec.placement.acceptorNodes must name one host for each node (spec.acceptors.replicas), or none. (rule hosts-count)"
@@ -6301,44 +6324,44 @@ spec:
               messageExpression: "'spec.placement.learnerNodes must name one host for each node (spec.learners.replicas), or none. Given: %s and %s (rule hosts-count).'.format([size(self.placement.learnerNodes), self.learners.replicas])"
               fieldPath: ".placement.learnerNodes"
             - rule: "self.placement.acceptorSpread != 'Required' || !has(self.placement.acceptorNodes) || self.placement.acceptorNodes.all(host, self.placement.acceptorNodes.exists_one(other, other == host))"
-              message: "spec.placement.acceptorNodes must name a host once where spec.placement.acceptorSpread is Required. (rule acceptor-hosts)"
-              messageExpression: "'spec.placement.acceptorNodes must name a host once where spec.placement.acceptorSpread is Required. Given: %s (rule acceptor-hosts).'.format([self.placement.acceptorNodes.join(', ')])"
+              message: "spec.placement.acceptorNodes must not repeat a host when spec.placement.acceptorSpread is Required. (rule acceptor-hosts)"
+              messageExpression: "'spec.placement.acceptorNodes must not repeat a host when spec.placement.acceptorSpread is Required. Given: %s (rule acceptor-hosts).'.format([self.placement.acceptorNodes.join(', ')])"
               fieldPath: ".placement.acceptorNodes"
             - rule: "self.clients.service.type == 'LoadBalancer' || !has(self.clients.service.loadBalancerClass)"
-              message: "spec.clients.service.loadBalancerClass must be left out unless spec.clients.service.type is LoadBalancer. (rule service-type)"
-              messageExpression: "'spec.clients.service.loadBalancerClass must be left out unless spec.clients.service.type is LoadBalancer. Given: %s (rule service-type).'.format([self.clients.service.type])"
+              message: "spec.clients.service.loadBalancerClass must be omitted unless spec.clients.service.type is LoadBalancer. (rule service-type)"
+              messageExpression: "'spec.clients.service.loadBalancerClass must be omitted unless spec.clients.service.type is LoadBalancer. Given: %s (rule service-type).'.format([self.clients.service.type])"
               fieldPath: ".clients.service.loadBalancerClass"
             - rule: "self.clients.service.type == 'LoadBalancer' || !has(self.clients.service.loadBalancerSourceRanges)"
-              message: "spec.clients.service.loadBalancerSourceRanges must be left out unless spec.clients.service.type is LoadBalancer. (rule service-type)"
-              messageExpression: "'spec.clients.service.loadBalancerSourceRanges must be left out unless spec.clients.service.type is LoadBalancer. Given: %s (rule service-type).'.format([self.clients.service.type])"
+              message: "spec.clients.service.loadBalancerSourceRanges must be omitted unless spec.clients.service.type is LoadBalancer. (rule service-type)"
+              messageExpression: "'spec.clients.service.loadBalancerSourceRanges must be omitted unless spec.clients.service.type is LoadBalancer. Given: %s (rule service-type).'.format([self.clients.service.type])"
               fieldPath: ".clients.service.loadBalancerSourceRanges"
             - rule: "self.clients.service.type != 'ClusterIP' || !has(self.clients.service.externalTrafficPolicy)"
-              message: "spec.clients.service.externalTrafficPolicy must be left out unless spec.clients.service.type is LoadBalancer or NodePort. (rule service-type)"
-              messageExpression: "'spec.clients.service.externalTrafficPolicy must be left out unless spec.clients.service.type is LoadBalancer or NodePort. Given: %s (rule service-type).'.format([self.clients.service.type])"
+              message: "spec.clients.service.externalTrafficPolicy must be omitted unless spec.clients.service.type is LoadBalancer or NodePort. (rule service-type)"
+              messageExpression: "'spec.clients.service.externalTrafficPolicy must be omitted unless spec.clients.service.type is LoadBalancer or NodePort. Given: %s (rule service-type).'.format([self.clients.service.type])"
               fieldPath: ".clients.service.externalTrafficPolicy"
             - rule: "!has(self.network.ipFamilies) || size(self.network.ipFamilies) < 2 || (self.network.ipFamilies[0] != self.network.ipFamilies[1] && has(self.network.ipFamilyPolicy) && self.network.ipFamilyPolicy != 'SingleStack')"
-              message: "spec.network.ipFamilies must have two different families only where spec.network.ipFamilyPolicy is PreferDualStack or RequireDualStack. (rule ip-families)"
-              messageExpression: "'spec.network.ipFamilies must have two different families only where spec.network.ipFamilyPolicy is PreferDualStack or RequireDualStack. Given: %s (rule ip-families).'.format([self.network.ipFamilies.join(', ')])"
+              message: "spec.network.ipFamilies may have two entries only if they differ and spec.network.ipFamilyPolicy is PreferDualStack or RequireDualStack. (rule ip-families)"
+              messageExpression: "'spec.network.ipFamilies may have two entries only if they differ and spec.network.ipFamilyPolicy is PreferDualStack or RequireDualStack. Given: %s (rule ip-families).'.format([self.network.ipFamilies.join(', ')])"
               fieldPath: ".network.ipFamilies"
             - rule: "self.consensus.autoCompactionRetention.matches('^[0-9]+$') ? self.consensus.autoCompactionMode == 'revision' || int(self.consensus.autoCompactionRetention) <= 87600 : self.consensus.autoCompactionMode == 'periodic'"
-              message: "spec.consensus.autoCompactionRetention must be a number of revisions where spec.consensus.autoCompactionMode is revision, and a time or at most 87600 hours where it is periodic. (rule retention-mode)"
-              messageExpression: "'spec.consensus.autoCompactionRetention must be a number of revisions where spec.consensus.autoCompactionMode is revision, and a time or at most 87600 hours where it is periodic. Given: %s and %s (rule retention-mode).'.format([self.consensus.autoCompactionRetention, self.consensus.autoCompactionMode])"
+              message: "spec.consensus.autoCompactionRetention must be a number of revisions when spec.consensus.autoCompactionMode is revision, and a duration or at most 87600 hours when it is periodic. (rule retention-mode)"
+              messageExpression: "'spec.consensus.autoCompactionRetention must be a number of revisions when spec.consensus.autoCompactionMode is revision, and a duration or at most 87600 hours when it is periodic. Given: %s and %s (rule retention-mode).'.format([self.consensus.autoCompactionRetention, self.consensus.autoCompactionMode])"
               fieldPath: ".consensus.autoCompactionRetention"
             - rule: "self.tls.source == 'None' || !self.version.matches('^0+[.]0*[0-3][.]')"
               message: "spec.tls.source must be None unless spec.version is 0.4.0 or later: older nodes have no TLS. (rule tls-version)"
               messageExpression: "'spec.tls.source must be None unless spec.version is 0.4.0 or later: older nodes have no TLS. Given: %s and %s (rule tls-version).'.format([self.tls.source, self.version])"
               fieldPath: ".tls.source"
             - rule: "has(self.tls.issuerRef) == (self.tls.source == 'CertManager')"
-              message: "spec.tls.issuerRef must be given where spec.tls.source is CertManager, and only there. (rule tls-source)"
-              messageExpression: "'spec.tls.issuerRef must be given where spec.tls.source is CertManager, and only there. Given: %s (rule tls-source).'.format([self.tls.source])"
+              message: "spec.tls.issuerRef is required when spec.tls.source is CertManager, and not allowed otherwise. (rule tls-source)"
+              messageExpression: "'spec.tls.issuerRef is required when spec.tls.source is CertManager, and not allowed otherwise. Given: %s (rule tls-source).'.format([self.tls.source])"
               fieldPath: ".tls.issuerRef"
             - rule: "has(self.tls.nodesSecret) == (self.tls.source == 'Secrets')"
-              message: "spec.tls.nodesSecret must be given where spec.tls.source is Secrets, and only there. (rule tls-source)"
-              messageExpression: "'spec.tls.nodesSecret must be given where spec.tls.source is Secrets, and only there. Given: %s (rule tls-source).'.format([self.tls.source])"
+              message: "spec.tls.nodesSecret is required when spec.tls.source is Secrets, and not allowed otherwise. (rule tls-source)"
+              messageExpression: "'spec.tls.nodesSecret is required when spec.tls.source is Secrets, and not allowed otherwise. Given: %s (rule tls-source).'.format([self.tls.source])"
               fieldPath: ".tls.nodesSecret"
             - rule: "!self.auth.enabled || self.tls.source != 'None'"
-              message: "spec.auth.enabled needs a spec.tls.source such as Operator: without TLS anybody can read passwords and pose as a node. (rule auth-tls)"
-              messageExpression: "'spec.auth.enabled needs a spec.tls.source such as Operator: without TLS anybody can read passwords and pose as a node. Given: %s (rule auth-tls).'.format([self.tls.source])"
+              message: "spec.auth.enabled needs a spec.tls.source such as Operator: without TLS anybody can read passwords and impersonate a node. (rule auth-tls)"
+              messageExpression: "'spec.auth.enabled needs a spec.tls.source such as Operator: without TLS anybody can read passwords and impersonate a node. Given: %s (rule auth-tls).'.format([self.tls.source])"
               fieldPath: ".auth.enabled"
             - rule: "!has(self.backup) || has(self.backup.destination.s3) != has(self.backup.destination.volume)"
               message: "spec.backup.destination must have either s3 or volume. (rule backup-destination)"
@@ -6361,12 +6384,12 @@ spec:
               messageExpression: "'spec.version must be 0.6.0 or later with caSecret, addressing, allowEmpty or timeline: older nodes lack them. Given: %s (rule backup-fields-version).'.format([self.version])"
               fieldPath: ".version"
             - rule: "!has(self.learners.serviceAccount) || !has(self.learners.serviceAccount.name) || !has(self.learners.serviceAccount.annotations) || size(self.learners.serviceAccount.annotations) == 0"
-              message: "spec.learners.serviceAccount.name must not be given with annotations: annotate an account of your own yourself. (rule service-account)"
-              messageExpression: "'spec.learners.serviceAccount.name must not be given with annotations: annotate an account of your own yourself. Given: %s (rule service-account).'.format([self.learners.serviceAccount.name])"
+              message: "spec.learners.serviceAccount.name cannot be combined with annotations. Annotate the existing ServiceAccount directly. (rule service-account)"
+              messageExpression: "'spec.learners.serviceAccount.name cannot be combined with annotations. Annotate the existing ServiceAccount directly. Given: %s (rule service-account).'.format([self.learners.serviceAccount.name])"
               fieldPath: ".learners.serviceAccount.name"
             - rule: "!has(self.quotas) || size(self.quotas) == 0 || !self.version.matches('^0+[.]0*[0-4][.]')"
-              message: "spec.version must be 0.5.0 or later with spec.quotas: older nodes have no quotas of prefixes. (rule quota-version)"
-              messageExpression: "'spec.version must be 0.5.0 or later with spec.quotas: older nodes have no quotas of prefixes. Given: %s (rule quota-version).'.format([self.version])"
+              message: "spec.version must be 0.5.0 or later with spec.quotas: older nodes have no prefix quotas. (rule quota-version)"
+              messageExpression: "'spec.version must be 0.5.0 or later with spec.quotas: older nodes have no prefix quotas. Given: %s (rule quota-version).'.format([self.version])"
               fieldPath: ".version"
             - rule: "!has(self.podTemplate.labels) || self.podTemplate.labels.all(key, !key.startsWith('paxos.dev/') && !key.startsWith('com.docker.'))"
               message: "A key of spec.podTemplate.labels must not begin with paxos.dev/ or com.docker.: those are reserved. (rule reserved-keys)"
@@ -6409,7 +6432,7 @@ spec:
               messageExpression: "'A key of spec.clients.podTemplate.annotations must not begin with paxos.dev/ or com.docker.: those are reserved. Given: %s (rule reserved-keys).'.format([self.clients.podTemplate.annotations.map(key, key)])"
               fieldPath: ".clients.podTemplate.annotations"
           status:
-            description: "What the operator sees. Nobody else writes it."
+            description: "The cluster's observed state. Only the operator writes it."
             type: object
             properties:
               observedGeneration:
@@ -6417,27 +6440,27 @@ spec:
                 type: integer
                 format: int64
               keptBy:
-                description: "Which operator keeps this cluster. Another one that sees the resource leaves the cluster alone."
+                description: "The operator installation that manages this cluster. Other installations do not change it."
                 type: string
               phase:
-                description: "The state in one word, for people; programs read conditions."
+                description: "A one-word summary for people. Programs should read the conditions."
                 type: string
               clusterId:
-                description: "The id that the acceptors gave the cluster when they formed it: 16 hexadecimal digits. Written once."
+                description: "The cluster ID, 16 hexadecimal digits. It is set once, when the cluster forms."
                 type: string
               timeline:
-                description: "The timeline that the cluster writes in its archive: 8 hexadecimal digits. For nodes from 0.6.0 on."
+                description: "The timeline that the cluster writes in its archive: 8 hexadecimal digits. Requires version 0.6.0 or later."
                 type: string
               backup:
                 description: "What can be restored from the archive. Absent without spec.backup."
                 type: object
                 properties:
                   restorableFrom:
-                    description: "The earliest point in time of the newest window without a gap that can be restored. For nodes from 0.6.0 on."
+                    description: "The start of the newest continuous window for point-in-time recovery. Requires version 0.6.0 or later."
                     type: string
                     format: date-time
                   restorableTo:
-                    description: "The latest point in time of that window. It follows the archive within a minute or two. For nodes from 0.6.0 on."
+                    description: "The end of the recovery window. It lags the archive by up to two minutes. Requires version 0.6.0 or later."
                     type: string
                     format: date-time
                   lastBackup:
@@ -6449,7 +6472,7 @@ spec:
                     type: string
                     format: date-time
                   suspendedSince:
-                    description: "Since when the learners run without the archive, because its volume kept them from starting."
+                    description: "When archiving was suspended because the archive's volume prevented the learners from starting."
                     type: string
                     format: date-time
               restore:
@@ -6457,7 +6480,7 @@ spec:
                 type: object
                 properties:
                   phase:
-                    description: "Final are Restored; Empty, where allowEmpty found an empty archive; and Ignored, where the store had data already."
+                    description: "The phase of the restore. The final phases are Restored, Empty (allowEmpty found an empty archive) and Ignored (the store already had data)."
                     type: string
                     enum:
                     - Pending
@@ -6467,14 +6490,14 @@ spec:
                     - Ignored
                     default: Pending
                   source:
-                    description: "The archive, and after a # the recovery target, as spec.bootstrap gave them."
+                    description: "The restore source from spec.bootstrap: the archive's URL, then # and the recovery target."
                     type: string
                     default: ""
                   clusterId:
-                    description: "The id of the cluster whose data was restored. For nodes from 0.6.0 on."
+                    description: "The id of the cluster whose data was restored. Requires version 0.6.0 or later."
                     type: string
                   revision:
-                    description: "The last revision of that cluster that was restored. For nodes from 0.6.0 on."
+                    description: "The last revision of that cluster that was restored. Requires version 0.6.0 or later."
                     type: integer
                     format: int64
                   finishedAt:
@@ -6482,10 +6505,10 @@ spec:
                     type: string
                     format: date-time
               initialized:
-                description: "Whether the acceptors have formed the cluster. From then on an empty disk only joins it, and never forms another."
+                description: "Whether the cluster has been bootstrapped. After that, an acceptor with an empty disk can only join it, and never forms a new cluster."
                 type: boolean
               epoch:
-                description: "The epoch of the acceptors' configuration."
+                description: "The acceptor configuration's epoch, which increases with each membership change."
                 type: integer
                 format: int64
               leader:
@@ -6497,18 +6520,18 @@ spec:
                     type: string
                     default: ""
                   ballot:
-                    description: "The ballot that it leads at: epoch, round and owner."
+                    description: "The leader's ballot (comparable to a Raft term): epoch, round and owner."
                     type: string
                     default: ""
               version:
-                description: "The version that runs and the one that is wanted."
+                description: "The running and the desired version."
                 type: object
                 properties:
                   current:
                     description: "The version that every node has; absent while they differ."
                     type: string
                   target:
-                    description: "The version that the spec wants."
+                    description: "The version in the spec."
                     type: string
                     default: ""
               acceptors:
@@ -6516,64 +6539,64 @@ spec:
                 type: object
                 properties:
                   voting:
-                    description: "How many vote: their pod runs and their disk is of this cluster."
+                    description: "The number of voting acceptors: their pod is running and their disk belongs to this cluster."
                     type: integer
                     format: int32
                     default: 0
                   claimed:
-                    description: "The largest size that is claimed for a disk of theirs: spec.acceptors.storage.size can be taken back to it."
+                    description: "The size of the largest acceptor claim. spec.acceptors.storage.size can be lowered to this value."
                     type: string
                     maxLength: 32
                   faultTolerance:
-                    description: "How many hosts may fail before those that vote are no majority."
+                    description: "How many hosts can fail without losing the quorum."
                     type: integer
                     format: int32
                     default: 0
                   change:
-                    description: "The change of the acceptors that is under way or waits; absent when there is none."
+                    description: "The acceptor membership change that is pending or in progress, if any."
                     type: object
                     properties:
                       phase:
-                        description: "Preparing until the leader is asked; then Proposed, Decided, Switched, Started and Complete."
+                        description: "Preparing until the change is sent to the leader; then Proposed, Decided, Switched, Started and Complete."
                         type: string
                         default: ""
                       target:
-                        description: "The acceptors afterwards."
+                        description: "The acceptors after the change."
                         type: array
                         maxItems: 64
                         items:
                           type: string
                       waiting:
-                        description: "What it waits for; absent when nothing hinders it."
+                        description: "What the rolling update is waiting for, if anything."
                         type: string
                   retiredClaims:
-                    description: "Claims of former acceptors, which the cluster does not need and a person may delete; the first 32."
+                    description: "Unused claims of removed acceptors, which you can delete. At most 32 are listed."
                     type: array
                     maxItems: 32
                     items:
                       type: string
                   desired:
-                    description: "How many are wanted."
+                    description: "The desired number of nodes."
                     type: integer
                     format: int32
                     default: 0
                   current:
-                    description: "How many pods are there."
+                    description: "The number of existing pods."
                     type: integer
                     format: int32
                     default: 0
                   ready:
-                    description: "How many do their role's work, by their pod's probe and their own word."
+                    description: "The number of nodes that pass their readiness probe and report themselves ready."
                     type: integer
                     format: int32
                     default: 0
                   updated:
-                    description: "How many have the wanted template."
+                    description: "The number of nodes with the current pod template."
                     type: integer
                     format: int32
                     default: 0
                   summary:
-                    description: "Ready and wanted, such as 3/3."
+                    description: "Ready and desired, such as 3/3."
                     type: string
                     default: ""
               proposers:
@@ -6581,27 +6604,27 @@ spec:
                 type: object
                 properties:
                   desired:
-                    description: "How many are wanted."
+                    description: "The desired number of nodes."
                     type: integer
                     format: int32
                     default: 0
                   current:
-                    description: "How many pods are there."
+                    description: "The number of existing pods."
                     type: integer
                     format: int32
                     default: 0
                   ready:
-                    description: "How many do their role's work, by their pod's probe and their own word."
+                    description: "The number of nodes that pass their readiness probe and report themselves ready."
                     type: integer
                     format: int32
                     default: 0
                   updated:
-                    description: "How many have the wanted template."
+                    description: "The number of nodes with the current pod template."
                     type: integer
                     format: int32
                     default: 0
                   summary:
-                    description: "Ready and wanted, such as 3/3."
+                    description: "Ready and desired, such as 3/3."
                     type: string
                     default: ""
               learners:
@@ -6609,45 +6632,45 @@ spec:
                 type: object
                 properties:
                   lagMax:
-                    description: "How many slots the last of the ready ones is behind; absent while unknown."
+                    description: "How many log slots the slowest ready learner lags behind; absent while unknown."
                     type: integer
                     format: int64
                   claimed:
-                    description: "The largest size that is claimed for a disk of theirs: spec.learners.storage.size can be taken back to it."
+                    description: "The size of the largest learner claim. spec.learners.storage.size can be lowered to this value."
                     type: string
                     maxLength: 32
                   retiredClaims:
-                    description: "Claims of former learners, which the cluster does not need and a person may delete; the first 32."
+                    description: "Unused claims of removed learners, which you can delete. At most 32 are listed."
                     type: array
                     maxItems: 32
                     items:
                       type: string
                   selector:
-                    description: "The labels of their pods, for the scale subresource."
+                    description: "The label selector of the learner pods, for the scale subresource."
                     type: string
                     default: ""
                   desired:
-                    description: "How many are wanted."
+                    description: "The desired number of nodes."
                     type: integer
                     format: int32
                     default: 0
                   current:
-                    description: "How many pods are there."
+                    description: "The number of existing pods."
                     type: integer
                     format: int32
                     default: 0
                   ready:
-                    description: "How many do their role's work, by their pod's probe and their own word."
+                    description: "The number of nodes that pass their readiness probe and report themselves ready."
                     type: integer
                     format: int32
                     default: 0
                   updated:
-                    description: "How many have the wanted template."
+                    description: "The number of nodes with the current pod template."
                     type: integer
                     format: int32
                     default: 0
                   summary:
-                    description: "Ready and wanted, such as 3/3."
+                    description: "Ready and desired, such as 3/3."
                     type: string
                     default: ""
               clients:
@@ -6655,38 +6678,38 @@ spec:
                 type: object
                 properties:
                   desired:
-                    description: "How many are wanted."
+                    description: "The desired number of nodes."
                     type: integer
                     format: int32
                     default: 0
                   current:
-                    description: "How many pods are there."
+                    description: "The number of existing pods."
                     type: integer
                     format: int32
                     default: 0
                   ready:
-                    description: "How many do their role's work, by their pod's probe and their own word."
+                    description: "The number of nodes that pass their readiness probe and report themselves ready."
                     type: integer
                     format: int32
                     default: 0
                   updated:
-                    description: "How many have the wanted template."
+                    description: "The number of nodes with the current pod template."
                     type: integer
                     format: int32
                     default: 0
                   summary:
-                    description: "Ready and wanted, such as 3/3."
+                    description: "Ready and desired, such as 3/3."
                     type: string
                     default: ""
               members:
-                description: "Every node that is wanted or there, by its name."
+                description: "All desired or existing nodes, by name."
                 type: array
                 maxItems: 150
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - id
                 items:
-                  description: "One of them."
+                  description: "An item of the list."
                   type: object
                   required:
                   - id
@@ -6695,7 +6718,7 @@ spec:
                       description: "The node's name, such as acceptor1."
                       type: string
                     role:
-                      description: "The node's role. In the layout Combined it is acceptor, and the node has the other roles too."
+                      description: "The node's role. In the Combined layout it is acceptor, and the node has the other roles too."
                       type: string
                       default: ""
                     pod:
@@ -6703,75 +6726,75 @@ spec:
                       type: string
                       default: ""
                     node:
-                      description: "The Kubernetes node that the pod is on; absent before it has one."
+                      description: "The Kubernetes node that runs the pod; absent until it is scheduled."
                       type: string
                     claim:
-                      description: "The claim of its disk; absent where it has none."
+                      description: "The node's PersistentVolumeClaim, if it has one."
                       type: string
                     claimUid:
-                      description: "The uid of the claim. Another one under the same name is another disk."
+                      description: "The claim's UID, which reveals a claim that was recreated under the same name."
                       type: string
                     diskId:
-                      description: "The identity that the node has on its disk; absent where it has none or is not heard."
+                      description: "The ID stored on the node's disk; absent if the node has no disk or does not respond."
                       type: string
                     state:
-                      description: "What the node says of itself, such as Ready or CatchingUp; what its pod says where it is not heard."
+                      description: "The state that the node reports, such as Ready or CatchingUp, or the pod's state if the node does not respond."
                       type: string
                       default: ""
                     reason:
-                      description: "What it waits for; absent when nothing hinders it."
+                      description: "What the rolling update is waiting for, if anything."
                       type: string
                     ready:
-                      description: "Whether it does its role's work."
+                      description: "Whether the node is ready."
                       type: boolean
                       default: false
                     updated:
-                      description: "Whether its pod has the wanted template."
+                      description: "Whether the node's pod has the current template."
                       type: boolean
                       default: false
                     version:
-                      description: "The program's version; absent while it is not heard."
+                      description: "The node's version; absent while it does not respond."
                       type: string
                     lag:
-                      description: "How many chosen slots it has not applied yet; only learners."
+                      description: "How many committed log slots the node has not applied yet. Learners only."
                       type: integer
                       format: int64
                     silentSince:
-                      description: "Since when an acceptor's host seems lost; spec.acceptors.onDataLoss.nodeLossDelay counts from then."
+                      description: "When the acceptor's host first appeared lost. spec.acceptors.onDataLoss.nodeLossDelay starts then."
                       type: string
                       format: date-time
                     unreadySince:
-                      description: "Since when it is not ready or does not respond to the operator, although its pod is ready."
+                      description: "When the node became unready or stopped responding to the operator, although its pod is Ready."
                       type: string
                       format: date-time
               rollout:
-                description: "How many nodes have the wanted template, and why others are replaced. Absent when all have it."
+                description: "The progress and reasons of a rolling update. Absent when all nodes are up to date."
                 type: object
                 properties:
                   updated:
-                    description: "How many nodes have the wanted template."
+                    description: "The number of nodes with the current pod template."
                     type: integer
                     format: int32
                     default: 0
                   total:
-                    description: "How many nodes there are."
+                    description: "The total number of nodes."
                     type: integer
                     format: int32
                     default: 0
                   reasons:
-                    description: "Why the others are to be replaced."
+                    description: "Why the outdated pods must be replaced."
                     type: array
                     maxItems: 8
                     items:
                       type: string
                   waiting:
-                    description: "What it waits for; absent when nothing hinders it."
+                    description: "What the rolling update is waiting for, if anything."
                     type: string
               service:
-                description: "The nodes' health summary: whether the cluster serves, and what hinders it. Absent while no node responds."
+                description: "The nodes' health summary: whether the cluster serves requests, and any problems. Absent while no node responds."
                 type: string
               endpoints:
-                description: "Where applications reach the cluster."
+                description: "The endpoints for applications."
                 type: object
                 properties:
                   client:
@@ -6786,70 +6809,70 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 items:
-                  description: "One of them."
+                  description: "An item of the list."
                   type: object
                   required:
                   - type
                   - status
                   properties:
                     type:
-                      description: "What it is about."
+                      description: "The type of the condition."
                       type: string
                     status:
-                      description: "Whether it is so."
+                      description: "The status of the condition."
                       type: string
                       enum:
                       - "True"
                       - "False"
                       - Unknown
                     reason:
-                      description: "Why, in one word for programs."
+                      description: "A machine-readable reason in CamelCase."
                       type: string
                       default: ""
                     message:
-                      description: "Why, for people, with the next step where one is needed."
+                      description: "A human-readable explanation, with the next step if one is needed."
                       type: string
                       default: ""
                     observedGeneration:
-                      description: "The generation of the spec that it was found for."
+                      description: "The metadata.generation that the condition is based on."
                       type: integer
                       format: int64
                     lastTransitionTime:
-                      description: "When its status changed last."
+                      description: "When the condition's status last changed."
                       type: string
                       format: date-time
             default:
               observedGeneration: -1
         x-kubernetes-validations:
         - rule: "size(self.metadata.name) <= 40"
-          message: "metadata.name must have at most 40 characters: names of pods and services begin with it. (rule name-length)"
-          messageExpression: "'metadata.name must have at most 40 characters: names of pods and services begin with it. Given: %s (rule name-length).'.format([self.metadata.name])"
+          message: "metadata.name must have at most 40 characters, because it is the prefix of pod and Service names. (rule name-length)"
+          messageExpression: "'metadata.name must have at most 40 characters, because it is the prefix of pod and Service names. Given: %s (rule name-length).'.format([self.metadata.name])"
         - rule: "self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')"
           message: "metadata.name must be lower-case letters, digits and hyphens that begin with a letter and do not end with a hyphen (a DNS label). (rule name-form)"
           messageExpression: "'metadata.name must be lower-case letters, digits and hyphens that begin with a letter and do not end with a hyphen (a DNS label). Given: %s (rule name-form).'.format([self.metadata.name])"
         - rule: "quantity(string(self.spec.acceptors.storage.size)).compareTo(quantity(string(oldSelf.spec.acceptors.storage.size))) >= 0 || (has(self.status) && has(self.status.acceptors) && has(self.status.acceptors.claimed) && quantity(string(self.spec.acceptors.storage.size)).compareTo(quantity(self.status.acceptors.claimed)) >= 0)"
-          message: "spec.acceptors.storage.size can grow and never shrinks below what its disks are claimed with. (rule storage-grows)"
-          messageExpression: "'spec.acceptors.storage.size can grow and never shrinks below what its disks are claimed with. Given: %s before, now %s (rule storage-grows).'.format([oldSelf.spec.acceptors.storage.size, self.spec.acceptors.storage.size])"
+          message: "spec.acceptors.storage.size cannot be less than the size of the existing claims, because volumes cannot shrink. (rule storage-grows)"
+          messageExpression: "'spec.acceptors.storage.size cannot be less than the size of the existing claims, because volumes cannot shrink. Given: %s before, now %s (rule storage-grows).'.format([oldSelf.spec.acceptors.storage.size, self.spec.acceptors.storage.size])"
           fieldPath: ".spec.acceptors.storage.size"
         - rule: "!has(self.status) || !has(self.status.initialized) || !self.status.initialized || (has(self.spec.acceptors.storage.storageClassName) == has(oldSelf.spec.acceptors.storage.storageClassName) && (!has(self.spec.acceptors.storage.storageClassName) || self.spec.acceptors.storage.storageClassName == oldSelf.spec.acceptors.storage.storageClassName))"
-          message: "spec.acceptors.storage.storageClassName cannot be changed once the cluster is formed: a disk stays of its class. (rule storage-class-fixed)"
-          messageExpression: "'spec.acceptors.storage.storageClassName cannot be changed once the cluster is formed: a disk stays of its class. Given: %s (rule storage-class-fixed).'.format([(has(self.spec.acceptors.storage.storageClassName) ? self.spec.acceptors.storage.storageClassName : 'none')])"
+          message: "spec.acceptors.storage.storageClassName cannot be changed once the cluster is formed: a volume cannot change its storage class. (rule storage-class-fixed)"
+          messageExpression: "'spec.acceptors.storage.storageClassName cannot be changed once the cluster is formed: a volume cannot change its storage class. Given: %s (rule storage-class-fixed).'.format([(has(self.spec.acceptors.storage.storageClassName) ? self.spec.acceptors.storage.storageClassName : 'none')])"
           fieldPath: ".spec.acceptors.storage.storageClassName"
         - rule: "quantity(string(self.spec.learners.storage.size)).compareTo(quantity(string(oldSelf.spec.learners.storage.size))) >= 0 || (has(self.status) && has(self.status.learners) && has(self.status.learners.claimed) && quantity(string(self.spec.learners.storage.size)).compareTo(quantity(self.status.learners.claimed)) >= 0)"
-          message: "spec.learners.storage.size can grow and never shrinks below what its disks are claimed with. (rule storage-grows)"
-          messageExpression: "'spec.learners.storage.size can grow and never shrinks below what its disks are claimed with. Given: %s before, now %s (rule storage-grows).'.format([oldSelf.spec.learners.storage.size, self.spec.learners.storage.size])"
+          message: "spec.learners.storage.size cannot be less than the size of the existing claims, because volumes cannot shrink. (rule storage-grows)"
+          messageExpression: "'spec.learners.storage.size cannot be less than the size of the existing claims, because volumes cannot shrink. Given: %s before, now %s (rule storage-grows).'.format([oldSelf.spec.learners.storage.size, self.spec.learners.storage.size])"
           fieldPath: ".spec.learners.storage.size"
         - rule: "!has(self.status) || !has(self.status.initialized) || !self.status.initialized || (has(self.spec.learners.storage.storageClassName) == has(oldSelf.spec.learners.storage.storageClassName) && (!has(self.spec.learners.storage.storageClassName) || self.spec.learners.storage.storageClassName == oldSelf.spec.learners.storage.storageClassName))"
-          message: "spec.learners.storage.storageClassName cannot be changed once the cluster is formed: a disk stays of its class. (rule storage-class-fixed)"
-          messageExpression: "'spec.learners.storage.storageClassName cannot be changed once the cluster is formed: a disk stays of its class. Given: %s (rule storage-class-fixed).'.format([(has(self.spec.learners.storage.storageClassName) ? self.spec.learners.storage.storageClassName : 'none')])"
+          message: "spec.learners.storage.storageClassName cannot be changed once the cluster is formed: a volume cannot change its storage class. (rule storage-class-fixed)"
+          messageExpression: "'spec.learners.storage.storageClassName cannot be changed once the cluster is formed: a volume cannot change its storage class. Given: %s (rule storage-class-fixed).'.format([(has(self.spec.learners.storage.storageClassName) ? self.spec.learners.storage.storageClassName : 'none')])"
           fieldPath: ".spec.learners.storage.storageClassName"
         - rule: "!has(self.status) || !has(self.status.initialized) || !self.status.initialized || (self.spec.tls.source == 'None') == (oldSelf.spec.tls.source == 'None') || (self.spec.tls.source == 'None' ? oldSelf.spec.tls.clients : self.spec.tls.clients) == 'Optional'"
-          message: "spec.tls.clients must be Optional when a running cluster gets TLS, and before it gives TLS up: applications need time to change. (rule tls-step)"
-          messageExpression: "'spec.tls.clients must be Optional when a running cluster gets TLS, and before it gives TLS up: applications need time to change. Given: %s before, now %s (rule tls-step).'.format([oldSelf.spec.tls.source, self.spec.tls.source])"
+          message: "spec.tls.clients must be Optional when TLS is enabled on a running cluster, and before it is disabled, so that applications have time to switch. (rule tls-step)"
+          messageExpression: "'spec.tls.clients must be Optional when TLS is enabled on a running cluster, and before it is disabled, so that applications have time to switch. Given: %s before, now %s (rule tls-step).'.format([oldSelf.spec.tls.source, self.spec.tls.source])"
           fieldPath: ".spec.tls.clients"
 ---
 # Source: paxos-operator/templates/crd.yaml
-# Made of operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 regenerates it.
+# Generated from operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 regenerates it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -6876,7 +6899,7 @@ spec:
     - name: Cluster
       type: string
       jsonPath: ".spec.cluster"
-      description: "Whose backup it is."
+      description: "The cluster that is backed up."
     - name: Phase
       type: string
       jsonPath: ".status.phase"
@@ -6884,7 +6907,7 @@ spec:
     - name: Backup
       type: string
       jsonPath: ".status.backup"
-      description: "Its name in the archive."
+      description: "The backup's name in the archive."
     - name: Revision
       type: integer
       jsonPath: ".status.revision"
@@ -6892,31 +6915,31 @@ spec:
     - name: Bytes
       type: integer
       jsonPath: ".status.bytes"
-      description: "Its size before compression."
+      description: "The backup's uncompressed size."
     - name: Verified
       type: date
       jsonPath: ".status.verified"
-      description: "How long ago it was verified."
+      description: "The time since the backup was last verified."
     - name: Age
       type: date
       jsonPath: ".status.date"
-      description: "The age of its state."
+      description: "The age of the data in the backup."
     - name: Message
       type: string
       jsonPath: ".status.message"
-      description: "What it waits for."
+      description: "Why the backup is waiting or has failed."
       priority: 1
     subresources:
       status: {}
     schema:
       openAPIV3Schema:
-        description: "A backup of a PaxosCluster. Create one to make a backup now; the others are listed as this kind too."
+        description: "A backup of a PaxosCluster. Create one to take a backup now. The operator also creates one for each automatic backup."
         type: object
         required:
         - spec
         properties:
           spec:
-            description: "Which backup is wanted."
+            description: "The requested backup."
             type: object
             required:
             - cluster
@@ -6927,7 +6950,7 @@ spec:
                 pattern: "^[a-z]([-a-z0-9]*[a-z0-9])?$"
                 maxLength: 40
               deletionPolicy:
-                description: "A backup outlives its resource, until the cluster's spec.backup.keep has passed: later restores need it."
+                description: "Deleting this resource keeps the backup until the cluster's spec.backup.keep has passed, because point-in-time recovery needs it."
                 type: string
                 enum:
                 - Retain
@@ -6936,11 +6959,11 @@ spec:
             - rule: "self.cluster == oldSelf.cluster"
               message: "spec.cluster cannot be changed. Create another PaxosBackup."
           status:
-            description: "What the operator sees."
+            description: "The backup's observed state."
             type: object
             properties:
               phase:
-                description: "Expired once the archive has deleted it. Failed is final."
+                description: "The backup's phase. Expired means that retention has deleted it from the archive. Failed is final."
                 type: string
                 enum:
                 - Pending
@@ -6949,16 +6972,16 @@ spec:
                 - Expired
                 - Failed
               message:
-                description: "What it waits for, or why it failed."
+                description: "Why the backup is waiting or has failed."
                 type: string
               backup:
-                description: "Its name in the archive, for spec.bootstrap.fromBackup.name."
+                description: "The backup's name in the archive, for spec.bootstrap.fromBackup.name."
                 type: string
               clusterId:
-                description: "The id of the cluster that made it."
+                description: "The ID of the cluster that was backed up."
                 type: string
               slot:
-                description: "The last slot in it; while it runs, the least."
+                description: "The last log slot in the backup. While it is running, the lowest slot that it must include."
                 type: integer
                 format: int64
               revision:
@@ -6966,15 +6989,15 @@ spec:
                 type: integer
                 format: int64
               date:
-                description: "When this state was the store's."
+                description: "The point in time that the backup represents."
                 type: string
                 format: date-time
               bytes:
-                description: "Its size before compression. In bytes."
+                description: "The backup's uncompressed size. In bytes."
                 type: integer
                 format: int64
               verified:
-                description: "When it was last verified with success."
+                description: "When the backup last passed verification."
                 type: string
                 format: date-time
               conditions:
@@ -6985,41 +7008,41 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 items:
-                  description: "One of them."
+                  description: "An item of the list."
                   type: object
                   required:
                   - type
                   - status
                   properties:
                     type:
-                      description: "What it is about."
+                      description: "The type of the condition."
                       type: string
                     status:
-                      description: "Whether it is so."
+                      description: "The status of the condition."
                       type: string
                       enum:
                       - "True"
                       - "False"
                       - Unknown
                     reason:
-                      description: "Why, in one word for programs."
+                      description: "A machine-readable reason in CamelCase."
                       type: string
                       default: ""
                     message:
-                      description: "Why, for people, with the next step where one is needed."
+                      description: "A human-readable explanation, with the next step if one is needed."
                       type: string
                       default: ""
                     observedGeneration:
-                      description: "The generation of the spec that it was found for."
+                      description: "The metadata.generation that the condition is based on."
                       type: integer
                       format: int64
                     lastTransitionTime:
-                      description: "When its status changed last."
+                      description: "When the condition's status last changed."
                       type: string
                       format: date-time
             default:
               phase: Pending
-              message: "Waits for a running PaxosCluster of the name in spec.cluster, which must have spec.backup."
+              message: "Waiting for the PaxosCluster named in spec.cluster. It must be running and have spec.backup."
 ---
 # Source: paxos-operator/templates/rbac.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -7043,7 +7066,7 @@ rules:
   - apiGroups: [paxos.dev]
     resources: [paxosclusters/finalizers]
     verbs: [update]
-  # The backups that the learners make by themselves are listed as resources.
+  # The operator creates a PaxosBackup for each automatic backup.
   - apiGroups: [paxos.dev]
     resources: [paxosbackups]
     verbs: [list, create, patch, delete]
@@ -7054,18 +7077,18 @@ rules:
   - apiGroups: [batch]
     resources: [cronjobs]
     verbs: [get, create, patch, delete]
-  # That of an acceptor is deleted when the cluster does not need it any more.
+  # An acceptor's StatefulSet is deleted when the cluster does not need it any more.
   - apiGroups: [apps]
     resources: [statefulsets]
     verbs: [get, list, watch, create, patch, delete]
   - apiGroups: [""]
     resources: [services, serviceaccounts]
     verbs: [get, list, watch, create, patch, delete]
-  # Data: never deleted by the operator.
+  # Claims hold data, so the operator cannot delete them.
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, create, patch]
-  # Rolls delete pods; nothing is executed in them, and their logs are not read.
+  # Rolling updates delete pods; nothing is executed in them, and their logs are not read.
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, delete]

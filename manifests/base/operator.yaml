@@ -35,7 +35,7 @@ rules:
   - apiGroups: [paxos.dev]
     resources: [paxosclusters/finalizers]
     verbs: [update]
-  # The backups that the learners make by themselves are listed as resources.
+  # The operator creates a PaxosBackup for each automatic backup.
   - apiGroups: [paxos.dev]
     resources: [paxosbackups]
     verbs: [list, create, patch, delete]
@@ -46,18 +46,18 @@ rules:
   - apiGroups: [batch]
     resources: [cronjobs]
     verbs: [get, create, patch, delete]
-  # That of an acceptor is deleted when the cluster does not need it any more.
+  # An acceptor's StatefulSet is deleted when the cluster does not need it any more.
   - apiGroups: [apps]
     resources: [statefulsets]
     verbs: [get, list, watch, create, patch, delete]
   - apiGroups: [""]
     resources: [services, serviceaccounts]
     verbs: [get, list, watch, create, patch, delete]
-  # Data: never deleted by the operator.
+  # Claims hold data, so the operator cannot delete them.
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, create, patch]
-  # Rolls delete pods; nothing is executed in them, and their logs are not read.
+  # Rolling updates delete pods; nothing is executed in them, and their logs are not read.
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, delete]

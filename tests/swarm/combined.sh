@@ -48,6 +48,7 @@ check_backup_and_restore() {
   check "the archive's secrets are created" makes_secrets
   start_s3
   check "S3 has an empty bucket" within 90 creates_bucket
+  # shellcheck disable=SC2119 # The restore needs no recovery target.
   mapfile -t fields < <(archive_fields)
   check_under_load "archiving is switched on" deploys host{1..3}
   check "a write reaches the archive" archives green

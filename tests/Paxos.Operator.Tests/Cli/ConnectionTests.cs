@@ -17,7 +17,7 @@ public sealed class ConnectionTests
 
         Assert.Equal(
             (1, "paxosctl: There is no PaxosCluster 'paxo' in namespace 'prod' of http://server (context loopback). Did you mean 'paxos'? "
-                + "There are paxos.\n"),
+                + "Found: paxos.\n"),
             (run.ExitCode, staged.Steady(run.Error)));
         Assert.Empty(run.Output);
     }
@@ -38,7 +38,7 @@ public sealed class ConnectionTests
     [Theory]
     [InlineData(401, "does not accept these credentials")]
     [InlineData(403, "denies permission to read the PaxosCluster 'paxos' in namespace 'default'")]
-    [InlineData(500, "refuses to read the PaxosCluster 'paxos' in namespace 'default': 500")]
+    [InlineData(500, "refused the request to read the PaxosCluster 'paxos' in namespace 'default': 500")]
     public async Task A_rejection_is_reported_with_server_and_namespace(int code, string message)
     {
         await using var staged = await StagedCluster.StartAsync();
