@@ -17,7 +17,7 @@ public sealed class ServerRuleTests
 
     [LongTheory]
     [InlineData("acceptors-odd", "self.acceptors.replicas % 2 == 1", "self.acceptors.replicas % 2 <= 1", "refused.yaml: accepted")]
-    [InlineData("trim-copies", "trimCopies <= self.learners.replicas", "trimCopies < self.learners.replicas", "accepted.yaml: PATCH")]
+    [InlineData("trim-copies", "trimCopies <= ", "trimCopies < ", "accepted.yaml: PATCH")]
     public async Task A_bug_that_is_planted_in_a_rule_is_caught(string name, string right, string wrong, string finding)
     {
         // In a group of its own, where no other test meets it.
