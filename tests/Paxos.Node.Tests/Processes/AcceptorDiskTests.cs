@@ -94,7 +94,7 @@ public sealed class AcceptorDiskTests(TenNodes ten)
         Copy(victim.DataFolder, older);
         victim.Start();
         await cluster.UntilReadyAsync(victim);
-        var votes = (await victim.LookAsync())!.Votes;
+        var votes = (await cluster.LookAsync(victim)).Votes;
         await cluster.UntilAsync("it has voted since the copy", async () => await victim.LookAsync() is { } seen && seen.Votes != votes);
         await load.UntilAcknowledgedAsync(200, load.Now);
 
