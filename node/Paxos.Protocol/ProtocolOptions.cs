@@ -2,7 +2,7 @@ namespace Paxos.Protocol;
 
 /// <summary>
 /// Every duration, size and bound of the roles, each with its reason. The timeouts are those for a local network and fast disks; the roles
-/// add what they measure (rule Q2). Only some durations are offered as settings. Durations are in milliseconds.
+/// add what they measure (rule Q2 in protocol.md). Only some durations are offered as settings. Durations are in milliseconds.
 /// </summary>
 public sealed record ProtocolOptions
 {
@@ -13,8 +13,8 @@ public sealed record ProtocolOptions
     public int HeartbeatMilliseconds { get; init; } = 100;
 
     /// <summary>
-    /// The shortest silence of a leader after which a proposer asks for a pre-election, and the time after contact with a leader during
-    /// which an acceptor rejects pre-elections. Default 500; at least four heartbeats, so that one lost frame deposes no leader.
+    /// The shortest silence of a leader after which a proposer asks for a pre-election (pre-vote), and the time after contact with a leader
+    /// during which an acceptor rejects pre-elections. Default 500; at least four heartbeats, so that one lost frame deposes no leader.
     /// </summary>
     public int ElectionMinimumMilliseconds { get; init; } = 500;
 
@@ -75,8 +75,8 @@ public sealed record ProtocolOptions
     public int LearnerSwitchMilliseconds { get; init; } = 1_000;
 
     /// <summary>
-    /// A session that was idle for this long in cluster time expires. 60,000. It is part of the replicated state and must be equal on all
-    /// learners, so it is not a setting.
+    /// A session that was idle for this long in cluster time (the replicated clock) expires. 60,000. It is part of the replicated state and
+    /// must be equal on all learners, so it is not a setting.
     /// </summary>
     public int SessionTimeToLiveMilliseconds { get; init; } = 60_000;
 
@@ -268,14 +268,14 @@ public sealed record ProtocolOptions
     public int SnapshotStatusMilliseconds { get; init; } = 1_000;
 
     /// <summary>
-    /// The interval at which an acceptor reports its growing journal position to the others. Default 250. If its disk is restored to an
-    /// older state, the votes since the last report are not missed.
+    /// The interval at which an acceptor reports its journal position to the others. Default 250. A disk rollback that loses only the votes
+    /// since the last report is not detected.
     /// </summary>
     public int JournalPositionMilliseconds { get; init; } = 250;
 
     /// <summary>
-    /// The shortest interval at which an acceptor records the journal positions of other disks. Default 10,000: writing the superblock
-    /// takes two fdatasyncs, during which no vote is written.
+    /// The shortest interval at which an acceptor records the journal positions of other disks. Default 10,000: writing the superblock (the
+    /// journal's metadata) takes two fdatasyncs, during which no vote is written.
     /// </summary>
     public int KnownPositionsMilliseconds { get; init; } = 10_000;
 

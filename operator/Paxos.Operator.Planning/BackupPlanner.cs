@@ -46,7 +46,8 @@ public static class BackupPlanner
     /// <summary>Returns the desired PaxosBackups. The caller deletes all others.</summary>
     public static IReadOnlyList<PaxosBackup> Plan(string cluster, IReadOnlyList<PaxosBackup> present, ArchiveListing archive)
     {
-        var asked = present.Where(backup => backup.Scheduled is null).Select(backup => backup with { Status = Follow(backup, archive) })
+        var requested = present.Where(backup => backup.Scheduled is null)
+            .Select(backup => backup with { Status = ComputeStatus(backup, archive) })
             .ToList();
         var scheduled = archive.Backups.Select(status => new PaxosBackup($"{cluster}-{status.Backup}", new() { Cluster = cluster }, status)
         {
@@ -56,8 +57,8 @@ public static class BackupPlanner
         // A learner that has just started, or is not the uploader, may not know the newest backups yet.
         var unknown = present.Where(backup => backup.Scheduled is not null && !IsOlderThanListed(backup.Status, archive));
         var others = scheduled.Concat(unknown).DistinctBy(backup => backup.Name)
-            .Where(backup => !asked.Exists(own => own.Status.Backup == backup.Scheduled || own.Name == backup.Name));
-        return [.. asked.Concat(others).Select(backup => WithConditions(backup, present, archive))];
+            .Where(backup => !requested.Exists(own => own.Status.Backup == backup.Scheduled || own.Name == backup.Name));
+        return [.. requested.Concat(others).Select(backup => WithConditions(backup, present, archive))];
     }
 
     private static PaxosBackup WithConditions(PaxosBackup backup, IReadOnlyList<PaxosBackup> present, ArchiveListing archive)
@@ -99,7 +100,7 @@ public static class BackupPlanner
     private static bool IsOlderThanListed(PaxosBackupStatus status, ArchiveListing archive) =>
         archive.Backups is [var oldest, ..] && status.ClusterId == archive.ClusterId && status.Slot < oldest.Slot;
 
-    private static PaxosBackupStatus Follow(PaxosBackup backup, ArchiveListing archive)
+    private static PaxosBackupStatus ComputeStatus(PaxosBackup backup, ArchiveListing archive)
     {
         if (!IsWaiting(backup))
         {

@@ -12,7 +12,7 @@ namespace Paxos.Operator.Planning;
 public static class Planner
 {
     /// <param name="cluster">A valid resource.</param>
-    /// <param name="now">When it was read.</param>
+    /// <param name="now">When the observed state was read.</param>
     public static Plan Plan(PaxosCluster cluster, ObservedState observed, DateTimeOffset now) =>
         Plan(new ClusterView(cluster, observed, now));
 
@@ -45,7 +45,7 @@ public static class Planner
         NodeWaitRule.Apply(view, plan);
         AccessRule.Apply(view, plan);
         QuotaRule.Apply(view, plan);
-        CertificateRule.AddMoveWait(view, plan);
+        CertificateRule.AddMigrationWait(view, plan);
         CapacityRule.Apply(view, plan);
         ServiceRule.Apply(view, plan);
         return view.Cluster.Spec.Paused

@@ -1,6 +1,6 @@
 namespace Paxos.Operator.Runtime;
 
-/// <summary>The delay after several failures in a row.</summary>
+/// <summary>Exponential backoff with jitter for consecutive failures.</summary>
 /// <param name="Base">The delay after the first failure.</param>
 internal sealed record Backoff(TimeSpan Base, TimeSpan Max)
 {

@@ -10,7 +10,7 @@ namespace Paxos.Operator;
 /// The chart's test runs this check.
 /// </summary>
 /// <param name="web">The connection to the operator. Its timeout limits each request.</param>
-/// <param name="settings">Name the namespaces whose clusters are listed.</param>
+/// <param name="settings">Provides the namespaces in which PaxosClusters are listed.</param>
 internal sealed class InstallationCheck(KubernetesClient client, HttpClient web, OperatorSettings settings, TimeProvider time)
 {
     /// <summary>A new operator needs time for its first lists, and for its Service to appear in DNS.</summary>
@@ -28,17 +28,17 @@ internal sealed class InstallationCheck(KubernetesClient client, HttpClient web,
         for (var number = 1; ; number++)
         {
             var (isReady, ready) = await CheckReadyAsync(address, cancellationToken);
-            var (isServed, served) = await CheckResourceAsync(cancellationToken);
-            var findings = $"{ready}\n{served}";
+            var (canList, listing) = await CheckResourceAsync(cancellationToken);
+            var findings = $"{ready}\n{listing}";
             if (findings != lastFindings)
             {
                 await output.WriteLineAsync(findings);
                 lastFindings = findings;
             }
 
-            if ((isReady && isServed) || number == AttemptsMax)
+            if ((isReady && canList) || number == AttemptsMax)
             {
-                return isReady && isServed;
+                return isReady && canList;
             }
 
             await Task.Delay(RetryDelay, time, cancellationToken);
@@ -68,9 +68,9 @@ internal sealed class InstallationCheck(KubernetesClient client, HttpClient web,
         var namespaces = settings.WatchedNamespaces;
         var where = namespaces.Count switch
         {
-            0 => "of all namespaces",
-            1 => $"of the namespace {namespaces[0]}",
-            _ => $"of the namespaces {string.Join(", ", namespaces)}",
+            0 => "in all namespaces",
+            1 => $"in the namespace {namespaces[0]}",
+            _ => $"in the namespaces {string.Join(", ", namespaces)}",
         };
         try
         {
@@ -80,12 +80,12 @@ internal sealed class InstallationCheck(KubernetesClient client, HttpClient web,
                 found += (await client.ListAsync<ClusterResource>(@namespace, null, transform: null, cancellationToken)).Items.Count;
             }
 
-            return (true, $"The API server serves PaxosClusters {where}: {found}.");
+            return (true, $"Number of PaxosClusters {where}: {found}.");
         }
         catch (ApiServerException failure)
         {
             var advice = failure.IsNotFound ? " The CRD is missing; install the chart with crds.enabled=true." : "";
-            return (false, $"The API server does not serve PaxosClusters {where}: {failure.Message}{advice}");
+            return (false, $"Cannot list PaxosClusters {where}: {failure.Message}{advice}");
         }
     }
 }

@@ -22,7 +22,7 @@ internal static class AcceptorVolumes
 
     private static string LabelOf(ServicePlan service) => $"{service.Cluster}.{service.Name}.volume";
 
-    // The only host of a swarm may have got its placement labels after it was read.
+    // In a single-host swarm, skip the constraints: the placement labels may have been added after the host was read.
     public static SwarmHost? HostOf(ServicePlan service, SwarmHosts hosts) =>
         hosts.All is [var only] ? only : hosts.All.FirstOrDefault(host => host.Satisfies(service.Constraints));
 }

@@ -4,10 +4,10 @@ using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout;
 
-/// <summary>Keeps a change of <c>spec.tls</c> from cutting applications off.</summary>
+/// <summary>Rejects a change of <c>spec.tls</c> on a Swarm stack that would lock out connected applications.</summary>
 internal static class ClientTlsRules
 {
-    private const string Otherwise = "No service was changed. To proceed although applications will fail, pass --allow-downtime.";
+    private const string OverrideHint = "No service was changed. To proceed although applications will fail, pass --allow-downtime.";
 
     /// <exception cref="CommandFailure">Applications would have no time to change, or have not changed yet.</exception>
     public static async Task CheckAsync(
@@ -20,7 +20,7 @@ internal static class ClientTlsRules
         {
             var (from, to) = wanted == TlsStage.Off ? ("TLS", "plaintext") : ("plaintext", "TLS");
             throw CommandFailure.Rejected($"The stack accepts only {from} and the resource allows only {to}, so applications would have no "
-                + $"time to switch. Deploy spec.tls: {{source: Operator, clients: Optional}} first. {Otherwise}");
+                + $"time to switch. Deploy spec.tls: {{source: Operator, clients: Optional}} first. {OverrideHint}");
         }
 
         foreach (var client in clients.Where(client => wanted == TlsStage.Required && client.Tls != wanted))
@@ -29,7 +29,7 @@ internal static class ClientTlsRules
             if ((int?)status?["tls"]?["plainConnections"]?["client"] is > 0 and var count)
             {
                 throw CommandFailure.Rejected($"spec.tls.clients is Required, and applications still use plaintext (connections at "
-                    + $"{client.Node}: {count}). Change them to https:// first. {Otherwise}");
+                    + $"{client.Node}: {count}). Change them to https:// first. {OverrideHint}");
             }
         }
     }

@@ -97,12 +97,13 @@ internal sealed class StackAcceptors(
         }
     }
 
-    // Acceptors that move and do not run anyway, as after the loss of their host, join in the same change as new ones.
+    // Moved acceptors that are already down, for example after a host loss, join in the same membership change as new ones.
     private async Task ResizeAsync(StackMembers members, AcceptorsState state, ServicePlan[] rest, CancellationToken cancellationToken)
     {
         ServicePlan[] starting = [.. rest.Where(acceptor => ServiceOf(acceptor) is null || Moves(acceptor))];
         ServicePlan[] joining = [.. starting.Union(rest.Where(it => !state.Names.Contains(it.Name) || HasRemovedDisk(state, it)))];
-        if (NamesFor(state).Count() > state.Names.Count && rest.Except(joining).Where(it => !IsThere(state, it)).ToArray() is [_, ..] away)
+        if (NamesFor(state).Count() > state.Names.Count
+            && rest.Except(joining).Where(it => !IsReachable(state, it)).ToArray() is [_, ..] away)
         {
             throw CommandFailure.Rejected($"Acceptors can be added only while all members vote, and {Join(away)} cannot. No service was "
                 + "changed. Repair that first; 'paxosctl swarm status' shows the tasks.");
@@ -124,11 +125,11 @@ internal sealed class StackAcceptors(
         {
             await HandOverAsync(members, Surplus, cancellationToken);
             await change.RemoveAsync(Surplus, cancellationToken);
-            Say($"Removed {string.Join(", ", Surplus.Select(service => service.Node))}. Their volumes are kept; you can delete them.");
+            Report($"Removed {string.Join(", ", Surplus.Select(service => service.Node))}. Their volumes are kept; you can delete them.");
         }
     }
 
-    // A combined node may be the leader, and may hold the only snapshot of the trimmed log.
+    // In the Combined layout an acceptor has all roles, so it may be the leader and hold the only snapshot of the trimmed log.
     private async Task HandOverAsync(StackMembers members, IReadOnlyList<StackService> leaving, CancellationToken cancellationToken)
     {
         var staying = wanted.Select(acceptor => acceptor.Name).Except(leaving.Select(service => service.Node)).ToList();
@@ -169,7 +170,7 @@ internal sealed class StackAcceptors(
             },
             cancellationToken);
         await HandOverAsync(members, [ServiceOf(acceptor)!], cancellationToken);
-        Say($"{acceptor.Name} moves from {hosts.NameOf(ServiceOf(acceptor)!.Task.Host)} to another host.");
+        Report($"{acceptor.Name} moves from {hosts.NameOf(ServiceOf(acceptor)!.Task.Host)} to another host.");
         await StartAsync([acceptor], cancellationToken);
         await AdmitAsync(leader, [acceptor], cancellationToken);
     }
@@ -202,17 +203,17 @@ internal sealed class StackAcceptors(
     {
         HasChanged = true;
         var state = await WaitForDisksAsync(
-            leader, joining, (state, it) => IsThere(state, it) || HasRemovedDisk(state, it), cancellationToken);
+            leader, joining, (state, it) => IsReachable(state, it) || HasRemovedDisk(state, it), cancellationToken);
         if (joining.Where(acceptor => HasRemovedDisk(state, acceptor)).ToArray() is [_, ..] used)
         {
             foreach (var acceptor in used)
             {
-                Say($"The volume {acceptor.Cluster}_{acceptor.Volume} belongs to a removed member, and can be deleted. {acceptor.Name} "
+                Report($"The volume {acceptor.Cluster}_{acceptor.Volume} belongs to a removed member, and can be deleted. {acceptor.Name} "
                     + "gets a new volume.");
             }
 
             await StartAsync([.. used.Select(acceptor => acceptor.OnNewVolume(state.Epoch + 1))], cancellationToken);
-            state = await WaitForDisksAsync(leader, joining, IsThere, cancellationToken);
+            state = await WaitForDisksAsync(leader, joining, IsReachable, cancellationToken);
         }
 
         var request = ChangeRequests.Set(state, NamesFor(state));
@@ -222,10 +223,10 @@ internal sealed class StackAcceptors(
             var decided = await leader.ChangeAsync(state, request, timeout, cancellationToken);
             if (state.Epoch == 0)
             {
-                Say(AcceptorsOutput.FirstChangeIsFinal);
+                Report(AcceptorsOutput.FirstChangeIsFinal);
             }
 
-            Say(AcceptorsOutput.Summarise(await leader.WaitAsync(decided.Epoch, AcceptorsPhase.Complete, timeout, cancellationToken)));
+            Report(AcceptorsOutput.Summarise(await leader.WaitAsync(decided.Epoch, AcceptorsPhase.Complete, timeout, cancellationToken)));
         }
     }
 
@@ -266,7 +267,7 @@ internal sealed class StackAcceptors(
         progress.End();
     }
 
-    private void Say(string sentence)
+    private void Report(string sentence)
     {
         progress.Show(sentence);
         progress.End();
@@ -282,11 +283,11 @@ internal sealed class StackAcceptors(
         && !service.Constraints.SequenceEqual(acceptor.Constraints)
         && !hosts.All.Any(host => host.Id == service.Task.Host && (hosts.All.Count == 1 || host.Satisfies(acceptor.Constraints)));
 
-    private static bool IsThere(AcceptorsState state, ServicePlan acceptor) =>
+    private static bool IsReachable(AcceptorsState state, ServicePlan acceptor) =>
         state.DiskOf(acceptor.Name) is { Answers: true } || state.Find(acceptor.Name, AcceptorStanding.Blank) is not null;
 
     private static bool HasRemovedDisk(AcceptorsState state, ServicePlan acceptor) =>
-        !IsThere(state, acceptor) && state.Find(acceptor.Name, AcceptorStanding.Removed) is not null;
+        !IsReachable(state, acceptor) && state.Find(acceptor.Name, AcceptorStanding.Removed) is not null;
 
     private static string Join(IEnumerable<ServicePlan> acceptors) => string.Join(", ", acceptors.Select(acceptor => acceptor.Name));
 }

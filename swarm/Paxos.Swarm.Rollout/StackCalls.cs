@@ -15,10 +15,10 @@ internal sealed class StackCalls(CommandContext context, StackAccess access, Swa
     /// <summary>
     /// Retries a change until the cluster is available. Each attempt must read the state again, because a response may be lost.
     /// </summary>
-    /// <param name="what">Such as "users".</param>
+    /// <param name="what">The subject for messages, such as "users".</param>
     /// <param name="field">The field of the resource.</param>
     /// <param name="change">Gets a connection, and a function that prints a step.</param>
-    /// <exception cref="CommandFailure">A change is refused, or the cluster does not serve in time.</exception>
+    /// <exception cref="CommandFailure">A change is rejected, or the cluster does not become available in time.</exception>
     public async Task RunAsync(
         IReadOnlyList<StackService> services,
         string what,

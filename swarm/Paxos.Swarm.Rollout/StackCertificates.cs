@@ -42,7 +42,7 @@ internal sealed class StackCertificates(CommandContext context, PaxosCluster clu
         }
     }
 
-    /// <summary>Creates what the folder lacks.</summary>
+    /// <summary>Creates the CAs and certificates that are missing from the TLS folder.</summary>
     public void Ensure(StackPlan stack, IReadOnlyList<SwarmHost> hosts)
     {
         var spec = cluster.Spec;

@@ -3,9 +3,11 @@ using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout;
 
-/// <summary>Changes the services of a stack to what the resource says, with a stack file that has only the services to change.</summary>
-/// <param name="stack">The stack as the resource wants it.</param>
-/// <param name="image">The image for services that run no pinned build yet.</param>
+/// <summary>
+/// Updates a Swarm stack's services to match the PaxosCluster, by deploying a stack file with only the services to change.
+/// </summary>
+/// <param name="stack">The desired stack.</param>
+/// <param name="image">The image for services that are not pinned to a digest or image ID yet.</param>
 internal sealed class StackChange(DockerCli docker, StackPlan stack, string image) : IRollingUpdateTarget
 {
     /// <summary>Gives each host this host's credentials for the registry. New credentials replace the container.</summary>
@@ -25,7 +27,9 @@ internal sealed class StackChange(DockerCli docker, StackPlan stack, string imag
     public IReadOnlyList<ServiceDifference> Differences(StackService service) =>
         Find(service) is { } wanted ? ServiceComparison.Compare(wanted, service.Spec) : [];
 
-    /// <summary>Each node is changed once at most: a difference that Swarm still shows then would remain after another restart.</summary>
+    /// <summary>
+    /// Whether a service needs no restart. Each is changed at most once, because a second restart would not remove a remaining difference.
+    /// </summary>
     public bool IsCurrent(StackService service, IReadOnlyList<StackService> all, SwarmHosts hosts) => done.Contains(service.Node)
         || (Find(service) is not null && !Differences(service).Any(difference => difference.Restarts) && !IsCrowded(service, all, hosts));
 
@@ -61,7 +65,7 @@ internal sealed class StackChange(DockerCli docker, StackPlan stack, string imag
         cancellationToken,
         AuthOption);
 
-    /// <summary>Makes or changes services that differ from the stack's own.</summary>
+    /// <summary>Creates or updates services from the given plans, which may differ from those in the desired stack.</summary>
     public Task StartAsync(IEnumerable<ServicePlan> services, IReadOnlyList<StackService> running, CancellationToken cancellationToken) =>
         DeployAsync(
             [.. services.Select(service => Pin(service, running.FirstOrDefault(other => other.Node == service.Name)))],
@@ -101,7 +105,7 @@ internal sealed class StackChange(DockerCli docker, StackPlan stack, string imag
                 host => others.Count(other => other == host) < others.Count(other => other == service.Task.Host));
     }
 
-    // A pinned build that runs already stays, even when its tag means another build by now.
+    // Keep a running service's pinned image, even if its tag now points to another build.
     private ServicePlan Pin(ServicePlan wanted, StackService? running) => wanted with
     {
         PinnedImage = running is not null && ImageName.IsPinned(running.Image) ? running.Image : image,

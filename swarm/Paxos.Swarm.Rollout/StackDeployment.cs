@@ -131,7 +131,7 @@ internal sealed class StackDeployment(
         }
     }
 
-    // The acceptors come first, because no node is restarted while one of them is blank or removed.
+    // Membership changes come first, because the rolling update cannot proceed while an acceptor has an empty or removed disk.
     private async Task<IReadOnlyList<StackService>> ApplyAsync(
         StackPlan stack,
         string image,
@@ -158,9 +158,9 @@ internal sealed class StackDeployment(
             context.WriteWarning("All services are up to date.");
         }
 
-        var isOpen = !areSettled && VersionSettings.ChangesAcceptors(cluster.Spec.Version);
+        var isMembershipPending = !areSettled && VersionSettings.ChangesAcceptors(cluster.Spec.Version);
         return await new StackReadiness(context, docker, Name, access)
-            .WaitAsync(hosts, timeout, isOpen ? SettleAsync : null, cancellationToken);
+            .WaitAsync(hosts, timeout, isMembershipPending ? SettleAsync : null, cancellationToken);
 
         async Task ReadAgainAsync()
         {
@@ -180,13 +180,13 @@ internal sealed class StackDeployment(
     // Running nodes keep their web ports, even when the number of other nodes changes.
     private async Task<StackPlan> PlanAsync(IReadOnlyList<StackService> services, CancellationToken cancellationToken)
     {
-        var pages = services.Where(service => service.Ports.ContainsKey(NodeImage.WebPort))
+        var webPorts = services.Where(service => service.Ports.ContainsKey(NodeImage.WebPort))
             .ToDictionary(service => service.Node, service => service.Ports[NodeImage.WebPort], StringComparer.Ordinal);
-        return StackGenerator.Generate(cluster, pages)
+        return StackGenerator.Generate(cluster, webPorts)
             .AdaptTo(await docker.LoggingDriverAsync(cancellationToken), await docker.MajorVersionAsync(cancellationToken));
     }
 
-    // The stack as the resource wants it, with what its services keep from earlier membership changes.
+    // Builds the change to the desired stack, preserving the volumes and settings that result from earlier membership changes.
     private StackChange ChangeTo(StackPlan stack, string image, IReadOnlyList<StackService> services, SwarmHosts hosts)
     {
         var kept = stack.Services.Select(wanted => services.FirstOrDefault(service => service.Node == wanted.Name) is { } running

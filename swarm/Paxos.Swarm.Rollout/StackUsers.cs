@@ -13,7 +13,7 @@ namespace Paxos.Swarm.Rollout;
 /// <summary>Reconciles a stack's users and roles with the resource, authenticating with root's certificate.</summary>
 internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAccess access, SwarmHosts hosts, TimeSpan timeout)
 {
-    /// <summary>bcrypt ignores the rest, so nodes refuse more.</summary>
+    /// <summary>bcrypt ignores bytes beyond this length, so nodes reject longer passwords.</summary>
     private const int PasswordBytesMax = 72;
 
     private readonly Dictionary<string, string> passwords = new(StringComparer.Ordinal);
@@ -36,7 +36,7 @@ internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAcc
         }
     }
 
-    /// <exception cref="CommandFailure">A change is refused, or the cluster does not serve in time.</exception>
+    /// <exception cref="CommandFailure">A change is rejected, or the cluster does not become available in time.</exception>
     public Task ApplyAsync(IReadOnlyList<StackService> services, CancellationToken cancellationToken)
     {
         return new StackCalls(context, access, hosts, timeout)

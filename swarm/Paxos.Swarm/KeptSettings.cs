@@ -25,7 +25,7 @@ internal static class KeptSettings
             return wanted;
         }
 
-        // A node that restarts anyway gets the present list.
+        // A node that restarts anyway gets the current seed list.
         var kept = wanted.With(Seeds, seeds);
         return ServiceComparison.Compare(kept, running).Any(difference => difference.Restarts) ? wanted : kept;
     }
@@ -39,7 +39,7 @@ internal static class KeptSettings
     /// <summary>Returns the acceptor with a new volume. It is named after the epoch to join, so a retry reuses it.</summary>
     public static ServicePlan OnNewVolume(this ServicePlan acceptor, uint epoch) => acceptor with { Volume = $"{Prefix(acceptor)}{epoch}" };
 
-    /// <summary>An acceptor with a volume of <see cref="OnNewVolume"/>; any other name changes nothing.</summary>
+    /// <summary>Returns the acceptor with this volume if <see cref="OnNewVolume"/> generated its name; otherwise unchanged.</summary>
     public static ServicePlan OnVolume(this ServicePlan acceptor, string? volume) =>
         volume?.StartsWith(Prefix(acceptor), StringComparison.Ordinal) == true ? acceptor with { Volume = volume } : acceptor;
 
@@ -51,7 +51,7 @@ internal static class KeptSettings
 
     private static string Prefix(ServicePlan acceptor) => $"{acceptor.Name}-epoch";
 
-    // A starting node needs one acceptor of its list, so the list must name more of them than may fail.
+    // A starting node must reach one of its seed acceptors, so the list must be longer than the number of tolerated failures.
     private static bool AreEnough(string[] seeds, string[] acceptors) =>
         seeds.Length > (acceptors.Length - 1) / 2 && seeds.Zip(acceptors).All(pair => pair.First == pair.Second);
 

@@ -40,7 +40,7 @@ internal static class ServiceBuilder
     private static List<ServiceSecret> ArchiveSecrets(ClusterSpec spec) =>
         [.. NodeArchive.SecretsOf(spec).DistinctBy(it => it.Name).Select(it => new ServiceSecret(it.Setting, it.Name, File: null))];
 
-    // Settings are variables and not a config: a stack with a config would need a second file.
+    // Settings are environment variables, because a Swarm config object would need a second file.
     private static OrderedDictionary<string, string> Environment(PaxosCluster cluster, string role, string name, PodTemplateSpec template)
     {
         var acceptors = Enumerable.Range(1, cluster.Spec.Acceptors.Replicas).Select(number => NodeNames.NameOf(NodeNames.Acceptor, number));
@@ -54,7 +54,7 @@ internal static class ServiceBuilder
             environment[variable] = value;
         }
 
-        // SwarmRules warns of variables without a value of their own.
+        // Variables with valueFrom are skipped; SwarmRules warns about them.
         foreach (var variable in new[] { cluster.Spec.PodTemplate, template }
             .SelectMany(part => part.Env?.ToJson().AsArray() ?? [])
             .Where(variable => variable!["valueFrom"] is null))

@@ -9,7 +9,7 @@ namespace Paxos.Swarm;
 /// <remarks>Certificates are files, so the caller adds them with <see cref="ServiceTls"/>.</remarks>
 internal static class StackGenerator
 {
-    private static readonly IReadOnlyDictionary<string, int> NoPages = new Dictionary<string, int>();
+    private static readonly IReadOnlyDictionary<string, int> NoWebPorts = new Dictionary<string, int>();
 
     /// <summary>Generates the stack of a resource that passes every rule of <see cref="ClusterRules"/>.</summary>
     /// <param name="runningPages">The published web ports of nodes that run already; those nodes keep them.</param>
@@ -26,7 +26,7 @@ internal static class StackGenerator
         var swarm = cluster.Spec.Swarm;
         return new StackPlan(
             cluster.Metadata.Name,
-            hasErrors ? [] : Services(cluster, runningPages ?? NoPages),
+            hasErrors ? [] : Services(cluster, runningPages ?? NoWebPorts),
             [
                 ("encrypted", swarm.EncryptNetwork ? "true" : null),
                 ("com.docker.network.driver.mtu", swarm.Mtu?.ToString(CultureInfo.InvariantCulture)),
@@ -41,11 +41,11 @@ internal static class StackGenerator
             .. NodeNames.Roles(cluster).SelectMany(role => Enumerable.Range(1, role.Replicas)
                 .Select(number => (role.Role, number, NodeNames.NameOf(role.Role, number)))),
         ];
-        var pages = PagePorts.Assign(cluster.Spec, [.. nodes.Select(node => node.Name)], runningPages);
+        var webPorts = WebUiPorts.Assign(cluster.Spec, [.. nodes.Select(node => node.Name)], runningPages);
         return
         [
             .. nodes.Select(node => ServiceBuilder.Build(
-                cluster, node.Role, node.Number, pages.TryGetValue(node.Name, out var page) ? page : null)),
+                cluster, node.Role, node.Number, webPorts.TryGetValue(node.Name, out var port) ? port : null)),
         ];
     }
 }

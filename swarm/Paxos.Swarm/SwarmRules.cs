@@ -6,8 +6,8 @@ using Paxos.Operator.Api.Validation;
 namespace Paxos.Swarm;
 
 /// <summary>
-/// Finds fields that Swarm cannot honour. It is an error when another field can do the same or the stack would not run, and a warning
-/// otherwise.
+/// Finds PaxosCluster fields that Docker Swarm does not support. Such a field is an error if there is an alternative field or the stack
+/// would not run, and a warning otherwise.
 /// </summary>
 internal sealed class SwarmRules(PaxosCluster cluster)
 {

@@ -9,7 +9,7 @@ internal static class VersionSettings
     /// <summary>A version that knows every setting.</summary>
     private const string Newest = "999999.0.0";
 
-    /// <summary>Settings of version 0.3.0 that a node has only if its resource gives them.</summary>
+    /// <summary>Settings added in 0.3.0 that are passed to a node only if the resource sets them.</summary>
     private static readonly string[] WithoutDefault =
         ["replace-after-seconds", "watch-progress-notify-interval", "max-txn-ops", "max-request-bytes"];
 

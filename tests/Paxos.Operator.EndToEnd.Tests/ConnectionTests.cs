@@ -111,7 +111,7 @@ public sealed class ConnectionTests : IAsyncLifetime
 
     private void AssertServed(string caller, (int ExitCode, string Output) said)
     {
-        Assert.Contains("The API server serves PaxosClusters of all namespaces: 0.", said.Output, StringComparison.Ordinal);
+        Assert.Contains("Number of PaxosClusters in all namespaces: 0.", said.Output, StringComparison.Ordinal);
         Assert.Equal(0, said.ExitCode);
         Assert.Equal(caller, Assert.Single(callers));
     }

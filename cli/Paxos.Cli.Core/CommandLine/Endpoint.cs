@@ -14,7 +14,7 @@ internal readonly record struct Endpoint(string Host, int Port)
     /// <summary>The client nodes of a local cluster.</summary>
     public static IReadOnlyList<Endpoint> Defaults { get; } = [new("localhost", 6001), new("localhost", 6002)];
 
-    /// <summary><c>http</c> or <c>https</c>; null if the settings decide.</summary>
+    /// <summary><c>http</c> or <c>https</c>; null to use TLS only if the settings configure it.</summary>
     public string? Scheme { get; init; }
 
     public ClientSettings Settings { get; init; } = ClientSettings.None;
@@ -29,11 +29,11 @@ internal readonly record struct Endpoint(string Host, int Port)
     public Uri Uri => new UriBuilder(UsesTls ? Uri.UriSchemeHttps : Uri.UriSchemeHttp, Host, Port).Uri;
 
     /// <summary>Parses a list <c>HOST:PORT,HOST:PORT</c>.</summary>
-    /// <exception cref="CommandFailure">Usage: a part breaks a rule.</exception>
+    /// <exception cref="CommandFailure">Usage: an entry is invalid.</exception>
     public static IReadOnlyList<Endpoint> ParseList(string text, ClientSettings? settings = null) =>
         [.. text.Split(',').Select(part => Parse(part) with { Settings = settings ?? ClientSettings.None })];
 
-    /// <exception cref="CommandFailure">Usage: the host or the port breaks a rule.</exception>
+    /// <exception cref="CommandFailure">Usage: the host or the port is invalid.</exception>
     public static Endpoint Parse(string host, string port)
     {
         var bare = host.StartsWith('[') && host.EndsWith(']') ? host[1..^1] : host;

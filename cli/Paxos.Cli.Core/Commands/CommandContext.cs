@@ -120,8 +120,8 @@ internal sealed class CommandContext(
     }
 
     /// <summary>
-    /// Returns the endpoints for commands that call each of them. Of the default endpoints only those that listen count, because a cluster
-    /// need not have all.
+    /// Returns the endpoints for commands that call each of them. Default endpoints that do not listen are dropped, because a local cluster
+    /// may have fewer client nodes.
     /// </summary>
     public async Task<IReadOnlyList<Endpoint>> FindEndpointsAsync(CancellationToken cancellationToken)
     {

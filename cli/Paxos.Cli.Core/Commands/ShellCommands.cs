@@ -1,9 +1,9 @@
 namespace Paxos.Cli.Commands;
 
-/// <summary>Commands that a user can type in the working folder.</summary>
+/// <summary>Builds the example commands that messages suggest, so that they work from the current directory.</summary>
 internal static class ShellCommands
 {
-    /// <summary>paxosctl: the script of a checkout where there is one.</summary>
+    /// <summary>How to invoke paxosctl: by the wrapper script when in a source checkout, otherwise from the PATH.</summary>
     public static string Program => File.Exists("paxosctl") ? "./paxosctl" : "paxosctl";
 
     /// <summary>The first commands to try on a new cluster.</summary>

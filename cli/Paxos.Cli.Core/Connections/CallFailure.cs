@@ -13,16 +13,16 @@ internal sealed record CallFailure(string Reason, int ExitCode, bool MayHaveHapp
     // The trailer in which a node that rejects a request describes the cluster's state.
     private const string ServiceTrailer = "paxos-service";
 
-    // The reason of a refusal, where etcd's API has a fixed text.
+    // The trailer with the detailed reason for a rejection whose status text is fixed by etcd's API.
     private const string RefusalTrailer = "paxos-refusal";
 
-    // Advice for short messages of servers, including etcd.
+    // Advice to append to terse error messages of nodes and of etcd.
     private static readonly (string Words, string Advice)[] KnownAdvice =
     [
         ("database space exceeded",
             "Free some space first: delete keys or compact old revisions ('paxosctl compaction REVISION'). Then clear the alarm: "
             + "'paxosctl alarm disarm'."),
-        ("request is too large", "Key and value may have 1.5 MiB together, less a few bytes."),
+        ("request is too large", "Key and value are limited to just under 1.5 MiB together."),
         ("unknown service", "It is not a Paxos node: etcd supports only etcdctl's commands, such as get and put."),
         ("user name is empty", "The cluster has users: give --user NAME, or a user's certificate with --cert and --key."),
         ("etcdserver: permission denied", "'paxosctl user get NAME --detail' shows what a user may do."),
@@ -30,8 +30,7 @@ internal sealed record CallFailure(string Reason, int ExitCode, bool MayHaveHapp
         ("Bad gRPC response", "Is it a client port (6001, 6002)?"),
     ];
 
-    // In etcd's API this status is Unavailable as well, and leaves open whether the request was executed (rpctypes/error.go,
-    // ErrGRPCTimeout…).
+    // etcd reports this timeout as Unavailable, although the request may have been executed (rpctypes/error.go, ErrGRPCTimeout…).
     private const string EtcdTimeout = "etcdserver: request timed out";
 
     // A node sends this message shortly before the caller's deadline.

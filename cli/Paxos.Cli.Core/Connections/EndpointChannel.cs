@@ -23,7 +23,7 @@ internal sealed class EndpointChannel : IDisposable
     // While users change, etcd may reject a token that it has just issued.
     private const int LoginsMax = 3;
 
-    // A connection needs a few round trips, even around the world.
+    // The wait before the next address is tried in parallel. It allows for the few round trips of a connection setup.
     private static readonly TimeSpan ConnectionAttemptDelay = TimeSpan.FromMilliseconds(250);
 
     // Pings detect a process that hangs but keeps its connections. etcd closes connections with more than one ping in five seconds.
@@ -120,7 +120,7 @@ internal sealed class EndpointChannel : IDisposable
             : CallFailure.NotConnected(Endpoint, refusal ?? connectError) with { WasClosedByServer = refusal is not null };
 
     /// <summary>
-    /// The end of a sentence, such as <c>does not serve: no majority, …</c>; null if the cluster serves or the node does not report it.
+    /// The end of a sentence, such as <c>does not serve: no majority, …</c>; null if the cluster is available or its state is unknown.
     /// </summary>
     public async Task<string?> ReadServiceProblemAsync()
     {

@@ -9,7 +9,7 @@ namespace Paxos.Cli.Connections;
 /// </summary>
 internal sealed class Http2HandshakeStream(Stream connection, ReadOnlyMemory<byte> serverPreface) : UnseekableStream
 {
-    // This is more than any server's settings. Whatever follows is read later.
+    // Larger than any server's SETTINGS frame. Whatever follows is read later.
     private const int ServerPrefaceBytesMax = 512;
     private const int FrameHeaderBytes = 9;
     private const int FrameTypeOffset = 3;

@@ -8,7 +8,7 @@ namespace Paxos.Cli.Connections;
 /// <param name="tls">Null for plaintext.</param>
 internal sealed class ReadinessProbe(TimeSpan timeout, ClientTls? tls = null) : IDisposable
 {
-    // A longer text comes from something else than a node.
+    // A longer response cannot come from a node, so it is not shown.
     private const int ReasonLengthMax = 300;
 
     private readonly HttpClient client =

@@ -95,7 +95,7 @@ internal sealed class StoreConnection(IReadOnlyList<Endpoint> endpoints, TimeSpa
         {
             try
             {
-                // A user may lack the right to that key, and each command would leave a refusal in the audit log.
+                // A user may lack permission to read that key, and each command would then log a denial in the audit log.
                 Task probe = (channel.Endpoint.Settings.HasIdentity, effect) switch
                 {
                     (false, _) => channel.Etcd.Keys.RangeAsync(read, options).ResponseAsync,

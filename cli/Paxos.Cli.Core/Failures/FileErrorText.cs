@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Paxos.Cli.Failures;
 
-/// <summary>Describes errors of files, such as a folder that cannot be written or a full disk.</summary>
+/// <summary>Turns file system exceptions, such as for a read-only folder or a full disk, into error messages.</summary>
 internal static partial class FileErrorText
 {
     public static string FromException(Exception exception)
@@ -13,7 +13,7 @@ internal static partial class FileErrorText
         // For a folder .NET reports that the file is missing, or that access is denied.
         var path = QuotedPath().Match(described.Message).Groups["path"].Value;
         return described is FileNotFoundException or UnauthorizedAccessException && Directory.Exists(path)
-            ? $"'{path}' is a folder, where a file is needed."
+            ? $"'{path}' is a folder, but a file is required."
             : described.Message;
     }
 

@@ -14,10 +14,10 @@ internal sealed class EtcdctlPrinter(OutputFormat format, TextWriter output)
 
     public TextWriter Output => output;
 
-    /// <summary>Whether the format simple shows keys and values in hexadecimal.</summary>
+    /// <summary>Whether the <c>simple</c> output format shows keys and values in hexadecimal.</summary>
     public bool InHexadecimal { get; init; }
 
-    /// <summary>Refuses formats that a command does not have, before it changes or waits for anything.</summary>
+    /// <summary>Rejects output formats that a command does not support, before it changes or waits for anything.</summary>
     /// <exception cref="CommandFailure">One of them was requested.</exception>
     public void Reject(params OutputFormat[] formats)
     {

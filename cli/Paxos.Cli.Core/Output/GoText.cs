@@ -52,7 +52,7 @@ internal static class GoText
         _ => PrintableText.EscapeCharacter(rune),
     };
 
-    // The common space is the only printable one.
+    // As in Go, U+0020 is the only space character that counts as printable.
     private static bool IsPrintable(Rune rune) => rune.Value == ' '
         || Rune.GetUnicodeCategory(rune) is not (UnicodeCategory.SpaceSeparator or UnicodeCategory.LineSeparator
             or UnicodeCategory.ParagraphSeparator or UnicodeCategory.Control or UnicodeCategory.Format

@@ -3,10 +3,13 @@ using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Output;
 
-/// <summary>The table's columns about the members of a cluster.</summary>
+/// <summary>Formats cluster members as table rows, as in <c>paxosctl nodes</c>.</summary>
 internal static class NodesTable
 {
-    /// <summary>The titles. Slots are only in JSON: they come by gossip, are a second or two old, and cannot be compared.</summary>
+    /// <summary>
+    /// The column titles. Applied log slots appear only in JSON output: they arrive by gossip a second or two late, so they cannot be
+    /// compared between nodes.
+    /// </summary>
     public static readonly string[] Titles = ["NAME", "ROLE", "STATUS", "LEADER", "BEHIND", "AGE", "ADDRESS"];
 
     public static string[] Row(NodeRecord node) =>

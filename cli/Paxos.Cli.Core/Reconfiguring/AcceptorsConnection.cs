@@ -12,6 +12,10 @@ namespace Paxos.Cli.Reconfiguring;
 /// Reads and changes the set of acceptors, retrying across leader elections and lost responses. A retry always names the original epoch, so
 /// a change cannot happen twice.
 /// </summary>
+/// <remarks>
+/// An epoch numbers one configuration of the acceptors. A change creates the next epoch, and is complete once no disk of the previous one
+/// is needed.
+/// </remarks>
 internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnvironment environment)
 {
     private const string RuleTrailer = "paxos-rule";
@@ -175,7 +179,7 @@ internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnv
         return Task.Delay(PollInterval, cancellationToken);
     }
 
-    // Without a change it only reads. A change may be sent to one endpoint after the other, because it names its epoch.
+    // A null change only reads the state. A change is safe to retry at another endpoint, because it names the epoch that it starts from.
     private async Task<CallResult> SendAsync(ChangeAcceptorsRequest? change, CancellationToken cancellationToken)
     {
         try
@@ -221,6 +225,6 @@ internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnv
         }
     }
 
-    /// <param name="Rule">The rule of acceptors.proto by which the leader refused.</param>
+    /// <param name="Rule">The name of the safety check that made the leader reject the change; see acceptors.proto.</param>
     private sealed record CallResult(AcceptorsState? State, CommandFailure? Failure = null, string? Rule = null);
 }

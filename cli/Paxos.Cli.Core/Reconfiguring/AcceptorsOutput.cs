@@ -5,7 +5,10 @@ using Paxos.Operator.Api;
 
 namespace Paxos.Cli.Reconfiguring;
 
-/// <summary>Prints the acceptors, and what a user should know about a change of them.</summary>
+/// <summary>
+/// Prints the acceptors, and the results and warnings of a membership change. An epoch numbers one configuration of the acceptors; 0 is the
+/// initial one. An expected member was announced by <c>member add</c>, and has not joined yet.
+/// </summary>
 internal static class AcceptorsOutput
 {
     public const string FirstChangeIsFinal =
@@ -46,7 +49,7 @@ internal static class AcceptorsOutput
         }
     }
 
-    /// <summary>The warnings for a cluster in an epoch that has, or is to have, so many acceptors.</summary>
+    /// <summary>The warnings for a cluster with this epoch and this current or planned number of acceptors.</summary>
     public static IEnumerable<string> Warnings(uint epoch, int count)
     {
         if (count % 2 == 0)
@@ -81,7 +84,7 @@ internal static class AcceptorsOutput
 
         if (before.Names.Except(after.Names).ToArray() is [_, ..] gone)
         {
-            output.WriteLine($"Where a node's --acceptors names {string.Join(" or ", gone)}, set it to the present acceptors before that "
+            output.WriteLine($"Where a node's --acceptors names {string.Join(" or ", gone)}, set it to the current acceptors before that "
                 + "node's next start. No node needs a restart for it.");
         }
     }

@@ -2,10 +2,13 @@ using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Reconfiguring;
 
-/// <summary>Queries on the state of the acceptors that the leader reports.</summary>
+/// <summary>
+/// Queries on the acceptor membership that the leader reports. Each membership change creates the next epoch (configuration number) and
+/// passes through ordered phases. A disk's standing is its membership status, such as member or joining.
+/// </summary>
 internal static class AcceptorsStates
 {
-    /// <summary>The disk that a name has in the newest epoch. While a replacement is only proposed, that is still the member's.</summary>
+    /// <summary>The named acceptor's disk in the newest epoch. While a replacement is only proposed, this is still the old disk.</summary>
     public static AcceptorDiskState? DiskOf(this AcceptorsState state, string name) => state.Names.Contains(name)
         ? state.Find(name, AcceptorStanding.Member) ?? state.Find(name, AcceptorStanding.Joining)
         : null;

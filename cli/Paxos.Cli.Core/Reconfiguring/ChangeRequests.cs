@@ -3,7 +3,10 @@ using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Reconfiguring;
 
-/// <summary>Turns the names of a command line into a change from the present acceptors.</summary>
+/// <summary>
+/// Builds the membership change requests of <c>paxosctl acceptors</c>. Each request carries the current epoch (configuration number), so it
+/// applies only to the membership that it was built from.
+/// </summary>
 internal static class ChangeRequests
 {
     /// <summary>Names are separated by commas or spaces.</summary>
@@ -14,18 +17,18 @@ internal static class ChangeRequests
         if (names.Length == 0)
         {
             throw CommandFailure.Usage(
-                $"'acceptors {commandName}' needs at least one name, and has none. 'paxosctl acceptors' lists them.");
+                $"'acceptors {commandName}' needs at least one acceptor name. 'paxosctl acceptors' lists them.");
         }
 
         if (names.Contains(""))
         {
             throw CommandFailure.Usage(
-                $"A name must not be empty, and one in '{string.Join(' ', words)}' is. Fill it in or leave it out.");
+                $"The list '{string.Join(' ', words)}' contains an empty name. Fill it in or leave it out.");
         }
 
         if (names.FirstOrDefault(name => name.Contains('=') || name.Contains(':')) is { } address)
         {
-            throw CommandFailure.Usage($"An acceptor is named without its address, and '{address}' has one. Give only the node's --name.");
+            throw CommandFailure.Usage($"An acceptor name must not include an address, but '{address}' does. Give only the node's --name.");
         }
 
         return names.CountBy(name => name).FirstOrDefault(name => name.Value > 1).Key is { } twice
@@ -47,9 +50,9 @@ internal static class ChangeRequests
 
     public static ChangeAcceptorsRequest Remove(AcceptorsState state, IReadOnlyList<string> names)
     {
-        if (names.Except(state.Names).FirstOrDefault() is { } stranger)
+        if (names.Except(state.Names).FirstOrDefault() is { } nonMember)
         {
-            throw CommandFailure.Rejected($"Only a member can be removed, and {stranger} is not one. "
+            throw CommandFailure.Rejected($"Only a member can be removed, and {nonMember} is not one. "
                 + $"The acceptors are {string.Join(", ", state.Names)}: name one of them.");
         }
 

@@ -8,7 +8,7 @@ namespace Paxos.Cli.Security;
 /// <param name="source">What messages call it, such as <c>--cert 'alice.crt'</c>.</param>
 internal sealed class SecretFile(string source, string text)
 {
-    // A system's whole bundle of CAs has a quarter of this.
+    // About four times the size of a system's CA bundle.
     private const int BytesMax = 1 << 20;
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
@@ -32,7 +32,7 @@ internal sealed class SecretFile(string source, string text)
             var bytes = new byte[(file is { CanSeek: true, Length: > 0 and < BytesMax } ? file.Length : BytesMax) + 1];
             var length = file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
 
-            // A pipe, as of the shell's <(…), can be read only once.
+            // A pipe, such as from the shell's <(…), can be read only once.
             return length <= BytesMax && TextFile.TryRead(bytes.AsSpan(0, length), out var text, out _)
                 ? new(source, text) { readAgain = file.CanSeek ? () => Read(purpose, path) : null }
                 : throw CommandFailure.Usage($"{source} must be text of at most 1 MiB. Convert a DER or PKCS #12 file to PEM first.");

@@ -31,7 +31,7 @@ internal sealed class TlsMaterial
 
     public SecretFile? CertificateFile { get; }
 
-    /// <summary>Null: the system's.</summary>
+    /// <summary>The trusted CAs; null to use the system's trust store.</summary>
     public X509Certificate2Collection? Authorities { get; }
 
     public CertificateFacts? Certificate { get; }

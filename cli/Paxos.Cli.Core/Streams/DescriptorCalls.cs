@@ -70,7 +70,7 @@ internal static class DescriptorCalls
 
     [DllImport("libc", EntryPoint = "tcsetattr")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int SetTerminalSettings(int descriptor, int moment, ref int settings);
+    private static extern int SetTerminalSettings(int descriptor, int when, ref int settings);
 
     [DllImport("libc", EntryPoint = "isatty")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]

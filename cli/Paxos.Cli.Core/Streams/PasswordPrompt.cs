@@ -20,7 +20,7 @@ internal static class PasswordPrompt
             var line = await ReadLineAsync(environment.Input, cancellationToken);
             if (line.Length == LineBytesMax || !TextFile.TryRead(line.Span, out var text, out _))
             {
-                throw CommandFailure.Usage($"A password must be a line of UTF-8 text below {LineBytesMax} bytes. Standard input is not.");
+                throw CommandFailure.Usage($"A password must be a line of UTF-8 text below {LineBytesMax} bytes. Check standard input.");
             }
 
             if (text.TrimEnd('\n') is { Length: > 0 } password)

@@ -25,10 +25,10 @@ internal sealed class AuthorityFiles(string folder, string name)
 {
     public string Name => name;
 
-    /// <summary>The certificates to trust: two during a replacement.</summary>
+    /// <summary>The certificates to trust: two during a rotation.</summary>
     public string TrustFile => Path.Combine(folder, $"{name}-ca.crt");
 
-    /// <summary>The certificate and key that sign.</summary>
+    /// <summary>The CA's own certificate and private key, used to issue certificates.</summary>
     public string SignerFile => Path.Combine(folder, "private", $"{name}-ca.pem");
 
     public string SuccessorFile => Path.Combine(folder, "private", $"{name}-ca.next.pem");

@@ -5,7 +5,7 @@ using Paxos.Operator.Api.Certificates;
 
 namespace Paxos.Cli.Tls;
 
-/// <summary>What a folder must have certificates for.</summary>
+/// <summary>The nodes, hosts and users to issue certificates for.</summary>
 /// <param name="Hosts">The names and addresses by which applications and browsers reach the nodes.</param>
 /// <param name="Users">Users beside root.</param>
 internal sealed record TlsRequest(
@@ -49,7 +49,7 @@ internal sealed class TlsFolder
 
     public bool Exists => File.Exists(LockFile) || File.Exists(NodesAuthority.TrustFile);
 
-    /// <summary>The pair of all client and web ports.</summary>
+    /// <summary>The server certificate and key that all client and web ports share.</summary>
     public PairFiles Server => new(Path.Combine(Root, "server"), ClientsAuthority);
 
     public PairFiles Operator => new(Path.Combine(Root, "operator"), NodesAuthority);
@@ -97,12 +97,14 @@ internal sealed class TlsFolder
     /// <summary>TLS for peer ports with the operator's certificate.</summary>
     public ClientTls ConnectAsOperator() => Connect(Operator, serverName: null);
 
-    /// <summary>Creates what is missing, unusable or lacks a name. Everything else stays, also what the request does not list.</summary>
+    /// <summary>
+    /// Issues the certificates that are missing, unusable or lack a requested name. Keeps all others, even unlisted ones.
+    /// </summary>
     /// <returns>The pairs that were written.</returns>
     /// <exception cref="CommandFailure">The folder has other files or another cluster's, or a CA cannot sign.</exception>
     public IReadOnlyList<PairFiles> Ensure(TlsRequest request)
     {
-        using var alone = Lock();
+        using var directoryLock = Lock();
         if (Cluster is { } other && other != request.Cluster)
         {
             throw CommandFailure.Rejected($"'{Root}' has the certificates of cluster {other}, not {request.Cluster}. Name another folder.");
@@ -112,7 +114,7 @@ internal sealed class TlsFolder
         {
             if (Pairs.Any(pair => pair.Authority == authority))
             {
-                // A new CA would shut running nodes out.
+                // Rebuild the trust file from the existing CA, because running nodes would not trust a new one.
                 var kept = new[] { authority.SuccessorFile }.Where(File.Exists).Prepend(authority.SignerFile);
                 SecretFile.WriteAll((authority.TrustFile, string.Concat(kept.Select(path => authority.Open(path).Certificate))));
             }
@@ -128,14 +130,14 @@ internal sealed class TlsFolder
         }
 
         var hosts = (Server.Exists ? Server.Facts.Profile.Hosts : Loopback).Union(request.Hosts, StringComparer.OrdinalIgnoreCase);
-        (PairFiles Pair, CertificateProfile Profile)[] wanted =
+        (PairFiles Pair, CertificateProfile Profile)[] desired =
         [
             .. request.Nodes.Select(node => (Node(node.Name), CertificateProfile.Node(request.Cluster, node.Name, node.Roles))),
             (Operator, CertificateProfile.Operator(request.Cluster)),
             (Server, CertificateProfile.Server(request.Cluster, hosts)),
             .. request.Users.Union([RootUser]).Select(user => (User(user), CertificateProfile.User(user))),
         ];
-        var missing = wanted.Where(one => one.Pair.FindProblem(time.GetUtcNow()) is not null || !HasNames(one.Pair, one.Profile)).ToList();
+        var missing = desired.Where(one => one.Pair.FindProblem(time.GetUtcNow()) is not null || !HasNames(one.Pair, one.Profile)).ToList();
         SecretFile.WriteAll([.. missing.SelectMany(one => Issue(one.Pair, one.Profile, one.Pair.Authority.SignerFile, request.Lifetime))]);
         return [.. missing.Select(one => one.Pair)];
     }
@@ -143,14 +145,14 @@ internal sealed class TlsFolder
     /// <summary>Issues certificates again, with the same names and new keys.</summary>
     public void Renew(IEnumerable<PairFiles> pairs, TimeSpan lifetime)
     {
-        using var alone = Lock();
+        using var directoryLock = Lock();
         SecretFile.WriteAll([.. pairs.SelectMany(pair => Issue(pair, pair.Facts.Profile, pair.Authority.SignerFile, lifetime))]);
     }
 
     /// <exception cref="CommandFailure">The step is out of order.</exception>
     public void Replace(AuthorityFiles authority, ReplacementStep step, TimeSpan lifetime)
     {
-        using var alone = Lock();
+        using var directoryLock = Lock();
         if (step != authority.DueStep)
         {
             throw CommandFailure.Rejected("A CA is replaced by the steps trust, issue and drop, in this order. Nothing was changed. "
@@ -173,8 +175,8 @@ internal sealed class TlsFolder
         }
     }
 
-    private static bool HasNames(PairFiles pair, CertificateProfile wanted) => pair.Facts.Profile is var has
-        && has.CommonName == wanted.CommonName && has.Hosts.Concat(has.Uris).ToHashSet().SetEquals(wanted.Hosts.Concat(wanted.Uris));
+    private static bool HasNames(PairFiles pair, CertificateProfile desired) => pair.Facts.Profile is var has
+        && has.CommonName == desired.CommonName && has.Hosts.Concat(has.Uris).ToHashSet().SetEquals(desired.Hosts.Concat(desired.Uris));
 
     private static ClientTls Connect(PairFiles pair, string? serverName) =>
         new(SecretFile.Read("the CA", pair.Authority.TrustFile), pair.ReadCertificate(), pair.ReadKey()) { ServerName = serverName };

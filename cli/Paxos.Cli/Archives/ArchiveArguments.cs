@@ -12,7 +12,7 @@ using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Archives;
 
-/// <summary>The options that say where an archive is. They have the names and the variables of the node's settings.</summary>
+/// <summary>The options that locate and open a backup archive. Their names and environment variables match the node's settings.</summary>
 internal sealed class ArchiveArguments
 {
     private readonly Option<string?> url = new("--archive")
@@ -89,7 +89,7 @@ internal sealed class ArchiveArguments
         }
         catch (CommandFailure failure) when (failure.ExitCode != PaxosctlExitCode.Usage)
         {
-            throw new CommandFailure(failure.ExitCode, $"Name the archive by --archive URL. {failure.Message}");
+            throw new CommandFailure(failure.ExitCode, $"Specify the archive with --archive URL. {failure.Message}");
         }
     }
 
@@ -109,7 +109,7 @@ internal sealed class ArchiveArguments
             Read(caFile, parsed, context));
     }
 
-    /// <summary>The history of the cluster at the endpoint; null if it reports none.</summary>
+    /// <summary>The ID (cluster ID and timeline) under which the running cluster archives; null if it reports none.</summary>
     public static async Task<HistoryId?> QueryHistoryAsync(CommandContext context, CancellationToken cancellationToken) =>
         await context.QueryAsync(RequestStateAsync, cancellationToken) is { } state
         && Archive.ParseClusterId(state.ClusterId) is { } clusterId

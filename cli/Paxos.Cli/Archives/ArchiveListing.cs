@@ -6,6 +6,10 @@ using Paxos.Cli.Output;
 namespace Paxos.Cli.Archives;
 
 /// <summary>What <c>backup list</c> shows: the backups, the windows that can be restored, and the histories if there are several.</summary>
+/// <remarks>
+/// A history holds the base backups and log of one cluster ID and timeline. A chain is a gapless part of a history, and so one window for
+/// point-in-time recovery.
+/// </remarks>
 internal sealed class ArchiveListing
 {
     private readonly List<ListedBackup> backups;

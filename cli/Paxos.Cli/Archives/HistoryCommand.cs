@@ -18,6 +18,7 @@ namespace Paxos.Cli.Archives;
 /// <c>history</c>: lists the changes of keys. Dates and users come from the archived log; changes that are not archived come from the
 /// store.
 /// </summary>
+/// <remarks>The archive has one or more timelines, as in PostgreSQL. A chain is a gapless run of base backups and log in one.</remarks>
 internal sealed class HistoryCommand(KeySelection keys, int limit)
 {
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromMilliseconds(100);
@@ -68,12 +69,12 @@ internal sealed class HistoryCommand(KeySelection keys, int limit)
     private bool ReadArchive(Archive archive, RestorePoint point, DateTimeOffset since, WorkProgress progress)
     {
         var catalog = new HistoryCatalog(archive, point.ClusterId);
-        Slot? sharedTo = null;
+        Slot? branchSlot = null;
         foreach (var timeline in catalog.ListLineage(catalog.Choose(point)))
         {
             foreach (var chain in Chain.ListAll(timeline.Archive, progress).Where(chain => chain.To >= since))
             {
-                var end = Slot.Min(chain.End, sharedTo ?? chain.End);
+                var end = Slot.Min(chain.End, branchSlot ?? chain.End);
                 var first = chain.Bases.LastOrDefault(name => name.Date <= since) ?? chain.Bases[0];
                 if (first.Slot <= end)
                 {
@@ -81,7 +82,7 @@ internal sealed class HistoryCommand(KeySelection keys, int limit)
                 }
             }
 
-            sharedTo = new[] { sharedTo, timeline.Marker?.SharedTo }.Min();
+            branchSlot = new[] { branchSlot, timeline.Marker?.SharedTo }.Min();
         }
 
         return true;

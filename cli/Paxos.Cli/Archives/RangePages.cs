@@ -12,7 +12,7 @@ internal sealed class RangePages(CommandContext context, KeySelection keys)
     private const int KeysMax = 2_048;
     private const int PageBytes = 4 << 20;
 
-    /// <summary>Whether the revision is not compacted.</summary>
+    /// <summary>Whether the revision can still be read, that is, has not been compacted.</summary>
     public Task<bool> HasAsync(long revision, CancellationToken cancellationToken) => context.QueryAsync(
         async (channel, options) =>
         {

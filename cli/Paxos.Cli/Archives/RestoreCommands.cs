@@ -92,7 +92,7 @@ internal static class RestoreCommands
         }
     }
 
-    // The exact point names the state by its place in the log, because the archive may keep growing.
+    // Also returns the recovery point pinned to a log slot, so that it selects the same state while the archive keeps growing.
     private static Task<(Replay Replay, HistoryId Id, RestorePoint Exact)> ReplayAsync(
         ArchiveAccess access, RestorePoint point, CommandContext context, CancellationToken cancellationToken) => ArchiveArguments.RunAsync(
         context,

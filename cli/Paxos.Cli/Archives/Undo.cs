@@ -26,18 +26,18 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
 
     private IEnumerable<UndoStep[]> Batches => freeing.ReadBatches().Concat(enlarging.ReadBatches());
 
-    /// <param name="seen">The later state, by key.</param>
-    /// <param name="wanted">The earlier state, to revert to.</param>
-    /// <param name="present">The current state; null if that is <paramref name="seen"/>.</param>
+    /// <param name="baseline">The state that the plan is based on, sorted by key.</param>
+    /// <param name="target">The earlier state, to revert to.</param>
+    /// <param name="current">The current state; null if that is <paramref name="baseline"/>.</param>
     public async Task PlanAsync(
-        IAsyncEnumerable<KeyValue> seen,
-        IAsyncEnumerable<KeyValue> wanted,
-        IAsyncEnumerable<KeyValue>? present,
+        IAsyncEnumerable<KeyValue> baseline,
+        IAsyncEnumerable<KeyValue> target,
+        IAsyncEnumerable<KeyValue>? current,
         CancellationToken cancellationToken)
     {
         capacity = new UndoCapacity(await calls.ReadLimitsAsync(cancellationToken));
         using var progress = new SlowProgress(context.Environment, () => $"Comparing: {Plan.Writes} keys differ");
-        await foreach (var (key, states) in JoinAsync([seen, wanted, present ?? AsyncEnumerable.Empty<KeyValue>()], cancellationToken))
+        await foreach (var (key, states) in JoinAsync([baseline, target, current ?? AsyncEnumerable.Empty<KeyValue>()], cancellationToken))
         {
             progress.Update();
             var later = states[0];
@@ -52,7 +52,7 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
             }
             else if (!step.IsDone(later))
             {
-                Add(step, later?.Value.Length, isOpen: present is null || newest?.ModRevision == later?.ModRevision);
+                Add(step, later?.Value.Length, willApply: current is null || newest?.ModRevision == later?.ModRevision);
             }
         }
     }
@@ -65,16 +65,16 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
             return excess;
         }
 
-        // A probe is replicated through the log, so only the largest step is probed with its value.
-        var probes = Batches.Select(batch => Array.ConvertAll(batch, it => it.Value is null ? it : it with { Value = ByteString.Empty }));
-        var probed = 0L;
-        using (var progress = new SlowProgress(context.Environment, () => $"Checking: {probed} of {Plan.Writes} keys"))
+        // Even a dry run is replicated through the log, so only the largest step is sent with its value.
+        var dryRuns = Batches.Select(batch => Array.ConvertAll(batch, it => it.Value is null ? it : it with { Value = ByteString.Empty }));
+        var checkedKeys = 0L;
+        using (var progress = new SlowProgress(context.Environment, () => $"Checking: {checkedKeys} of {Plan.Writes} keys"))
         {
-            foreach (var probe in largest.Step is { } step ? probes.Append([step]) : probes)
+            foreach (var dryRun in largest.Step is { } step ? dryRuns.Append([step]) : dryRuns)
             {
                 progress.Update();
-                probed += probe.Length;
-                if (await calls.ProbeAsync(probe, cancellationToken) is { } refusal)
+                checkedKeys += dryRun.Length;
+                if (await calls.DryRunAsync(dryRun, cancellationToken) is { } refusal)
                 {
                     return refusal;
                 }
@@ -91,7 +91,7 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
     }
 
     /// <returns>How many keys were written, and how many were skipped with a warning because they had changed.</returns>
-    public async Task<(long Written, long Left)> WriteAsync(CancellationToken cancellationToken)
+    public async Task<(long Written, long Skipped)> WriteAsync(CancellationToken cancellationToken)
     {
         using var progress = new SlowProgress(context.Environment, () => $"Writing: {calls.Written} of {Plan.Writes} keys");
         foreach (var batch in Batches)
@@ -105,7 +105,7 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
             progress.Update();
         }
 
-        return (calls.Written, calls.Left);
+        return (calls.Written, calls.Skipped);
     }
 
     public void Dispose()
@@ -139,21 +139,21 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
         }
     }
 
-    /// <param name="isOpen">False if its guard will fail, as after an interrupted run. It then neither needs nor frees space.</param>
-    private void Add(UndoStep step, int? seenBytes, bool isOpen)
+    /// <param name="willApply">False if the key has changed since, as after an interrupted run, so the step will be skipped.</param>
+    private void Add(UndoStep step, int? baselineBytes, bool willApply)
     {
-        Plan = (step.Value, seenBytes) switch
+        Plan = (step.Value, baselineBytes) switch
         {
             (null, _) => Plan with { Deleted = Plan.Deleted + 1 },
             (_, null) => Plan with { Recreated = Plan.Recreated + 1 },
             _ => Plan with { Change = Plan.Change + 1 },
         };
-        (step.Value is null || step.Value.Length <= seenBytes ? freeing : enlarging).Add(step);
+        (step.Value is null || step.Value.Length <= baselineBytes ? freeing : enlarging).Add(step);
         var bytes = step.ToOperation().CalculateSize();
         largest = bytes > largest.Bytes ? (step, bytes) : largest;
-        if (isOpen)
+        if (willApply)
         {
-            capacity.Add(step.Key, seenBytes, step.Value?.Length);
+            capacity.Add(step.Key, baselineBytes, step.Value?.Length);
         }
     }
 }

@@ -10,7 +10,8 @@ using Paxos.Node.Protos.Etcd;
 namespace Paxos.Cli.Archives;
 
 /// <summary>
-/// The requests that an undo sends. The cluster's transaction limits are unknown, so a refused transaction is split in half.
+/// Sends the requests of <c>paxosctl undo</c>, which reverts keys to earlier values. The cluster's transaction limits are unknown, so a
+/// rejected transaction is split in half.
 /// </summary>
 /// <param name="dropsLeases">Whether a key whose lease has expired is written without one.</param>
 internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
@@ -25,7 +26,7 @@ internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
     public long Written { get; private set; }
 
     /// <summary>How many keys were skipped with a warning, because they changed or lost their leases since the plan.</summary>
-    public long Left { get; private set; }
+    public long Skipped { get; private set; }
 
     public async Task<bool> IsAliveAsync(long lease, CancellationToken cancellationToken) => leases.TryGetValue(lease, out var isAlive)
         ? isAlive
@@ -35,7 +36,7 @@ internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
     public Task<ListQuotasResponse> ReadLimitsAsync(CancellationToken cancellationToken) =>
         context.QueryAsync(ReadLimitsAsync, cancellationToken);
 
-    /// <summary>Waits while the store is beyond a bound. Further writes would outrun the compaction, and so raise the alarm.</summary>
+    /// <summary>Waits while the store exceeds a size limit. Further writes would outrun compaction and raise the NOSPACE alarm.</summary>
     public async Task WaitForSpaceAsync(CancellationToken cancellationToken)
     {
         var time = context.Environment.Time;
@@ -51,7 +52,7 @@ internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
     /// Has the cluster validate permissions, alarms and sizes, which it does even for a transaction branch that never runs.
     /// </summary>
     /// <returns>Why the first refused step was refused; null if all pass.</returns>
-    public async Task<string?> ProbeAsync(UndoStep[] steps, CancellationToken cancellationToken)
+    public async Task<string?> DryRunAsync(UndoStep[] steps, CancellationToken cancellationToken)
     {
         var request = new TxnRequest { Failure = { steps.Select(step => step.ToOperation()) } };
         var (_, refusal) = await SendAsync(request, IsRefusal, cancellationToken);
@@ -65,8 +66,8 @@ internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
             return Explain(only, refusal.Value);
         }
 
-        return await ProbeAsync(steps[..(steps.Length / 2)], cancellationToken)
-            ?? await ProbeAsync(steps[(steps.Length / 2)..], cancellationToken);
+        return await DryRunAsync(steps[..(steps.Length / 2)], cancellationToken)
+            ?? await DryRunAsync(steps[(steps.Length / 2)..], cancellationToken);
 
         static bool IsRefusal(StatusCode code) =>
             code is StatusCode.InvalidArgument or StatusCode.PermissionDenied or StatusCode.ResourceExhausted or StatusCode.DataLoss;
@@ -167,11 +168,11 @@ internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
 
     private void Skip(UndoStep step, string reason)
     {
-        Left++;
+        Skipped++;
         context.WriteWarning($"{PrintableText.FromBytes(step.Key.Span)} {reason} since the plan, and is left as it is.");
     }
 
-    // The guards make a repetition at another endpoint harmless.
+    // Each step compares the key's mod revision first, so a retry at another endpoint is harmless.
     private Task<(TxnResponse? Response, Status? Refusal)> SendAsync(
         TxnRequest request, Func<StatusCode, bool> isExpected, CancellationToken cancellationToken) =>
         context.RunAsync<(TxnResponse?, Status?)>(

@@ -6,8 +6,8 @@ using Paxos.Node.Protos;
 namespace Paxos.Cli.Archives;
 
 /// <summary>
-/// Checks that the writes of an undo fit the quotas, memory and disks. Writes that free space come first, so the live keys never use more
-/// space than at the start or at the end.
+/// Checks that the writes of <c>paxosctl undo</c> fit the prefix quotas and the store-wide limits (bounds) on size, memory and disk. Writes
+/// that free space come first, so the live keys never use more space than at the start or at the end.
 /// </summary>
 internal sealed class UndoCapacity(ListQuotasResponse limits)
 {
@@ -62,7 +62,7 @@ internal sealed class UndoCapacity(ListQuotasResponse limits)
         return null;
     }
 
-    /// <param name="valueBytesMax">Longer values do not count; 0 if all do.</param>
+    /// <param name="valueBytesMax">Values longer than this do not count towards the limit; 0 if all values count.</param>
     private sealed class Growth(long valueBytesMax)
     {
         public long Live { get; private set; }

@@ -15,7 +15,7 @@ namespace Paxos.Cli.Archives;
 /// <summary><c>undo</c>: reverts keys to an earlier state with ordinary writes, while the store stays online.</summary>
 internal static class UndoCommand
 {
-    /// <summary>Even an idle cluster logs something within this time, and the archive has it.</summary>
+    /// <summary>The longest expected archiving lag. Even an idle cluster archives a log entry within this time.</summary>
     private static readonly TimeSpan ArchiveDelayMax = TimeSpan.FromSeconds(45);
 
     public static Command Create(CommandBinder binder)

@@ -4,8 +4,8 @@ using Paxos.Cli.Failures;
 namespace Paxos.Cli.Archives;
 
 /// <summary>
-/// Buffers the planned steps until they are written, because the writes may make the store compact the revisions they were read from. A
-/// large plan spills to an unlinked temporary file.
+/// Buffers the planned writes of <c>paxosctl undo</c>, because applying them may make the store compact the revisions they were read from.
+/// A large plan overflows to an unlinked temporary file.
 /// </summary>
 internal sealed class UndoSpool : IDisposable
 {
@@ -15,19 +15,19 @@ internal sealed class UndoSpool : IDisposable
     private const int KeysPerBatch = 64;
     private const int BytesPerBatch = 512 << 10;
 
-    private readonly BinaryWriter newest = new(new MemoryStream());
-    private FileStream? older;
+    private readonly BinaryWriter memory = new(new MemoryStream());
+    private FileStream? file;
 
     /// <exception cref="CommandFailure">There is no space for it.</exception>
     public void Add(UndoStep step)
     {
         WriteBytes(step.Key);
-        newest.Write(step.SeenRevision);
+        memory.Write(step.SeenRevision);
         WriteBytes(step.Value);
-        newest.Write(step.Lease);
-        if (newest.BaseStream.Length > MemoryBytesMax)
+        memory.Write(step.Lease);
+        if (memory.BaseStream.Length > MemoryBytesMax)
         {
-            Spill();
+            MoveToFile();
         }
     }
 
@@ -35,7 +35,7 @@ internal sealed class UndoSpool : IDisposable
     public IEnumerable<UndoStep[]> ReadBatches()
     {
         var batch = new List<UndoStep>();
-        foreach (var step in Read(older is null ? Stream.Null : new BufferedStream(older)).Concat(Read(newest.BaseStream)))
+        foreach (var step in Read(file is null ? Stream.Null : new BufferedStream(file)).Concat(Read(memory.BaseStream)))
         {
             if (batch.Count == KeysPerBatch || (batch.Count > 0 && batch.Sum(it => it.Bytes) + step.Bytes > BytesPerBatch))
             {
@@ -54,8 +54,8 @@ internal sealed class UndoSpool : IDisposable
 
     public void Dispose()
     {
-        newest.Dispose();
-        older?.Dispose();
+        memory.Dispose();
+        file?.Dispose();
     }
 
     private static IEnumerable<UndoStep> Read(Stream stream)
@@ -73,24 +73,24 @@ internal sealed class UndoSpool : IDisposable
 
     private void WriteBytes(ByteString? bytes)
     {
-        newest.Write(bytes?.Length ?? -1);
-        newest.Write((bytes ?? ByteString.Empty).Span);
+        memory.Write(bytes?.Length ?? -1);
+        memory.Write((bytes ?? ByteString.Empty).Span);
     }
 
-    private void Spill()
+    private void MoveToFile()
     {
         try
         {
-            if (older is null)
+            if (file is null)
             {
                 // Only the owner may read such a file.
-                older = new FileStream(Path.GetTempFileName(), FileMode.Open, FileAccess.ReadWrite, FileShare.Delete, bufferSize: 0);
-                File.Delete(older.Name);
+                file = new FileStream(Path.GetTempFileName(), FileMode.Open, FileAccess.ReadWrite, FileShare.Delete, bufferSize: 0);
+                File.Delete(file.Name);
             }
 
-            newest.BaseStream.Position = 0;
-            newest.BaseStream.CopyTo(older);
-            newest.BaseStream.SetLength(0);
+            memory.BaseStream.Position = 0;
+            memory.BaseStream.CopyTo(file);
+            memory.BaseStream.SetLength(0);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

@@ -3,7 +3,10 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Archives;
 
-/// <summary>One write of an undo. It is guarded by the key's mod revision at planning time, so repeating it is harmless.</summary>
+/// <summary>
+/// One write of <c>paxosctl undo</c>, which reverts a key to an earlier value. It applies only if the key still has the mod revision seen
+/// at planning time, so repeating it is harmless.
+/// </summary>
 /// <param name="SeenRevision">0 if the key did not exist.</param>
 /// <param name="Value">Null if the key is to be deleted.</param>
 internal sealed record UndoStep(ByteString Key, long SeenRevision, ByteString? Value, long Lease)
@@ -11,8 +14,8 @@ internal sealed record UndoStep(ByteString Key, long SeenRevision, ByteString? V
     /// <summary>Its approximate size in a request.</summary>
     public int Bytes => (3 * Key.Length) + (Value?.Length ?? 0);
 
-    /// <param name="present">Null if the key does not exist.</param>
-    public bool IsDone(KeyValue? present) => present?.Value == Value && (present?.Lease ?? 0) == Lease;
+    /// <param name="current">Null if the key does not exist.</param>
+    public bool IsDone(KeyValue? current) => current?.Value == Value && (current?.Lease ?? 0) == Lease;
 
     public RequestOp ToOperation() => new()
     {

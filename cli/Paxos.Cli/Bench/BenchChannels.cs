@@ -4,8 +4,8 @@ using Paxos.Cli.Connections;
 namespace Paxos.Cli.Bench;
 
 /// <summary>
-/// The connections of a benchmark. There are several, because each HTTP/2 connection writes its frames one after another, and few, because
-/// frames that queue together leave in one packet.
+/// The connection pool of a benchmark. A single HTTP/2 connection would serialize all frames, while too many connections would prevent
+/// frames from being batched into one packet.
 /// </summary>
 internal sealed class BenchChannels : IDisposable
 {

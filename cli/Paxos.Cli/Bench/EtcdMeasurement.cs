@@ -9,7 +9,7 @@ namespace Paxos.Cli.Bench;
 /// <summary>Runs single workloads against any server with etcd's API.</summary>
 internal sealed class EtcdMeasurement(IReadOnlyList<Endpoint> endpoints, int keyCount, int valueBytes, TimeSpan timeout)
 {
-    // A transaction takes at most 128 operations and a request 1.5 MiB. Larger ones would be a load of their own.
+    // A transaction is limited to 128 operations, and a request to 1.5 MiB. Larger batches would be a significant load themselves.
     private const int PutsPerFill = 100;
     private const int BytesPerFill = 1 << 20;
     private const int Fillers = 8;

@@ -16,7 +16,7 @@ internal sealed class OptionValues(ParseResult parsed, Func<string, string?>? re
     public bool IsSet(Option<bool> option) =>
         ReadVariable(option) is { } text ? ArgumentNormaliser.ParseBoolean(VariableOf(option), text) : parsed.GetValue(option);
 
-    /// <exception cref="CommandFailure">Usage: the variable breaks the option's rule.</exception>
+    /// <exception cref="CommandFailure">Usage: the variable's value is invalid for the option.</exception>
     public T? Value<T>(Option<T> option)
     {
         if (ReadVariable(option) is not { } text)
@@ -24,10 +24,10 @@ internal sealed class OptionValues(ParseResult parsed, Func<string, string?>? re
             return parsed.GetValue(option);
         }
 
-        var alone = new Command("variable") { option }.Parse([$"{option.Name}={text}"]);
-        return alone.Errors is [var error, ..]
+        var result = new Command("variable") { option }.Parse([$"{option.Name}={text}"]);
+        return result.Errors is [var error, ..]
             ? throw CommandFailure.Usage($"{VariableOf(option)}: {error.Message}")
-            : alone.GetValue(option);
+            : result.GetValue(option);
     }
 
     // Where paxosctl has a name of its own, etcdctl's is the long alias.

@@ -12,18 +12,18 @@ internal sealed class SecurityOptions
     private readonly Option<string?> authority, certificate, key, user, password, token;
     private readonly Option<bool> skipVerification, plaintext;
 
-    private SecurityOptions(string prefix, string whose, Option<string?> key)
+    private SecurityOptions(string prefix, string server, Option<string?> key)
     {
         this.prefix = prefix;
         this.key = key;
-        authority = new($"{prefix}cacert") { Description = $"Uses TLS, and verifies {whose} with these CAs.", HelpName = "FILE" };
-        certificate = new($"{prefix}cert") { Description = $"The client certificate to present to {whose}.", HelpName = "FILE" };
+        authority = new($"{prefix}cacert") { Description = $"Uses TLS, and verifies {server} with these CAs.", HelpName = "FILE" };
+        certificate = new($"{prefix}cert") { Description = $"The client certificate to present to {server}.", HelpName = "FILE" };
         key.Description = $"The private key of {prefix}cert.";
         key.HelpName = "FILE";
-        user = new($"{prefix}user") { Description = $"Logs in to {whose}; asks for a missing password.", HelpName = "NAME[:PASSWORD]" };
+        user = new($"{prefix}user") { Description = $"Logs in to {server}; asks for a missing password.", HelpName = "NAME[:PASSWORD]" };
         password = new($"{prefix}password") { Description = $"The password of {prefix}user.", HelpName = "PASSWORD" };
-        token = new($"{prefix}auth-jwt-token") { Description = $"A token of {whose}, in place of a login.", HelpName = "TOKEN" };
-        skipVerification = new($"{prefix}insecure-skip-tls-verify") { Description = $"Uses TLS without verifying {whose}." };
+        token = new($"{prefix}auth-jwt-token") { Description = $"A token of {server}, in place of a login.", HelpName = "TOKEN" };
+        skipVerification = new($"{prefix}insecure-skip-tls-verify") { Description = $"Uses TLS without verifying {server}." };
         plaintext = new($"{prefix}insecure-transport") { Hidden = true, DefaultValueFactory = _ => true };
     }
 
@@ -47,7 +47,7 @@ internal sealed class SecurityOptions
     }
 
     /// <summary>Reads the files, and asks for a password that is missing.</summary>
-    /// <exception cref="CommandFailure">Usage: an option lacks its partner, or a file is not what it should be.</exception>
+    /// <exception cref="CommandFailure">Usage: an option requires another that is missing, or a file is invalid.</exception>
     public async Task<ClientSettings> ReadAsync(
         OptionValues values, ConnectionFiles? defaults, CommandEnvironment environment, CancellationToken cancellationToken)
     {

@@ -29,7 +29,7 @@ internal sealed class TransportOptions
 
     public Option<bool> Debug { get; } = new("--debug");
 
-    /// <summary>Before the command; commands that print keys list it among their own options.</summary>
+    /// <summary>Accepts <c>--hex</c> before the command name. Commands that print keys also declare it as their own option.</summary>
     public Option<bool> Hexadecimal { get; } = new("--hex");
 
     public IReadOnlyList<Option> All { get; }
@@ -37,7 +37,7 @@ internal sealed class TransportOptions
     /// <summary>As in etcdctl, 0 stands for the default.</summary>
     public ClientSettings Apply(OptionValues values, ClientSettings settings) => values.Text(discovery) is { } domain
         ? throw CommandFailure.Usage(
-            $"{values.SourceOf(discovery)} is '{domain}', and paxosctl reads no SRV records. Name the hosts with --endpoints.")
+            $"{values.SourceOf(discovery)} is '{domain}', but SRV records are not supported. Name the hosts with --endpoints.")
         : settings with
         {
             DialTimeout = NotZero(values.Value(dial)),

@@ -5,7 +5,9 @@ using Paxos.Api.Text;
 
 namespace Paxos.Cli.CommandLine;
 
-/// <summary>Options whose error messages have the option, the rule and the value.</summary>
+/// <summary>
+/// Creates validated command-line options. Their error messages state the option, the allowed values and the given value.
+/// </summary>
 internal static class TypedOptions
 {
     private static readonly TimeSpan DurationMax = TimeSpan.FromHours(24);

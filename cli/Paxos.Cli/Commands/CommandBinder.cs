@@ -16,7 +16,7 @@ internal sealed class CommandBinder(CommandEnvironment environment, GlobalOption
     public delegate Task EtcdctlAction(
         ParseResult parsed, CommandContext context, EtcdctlPrinter printer, CancellationToken cancellationToken);
 
-    /// <summary>For commands that do not call the endpoints: they read no credentials, and get only endpoints that were named.</summary>
+    /// <summary>A binder for commands that do not call the endpoints: it reads no credentials and applies no default endpoints.</summary>
     public CommandBinder Offline => new(environment, globals, resolver, connects: false);
 
     /// <param name="ownEndpoints">An option of the command that takes the place of <c>--endpoints</c>.</param>

@@ -16,7 +16,7 @@ internal static class CompareAndSetCommand
         var value = StoreValue.Argument();
         var key = StoreKey.Option("The key to write.", required: true);
         var expected = TypedOptions.Number(
-            "--expected", "The key's mod revision that must hold; 0: the key must not exist.",
+            "--expected", "The mod revision that the key must have; 0: the key must not exist.",
             0, long.MaxValue, fallback: 0);
         expected.Required = true;
         expected.DefaultValueFactory = null;

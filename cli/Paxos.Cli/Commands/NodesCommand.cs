@@ -18,7 +18,7 @@ internal static class NodesCommand
     {
         var watch = new Option<bool>("--watch") { Description = "Prints the list again whenever it changes, until Ctrl-C." };
         var command = new Command(
-            "nodes", "Lists all members, and says whether the cluster serves and how many may fail. Exits with 1 if it does not.")
+            "nodes", "Lists all members, the cluster's availability, and how many nodes may fail. Exits with 1 if it is unavailable.")
         {
             watch,
         };
@@ -49,13 +49,13 @@ internal static class NodesCommand
         {
             var response = await context.RetryAsync(() => ReadAsync(context, cancellationToken), cancellationToken);
             var states = response.Nodes.Select(node => $"{node.Name} {node.Status} {node.Leader} {node.Version}");
-            var news = $"{response.Service?.Sentence} {string.Join(' ', states.Order(StringComparer.Ordinal))}";
-            if (news != shown)
+            var summary = $"{response.Service?.Sentence} {string.Join(' ', states.Order(StringComparer.Ordinal))}";
+            if (summary != shown)
             {
                 var now = context.Environment.Time.GetUtcNow().ToUnixTimeMilliseconds();
                 context.Printer.PrintMessage($"{(shown is null ? "" : "\n")}{TimeText.Of(now)}");
                 Print(response, context.Printer);
-                shown = news;
+                shown = summary;
             }
         }
     }

@@ -14,7 +14,7 @@ internal static class ReadCommand
 {
     public static Command Create(CommandBinder binder)
     {
-        var key = StoreKey.Option("Reads the value of this key alone.");
+        var key = StoreKey.Option("Reads only this key.");
         var prefix = new Option<bool>("--prefix") { Description = "Reads the values of all keys that start with the key." };
         var limit = TypedOptions.Number("--limit", "Prints only the N oldest; 0: all.", 0, int.MaxValue, fallback: 0);
         var from = TypedOptions.Number(
@@ -22,7 +22,7 @@ internal static class ReadCommand
         var consistency = TypedOptions.Choice<Consistency>(
             "--consistency", [], "serializable reads from the learner's own state, which may be behind.");
         var command = new Command(
-            "read", "Prints one line per value, oldest first: revision, key and value, tabs between.")
+            "read", "Prints one line per value, oldest first: revision, key and value, separated by tabs.")
         {
             key, prefix, limit, from, consistency,
         };

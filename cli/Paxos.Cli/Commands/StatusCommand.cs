@@ -14,8 +14,8 @@ internal static class StatusCommand
     public static Command Create(CommandBinder binder) => binder.Bind(
         new Command(
             "status",
-            "Shows this client node: leader, its learner, sessions, pending requests; and whether the cluster serves. "
-            + "Exits with 1 when nothing is served."),
+            "Shows this client node: leader, its learner, sessions, pending requests; and whether the cluster is available. "
+            + "Exits with 1 if the node cannot serve requests."),
         async (_, context, cancellationToken) =>
         {
             var status = await ServiceHealthOutput.AwaitResponseAsync(context.CallAsync(
@@ -61,7 +61,7 @@ internal static class StatusCommand
     ];
 }
 
-/// <summary>Prints whether the cluster serves. The sentence comes from the node.</summary>
+/// <summary>Prints whether the cluster is available. The sentence comes from the node.</summary>
 internal static class ServiceHealthOutput
 {
     public const string DoesNotServe = "DoesNotServe";

@@ -11,7 +11,7 @@ internal static class StoreKey
     /// <summary>The longest key in bytes, as in client.proto.</summary>
     public const int BytesMax = 4096;
 
-    /// <summary>The end of a range without an end.</summary>
+    /// <summary>The range end that means "no upper bound", as in etcd.</summary>
     public static readonly ByteString NoEnd = ByteString.CopyFrom(0);
 
     /// <summary>The smallest possible key.</summary>

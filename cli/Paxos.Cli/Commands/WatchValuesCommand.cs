@@ -21,7 +21,7 @@ internal static class WatchValuesCommand
         var interval = TypedOptions.Duration("--interval", "The polling interval, at least 20ms. [default: 250ms]");
         var command = new Command(
             "watch-values",
-            "Follows new values until Ctrl-C. Of a key written twice between two polls only the newer value shows.")
+            "Follows new values until Ctrl-C. If a key is written twice between polls, only the newer value is shown.")
         {
             from, interval,
         };

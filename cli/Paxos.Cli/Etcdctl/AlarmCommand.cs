@@ -30,7 +30,7 @@ internal static class AlarmCommand
     // etcd disarms one alarm per request, so the client lists the alarms and disarms each.
     private static async Task<AlarmResponse> DisarmAsync(CommandContext context, CancellationToken cancellationToken)
     {
-        var ended = new AlarmResponse();
+        var disarmed = new AlarmResponse();
         var raised = await CallAsync(context, Effect.None, new AlarmRequest(), cancellationToken);
         foreach (var alarm in raised.Alarms)
         {
@@ -40,10 +40,10 @@ internal static class AlarmCommand
                 MemberID = alarm.MemberID,
                 Alarm = alarm.Alarm,
             };
-            ended.Alarms.Add((await CallAsync(context, Effect.Changes, request, cancellationToken)).Alarms);
+            disarmed.Alarms.Add((await CallAsync(context, Effect.Changes, request, cancellationToken)).Alarms);
         }
 
-        return ended;
+        return disarmed;
     }
 
     private static Task<AlarmResponse> CallAsync(

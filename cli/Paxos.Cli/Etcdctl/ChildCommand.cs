@@ -102,7 +102,7 @@ internal sealed class ChildCommand
         catch (Win32Exception exception)
         {
             const int ArgumentListTooLong = 7;
-            var rule = exception.NativeErrorCode == ArgumentListTooLong ? " A variable may have 128 KiB; read larger values with get." : "";
+            var rule = exception.NativeErrorCode == ArgumentListTooLong ? " Variables are limited to 128 KiB; use get for more." : "";
             throw new EtcdctlFailure(
                 EtcdctlExitCode.Error, $"'{path}' cannot be started: {Marshal.GetPInvokeErrorMessage(exception.NativeErrorCode)}.{rule}");
         }

@@ -19,7 +19,7 @@ internal static class MemberChangeCommands
         var name = Operand.Create("NAME", "The new member's name.");
         var urls = PeerUrls();
         var learner = new Option<bool>("--learner") { Description = "Keeps it from voting until 'member promote'." };
-        var command = new EtcdctlCommand("add", "Adds a member: a blank acceptor at its address joins.") { name, urls, learner };
+        var command = new EtcdctlCommand("add", "Adds a member; an empty acceptor at its address then joins.") { name, urls, learner };
         return binder.Bind(command, async (parsed, context, printer, cancellationToken) =>
         {
             var added = parsed.GetValue(name) ?? throw EtcdctlFailure.BadArguments("member name not provided");
@@ -102,13 +102,13 @@ internal static class MemberChangeCommands
         ? throw EtcdctlFailure.BadArguments("member peer urls not provided; give --peer-urls=http://HOST:PORT")
         : text.Split(',');
 
-    // etcdctl finds this out only after it has changed the members.
+    // Check the output format first. etcdctl rejects it only after it has changed the membership.
     private static void CheckFormat(EtcdctlPrinter printer) => printer.Reject(OutputFormat.Table, OutputFormat.Fields);
 
-    private static void Print(EtcdctlPrinter printer, IMessage response, ResponseHeader header, ulong id, string deed) =>
+    private static void Print(EtcdctlPrinter printer, IMessage response, ResponseHeader header, ulong id, string action) =>
         printer.Output.WriteLine(printer.Format == OutputFormat.Json
             ? GoJson.FromMessage(response).ToJsonString(Printer.OneLine)
-            : $"Member {id,16:x} {deed} cluster {header.ClusterId,16:x}");
+            : $"Member {id,16:x} {action} cluster {header.ClusterId,16:x}");
 
     private static void WriteVariables(TextWriter output, string name, MemberAddResponse response)
     {

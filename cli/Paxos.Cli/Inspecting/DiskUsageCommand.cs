@@ -12,7 +12,7 @@ namespace Paxos.Cli.Inspecting;
 /// <summary><c>du</c>: shows space usage by key prefix.</summary>
 internal static class DiskUsageCommand
 {
-    /// <summary>For calls that walk a prefix, which may be the whole store.</summary>
+    /// <summary>The timeout of calls that scan a prefix, which may cover the whole store.</summary>
     public static readonly TimeSpan WalkTimeout = TimeSpan.FromMinutes(1);
 
     public static Command Create(CommandBinder binder)
@@ -34,7 +34,7 @@ internal static class DiskUsageCommand
             };
             using var longRunning = context.Fork(context.TimeoutOr(WalkTimeout));
 
-            // Not as a query, which would start a second walk at another node when the first takes long.
+            // QueryAsync is avoided: it hedges, and would start a second scan on another node when the first is slow.
             var usage = await longRunning.RunAsync(
                 Effect.None, async (channel, options) => await channel.Usage.GetUsageAsync(request, options), cancellationToken);
             context.Printer.Print(

@@ -4,7 +4,7 @@ using Paxos.Cli.Output;
 
 namespace Paxos.Cli.Inspecting;
 
-/// <summary>Keys and prefixes in tables and documents.</summary>
+/// <summary>Formats keys and prefixes, which may be any bytes, for table and JSON output.</summary>
 internal static class KeyNames
 {
     public static string Printable(this ByteString name) => PrintableText.FromBytes(name.Span);

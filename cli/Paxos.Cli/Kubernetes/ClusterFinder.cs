@@ -11,7 +11,7 @@ namespace Paxos.Cli.Kubernetes;
 /// </summary>
 internal static class ClusterFinder
 {
-    /// <summary>The most names in a message.</summary>
+    /// <summary>The maximum number of names in a message.</summary>
     private const int NamesMax = 10;
 
     /// <exception cref="CommandFailure">The cluster does not exist, may not be read, or the server does not respond.</exception>

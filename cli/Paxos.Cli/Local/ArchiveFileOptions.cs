@@ -4,7 +4,10 @@ using Paxos.Backup.Storage;
 
 namespace Paxos.Cli.Local;
 
-/// <summary>The options of <c>local up</c> for the files that open one archive, with the names and variables of a node's.</summary>
+/// <summary>
+/// The options of <c>local up</c> for a backup archive's key, credentials and CA files. Their names and environment variables match the
+/// node's settings.
+/// </summary>
 internal sealed class ArchiveFileOptions
 {
     private readonly string prefix;
@@ -12,8 +15,8 @@ internal sealed class ArchiveFileOptions
     private readonly Option<string?> credentials;
     private readonly Option<string?> caFile;
 
-    /// <param name="prefix">The first word of their names.</param>
-    /// <param name="subject">Whose files they are, for the help.</param>
+    /// <param name="prefix">The prefix of the option names, such as <c>archive</c> in <c>--archive-key-file</c>.</param>
+    /// <param name="subject">How the help text refers to the archive.</param>
     public ArchiveFileOptions(Command up, string prefix, string subject)
     {
         this.prefix = prefix;
@@ -30,7 +33,7 @@ internal sealed class ArchiveFileOptions
         }
     }
 
-    /// <summary>The name of one that is on the command line; null if none is.</summary>
+    /// <summary>The name of the first of these options that is on the command line; null if none is.</summary>
     public string? FindGiven(ParseResult parsed) =>
         Array.Find([keyFile, credentials, caFile], option => parsed.GetValue(option) is { Length: > 0 })?.Name;
 

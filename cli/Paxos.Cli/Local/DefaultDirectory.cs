@@ -15,7 +15,7 @@ internal static class DefaultDirectory
     public static string Find(Func<string, string?> readVariable) =>
         Choose(readVariable) is var path && path == Temporary ? CreatePrivate(path) : path;
 
-    /// <summary>The working folder may be a read-only installation, and a user such as <c>nobody</c> has no home.</summary>
+    /// <summary>Picks a writable location: the working folder may be read-only, and a user such as <c>nobody</c> has no home.</summary>
     public static string Choose(Func<string, string?> readVariable)
     {
         if (Directory.Exists(InWorkingFolder) || NativeMethods.IsWritable("."))

@@ -15,7 +15,9 @@ internal static class GossipWait
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
-    /// <summary>Waits until each client node knows of a spare node in every role, as both layouts have; at most for ten seconds.</summary>
+    /// <summary>
+    /// Waits up to ten seconds until every client node reports that the cluster tolerates a node failure, as a healthy local cluster does.
+    /// </summary>
     /// <returns>Whether all of them do.</returns>
     public static async Task<bool> UntilClientsKnowAsync(IReadOnlyList<Endpoint> endpoints, CancellationToken cancellationToken)
     {

@@ -9,16 +9,17 @@ using Paxos.Node.Protos;
 namespace Paxos.Cli.Local;
 
 /// <summary>The steps of <c>local up</c> that need the leader: replacing blank or removed acceptors, and changing their number.</summary>
+/// <remarks>An acceptor is blank if it started with an empty data folder. It cannot vote until a membership change admits it.</remarks>
 /// <param name="timeout">The longest time for each step.</param>
 internal sealed class LocalAcceptors(
     IReadOnlyList<LocalNode> layout, LocalDirectory directory, LocalCluster cluster, CommandEnvironment environment, TimeSpan timeout)
 {
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(5);
 
-    /// <summary>For a cluster in plaintext that has users.</summary>
+    /// <summary>The login for a cluster that has authentication enabled but no TLS.</summary>
     public Credentials? Credentials { get; init; }
 
-    /// <summary>Waits for blank disks that replace a member's. An acceptor that was removed is not a failure.</summary>
+    /// <summary>Waits until the cluster readmits members that restarted blank. A removed acceptor does not count as a failure.</summary>
     public async Task<StartReport> HealAsync(StartReport report, CancellationToken cancellationToken)
     {
         using var connection = Connect();
@@ -36,40 +37,42 @@ internal sealed class LocalAcceptors(
         string[] lost = [.. report.Failures.Where(failure => failure.IsBlank).Select(failure => failure.Node.Name).Intersect(state.Names)];
         if (lost.Length > 0)
         {
-            environment.Error.WriteLine($"The cluster serves, and replaces the lost disk of {string.Join(", ", lost)} by itself 30 s after "
+            environment.Error.WriteLine(
+                $"The cluster is available, and replaces the lost disk of {string.Join(", ", lost)} by itself 30 s after "
                 + $"it last responded. To replace it now: {ShellCommands.Program} acceptors replace {string.Join(' ', lost)}");
             report = report with { Failures = await cluster.WaitForAdmissionAsync(lost, timeout, cancellationToken) };
         }
 
-        StartFailure[] outside = [.. report.Failures.Where(failure => failure.IsOutside && !state.Names.Contains(failure.Node.Name))];
-        foreach (var failure in outside)
+        StartFailure[] nonMembers =
+            [.. report.Failures.Where(failure => failure.IsNonMember && !state.Names.Contains(failure.Node.Name))];
+        foreach (var failure in nonMembers)
         {
             var first = failure.IsBlank ? "" : $"stop it, delete {directory.DataOf(failure.Node)}, start it, then ";
             environment.Error.WriteLine($"{failure.Node.Name} runs and does not vote: the acceptors are {string.Join(", ", state.Names)}. "
                 + $"To let it join: {first}{ShellCommands.Program} acceptors add {failure.Node.Name}");
         }
 
-        return report with { Failures = [.. report.Failures.Except(outside)], Outsiders = outside.Length };
+        return report with { Failures = [.. report.Failures.Except(nonMembers)], NonMembers = nonMembers.Length };
     }
 
-    /// <summary>Reconfigures the cluster to the acceptors in <paramref name="wanted"/>, then stops and deletes the others.</summary>
+    /// <summary>Reconfigures the cluster to the acceptors in <paramref name="desired"/>, then stops and deletes the others.</summary>
     /// <exception cref="CommandFailure">The change is refused, or does not end in time.</exception>
-    public async Task<StartReport> ChangeAsync(StartReport report, IReadOnlyList<LocalNode> wanted, CancellationToken cancellationToken)
+    public async Task<StartReport> ChangeAsync(StartReport report, IReadOnlyList<LocalNode> desired, CancellationToken cancellationToken)
     {
         using var connection = Connect();
         var leader = new AcceptorsConnection(connection, environment) { AwaitsAcceptors = true };
         var state = await leader.ReadCompleteAsync(timeout, cancellationToken);
-        StartFailure[] joining = [.. report.Failures.Where(failure => wanted.Contains(failure.Node))];
+        StartFailure[] joining = [.. report.Failures.Where(failure => desired.Contains(failure.Node))];
         if (joining.Where(failure => !failure.IsBlank).Select(failure => failure.Node).ToArray() is [_, ..] removed)
         {
             await DiscardAsync(removed);
             await cluster.UpAsync(timeout, cancellationToken);
         }
 
-        var request = ChangeRequests.Set(state, wanted.Where(node => node.IsAcceptor).Select(node => node.Name));
+        var request = ChangeRequests.Set(state, desired.Where(node => node.IsAcceptor).Select(node => node.Name));
         request.Replace.AddRange(joining.Select(failure => failure.Node.Name).Where(name => state.DiskOf(name) is { Answers: false }));
-        var isDue = request.Replace.Count > 0 || !state.HasNames(request.Names);
-        if (isDue)
+        var needsChange = request.Replace.Count > 0 || !state.HasNames(request.Names);
+        if (needsChange)
         {
             var decided = await leader.ChangeAsync(state, request, timeout, cancellationToken);
             var after = await leader.WaitAsync(decided.Epoch, AcceptorsPhase.Complete, timeout, cancellationToken);
@@ -80,11 +83,11 @@ internal sealed class LocalAcceptors(
         }
 
         var failures = joining.Length > 0 ? await cluster.WaitForAdmissionAsync(request.Names, timeout, cancellationToken) : [];
-        await DiscardAsync([.. layout.Except(wanted)]);
-        new LocalDirectory(directory.Root, wanted).WriteClusterFile();
-        return new StartReport(wanted.Count, report.Started, [.. failures.Where(failure => wanted.Contains(failure.Node))])
+        await DiscardAsync([.. layout.Except(desired)]);
+        new LocalDirectory(directory.Root, desired).WriteClusterFile();
+        return new StartReport(desired.Count, report.Started, [.. failures.Where(failure => desired.Contains(failure.Node))])
         {
-            HasChangedAcceptors = isDue || layout.Count != wanted.Count,
+            HasChangedAcceptors = needsChange || layout.Count != desired.Count,
         };
     }
 

@@ -14,13 +14,14 @@ using YamlDotNet.RepresentationModel;
 namespace Paxos.Cli.Local;
 
 /// <summary>The options of <c>local up</c> for continuous archiving, and for restoring a new cluster from a backup.</summary>
+/// <remarks>"Origin" in type names and "begin" in setting names both refer to the restore source.</remarks>
 internal sealed class LocalArchive
 {
     private const string NoArchive = "none";
 
     private readonly Option<string?> archive = new("--archive")
     {
-        Description = "Where the learners keep backups and the log. Later starts keep it, until --archive none or a --fresh empty store.",
+        Description = "The archive for backups and the log. Remembered until --archive none, or --fresh without --restore-from.",
         HelpName = "URL",
     };
 
@@ -110,9 +111,11 @@ internal sealed class LocalArchive
                 + "another --directory.");
         }
 
-        var access = archiveFiles.ApplyTo(ReadKept(location, parsed, directory), parsed, context.Environment.ReadVariable);
+        var access = archiveFiles.ApplyTo(ReadSavedAccess(location, parsed, directory), parsed, context.Environment.ReadVariable);
         access = restoreFiles.ApplyTo(access, parsed, context.Environment.ReadVariable);
         var source = new OriginSource(access, point, Bump: 0);
+
+        // A trial restore, which keeps large values in temporary storage instead of memory.
         var check = new LoadOrigin(Decided: null) { Spill = ScratchValues.CreateSpill() };
         var loaded = await ArchiveArguments.RunAsync(
             context,
@@ -125,7 +128,7 @@ internal sealed class LocalArchive
     }
 
     // The previous start's key, credentials and CA apply if the source is that same archive, or if the nodes keep those settings.
-    private ArchiveAccess ReadKept(ArchiveLocation source, ParseResult parsed, LocalDirectory directory)
+    private ArchiveAccess ReadSavedAccess(ArchiveLocation source, ParseResult parsed, LocalDirectory directory)
     {
         var kept = new YamlStream();
         kept.Load(new StringReader(directory.ArchiveSettings));

@@ -6,7 +6,7 @@ using Paxos.Cli.Tls;
 
 namespace Paxos.Cli.Local;
 
-/// <summary>Starts and stops the nodes of a layout as processes that outlive this one.</summary>
+/// <summary>Starts and stops the nodes of a local cluster (its layout) as processes that outlive this one.</summary>
 internal sealed class LocalCluster(
     IReadOnlyList<LocalNode> layout, LocalDirectory directory, NodeProcesses processes, CommandEnvironment environment)
 {
@@ -62,7 +62,9 @@ internal sealed class LocalCluster(
     public Task StopEmptiedAsync() =>
         StopAsync([.. layout.Except(Missing).Where(node => node.HasDisk && directory.IsEmptied(node))], KillGracePeriod);
 
-    /// <summary>Waits until these blank acceptors vote, and returns all nodes that are not ready then.</summary>
+    /// <summary>
+    /// Waits until these acceptors, which started without data, become voters. Returns the nodes that are still not ready.
+    /// </summary>
     public async Task<IReadOnlyList<StartFailure>> WaitForAdmissionAsync(
         IReadOnlyList<string> admitted, TimeSpan timeout, CancellationToken cancellationToken)
     {

@@ -78,7 +78,7 @@ internal static class LocalCommand
             {
                 (false, _) => LocalLayout.WithAcceptors(Math.Max(count ?? 0, LocalLayout.CountAcceptorsIn(path))),
                 (true, null) => LocalLayout.Combined,
-                _ => throw CommandFailure.Usage($"--combined has three nodes, and takes no --acceptors {count}. Leave out one of the two."),
+                _ => throw CommandFailure.Usage($"--combined has three nodes, so it cannot be used with --acceptors {count}. Omit one."),
             };
             var location = new ClusterLocation(path, layout, NodeProgram.Find(parsed.GetValue(binary), context.Environment));
             var request = new StartRequest(
@@ -104,14 +104,14 @@ internal static class LocalCommand
         cluster.CheckPorts(fresh);
         var usesTls = ChooseTls(request, directory, cluster);
         CheckArchive(request, directory, cluster);
-        using var alone = directory.Lock();
-        var wanted = location.Layout == LocalLayout.Combined ? location
+        using var directoryLock = directory.Lock();
+        var desired = location.Layout == LocalLayout.Combined ? location
             : location with { Layout = LocalLayout.WithAcceptors(acceptors ?? LocalLayout.AcceptorsMin) };
         if (fresh)
         {
             await cluster.DownAsync(context.TimeoutOr(DownTimeout));
             directory.DeleteData();
-            location = wanted;
+            location = desired;
             (directory, cluster) = Open(context, location);
         }
 
@@ -125,11 +125,11 @@ internal static class LocalCommand
         {
             Credentials = request.Credentials,
         };
-        var mayChange = report.Failures.All(failure => failure.IsOutside);
+        var mayChange = report.Failures.All(failure => failure.IsNonMember);
         if (mayChange && acceptors is not null)
         {
-            report = await changes.ChangeAsync(report, wanted.Layout, cancellationToken);
-            location = wanted;
+            report = await changes.ChangeAsync(report, desired.Layout, cancellationToken);
+            location = desired;
         }
         else if (mayChange && report.Failures.Count > 0)
         {
@@ -152,13 +152,13 @@ internal static class LocalCommand
     private static bool ChooseTls(StartRequest request, LocalDirectory directory, LocalCluster cluster)
     {
         var before = File.Exists(directory.TlsMarker);
-        var wanted = request.UsesTls ?? (before && !request.IsFresh);
-        if (wanted)
+        var desired = request.UsesTls ?? (before && !request.IsFresh);
+        if (desired)
         {
             TlsMaterial.RequireOpenSsl();
         }
 
-        return wanted == before || request.IsFresh || cluster.Running == 0 ? wanted : throw CommandFailure.Rejected(
+        return desired == before || request.IsFresh || cluster.Running == 0 ? desired : throw CommandFailure.Rejected(
             $"{cluster.Running} nodes run {(before ? "with" : "without")} TLS in '{directory.Root}'. Nothing was changed. "
             + $"Stop them first; their data stays: {new LocalHints(directory.Root).Down}");
     }
@@ -178,8 +178,8 @@ internal static class LocalCommand
             throw report.ToCommandFailure(directory, new LocalHints(location.Path));
         }
 
-        // Without some of its acceptors the cluster may have none to spare.
-        if (report.Outsiders == 0 && !await GossipWait.UntilClientsKnowAsync(directory.Endpoints, cancellationToken))
+        // Skip the wait if some acceptors are not members: the cluster may then never report that it tolerates a failure.
+        if (report.NonMembers == 0 && !await GossipWait.UntilClientsKnowAsync(directory.Endpoints, cancellationToken))
         {
             context.Printer.PrintMessage($"Gossip has not converged yet, so '{ShellCommands.Program} status' may lag behind.");
         }
@@ -230,7 +230,7 @@ internal static class LocalCommand
             return;
         }
 
-        using var alone = directory.Lock();
+        using var directoryLock = directory.Lock();
         var stopped = await cluster.DownAsync(context.TimeoutOr(DownTimeout));
         context.Printer.PrintMessage(
             stopped == 0 ? "No node is running." : $"Stopped {stopped} nodes. Their data stays in {path}.");

@@ -108,8 +108,7 @@ internal sealed class LocalDirectory(string root, IReadOnlyList<LocalNode> layou
     }
 
     /// <summary>
-    /// Writes the cluster file if it has changed: a node can then start again on a full disk. The file is replaced at once, so no reader
-    /// sees half of it.
+    /// Replaces the cluster file atomically. An unchanged file is not rewritten, so that nodes can restart on a full disk.
     /// </summary>
     public void WriteClusterFile()
     {
@@ -120,7 +119,7 @@ internal sealed class LocalDirectory(string root, IReadOnlyList<LocalNode> layou
             "acceptors:", .. acceptors.Select(PeerLine),
             "peers:", .. layout.Select(PeerLine),
 
-            // The nodes listen on loopback alone.
+            // The web UI may show keys, because the nodes listen only on loopback.
             "pageShowKeys: true",
             .. (ArchiveSettings + ReadSettings(RestoreFile)).Split('\n', StringSplitOptions.RemoveEmptyEntries),
         ];

@@ -5,7 +5,10 @@ using Paxos.Cli.Streams;
 
 namespace Paxos.Cli.Local;
 
-/// <summary>Looks for a local cluster in the default folder, and beside the script of a checkout that is called from elsewhere.</summary>
+/// <summary>
+/// Finds a running local cluster and its TLS files. It looks in the default folder, and next to the paxosctl script of a source checkout,
+/// which may be invoked from another directory.
+/// </summary>
 internal sealed class LocalDiscovery(CommandEnvironment environment) : ILocalDiscovery
 {
     public bool IsRunning => NodeProcessFinder.IsAnyRunning();
@@ -20,7 +23,7 @@ internal sealed class LocalDiscovery(CommandEnvironment environment) : ILocalDis
         var besideProgram = Path.Combine(Path.GetDirectoryName(environment.ProgramPath) ?? "", DefaultDirectory.InWorkingFolder);
         foreach (var root in new[] { DefaultDirectory.Choose(environment.ReadVariable), besideProgram })
         {
-            // While that cluster is stopped, its ports may be another's.
+            // Use these certificates only while that cluster runs; otherwise its ports may belong to another server.
             if (new LocalDirectory(root, []) is var directory && File.Exists(directory.TlsMarker)
                 && LocalLayout.FindIn(root).Any(node => new NodeProcesses("", directory).Find(node) is not null))
             {

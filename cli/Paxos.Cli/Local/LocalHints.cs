@@ -4,7 +4,7 @@ using Paxos.Cli.Output;
 namespace Paxos.Cli.Local;
 
 /// <summary>
-/// Commands for a local cluster that a user can type in the working folder: a checkout's scripts where they exist, else paxosctl.
+/// The commands that messages suggest for managing a local cluster: <c>run.sh</c> in a source checkout, otherwise <c>paxosctl local</c>.
 /// </summary>
 /// <param name="directory">The cluster's folder, as the user gave it.</param>
 internal sealed class LocalHints(string directory)

@@ -5,7 +5,10 @@ internal static class LocalLayout
 {
     public const int AcceptorsMin = 3;
 
-    /// <summary>Before the first change a starting node needs a majority of the listed acceptors, and only the first three count.</summary>
+    /// <summary>
+    /// Until the first membership change, a starting node needs a majority of the listed acceptors, and only the initial three count
+    /// towards it. Three are a majority of at most five.
+    /// </summary>
     public const int AcceptorsMax = 5;
 
     private const string AllRoles = "proposer,acceptor,learner,client";
@@ -45,7 +48,7 @@ internal static class LocalLayout
         return isCombined ? Combined : WithAcceptors(CountAcceptorsIn(root));
     }
 
-    /// <summary>The default topology, and further acceptors on the ports after its own.</summary>
+    /// <summary>The default topology, extended to this many acceptors. The extra ones use the next port numbers.</summary>
     public static IReadOnlyList<LocalNode> WithAcceptors(int count) =>
         count == AcceptorsMin ? Documented : [.. WithAcceptors(count - 1), FurtherAcceptor(count)];
 

@@ -7,7 +7,7 @@ namespace Paxos.Cli.Local;
 /// <summary>Prepares the certificates for <c>local up --tls</c>.</summary>
 internal static class LocalTls
 {
-    /// <summary>Issues what the layout lacks, renews what is due, and records the choice for later commands.</summary>
+    /// <summary>Issues missing certificates, renews expiring ones, and records for later commands whether TLS is on.</summary>
     public static void Prepare(LocalDirectory directory, IReadOnlyList<LocalNode> layout, bool usesTls)
     {
         if (!usesTls)

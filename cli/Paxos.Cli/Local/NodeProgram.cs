@@ -17,7 +17,7 @@ internal static class NodeProgram
         var program = Locate(given ?? environment.ReadVariable(Variable));
         return ReadArchitecture(program) is { } built && built != RuntimeInformation.ProcessArchitecture
             ? throw CommandFailure.Usage($"'{program}' is built for {PlatformName(built)}, and this machine is "
-                + $"{PlatformName(RuntimeInformation.ProcessArchitecture)}. Nothing was started. Take the package for this machine.")
+                + $"{PlatformName(RuntimeInformation.ProcessArchitecture)}. Nothing was started. Install the package for this machine.")
             : program;
     }
 
@@ -51,6 +51,6 @@ internal static class NodeProgram
         ];
         return places.FirstOrDefault(File.Exists)
             ?? throw CommandFailure.Usage(
-                $"The node's program is not {string.Join(" nor ", places)}; name it by --node-binary or {Variable}.");
+                $"paxos-node was not found at {string.Join(" or ", places)}; specify it with --node-binary or {Variable}.");
     }
 }

@@ -3,14 +3,14 @@ using Paxos.Cli.Failures;
 
 namespace Paxos.Cli.Local;
 
-/// <summary>The result of a start.</summary>
+/// <summary>The result of starting a local cluster. A blank disk is an acceptor's empty data folder, which cannot vote yet.</summary>
 /// <param name="Nodes">The size of the cluster.</param>
 /// <param name="Started">The number of nodes that this start launched.</param>
 /// <param name="Failures">The nodes that are not ready. All others keep running.</param>
 internal sealed record StartReport(int Nodes, int Started, IReadOnlyList<StartFailure> Failures)
 {
     /// <summary>The number of acceptors that run and are not members.</summary>
-    public int Outsiders { get; init; }
+    public int NonMembers { get; init; }
 
     public bool HasChangedAcceptors { get; init; }
 
@@ -24,9 +24,9 @@ internal sealed record StartReport(int Nodes, int Started, IReadOnlyList<StartFa
                 ? "No node is ready."
                 : $"{Nodes - Failures.Count} of {Nodes} nodes are ready and keep running.")
             .ToList();
-        lines.AddRange(Failures.Where(failure => failure.HasUselessDisk).Select(failure =>
+        lines.AddRange(Failures.Where(failure => failure.NeedsNewDisk).Select(failure =>
             $"\nTo give {failure.Node.Name} a blank disk: {commands.Down}, move {directory.DataOf(failure.Node)} away, {commands.Up}"));
-        if (Failures.Any(failure => failure.IsBlank || failure.HasUselessDisk))
+        if (Failures.Any(failure => failure.IsBlank || failure.NeedsNewDisk))
         {
             lines.Add(
                 $"\nA blank disk takes a member's place by itself while all other acceptors vote; {ShellCommands.Program} acceptors says "
@@ -56,10 +56,10 @@ internal sealed record StartFailure(LocalNode Node, string Reason, int ExitCode,
     public bool IsBlank => Has("Blank");
 
     /// <summary>Whether it is an acceptor whose disk is not a member of the cluster.</summary>
-    public bool IsOutside => IsBlank || Has("Removed");
+    public bool IsNonMember => IsBlank || Has("Removed");
 
-    /// <summary>Whether it is an acceptor whose disk never votes again.</summary>
-    public bool HasUselessDisk => Has("Quarantined") || Has("Removed");
+    /// <summary>Whether it is an acceptor that can never vote again with its current data folder.</summary>
+    public bool NeedsNewDisk => Has("Quarantined") || Has("Removed");
 
     public static StartFailure Exited(LocalNode node, int exitCode) =>
         new(node, $"exited with code {exitCode}", PaxosctlExitCode.Rejected, IsExplainedByLog: true);

@@ -21,7 +21,7 @@ internal sealed record ClusterFindings(
     IReadOnlyList<RecentEvent>? Events,
     DateTimeOffset Now)
 {
-    /// <summary>The most events that are shown.</summary>
+    /// <summary>The maximum number of events shown.</summary>
     private const int EventsMax = 10;
 
     public ClusterStatus Status => Cluster.Status;

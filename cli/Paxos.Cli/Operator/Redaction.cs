@@ -5,7 +5,7 @@ namespace Paxos.Cli.Operator;
 
 /// <summary>
 /// Removes whatever looks like a credential from objects and strings, and remembers where. The names of Secrets stay. It may remove
-/// harmless words, and it cannot recognise every credential, which the manifest says.
+/// harmless words, and it cannot recognise every credential, as the support archive's manifest warns.
 /// </summary>
 internal sealed partial class Redaction
 {
@@ -17,7 +17,7 @@ internal sealed partial class Redaction
     private readonly SortedSet<string> places = new(StringComparer.Ordinal);
 
     /// <summary>
-    /// The places of removed values, such as <c>spec.containers[0].env[3].value</c>. In strings it is the kind of the credential.
+    /// The JSON paths of removed values, such as <c>spec.containers[0].env[3].value</c>. For plain text, the kinds of credential.
     /// </summary>
     public IReadOnlyCollection<string> Places => places;
 

@@ -26,7 +26,7 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Pro
     /// <summary>How much of each log is read at most, because the server can tail a log only by lines.</summary>
     private const int LogBytesMax = 8 << 20;
 
-    /// <summary>The longest status of a node, a hundred times a usual one.</summary>
+    /// <summary>The size limit for a node's status.json, about a hundred times its usual size.</summary>
     private const int StatusBytesMax = 1 << 20;
     private const int EventsMax = 1_000;
 
@@ -206,7 +206,7 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Pro
         await archive.AddAsync(file, newest, isCut || newest.Length < text.Length, cancellationToken);
     }
 
-    // The page is read through the API server, so that only that server has to be reachable. A role may forbid this, which the manifest
+    // The page is read through the API server, so that only that server has to be reachable. RBAC may forbid this, which the manifest
     // then notes.
     private Task AddNodeStatusAsync(JsonObject pod, CancellationToken cancellationToken)
     {

@@ -12,6 +12,7 @@ namespace Paxos.Cli.Operator;
 /// <summary>
 /// Formats a cluster's status for a terminal. Strings from the server are escaped, so that they cannot control the terminal.
 /// </summary>
+/// <remarks>A claim is a PersistentVolumeClaim. "Service" is the nodes' own one-sentence summary of the cluster's availability.</remarks>
 internal static class StatusText
 {
     private static readonly string[] RoleTitles = ["ROLE", "READY", "DESIRED", "PODS", "UPDATED"];

@@ -6,7 +6,10 @@ using Paxos.Operator.Api;
 
 namespace Paxos.Cli.Reconfiguring;
 
-/// <summary><c>acceptors [replace|add|remove|set]</c>.</summary>
+/// <summary>
+/// <c>acceptors [replace|add|remove|set]</c>: shows or changes the acceptor membership. Each change creates the next epoch (configuration
+/// number). A blank disk is an empty data folder.
+/// </summary>
 internal sealed class AcceptorsCommand(CommandBinder binder)
 {
     private static readonly TimeSpan DefaultWait = TimeSpan.FromSeconds(60);

@@ -5,7 +5,9 @@ using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Rescuing;
 
-/// <summary>What <c>rescue</c> prints.</summary>
+/// <summary>
+/// Prints the plan and the result of <c>rescue</c>, which saves a learner's state after the acceptor quorum is permanently lost.
+/// </summary>
 internal static class RescueOutput
 {
     public static void PrintPlan(CommandContext context, RescuePlan plan) => context.Printer.Print(ToJson(plan), output =>

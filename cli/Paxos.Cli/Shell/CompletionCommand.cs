@@ -3,7 +3,7 @@ using Paxos.Cli.Commands;
 
 namespace Paxos.Cli.Shell;
 
-/// <summary><c>completion bash|zsh|fish</c>. The scripts know no command: they ask <see cref="WordCompleter"/> at each Tab.</summary>
+/// <summary><c>completion bash|zsh|fish</c>. The scripts have no command list: they call <see cref="WordCompleter"/> on each Tab.</summary>
 internal static class CompletionCommand
 {
     public static Command Create(CommandBinder binder) => new("completion", "Prints a script for shell completion.")

@@ -5,7 +5,7 @@ namespace Paxos.Cli.Shell;
 
 /// <summary>
 /// Completes the last word of a command line, in the format that kubectl expects of a plugin: a line for each candidate, with its
-/// description after a tab, then a line that says whether file names fit.
+/// description after a tab, then a line that says whether the shell should also offer file names.
 /// </summary>
 internal static class WordCompleter
 {

@@ -86,9 +86,9 @@ internal sealed class TlsCommand(IReadOnlyList<string> defaultNodes)
 
     private Command CreateCreate(CommandBinder binder)
     {
-        var cluster = new Option<string?>("--cluster-name") { Description = "As the nodes' setting. [default: paxos]", HelpName = "NAME" };
-        var nodes = Repeated("--node", "NAME[=ROLE,…]", "A node; once for each. Without roles, a name such as acceptor1 has its own "
-            + "and any other has all four. [default: the ten of 'local up']");
+        var cluster = new Option<string?>("--cluster-name") { Description = "The cluster's name. [default: paxos]", HelpName = "NAME" };
+        var nodes = Repeated("--node", "NAME[=ROLE,…]", "A node; repeatable. Without roles, a name such as acceptor1 implies its role, "
+            + "and any other name gets all four. [default: the ten nodes of 'local up']");
         var hosts = Repeated("--host", "HOST,…", "Names and addresses by which applications reach the nodes, besides localhost.");
         var users = Repeated("--user", "NAME,…", "Users who get a client certificate, besides root.");
         var command = new Command("create", "Creates two CAs and the certificates, or adds what a folder lacks.")
@@ -127,7 +127,7 @@ internal sealed class TlsCommand(IReadOnlyList<string> defaultNodes)
         var due = new Option<bool>("--due") { Description = "Only certificates with less than a third of their life left." };
         var name = TypedOptions.OptionalChoice<AuthorityName>("--ca", [], "nodes|clients", "Replaces this CA, by one --step at a time.");
         var step = TypedOptions.OptionalChoice<ReplacementStep>(
-            "--step", [], "trust|issue|drop", "Trusts a new CA as well; issues its certificates; drops the old CA.");
+            "--step", [], "trust|issue|drop", "trust adds a new CA; issue reissues the certificates from it; drop removes the old CA.");
         var command = new Command("renew", "Issues certificates again with new keys, or replaces a CA. Nodes need no restart.")
         {
             path, nodes, users, due, name, step, days,

@@ -18,7 +18,9 @@ internal static partial class TlsNames
         ? "--user must be a name without a password here: a certificate needs none."
         : $"--user must be 1 to 64 letters, digits, '-', '.', '_' and '@', and begin with a letter or digit. It is '{text}'.");
 
-    /// <summary>Parses <c>NAME[=ROLE,…]</c>. Without roles a name such as acceptor1 has its own, and any other has all four.</summary>
+    /// <summary>
+    /// Parses <c>NAME[=ROLE,…]</c>. Without roles, a name such as acceptor1 implies its role; any other name gets all four.
+    /// </summary>
     public static (string Name, string[] Roles) ParseNode(string text)
     {
         var parts = text.Split('=', 2);
@@ -35,7 +37,7 @@ internal static partial class TlsNames
             + WordSuggestion.Suggest(unknown, NodeNames.AllRoles));
     }
 
-    /// <summary>Returns a host as a certificate has it.</summary>
+    /// <summary>Validates a host name or IP address, and normalizes it for use in a certificate.</summary>
     public static string ParseHost(string text)
     {
         var isAddress = IPAddress.TryParse(text, out var address);

@@ -37,7 +37,7 @@ internal static class TlsOutput
                 + $"each node lists {authority.Trusted[^1].Fingerprint} as trusted:\n  {authority.CommandFor(ReplacementStep.Issue)}",
             ReplacementStep.Drop => $"Step 2 of 3 is done: the new CA has issued the certificates. When {who} uses its new one "
                 + $"(/status.json has a node's serial):\n  {authority.CommandFor(ReplacementStep.Drop)}",
-            _ => $"Step 3 of 3 is done: {file} has only the new CA. Copy it to {who}; that shuts the old certificates out.",
+            _ => $"Step 3 of 3 is done: {file} has only the new CA. Copy it to {who}; the old certificates are then rejected.",
         };
     }
 

@@ -6,14 +6,14 @@ using KeyValue = Paxos.Node.Protos.Etcd.KeyValue;
 
 namespace Paxos.Api.Backups;
 
-/// <summary>Where a key's newest version is in the file, and its lease.</summary>
+/// <summary>The file region (<c>Place</c>) that holds a key's newest version, and the key's lease.</summary>
 public readonly record struct SavedKey(FileRegion Place, long Lease);
 
-/// <summary>A version of a key in the file; a deletion has no place.</summary>
+/// <summary>A version of a key in the file. <c>Place</c> is null for a deletion.</summary>
 public readonly record struct SavedChange(ByteString Key, long Revision, FileRegion? Place);
 
 /// <summary>An index of a snapshot file, in etcd's format or the legacy one. Values stay in the file, which must remain open.</summary>
-/// <param name="decode">Decodes the bytes at a key's place.</param>
+/// <param name="decode">Decodes the bytes of a key's file region.</param>
 public sealed class BackupIndex(Func<byte[], KeyValue> decode)
 {
     private const long LeaseSecondsMax = 9_000_000_000;
@@ -31,7 +31,7 @@ public sealed class BackupIndex(Func<byte[], KeyValue> decode)
     /// <summary>Every version in the order of the changes; null unless the history was asked for.</summary>
     public List<SavedChange>? Changes { get; init; }
 
-    /// <summary>The revision of the last compaction; 0 without one.</summary>
+    /// <summary>The revision of the last compaction; 0 if there was none.</summary>
     public long CompactRevision { get; set; }
 
     /// <summary>The leases that had not expired.</summary>
@@ -39,7 +39,7 @@ public sealed class BackupIndex(Func<byte[], KeyValue> decode)
 
     public required long Bytes { get; init; }
 
-    /// <summary>Users and roles are decoded only for use, so that the keys can be restored whatever they hold.</summary>
+    /// <summary>Users and roles are decoded on demand, so that a damaged entry does not prevent restoring the keys.</summary>
     public List<FileRegion> Users { get; } = [];
 
     public List<FileRegion> Roles { get; } = [];

@@ -10,7 +10,7 @@ namespace Paxos.Api.Backups;
 /// <summary>Reads the buckets of an etcd snapshot file into an index, whether etcd or this store wrote it.</summary>
 public static class BackupReader
 {
-    /// <summary>A well-formed hash that no password has.</summary>
+    /// <summary>A well-formed bcrypt hash that matches no password.</summary>
     private static readonly ByteString LockedHash = ByteString.CopyFromUtf8("$2a$10$".PadRight(60, '.'));
 
     /// <param name="advance">Receives the number of bytes that were just read.</param>
@@ -45,13 +45,14 @@ public static class BackupReader
     /// <exception cref="InvalidDataException">Authentication is enabled, but no user has the root role.</exception>
     public static (IReadOnlyList<SnapshotRole> Roles, IReadOnlyList<SnapshotUser> Users) ReadUsers(BackupIndex index)
     {
-        var roles = index.Roles.Select(place => Normalize(SnapshotRole.Parser.ParseFrom(place.Read()))).ToList();
+        var roles = index.Roles.Select(region => Normalize(SnapshotRole.Parser.ParseFrom(region.Read()))).ToList();
         var known = roles.Select(role => role.Name).Append(EtcdSchema.RootRole).ToHashSet(StringComparer.Ordinal);
-        var users = index.Users.Select(place => SnapshotUser.Parser.ParseFrom(place.Read())).Select(user => new SnapshotUser
+        var users = index.Users.Select(region => SnapshotUser.Parser.ParseFrom(region.Read())).Select(user => new SnapshotUser
         {
             Name = user.Name,
 
-            // After a change to the empty password etcd has no hash, yet the user can get one again.
+            // etcd stores no hash for an empty password. Lock such a user instead of marking it passwordless, so that it can be given a
+            // password later.
             PasswordHash = user switch
             {
                 { Options.NoPassword: true } => ByteString.Empty,
@@ -65,7 +66,7 @@ public static class BackupReader
             : throw new InvalidDataException("authentication is enabled, and no user has the role root");
     }
 
-    // etcd may list a range twice, and both entries count. Older versions also took empty keys, and ranges that have no key.
+    // etcd may list a range twice, and both entries count. Older versions also accepted empty keys and empty ranges.
     private static SnapshotRole Normalize(SnapshotRole role)
     {
         var ranges = role.Permissions

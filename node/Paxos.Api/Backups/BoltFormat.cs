@@ -15,7 +15,8 @@ public static class BoltFormat
     public const int BucketHeaderBytes = 16;
 
     /// <summary>
-    /// Where the first page has the writer's note. bbolt ignores this space and clears it in its copies, so a note never outlives its file.
+    /// The offset in page 0 of the note: this store's own snapshot header. bbolt ignores this space and clears it when it copies the file,
+    /// so a copy never has a stale note.
     /// </summary>
     public const int NoteOffset = 256;
 

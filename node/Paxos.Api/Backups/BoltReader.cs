@@ -16,7 +16,7 @@ public sealed class BoltReader
     private const int PageBytesMin = 1 << 10;
     private const int PageBytesMax = 1 << 16;
 
-    /// <summary>Every branch has two children at least, so no real tree comes near.</summary>
+    /// <summary>A guard against damaged files. Every branch has at least two children, so no valid tree is nearly this deep.</summary>
     private const int DepthMax = 40;
 
     private readonly FileRegion file;
@@ -59,6 +59,7 @@ public sealed class BoltReader
         return first is { } newest ? new BoltReader(file, newest) : null;
     }
 
+    /// <summary>Reads this store's own snapshot header, which is kept in unused space of page 0.</summary>
     public byte[] ReadNote() => file.Slice(NoteOffset, NoteBytes).Read();
 
     public IEnumerable<BoltPair> ReadBuckets() => ReadTree(Visit(meta.Root));

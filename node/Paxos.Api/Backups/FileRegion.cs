@@ -5,7 +5,7 @@ namespace Paxos.Api.Backups;
 /// <summary>A bounds-checked region of a file. All offsets and sizes read from the file go through it.</summary>
 public readonly record struct FileRegion(SafeFileHandle Handle, long Offset, long Length)
 {
-    /// <summary>Far more than a value has; etcd warns of requests above 10 MiB.</summary>
+    /// <summary>Far larger than any real value; etcd warns of requests above 10 MiB.</summary>
     private const int ReadBytesMax = 128 << 20;
 
     /// <exception cref="InvalidDataException">The slice is not within this region.</exception>

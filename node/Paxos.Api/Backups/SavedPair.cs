@@ -3,7 +3,7 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Api.Backups;
 
-/// <summary>Reads a key with its value. Protobuf's parser would copy each value, and those are nearly all of a snapshot.</summary>
+/// <summary>Parses a snapshot's key-value pair without copying the value, as protobuf would. Values are most of a snapshot.</summary>
 public static class SavedPair
 {
     private const uint ValueTag = (KeyValue.ValueFieldNumber << 3) | (uint)WireFormat.WireType.LengthDelimited;

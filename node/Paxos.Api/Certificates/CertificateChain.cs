@@ -13,7 +13,7 @@ namespace Paxos.Api.Certificates;
 /// <param name="Faults">Why it must not be trusted.</param>
 public sealed record CertificateChain(IReadOnlyList<X509Certificate2> Certificates, X509ChainStatusFlags Faults)
 {
-    /// <summary>Issuers that are tried for one leaf, as in Go: the other end chooses its intermediates.</summary>
+    /// <summary>The maximum number of issuers tried for one leaf, as in Go, because the peer controls the intermediates.</summary>
     private const int IssuersMax = 100;
 
     private const X509ChainStatusFlags LesserFaults = X509ChainStatusFlags.NotTimeValid | X509ChainStatusFlags.NotValidForUsage;

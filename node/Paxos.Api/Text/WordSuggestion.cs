@@ -3,7 +3,7 @@ namespace Paxos.Api.Text;
 /// <summary>Finds the word that a user has misspelt.</summary>
 public static class WordSuggestion
 {
-    // Fewer letters are the beginning of too many words.
+    // A shorter prefix would match too many words.
     private const int PrefixLengthMin = 3;
 
     /// <summary>

@@ -5,7 +5,7 @@ public static class WorkerThreads
 {
     /// <summary>
     /// One for every two processors; the threads of sockets and disks need the rest. With one for each, every small continuation wakes
-    /// another thread, and on two processors a lone write takes half as long again.
+    /// another thread, and on two processors a single write takes 50% longer.
     /// </summary>
     private static int Default => Math.Max(1, Environment.ProcessorCount / 2);
 

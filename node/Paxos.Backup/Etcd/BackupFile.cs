@@ -20,7 +20,7 @@ public static class BackupFile
 
     private static readonly string[] EmptyBuckets = ["alarm", "cluster", "members", "members_removed"];
 
-    /// <summary>Lays out the file for a local view of the store. Values are read only as the file is written.</summary>
+    /// <summary>Lays out the file for a local read snapshot (view) of the store. Values are read only as the file is written.</summary>
     public static BoltWriter LayOut(StoreView view)
     {
         // Tombstones of the newest revision are kept, so that a watch from that revision receives them.

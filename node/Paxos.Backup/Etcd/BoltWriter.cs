@@ -50,7 +50,7 @@ public sealed class BoltWriter
     public long Length => pages * PageBytes;
 
     /// <summary>Produces the file in pieces of any size.</summary>
-    /// <param name="note">At most <see cref="NoteBytes"/> bytes.</param>
+    /// <param name="note">Our own metadata, stored in unused space of the first pages. At most <see cref="NoteBytes"/> bytes.</param>
     public async IAsyncEnumerable<ReadOnlyMemory<byte>> EncodeAsync(byte[] note)
     {
         yield return EncodeFront(note);

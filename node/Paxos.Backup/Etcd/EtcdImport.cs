@@ -112,7 +112,7 @@ public sealed record EtcdImport(KeyValueStore Store, ulong Hash, int LargestEntr
         Array.Sort(byKey, (one, other) =>
             changes[one].Key.Span.SequenceCompareTo(changes[other].Key.Span) is not 0 and var it ? it : one - other);
 
-        // etcd lets a transaction change a key twice, and this store does not (rule M1). Keys of expired leases are skipped.
+        // etcd lets a transaction change a key twice, and this store does not (rule M1 in protocol.md). Keys of expired leases are skipped.
         var orders = new int[changes.Count];
         foreach (var (place, at) in byKey.Index())
         {

@@ -2,7 +2,10 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Format;
 
-/// <summary>The kind of a verification record. Versions before 0.6.0 know the first two and ignore the others.</summary>
+/// <summary>
+/// The kind of a record that <c>paxosctl backup verify</c> leaves in the backup archive. Versions before 0.6.0 know the first two and
+/// ignore the others.
+/// </summary>
 public enum CheckKind
 {
     /// <summary>A verification found damage.</summary>
@@ -36,7 +39,7 @@ public sealed record CheckName(Slot From, Slot To, DateTimeOffset Date, CheckKin
 
     public bool IsDamage => Kind is CheckKind.DamagedLog or CheckKind.DamagedBackup;
 
-    /// <summary>Whether it is about a verification of the whole history.</summary>
+    /// <summary>Whether the record covers all backups and the whole log of a timeline.</summary>
     public bool IsOfEverything => !IsDamage && From < To;
 
     public static CheckName? Parse(string name) =>

@@ -9,7 +9,10 @@ namespace Paxos.Backup.Format;
 /// <summary>A batch of the log, and its date.</summary>
 public readonly record struct DatedBatch(Slot Slot, DateTimeOffset Date, Batch Batch);
 
-/// <summary>Reads and writes one history's folder in an archive: base backups, log segments and their metadata.</summary>
+/// <summary>
+/// Reads and writes one history's folder in an archive: base backups, log segments and their metadata. A history is one timeline of a
+/// cluster.
+/// </summary>
 public sealed class ClusterArchive(Archive archive, HistoryId id)
 {
     /// <summary>The target size of a log segment or a part of a base backup. A segment's last batch may exceed it.</summary>
@@ -66,7 +69,9 @@ public sealed class ClusterArchive(Archive archive, HistoryId id)
     public List<CheckName> ListChecks() =>
         [.. List(Checks, CheckName.Parse).OrderBy(check => (check.To, check.Date, check.Kind != CheckKind.Started))];
 
-    /// <summary>The history's marker; null if it is lost, or a version before 0.6.0 wrote the history.</summary>
+    /// <summary>
+    /// The marker, the object that records the history's start and parent; null if it is lost, or a version before 0.6.0 wrote the history.
+    /// </summary>
     public HistoryMarker? FindMarker() => List(Markers, HistoryMarker.Parse).LastOrDefault();
 
     public List<BackupLabel> ListLabels() => [.. List(Labels, BackupLabel.Parse)];
@@ -157,7 +162,7 @@ public sealed class ClusterArchive(Archive archive, HistoryId id)
         return batches;
     });
 
-    /// <summary>The chain hash at a slot of a segment, or at the one before it.</summary>
+    /// <summary>The running hash of the log (chain hash) at a slot of a segment, or at the one before it.</summary>
     public ChainHash ReadHash(SegmentName name, Slot slot) => slot == name.Last ? name.Hash : name.Hash.Without(
         ReadSegment(name).Where(it => it.Slot > slot).Aggregate(ChainHash.Empty, (hash, it) => hash.With(it.Slot, it.Batch)));
 

@@ -4,12 +4,15 @@ namespace Paxos.Backup.Format;
 
 // These metadata objects carry all their data in their names, so they can be read without an encryption key.
 
-/// <summary>The first object of a history. It records the parent history, and its presence proves that the archive is mounted.</summary>
+/// <summary>
+/// The first object of a history (one timeline of a cluster in a backup archive). It records the parent history, and its presence proves
+/// that the archive is mounted.
+/// </summary>
 /// <param name="Parent">The history that this one was restored or branched from; null if that is not in this archive.</param>
 /// <param name="SharedTo">The last slot that this history is known to share with its parent.</param>
 /// <param name="ParentEnd">The parent's last slot in the archive when this history began.</param>
 /// <param name="Date">When this history started, by the wall clock.</param>
-/// <param name="ClusterTime">When this history started, in cluster time.</param>
+/// <param name="ClusterTime">When this history started, in cluster time (the log's monotonic clock, in milliseconds).</param>
 public sealed record HistoryMarker(HistoryId? Parent, Slot SharedTo, Slot ParentEnd, DateTimeOffset Date, long ClusterTime)
 {
     public static HistoryMarker? Parse(string name)

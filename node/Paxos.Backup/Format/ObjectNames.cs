@@ -8,7 +8,7 @@ namespace Paxos.Backup.Format;
 /// <summary>The object name of a base backup: a full copy of the store at one slot.</summary>
 /// <param name="Date">The date of its last slot.</param>
 /// <param name="Bytes">Its size before compression.</param>
-/// <param name="Hash">The chain hash at its slot.</param>
+/// <param name="Hash">The running hash of the log (chain hash) at its slot.</param>
 public sealed record BaseName(Slot Slot, long Revision, DateTimeOffset Date, long Bytes, ChainHash Hash)
 {
     /// <summary>The name shown to users and in Kubernetes, such as <c>20261218-060000-90000</c>.</summary>
@@ -32,7 +32,7 @@ public sealed record BaseName(Slot Slot, long Revision, DateTimeOffset Date, lon
 /// <param name="Date">The date of the last batch.</param>
 /// <param name="Bytes">Their size before compression.</param>
 /// <param name="Hash">The chain hash at the last batch.</param>
-/// <param name="IsFirst">Whether the segment starts a new chain, so that a gap before it does not mean a lost object.</param>
+/// <param name="IsFirst">Whether archiving restarted at this segment, so that a gap before it does not mean a lost object.</param>
 public sealed record SegmentName(Slot First, Slot Last, DateTimeOffset Date, long Bytes, ChainHash Hash, bool IsFirst)
 {
     public static SegmentName? Parse(string name) =>

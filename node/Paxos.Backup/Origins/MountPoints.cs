@@ -10,17 +10,17 @@ public static class MountPoints
     public static bool HasVolume(IEnumerable<string> lines, string folder)
     {
         var mounts = lines.Select(Parse).OfType<Mount>().ToList();
-        var place = folder.Replace(" ", @"\040", StringComparison.Ordinal);
-        return mounts.Exists(mount => mount.Place == place && !mounts.Exists(parent => IsOnItself(mount, parent)));
+        var mountPoint = folder.Replace(" ", @"\040", StringComparison.Ordinal);
+        return mounts.Exists(mount => mount.Target == mountPoint && !mounts.Exists(parent => IsOnItself(mount, parent)));
     }
 
-    private static Mount? Parse(string line) => line.Split(' ') is [var id, var parent, var device, var root, var place, ..]
-        ? new Mount(id, parent, device, root.TrimEnd('/'), place.TrimEnd('/'))
+    private static Mount? Parse(string line) => line.Split(' ') is [var id, var parent, var device, var root, var mountPoint, ..]
+        ? new Mount(id, parent, device, root.TrimEnd('/'), mountPoint.TrimEnd('/'))
         : null;
 
     private static bool IsOnItself(Mount mount, Mount parent) =>
-        mount.Parent == parent.Id && mount.Device == parent.Device && mount.Root == parent.Root + mount.Place[parent.Place.Length..];
+        mount.Parent == parent.Id && mount.Device == parent.Device && mount.Root == parent.Root + mount.Target[parent.Target.Length..];
 
-    /// <param name="Root">The device's folder that is seen at <paramref name="Place"/>.</param>
-    private sealed record Mount(string Id, string Parent, string Device, string Root, string Place);
+    /// <param name="Root">The device's folder that is seen at <paramref name="Target"/>.</param>
+    private sealed record Mount(string Id, string Parent, string Device, string Root, string Target);
 }

@@ -47,7 +47,7 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
     }
 
     /// <param name="request">
-    /// If it has a state that the cluster has decided on, that overrides <see cref="Point"/> and <see cref="Bump"/>.
+    /// If the cluster has already agreed on the state to restore, that state overrides <see cref="Point"/> and <see cref="Bump"/>.
     /// </param>
     /// <param name="warn">Receives warnings about what the restored state lacks.</param>
     /// <exception cref="BackupException">The source has no such state, or cannot be read.</exception>

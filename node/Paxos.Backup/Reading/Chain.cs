@@ -22,7 +22,7 @@ public sealed record Chain(ClusterArchive Archive, IReadOnlyList<BaseName> Bases
     /// <summary>A description of the gap for the user; empty if there is none.</summary>
     public string GapText => Gap?.Describe(Archive.Id, To) ?? string.Empty;
 
-    /// <summary>The chains of a history, oldest first. It lists the whole log, and holds a page of it at a time.</summary>
+    /// <summary>The recovery windows of one timeline, oldest first. Lists the whole log, one page at a time.</summary>
     public static List<Chain> ListAll(ClusterArchive archive, WorkProgress? progress = null)
     {
         // A base backup is written after the log before it, so listing backups first never shows a false gap.

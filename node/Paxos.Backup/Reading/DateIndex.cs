@@ -3,25 +3,26 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Reading;
 
-/// <summary>Where a point in time lies in a history.</summary>
+/// <summary>Where a point in time lies in a history (the archived log of one timeline of a cluster).</summary>
 /// <param name="Targets">Empty if the time is outside the history; several if the dates are ambiguous.</param>
 /// <param name="Ambiguity">The backward clock step that makes the targets unreliable; null if there is none.</param>
 public sealed record DateLookup(IReadOnlyList<RecoveryTarget> Targets, ClockStep? Ambiguity);
 
 /// <summary>
-/// Maps a point in time to a log position, although the log's dates are not monotonic (rule H4). A forward clock step alone is an outage. A
-/// backward step proves a wrong clock: it was ahead since a forward step of about the same size, or is behind until the next one.
+/// Maps a point in time to a log position, although the log's dates are not monotonic (rule H4 in protocol.md). A clock step is a jump in
+/// those dates. A forward step alone means an outage. A backward step proves a wrong clock: it was ahead since a forward step of about the
+/// same size, or is behind until the next one.
 /// </summary>
 public sealed class DateIndex
 {
-    // Every leader election causes a forward step that would match a smaller backward step.
+    // Smaller backward steps are not paired with a forward step, because every leader election causes one of that size.
     private static readonly TimeSpan MatchedStepMin = TimeSpan.FromSeconds(5);
 
     // The reader's own clock may be a little behind.
     private static readonly TimeSpan FutureMin = TimeSpan.FromMinutes(1);
 
     private readonly List<Stretch> stretches = [];
-    private readonly List<(ClockStep Begin, ClockStep End)> excursions = [];
+    private readonly List<(ClockStep Begin, ClockStep End)> wrongClockPeriods = [];
 
     /// <param name="steps">In the order of their slots.</param>
     /// <param name="now">A history that ends in the future is assumed to have a clock that is still ahead.</param>
@@ -34,16 +35,16 @@ public sealed class DateIndex
         {
             if (all.Take(index).LastOrDefault(forward => Matches(forward, back, back.Before - forward.After, end)) is { } before)
             {
-                excursions.Add((before, back));
+                wrongClockPeriods.Add((before, back));
             }
 
             if (all.Skip(index).FirstOrDefault(forward => Matches(forward, back, forward.Before - back.After, end)) is { } after)
             {
-                excursions.Add((back, after));
+                wrongClockPeriods.Add((back, after));
             }
         }
 
-        var paired = excursions.SelectMany(it => new[] { it.Begin, it.End }).ToHashSet();
+        var paired = wrongClockPeriods.SelectMany(it => new[] { it.Begin, it.End }).ToHashSet();
         ClockStep? begin = null;
         foreach (var step in all.Where(step => step.Size < TimeSpan.Zero || paired.Contains(step)))
         {
@@ -61,7 +62,7 @@ public sealed class DateIndex
         var covering = stretches.FindAll(it => it.From <= at && at <= it.To + (it.End is null ? beyondEnd : TimeSpan.Zero));
         var targets = covering.ConvertAll(it => Between(it.Begin, it.End, at));
         var ambiguity = covering.Count > 1 ? covering.SelectMany(it => new[] { it.End, it.Begin }).MinBy(step => step?.Size) : null;
-        foreach (var (begin, end) in excursions)
+        foreach (var (begin, end) in wrongClockPeriods)
         {
             var back = begin.Size < TimeSpan.Zero ? begin : end;
             if (begin.Before < at && at < end.After)

@@ -23,7 +23,7 @@ public sealed record History(
     /// <summary>Whether this history branched from another after that one's last write. It compares slots, not clocks.</summary>
     public bool Supersedes(History other) => Marker?.Parent == other.Id && other.End <= Marker.ParentEnd;
 
-    /// <summary>The chain hash at a slot; null if the history lacks it.</summary>
+    /// <summary>The running hash of the log at a slot; null if the history lacks it.</summary>
     public ChainHash? FindHash(Slot slot) => Bases.FirstOrDefault(name => name.Slot == slot)?.Hash
         ?? (Archive.ListSegments(slot).FirstOrDefault() is { } segment && segment.First <= slot ? Archive.ReadHash(segment, slot) : null);
 

@@ -4,7 +4,8 @@ using Paxos.Backup.Storage;
 namespace Paxos.Backup.Reading;
 
 /// <summary>
-/// Lists the histories of an archive and selects the one that a restore point refers to. Ambiguity is an error (rule H5).
+/// Lists the histories of an archive and selects the one that a restore point refers to. Ambiguity is an error (rule H5 in protocol.md). A
+/// history is the base backups and log of one timeline of a cluster.
 /// </summary>
 public sealed class HistoryCatalog
 {

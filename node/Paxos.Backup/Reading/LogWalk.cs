@@ -3,7 +3,7 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Reading;
 
-/// <summary>Slots that a history lacks.</summary>
+/// <summary>A range of slots that is missing from a history (the archived log of one timeline of a cluster).</summary>
 /// <param name="IsLoss">True if the slots were uploaded and then lost; false if they were never archived.</param>
 public sealed record LogGap(SlotRange Slots, bool IsLoss)
 {

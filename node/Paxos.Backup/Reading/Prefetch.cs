@@ -2,7 +2,7 @@ using Paxos.Backup.Format;
 
 namespace Paxos.Backup.Reading;
 
-/// <summary>Reads the next objects while the caller applies one: an idle day has thousands of small segments, each a round trip.</summary>
+/// <summary>Prefetches archive objects during a restore: an idle day has thousands of small log segments, each a round trip.</summary>
 internal static class Prefetch
 {
     private const int ObjectsMax = 8;
@@ -24,7 +24,7 @@ internal static class Prefetch
             {
                 while (reads.Count < ObjectsMax && reads.Sum(it => it.Bytes) < BytesMax && rest.MoveNext() && rest.Current is var name)
                 {
-                    // A node's pool may have a single thread, which the library's own continuations need.
+                    // Uses a dedicated thread: a node's thread pool may have only one, which the S3 SDK's continuations need.
                     reads.Enqueue((Task.Factory.StartNew(
                         () => read(name), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default), sizeOf(name)));
                 }

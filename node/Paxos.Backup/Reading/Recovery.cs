@@ -18,12 +18,12 @@ internal sealed class Recovery(RestorePlan plan, WorkProgress progress, Action<s
     {
         if (plan.Ambiguity is { } step)
         {
-            throw RefuseDate(step);
+            throw CreateAmbiguousTimeError(step);
         }
 
         var target = plan.Targets[0];
         var replay = Load(target);
-        var hasArrived = replay.ApplyTo(target);
+        var reachedTarget = replay.ApplyTo(target);
         var isOnShared = !(replay.State.AppliedTo > plan.SharedTo || (replay.State.AppliedTo == plan.SharedTo && target.SlotMax is null));
         if (!isOnShared)
         {
@@ -32,7 +32,7 @@ internal sealed class Recovery(RestorePlan plan, WorkProgress progress, Action<s
                 + "Choose an earlier state, or restore from that timeline by naming it.");
         }
 
-        if (!hasArrived)
+        if (!reachedTarget)
         {
             CheckEndOfLog(replay, target);
         }
@@ -90,7 +90,7 @@ internal sealed class Recovery(RestorePlan plan, WorkProgress progress, Action<s
         }
     }
 
-    private BackupException RefuseDate(ClockStep step)
+    private BackupException CreateAmbiguousTimeError(ClockStep step)
     {
         var revisions = new SortedSet<long>();
         foreach (var target in plan.Targets.TakeLast(SuggestionsMax))
@@ -119,7 +119,7 @@ internal sealed class Recovery(RestorePlan plan, WorkProgress progress, Action<s
             }
             catch (DamagedArchiveException damage)
             {
-                if (index == 0 || !Leads(bases[index - 1], bases[index]))
+                if (index == 0 || !HasLogBetween(bases[index - 1], bases[index]))
                 {
                     throw new DamagedArchiveException(
                         $"{damage.Message} No earlier backup can be replayed to this point. 'paxosctl backup list' shows the others.");
@@ -130,6 +130,6 @@ internal sealed class Recovery(RestorePlan plan, WorkProgress progress, Action<s
         }
     }
 
-    private bool Leads(BaseName from, BaseName to) =>
+    private bool HasLogBetween(BaseName from, BaseName to) =>
         new LogWalk(History.Archive, from.Slot, []).ListSegments().Any(segment => segment.Name.Last >= to.Slot);
 }

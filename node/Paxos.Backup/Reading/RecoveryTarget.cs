@@ -3,7 +3,7 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Reading;
 
-/// <summary>Where a replay stops. Without any limit that is the end of the log.</summary>
+/// <summary>Where the log replay of a point-in-time recovery stops. With no limit set, it stops at the end of the log.</summary>
 public sealed record RecoveryTarget
 {
     /// <summary>The slots up to this one are applied completely, whatever their dates and revisions.</summary>

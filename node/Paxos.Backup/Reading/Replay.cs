@@ -6,10 +6,12 @@ using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Backup.Reading;
 
-/// <summary>Loads a base backup of a history, and replays the log after it. Every call may throw <see cref="BackupException"/>.</summary>
+/// <summary>
+/// Loads a base backup from an archive, and replays the log after it. Every call may throw <see cref="BackupException"/>.
+/// </summary>
 public sealed class Replay
 {
-    // The most segment names held in memory at once, more than a day's. Their sizes are used to report progress.
+    // The maximum number of segment names held in memory at once, more than a day's. Their sizes are used to report progress.
     private const int SegmentsMax = 100_000;
 
     private readonly History history;

@@ -4,12 +4,15 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Reading;
 
-/// <summary>The history and log position that a <see cref="RestorePoint"/> resolves to, computed from listings alone.</summary>
+/// <summary>
+/// The history and log position that a <see cref="RestorePoint"/> resolves to, computed from listings alone. A history is the base backups
+/// and log of one timeline of a cluster.
+/// </summary>
 /// <param name="Targets">One, unless there is <see cref="Ambiguity"/>.</param>
 public sealed record RestorePlan(RestorePoint Point, History History, IReadOnlyList<RecoveryTarget> Targets)
 {
     // Even an idle cluster logs something every 20 s, so a point this soon after the last write is still accepted.
-    private static readonly TimeSpan Silence = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan IdleTimeMax = TimeSpan.FromMinutes(1);
 
     /// <inheritdoc cref="DateLookup.Ambiguity"/>
     public ClockStep? Ambiguity { get; init; }
@@ -30,7 +33,7 @@ public sealed record RestorePlan(RestorePoint Point, History History, IReadOnlyL
         var catalog = new HistoryCatalog(archive);
         var lineage = catalog.ListLineage(catalog.Choose(point)).FindAll(it => (point.ClusterId ?? it.Id.ClusterId) == it.Id.ClusterId);
         var plan = point.At is { } at
-            ? FindByDate(lineage, point, at, TimeSpan.Zero, now) ?? FindByDate(lineage, point, at, Silence, now)
+            ? FindByDate(lineage, point, at, TimeSpan.Zero, now) ?? FindByDate(lineage, point, at, IdleTimeMax, now)
             : FindByPosition(lineage, point);
         if (plan is null)
         {

@@ -15,10 +15,10 @@ public sealed record RestorePoint
 
     public uint? Timeline { get; init; }
 
-    /// <summary>The history of the running cluster that the command is connected to. It is the default if no other is named.</summary>
+    /// <summary>The timeline of the running cluster that the command is connected to. It is the default if no other is named.</summary>
     public HistoryId? Running { get; init; }
 
-    /// <summary>The chain hash at <see cref="Slot"/>, which tells the cluster's timelines apart.</summary>
+    /// <summary>The running hash of the log at <see cref="Slot"/>, which tells the cluster's timelines apart.</summary>
     public ChainHash? Hash { get; init; }
 
     public DateTimeOffset? At { get; init; }
@@ -42,15 +42,15 @@ public sealed record RestorePoint
         var pairs = text.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(it => it.Split('=', 2));
         foreach (var pair in pairs)
         {
-            var isOpen = point is { At: null, Revision: null, Slot: null, Backup: null };
+            var hasNoTarget = point is { At: null, Revision: null, Slot: null, Backup: null };
             point = pair switch
             {
                 ["cluster", var id] when point.ClusterId is null && Archive.ParseClusterId(id) is { } it => point with { ClusterId = it },
                 ["timeline", var id] when point.Timeline is null && HistoryId.ParseTimeline(id) is { } it => point with { Timeline = it },
-                ["at", var at] when isOpen => point with { At = Moment.Parse(at, DateTimeOffset.MaxValue.AddYears(-1), zone: null) },
-                ["revision", var number] when isOpen && ToNumber(number) is { } it => point with { Revision = it },
-                ["slot", var number] when isOpen && ToNumber(number) is { } it => point with { Slot = new((ulong)it) },
-                ["backup", { Length: > 0 } name] when isOpen => point with { Backup = name },
+                ["at", var at] when hasNoTarget => point with { At = Moment.Parse(at, DateTimeOffset.MaxValue.AddYears(-1), zone: null) },
+                ["revision", var number] when hasNoTarget && ToNumber(number) is { } it => point with { Revision = it },
+                ["slot", var number] when hasNoTarget && ToNumber(number) is { } it => point with { Slot = new((ulong)it) },
+                ["backup", { Length: > 0 } name] when hasNoTarget => point with { Backup = name },
                 _ => throw new BackupException($"'{text}' must be {Forms}."),
             };
         }

@@ -19,8 +19,8 @@ public sealed record Verification(int Proven, long Revisions, IReadOnlyList<stri
 }
 
 /// <summary>
-/// Verifies an archive: replays a history's log and compares each base backup with the result. After damage it continues from the next
-/// intact backup.
+/// Verifies an archive: replays the log of one timeline (history) and compares each base backup with the result. After damage it continues
+/// from the next intact backup.
 /// </summary>
 public sealed class Verifier
 {

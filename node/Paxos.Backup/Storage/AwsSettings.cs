@@ -20,12 +20,12 @@ public sealed class AwsSettings
         Shared = new AwsProfile(ReadShared(), FindVariable("AWS_PROFILE") ?? FindVariable("AWS_DEFAULT_PROFILE") ?? AwsProfiles.Default);
         if (credentials is not null)
         {
-            var given = ReadGiven(credentials);
+            var given = ReadUserProvided(credentials);
             Given = new AwsProfile(given, given.Names is [var only] ? only : Shared.Name);
         }
     }
 
-    /// <summary>The profile in the credentials that were given; null without any.</summary>
+    /// <summary>The profile from the user-provided credentials file or folder; null if none was provided.</summary>
     internal AwsProfile? Given { get; }
 
     /// <summary>The profile in the files that all of AWS's tools share. It need not exist.</summary>
@@ -54,7 +54,7 @@ public sealed class AwsSettings
             + $"'{url}'.");
     }
 
-    private static AwsProfiles ReadGiven(string path)
+    private static AwsProfiles ReadUserProvided(string path)
     {
         var profiles = new AwsProfiles(path);
         if (!Directory.Exists(path))

@@ -31,7 +31,7 @@ internal sealed class CredentialChain(AwsSettings settings, TokenService tokens)
             ? S3Credentials.Of(id, secret, find(AwsSettings.Token))
             : null;
 
-    private static BackupException Absent(AwsProfile profile) => new(
+    private static BackupException NotFound(AwsProfile profile) => new(
         $"There is no profile '{profile.Name}' in {profile.All.Source}. Set AWS_PROFILE, or the role's source_profile, to an existing "
         + $"profile: {string.Join(", ", profile.All.Names.DefaultIfEmpty("none"))}.");
 
@@ -53,13 +53,13 @@ internal sealed class CredentialChain(AwsSettings settings, TokenService tokens)
         && settings.FindVariable("AWS_CONTAINER_CREDENTIALS_FULL_URI") is null ? null : Container.Value;
 
     private AWSCredentials Require(AwsProfile profile, string[] referrers) => FindIn(profile, referrers)
-        ?? throw (profile.Exists || profile.All.Names.Count == 0 ? new($"{profile} must have {Keys}. Correct it.") : Absent(profile));
+        ?? throw (profile.Exists || profile.All.Names.Count == 0 ? new($"{profile} must have {Keys}. Correct it.") : NotFound(profile));
 
     private AWSCredentials? FindIn(AwsProfile profile, string[] referrers)
     {
         if (!profile.Exists)
         {
-            return profile.Name == AwsProfiles.Default ? null : throw Absent(profile);
+            return profile.Name == AwsProfiles.Default ? null : throw NotFound(profile);
         }
 
         // A source that has keys ends a chain of roles, so a profile may be its own source.
@@ -74,7 +74,7 @@ internal sealed class CredentialChain(AwsSettings settings, TokenService tokens)
             return new ProcessAWSCredentials(command);
         }
 
-        RefuseLogins(profile, keys is null ? ["sso_session", "sso_start_url", "login_session"] : []);
+        RejectInteractiveLogin(profile, keys is null ? ["sso_session", "sso_start_url", "login_session"] : []);
         return keys;
     }
 
@@ -85,7 +85,7 @@ internal sealed class CredentialChain(AwsSettings settings, TokenService tokens)
             throw new BackupException($"{profile} leads back to itself by source_profile. Name a profile that has credentials.");
         }
 
-        RefuseLogins(profile, ["mfa_serial"]);
+        RejectInteractiveLogin(profile, ["mfa_serial"]);
         var session = new RoleSession(role, profile.Find("role_session_name"), ReadDuration(profile));
         if (profile.Find("web_identity_token_file") is { } file)
         {
@@ -121,7 +121,7 @@ internal sealed class CredentialChain(AwsSettings settings, TokenService tokens)
         throw new BackupException($"{profile} must have a whole number in duration_seconds. It is '{text}'.");
     }
 
-    private static void RefuseLogins(AwsProfile profile, string[] names)
+    private static void RejectInteractiveLogin(AwsProfile profile, string[] names)
     {
         if (Array.Find(names, name => profile.Find(name) is not null) is { } login)
         {

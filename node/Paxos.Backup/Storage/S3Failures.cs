@@ -17,7 +17,7 @@ internal static class S3Failures
     {
         if (failure is not AmazonServiceException { StatusCode: >= HttpStatusCode.Ambiguous } response)
         {
-            return ExplainConnection(failure, server) ?? $"{WordsOf(failure.GetBaseException())}. Check the endpoint, and give "
+            return ExplainConnection(failure, server) ?? $"{FirstLineOf(failure.GetBaseException())}. Check the endpoint, and give "
                 + "credentials: AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or a file of them.";
         }
 
@@ -46,16 +46,16 @@ internal static class S3Failures
         failure is AmazonServiceException { StatusCode: >= HttpStatusCode.Ambiguous } response
             ? $"{server} responded with {(int)response.StatusCode}. "
                 + $"Check that the role's trust policy allows this identity. {Quote(response)}"
-            : ExplainConnection(failure, server) ?? $"{WordsOf(failure.GetBaseException())}. Check that {server} is a token service.";
+            : ExplainConnection(failure, server) ?? $"{FirstLineOf(failure.GetBaseException())}. Check that {server} is a token service.";
 
     private static string? ExplainConnection(Exception failure, string server) => failure.GetBaseException() switch
     {
-        AuthenticationException cause => $"the certificate of {server} is not trusted ({WordsOf(cause)}). "
+        AuthenticationException cause => $"the certificate of {server} is not trusted ({FirstLineOf(cause)}). "
             + "Put its CA into a file, and set archive-ca-file or AWS_CA_BUNDLE to it (caSecret in a PaxosCluster).",
         OperationCanceledException or TimeoutException =>
             $"{server} did not respond within {S3Store.CallTimeout.TotalSeconds} s. Check the network and the server's load.",
         (SocketException or HttpRequestException or IOException) and var cause =>
-            $"{server} cannot be reached ({WordsOf(cause)}). Check the endpoint, its scheme and the network.",
+            $"{server} cannot be reached ({FirstLineOf(cause)}). Check the endpoint, its scheme and the network.",
         _ => null,
     };
 
@@ -65,7 +65,7 @@ internal static class S3Failures
     private static string Quote(AmazonServiceException response) =>
         $"The server says: \"{Shorten($"{response.ErrorCode}: {response.Message}")}\".";
 
-    private static string WordsOf(Exception cause) => Shorten(cause.Message.Split('\n')[0]);
+    private static string FirstLineOf(Exception cause) => Shorten(cause.Message.Split('\n')[0]);
 
     // The text goes into logs, terminals and conditions.
     private static string Shorten(string? text) =>

@@ -9,7 +9,7 @@ namespace Paxos.Backup.Storage;
 /// <summary>An object store in a bucket of S3 or an S3-compatible service.</summary>
 public sealed class S3Store : IObjectStore
 {
-    /// <summary>For one call with its retries. An object of 8 MiB needs 140 KiB a second.</summary>
+    /// <summary>The timeout of one call, including retries. An 8 MiB object then needs at least 140 KiB/s.</summary>
     internal static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(60);
 
     private const string DirectoryBucketSuffix = "--x-s3";

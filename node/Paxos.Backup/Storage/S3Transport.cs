@@ -12,7 +12,7 @@ namespace Paxos.Backup.Storage;
 /// <param name="connectTimeout">An attempt to connect outlives the request that began it, so it needs a limit of its own.</param>
 internal sealed class S3Transport(TimeSpan connectTimeout, SslClientAuthenticationOptions trust) : HttpClientFactory, IDisposable
 {
-    /// <summary>For a listing or an error. A page of a thousand keys of S3's greatest length has under 2 MiB.</summary>
+    /// <summary>The size limit of a listing or error response. A page of 1,000 keys of maximum length is under 2 MiB.</summary>
     private const int DocumentBytesMax = 8 << 20;
 
     private const string DefaultRegion = "us-east-1";

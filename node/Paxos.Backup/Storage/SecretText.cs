@@ -2,7 +2,7 @@ using Paxos.Api.Text;
 
 namespace Paxos.Backup.Storage;
 
-/// <summary>Reads the small files with keys, credentials and certificates. No message quotes them.</summary>
+/// <summary>Reads the small files with keys, credentials and certificates. Errors never include their content.</summary>
 public static class SecretText
 {
     // A system's bundle of CAs has about 200 KiB.

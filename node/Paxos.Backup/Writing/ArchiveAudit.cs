@@ -6,7 +6,7 @@ namespace Paxos.Backup.Writing;
 
 /// <summary>
 /// Checks that the archive has the objects needed to restore a history's newest state. It lists only the log after the newest base backup,
-/// so its cost does not grow with the archive's age.
+/// so its cost does not grow with the archive's age. A history is the base backups and log of one timeline of a cluster.
 /// </summary>
 internal sealed class ArchiveAudit
 {

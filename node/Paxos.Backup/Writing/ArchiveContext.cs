@@ -71,7 +71,7 @@ internal sealed class ArchiveContext(ArchiverHost host, ArchiveOptions options, 
 
     public void Dispose() => Close();
 
-    /// <summary>The date of a batch; null for a batch without a timestamp, which changes no key.</summary>
+    /// <summary>The wall-clock time of a log batch; null for a batch without a timestamp, which changes no key.</summary>
     public DateTimeOffset? FindDate(Slot slot, Batch batch)
     {
         if (batch.ReadDate() is { } date)
@@ -88,7 +88,7 @@ internal sealed class ArchiveContext(ArchiverHost host, ArchiveOptions options, 
     }
 
     /// <summary>Keeps uploads out of the bare mount point, where they would be hidden once the volume is back.</summary>
-    /// <exception cref="BackupException">The archive is a folder that has lost this history's marker.</exception>
+    /// <exception cref="BackupException">The archive is a folder, and this timeline's marker file is missing.</exception>
     public void CheckMounted()
     {
         if (Record.IsEstablished && Archive.IsFolder && History.FindMarker() is null)

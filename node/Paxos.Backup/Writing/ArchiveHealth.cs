@@ -32,7 +32,7 @@ public enum VerificationState
 }
 
 /// <summary>
-/// The health of continuous archiving. Metrics, the web UI, the summary, conditions and alerts all derive from it (rule H6).
+/// The health of continuous archiving. Metrics, the web UI, the summary, conditions and alerts all derive from it (rule H6 in protocol.md).
 /// </summary>
 /// <param name="Sentence">The condition and its cause, as text for the user.</param>
 /// <param name="Lag">The age of the oldest write that is not archived yet: the current RPO.</param>

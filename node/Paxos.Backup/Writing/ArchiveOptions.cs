@@ -3,7 +3,7 @@ namespace Paxos.Backup.Writing;
 /// <summary>The intervals and the retention period of continuous archiving.</summary>
 public sealed record ArchiveOptions
 {
-    /// <summary>The longest time between two segments while there is something new.</summary>
+    /// <summary>The longest time between two log segment uploads while there are new writes.</summary>
     public TimeSpan Interval { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>The retention period. Every point in time within it can be restored.</summary>
@@ -16,12 +16,12 @@ public sealed record ArchiveOptions
 
     public TimeSpan BaseInterval { get; init; } = TimeSpan.FromDays(1);
 
-    /// <summary>The longest time between two audits, at which keys and credentials are read again too.</summary>
+    /// <summary>The longest time between two checks for missing archive objects. Each also reloads keys and credentials.</summary>
     public TimeSpan RefreshInterval { get; init; } = TimeSpan.FromMinutes(5);
 
-    /// <summary>The age of the oldest write that a healthy archive may lack: an upload may fail once, and takes some time itself.</summary>
+    /// <summary>The maximum archiving lag that counts as healthy. It allows for one failed upload, plus the upload time.</summary>
     public TimeSpan LagMax => (2 * Interval) + TimeSpan.FromSeconds(5);
 
-    /// <summary>How long an uploader that lacks some of the log waits for a learner that has it.</summary>
+    /// <summary>How long the uploading learner, if it lacks part of the log, waits for a learner that has it to take over.</summary>
     public TimeSpan GapDelay => (3 * Interval) + TimeSpan.FromSeconds(30);
 }

@@ -2,16 +2,19 @@ using Paxos.Backup.Format;
 
 namespace Paxos.Backup.Writing;
 
-/// <summary>An immutable snapshot of an archiver's state and counters, which any thread may read.</summary>
+/// <summary>
+/// An immutable snapshot of an archiver's state and counters, which any thread may read. The uploader is the one learner elected to write
+/// to the backup archive.
+/// </summary>
 public sealed record ArchiveProgress
 {
-    /// <summary>The replicated record, updated with what this learner has done or seen since.</summary>
+    /// <summary>The archiving state that learners share through the log, updated with what this learner has done or seen since.</summary>
     public ArchiveRecord Record { get; init; } = new();
 
     /// <summary>Whether this learner or the uploader has checked the record against the archive since this process started.</summary>
     public bool IsKnown { get; init; }
 
-    /// <summary>Null until it is known.</summary>
+    /// <summary>The newest base backup and the end of the archived log; null until <see cref="IsKnown"/>.</summary>
     public ArchiveTail? Tail => IsKnown ? Record.Tail : null;
 
     /// <summary>The finished base backups without known damage, oldest first. Only the uploader knows them.</summary>

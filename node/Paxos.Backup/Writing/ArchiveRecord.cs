@@ -4,7 +4,10 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Writing;
 
-/// <summary>The replicated state of archiving. The uploader writes it to the log, and the other learners read it there.</summary>
+/// <summary>
+/// The replicated state of archiving. The learner elected to upload (the uploader) writes it to the log, and the other learners read it
+/// there.
+/// </summary>
 public sealed record ArchiveRecord
 {
     /// <summary>Incremented with each change; 0 until the first record is logged.</summary>
@@ -19,7 +22,8 @@ public sealed record ArchiveRecord
     public uint Timeline { get; init; }
 
     /// <summary>
-    /// The timeline's marker. It is logged before it is written to the archive, so a successor continues the same timeline.
+    /// The object that records the timeline's start and parent. It is logged before it is written to the archive, so a successor continues
+    /// the same timeline.
     /// </summary>
     public HistoryMarker? Marker { get; init; }
 

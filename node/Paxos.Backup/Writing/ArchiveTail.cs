@@ -3,21 +3,21 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Writing;
 
-/// <summary>The newest part of a history: its newest base backup, and the log without a gap up to its end.</summary>
+/// <summary>The newest part of a timeline in a backup archive: its newest base backup, and the last gapless run of its log.</summary>
 /// <param name="Base">Null if there is none.</param>
 /// <param name="Start">The slot after which that log starts.</param>
-/// <param name="End">Its last slot; none while the history is empty.</param>
-/// <param name="Hash">The chain hash there.</param>
-/// <param name="Date">The date there.</param>
+/// <param name="End">The last archived slot; none while the timeline is empty.</param>
+/// <param name="Hash">The running hash of the log at that slot.</param>
+/// <param name="Date">The wall-clock time of that slot.</param>
 /// <param name="LogBytes">The size of the log since the base backup.</param>
 public sealed record ArchiveTail(BaseName? Base, Slot Start, Slot End, ChainHash Hash, DateTimeOffset Date, long LogBytes)
 {
     public static ArchiveTail Empty { get; } = new(null, Slot.None, Slot.None, ChainHash.Empty, DateTimeOffset.UnixEpoch, 0);
 
-    /// <summary>The cluster time at <see cref="Date"/>; 0 if it is not known.</summary>
+    /// <summary>The log's monotonic clock at <see cref="Date"/>, in milliseconds; 0 if unknown.</summary>
     public long ClusterTime { get; init; }
 
-    /// <summary>Whether a new chain begins at the end, and has no segment yet.</summary>
+    /// <summary>Whether archiving restarted at <see cref="End"/>, and has uploaded no log segment since.</summary>
     public bool IsRestarted { get; init; }
 
     /// <summary>Whether damage or a lost object is the reason for <see cref="NeedsBase"/>.</summary>

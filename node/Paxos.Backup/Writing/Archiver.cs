@@ -6,8 +6,9 @@ using Paxos.Protocol.Log;
 namespace Paxos.Backup.Writing;
 
 /// <summary>
-/// Continuous archiving on one learner. It uploads while the replicated record names it as the uploader, and is a standby otherwise. It may
-/// be killed at any time, and has no thread or clock of its own. See docs/internals/archive.md.
+/// Continuous archiving on one learner. The learners share an <see cref="ArchiveRecord"/> through log entries called notes. A learner
+/// uploads while that record names it as the uploader, and is a standby otherwise. It may be killed at any time, and has no thread or clock
+/// of its own. See docs/internals/archive.md.
 /// </summary>
 public sealed class Archiver : IDisposable
 {
@@ -95,7 +96,10 @@ public sealed class Archiver : IDisposable
     /// <summary>Requests a base backup that includes a slot. Any thread may call it.</summary>
     public void RequestBase(Slot least) => backups.Request(least);
 
-    /// <summary>Lets the uploader write its marker again, into a folder that was emptied permanently. Any thread may call it.</summary>
+    /// <summary>
+    /// Lets the uploader reuse an archive folder that was emptied permanently, by rewriting the marker file that shows it is mounted.
+    /// Thread-safe.
+    /// </summary>
     public void Reinitialize() => isReinitializing = true;
 
     /// <summary>Does a few calls to the archive, on the archiver's thread.</summary>

@@ -15,9 +15,9 @@ internal sealed class BaseBackups(ArchiveContext context) : IDisposable
 
     private BaseUpload? upload;
     private ulong wanted;
-    private Slot unusable;
+    private Slot unusableSnapshot;
     private bool hasMissedSnapshot;
-    private long? awaitedSince;
+    private long? dueSince;
     private (long At, TimeSpan Pause, string Reason)? damage;
 
     /// <summary>The slot that a requested backup must include; none if such a backup already exists.</summary>
@@ -41,7 +41,7 @@ internal sealed class BaseBackups(ArchiveContext context) : IDisposable
                 return $"{context.Position.Name} cannot make a backup until its disk is repaired. {met.Reason}";
             }
 
-            if (awaitedSince is not null && context.Time.HasPassed(awaitedSince, SnapshotTimeMax))
+            if (dueSince is not null && context.Time.HasPassed(dueSince, SnapshotTimeMax))
             {
                 return $"{context.Position.Name} has not made a snapshot for the backup that is due. "
                     + "Look at its log and its disk's free space.";
@@ -78,7 +78,7 @@ internal sealed class BaseBackups(ArchiveContext context) : IDisposable
     {
         upload?.Dispose();
         upload = null;
-        awaitedSince = null;
+        dueSince = null;
     }
 
     public void Dispose() => Abandon();
@@ -91,13 +91,13 @@ internal sealed class BaseBackups(ArchiveContext context) : IDisposable
     {
         var tail = context.Tail;
         var position = context.Position;
-        awaitedSince = IsDue(tail) ? awaitedSince ?? context.Time.GetTimestamp() : null;
-        if (awaitedSince is null || IsBackingOff)
+        dueSince = IsDue(tail) ? dueSince ?? context.Time.GetTimestamp() : null;
+        if (dueSince is null || IsBackingOff)
         {
             return false;
         }
 
-        var least = new[] { tail.Start, Wanted, tail.Base?.Slot.Next ?? Slot.None, unusable.Next }.Max();
+        var least = new[] { tail.Start, Wanted, tail.Base?.Slot.Next ?? Slot.None, unusableSnapshot.Next }.Max();
         if (position.AppliedTo < least)
         {
             context.Register.RequestSlot();
@@ -116,7 +116,7 @@ internal sealed class BaseBackups(ArchiveContext context) : IDisposable
             return Open(position.Snapshot, date);
         }
 
-        unusable = batches is [] ? unusable : position.Snapshot;
+        unusableSnapshot = batches is [] ? unusableSnapshot : position.Snapshot;
         return false;
     }
 
@@ -126,7 +126,7 @@ internal sealed class BaseBackups(ArchiveContext context) : IDisposable
         if (snapshot is not null)
         {
             upload = new BaseUpload(snapshot, date, context.Position);
-            awaitedSince = null;
+            dueSince = null;
         }
         else if (hasMissedSnapshot)
         {
@@ -165,7 +165,7 @@ internal sealed class BaseBackups(ArchiveContext context) : IDisposable
     {
         var pause = 2 * damage?.Pause ?? FirstRetry;
         damage = (context.Time.GetTimestamp(), pause < RetryMax ? pause : RetryMax, reason);
-        unusable = slot;
+        unusableSnapshot = slot;
         Abandon();
         context.Host.Warn(Obstacle);
     }

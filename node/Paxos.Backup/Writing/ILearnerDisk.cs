@@ -6,7 +6,9 @@ namespace Paxos.Backup.Writing;
 /// <summary>The archiver's access to its learner's log and snapshots. Called on the archiver's thread.</summary>
 public interface ILearnerDisk
 {
-    /// <summary>Consecutive batches, up to about so many bytes; none if they are not written yet, null if they never will be.</summary>
+    /// <summary>
+    /// Consecutive batches, up to about <paramref name="bytesMax"/>; none if they are not written yet, null if they never will be.
+    /// </summary>
     public IReadOnlyList<Batch>? ReadLog(Slot first, int bytesMax);
 
     /// <summary>The approximate size of the journal after a slot.</summary>
@@ -24,7 +26,7 @@ public interface ILearnerDisk
     /// <summary>The record last passed to <see cref="SaveRecord"/>; empty if there is no intact one.</summary>
     public ReadOnlyMemory<byte> LoadRecord();
 
-    /// <summary>Saves the archive record in its own file, because the learner's log gets trimmed.</summary>
+    /// <summary>Saves the replicated archiving state in its own file, because the learner's log gets trimmed.</summary>
     /// <returns>Whether it was saved.</returns>
     public bool SaveRecord(ReadOnlyMemory<byte> record);
 }

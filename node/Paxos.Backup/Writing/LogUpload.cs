@@ -3,7 +3,10 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Writing;
 
-/// <summary>Uploads a learner's log as segments, appending to an archive whose end has been verified. Dates are not adjusted.</summary>
+/// <summary>
+/// Uploads a learner's log to the backup archive as segments. The caller has verified that the archive's end matches this log. Batch
+/// timestamps are not corrected; a jump of the wall clock is recorded as a <see cref="ClockStep"/>.
+/// </summary>
 internal sealed class LogUpload(ArchiveContext context)
 {
     private long? uploadedAt;
@@ -40,7 +43,7 @@ internal sealed class LogUpload(ArchiveContext context)
         return Outcome.Uploaded;
     }
 
-    /// <summary>Begins a new chain at a slot, if the learner's log has that slot with a date.</summary>
+    /// <summary>Restarts archiving at a slot, opening a new recovery window, if the learner's log has that slot with a timestamp.</summary>
     public bool TryRestart(Slot slot, ChainHash hash)
     {
         if (context.Disk.ReadLog(slot, 1) is not [var batch, ..] || context.FindDate(slot, batch) is not { } date)
@@ -117,7 +120,7 @@ internal sealed class LogUpload(ArchiveContext context)
         }
     }
 
-    // Segment names do not include the cluster time, so it is read from the log.
+    // Segment names do not include the cluster time (the log's monotonic clock), so it is read from the log.
     private ArchiveTail WithClusterTime(ArchiveTail tail) =>
         tail.ClusterTime == 0 && context.Disk.ReadLog(tail.End, 1) is [var last, ..] ? tail with { ClusterTime = last.ClusterTime } : tail;
 }

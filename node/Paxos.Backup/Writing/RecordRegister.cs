@@ -4,9 +4,10 @@ using Paxos.Protocol.Log;
 namespace Paxos.Backup.Writing;
 
 /// <summary>
-/// Replicates the <see cref="ArchiveRecord"/> through log entries called notes. The first note with a given version wins, which makes each
-/// change a compare-and-set (rule H1). Snapshots do not contain the record, so a learner that has skipped slots asks the others to repeat
-/// it. Both the learner's thread and the archiver's may use it.
+/// Replicates the <see cref="ArchiveRecord"/> (which learner uploads to the backup archive, and how far it got) through log entries called
+/// notes. The first note with a given version wins, which makes each change a compare-and-set (rule H1 in protocol.md). Snapshots do not
+/// contain the record, so a learner that has skipped slots asks the others to repeat it. Both the learner's thread and the archiver's may
+/// use it.
 /// </summary>
 /// <param name="archiveId">A hash of the URL. Notes about another archive are ignored.</param>
 /// <param name="author">The random ID of this process.</param>
@@ -75,7 +76,7 @@ internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider
         }
     }
 
-    /// <summary>Makes a quiet cluster choose another slot.</summary>
+    /// <summary>Makes an idle cluster append a log entry, by sending a barrier unless one is in flight.</summary>
     public void RequestSlot()
     {
         lock (gate)
@@ -108,7 +109,7 @@ internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider
                 var reader = new ByteReader(note);
                 if (!note.IsEmpty && reader.Fixed64() == archiveId)
                 {
-                    Take((NoteKind)reader.Byte(), ref reader, appliedTo);
+                    ApplyNote((NoteKind)reader.Byte(), ref reader, appliedTo);
                 }
             }
             catch (EncodingException)
@@ -148,7 +149,7 @@ internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider
 
     private ByteWriter Begin(NoteKind kind) => new ByteWriter().Fixed64(archiveId).Byte((byte)kind);
 
-    private void Take(NoteKind kind, ref ByteReader reader, Slot appliedTo)
+    private void ApplyNote(NoteKind kind, ref ByteReader reader, Slot appliedTo)
     {
         if (kind == NoteKind.Barrier)
         {

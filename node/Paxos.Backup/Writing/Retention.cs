@@ -7,19 +7,20 @@ namespace Paxos.Backup.Writing;
 
 /// <summary>
 /// Deletes expired archive objects, one per step and on its own thread, so that uploads never wait for it. An object expires only if it is
-/// old by both the wall clock and cluster time, which cannot run ahead (rule H7).
+/// old by both the wall clock and cluster time, the log's monotonic clock, which cannot run ahead (rule H7 in protocol.md). A history is
+/// the base backups and log of one timeline of a cluster.
 /// </summary>
 public sealed class Retention(Archiver archiver, Func<Archive> open, ArchiveOptions options, TimeProvider time) : IDisposable
 {
     // The log is listed again after so many deletions, so that a folder's first page is enough.
     private const int SegmentsPerListing = 9_000;
 
-    // Some expired clock steps are kept, because a clock may have gone wrong before the oldest backup.
+    // Some expired records of wall-clock jumps (steps) are kept, because a clock may have gone wrong before the oldest backup.
     private const int ExpiredStepsKept = 100;
 
     private static readonly TimeSpan PassInterval = TimeSpan.FromHours(1);
 
-    // No deposed uploader finishes a base backup after this time.
+    // After this time, an incomplete base backup of a former uploader counts as abandoned.
     private static readonly TimeSpan UploadTimeMax = TimeSpan.FromDays(1);
 
     private IEnumerator<string>? pass;
@@ -104,7 +105,7 @@ public sealed class Retention(Archiver archiver, Func<Archive> open, ArchiveOpti
         var outdated = checks.SkipLast(1).Where(check => check.To < oldest.Slot && check != verified).Select(history.PathOf);
         return ListBefore(history, oldest.Slot, ExpiredStepsKept).Concat(outdated).Concat(unfinished);
 
-        // A base backup without a label is at least as old as the next one that has one.
+        // A label stores a base backup's cluster time. A backup without one is at least as old as the next that has one.
         bool IsOlder(BaseName name, TimeSpan age) =>
             labels.Find(label => label.Slot >= name.Slot) is { } label && now.AgeOf(name.Date, label.ClusterTime) >= age;
     }

@@ -4,7 +4,7 @@ namespace Paxos.Backup.Writing;
 
 /// <summary>
 /// Records when a learner applied its slots, as samples (marks) of a clock. Dates between samples and before the first are estimated from
-/// cluster time, which never runs faster than a clock, so a date may be late but never early. Thread-safe.
+/// cluster time (the log's monotonic clock), which never runs faster than real time, so a date may be late but never early. Thread-safe.
 /// </summary>
 public sealed class SlotDates
 {
@@ -35,7 +35,7 @@ public sealed class SlotDates
         }
     }
 
-    /// <summary>The date of an applied slot, in whole milliseconds; null for another.</summary>
+    /// <summary>The date of an applied slot, in whole milliseconds; null if it is not applied yet.</summary>
     /// <param name="clusterTime">The cluster time of its batch; null for the date by which it was certainly applied.</param>
     public DateTimeOffset? Find(Slot slot, long? clusterTime = null)
     {

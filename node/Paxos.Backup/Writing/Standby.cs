@@ -3,8 +3,9 @@ using Paxos.Protocol.Log;
 namespace Paxos.Backup.Writing;
 
 /// <summary>
-/// The archiver's role on a learner that is not the uploader. It follows the replicated record, and takes over if the uploader is gone or
-/// stalls.
+/// Continuous archiving on a learner that is not the elected uploader. It follows the archiving state replicated through the log (the
+/// record). If the uploader is gone or stalls, it checks the archive's end against its own log (<see cref="TailProof"/>), and claims the
+/// role by proposing a record that names itself.
 /// </summary>
 internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups backups)
 {
@@ -21,7 +22,7 @@ internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups
     private TailProof? proof;
     private bool isAppending;
     private bool hasReachedArchive;
-    private long? lookedAt;
+    private long? checkedAt;
     private long? auditedAt;
     private long? absentSince;
     private long? stalledSince;
@@ -46,7 +47,7 @@ internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups
             absentSince = null;
         }
 
-        // A claim that has lost to the uploader's own note is repeated at once. An interval later it would meet the next note.
+        // A claim that lost the race with the uploader's periodic update is retried at once. An interval later it would race with the next.
         auditedAt = claimed.Version == logged.Version ? null : auditedAt;
         logged = record;
         isAppending = false;
@@ -63,7 +64,7 @@ internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups
         if (isLast ? !isPending : !(IsUploaderAbsent || IsAsked || Lasts(stalledSince, StallMax)))
         {
             proof = null;
-            LookAtArchive();
+            CheckArchiveReachable();
             return false;
         }
 
@@ -93,11 +94,11 @@ internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups
     private bool Lasts(long? since, TimeSpan duration) => since is not null && context.Time.HasPassed(since, duration);
 
     // Reports an unreachable archive before a takeover is needed. A bucket is probed only until it has responded once.
-    private void LookAtArchive()
+    private void CheckArchiveReachable()
     {
-        if (context.Time.HasPassed(lookedAt, context.Options.Interval) && (!hasReachedArchive || context.Archive.IsFolder))
+        if (context.Time.HasPassed(checkedAt, context.Options.Interval) && (!hasReachedArchive || context.Archive.IsFolder))
         {
-            lookedAt = context.Time.GetTimestamp();
+            checkedAt = context.Time.GetTimestamp();
             context.History.FindMarker();
             context.CheckMounted();
             hasReachedArchive = true;

@@ -4,7 +4,7 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Writing;
 
-/// <summary>How the end of a history relates to a learner's log.</summary>
+/// <summary>How the end of a history (one timeline of a cluster in the backup archive) relates to a learner's log.</summary>
 internal enum TailRelation
 {
     /// <summary>The learner's log is being read.</summary>
@@ -16,7 +16,7 @@ internal enum TailRelation
     /// <summary>The archive's end matches the learner's log, and the learner has every later slot.</summary>
     Continues,
 
-    /// <summary>The learner has not applied that slot.</summary>
+    /// <summary>The archive ends at a slot that the learner has not applied.</summary>
     Ahead,
 
     /// <summary>The end is the one that the cluster has logged, but the learner lacks what follows.</summary>
@@ -30,7 +30,8 @@ internal enum TailRelation
 }
 
 /// <summary>
-/// Audits a history, and verifies by the chain hash that its end matches this learner's log before anything is appended to it (rule H2).
+/// Checks a history for missing objects, and verifies by the log's running hash that its end matches this learner's log. Nothing may be
+/// appended before that (rule H2 in protocol.md).
 /// </summary>
 internal sealed class TailProof
 {

@@ -4,7 +4,10 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Writing;
 
-/// <summary>Creates the uploader's timeline in the archive, and records its parent.</summary>
+/// <summary>
+/// Creates the timeline to which a learner archives. As in PostgreSQL, a new timeline starts when the log diverges. Its first object, the
+/// marker, records its parent.
+/// </summary>
 internal sealed class Timelines(ArchiveContext context)
 {
     private bool hasSoughtParent;

@@ -5,11 +5,12 @@ namespace Paxos.Backup.Writing;
 
 /// <summary>
 /// The archiver's role on the one learner that is elected to upload. Only the uploader makes base backups, skips slots that cannot be
-/// archived, and starts timelines.
+/// archived, and starts timelines. An audit checks the archive for missing objects, and a proof checks that its end matches this learner's
+/// log. A barrier is a no-op log entry: once it is applied, so is everything chosen before it.
 /// </summary>
 internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackups backups)
 {
-    // Time for the others to repeat a newer record, if this learner has skipped the slots of one.
+    // Time for the other learners to resend the replicated archiving state, in case this one skipped the slot of an update.
     private static readonly TimeSpan RepetitionTime = TimeSpan.FromSeconds(1);
 
     // Audits add at most a quarter to the requests of the uploads: each takes five, and one for each page of segments.
@@ -133,7 +134,7 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
         TailRelation.Ahead => "the archive has slots that the cluster has not chosen, as after disks were rolled back",
         TailRelation.Diverged => "the archive's log differs from the cluster's, as after disks were rolled back or cloned",
         TailRelation.Unproven => "no learner has the log needed to verify the archive's end",
-        _ => throw new UnreachableException($"{relation} begins no timeline."),
+        _ => throw new UnreachableException($"{relation} is not a reason to start a timeline."),
     };
 
     private void Accept(TailProof proven)

@@ -5,7 +5,7 @@ using ServingStatus = Grpc.Health.V1.HealthCheckResponse.Types.ServingStatus;
 
 namespace Paxos.Node.ClientApi;
 
-/// <summary>gRPC's standard health service: this node serves when it is ready.</summary>
+/// <summary>gRPC's standard health service: reports SERVING while this node is ready.</summary>
 internal sealed class HealthService(INodeStatusSource status, TimeProvider timeProvider) : Health.HealthBase
 {
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(1);

@@ -39,7 +39,7 @@ internal sealed class HttpCallContext(HttpContext http, DateTime deadline) : Ser
 
     protected override IDictionary<object, object> UserStateCore => field ??= new Dictionary<object, object> { [HttpContextKey] = http };
 
-    /// <summary>As <c>GetHttpContext()</c>, which would make a dictionary for each call of this kind.</summary>
+    /// <summary>Like <c>GetHttpContext()</c>, but avoids allocating a dictionary for each call.</summary>
     public static HttpContext RequestOf(ServerCallContext context) => (context as HttpCallContext)?.Http ?? context.GetHttpContext();
 
     protected override ContextPropagationToken CreatePropagationTokenCore(ContextPropagationOptions? options) =>

@@ -23,7 +23,7 @@ internal static class JsonMessages
     // Above the depth of the deepest message that the parser takes, whose lists count too.
     private const int DepthMax = 256;
 
-    // Scripts search etcd's responses as text, so these have no spaces either, and "+" and quotes are not written as numbers.
+    // Scripts search etcd's responses as text, so these have no spaces either, and "+" and quotes are not written as \u escapes.
     private static readonly JsonWriterOptions Compact = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     public static string Format(IMessage message) =>

@@ -8,9 +8,9 @@ using Paxos.Protocol;
 namespace Paxos.Node.Clustering;
 
 /// <summary>
-/// Detects members of a <see cref="FormerCluster"/> that still connect to this node, and reports them. A restored node waits until they
-/// stop. A node that formed a one-member cluster from an empty folder does not serve while they connect: it was the first member of a
-/// cluster that has since grown, and has lost its data.
+/// Detects members of this node's previous cluster (<see cref="FormerCluster"/>) that still connect to this node, and reports them. A
+/// restored node waits until they stop. A node that formed a one-member cluster from an empty folder does not serve while they connect: it
+/// was the first member of a cluster that has since grown, and has lost its data.
 /// </summary>
 internal sealed partial class FormerClusterGuard(
     NodeOptions options, FormerCluster former, ClientRequests requests, TimeProvider timeProvider, ILogger<FormerClusterGuard> logger)
@@ -20,10 +20,10 @@ internal sealed partial class FormerClusterGuard(
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>A node that knows no member can measure nothing, so it allows for 600 ms and a margin.</summary>
+    /// <summary>The assumed worst round trip, 600 ms plus a margin. A node that knows no member cannot measure it.</summary>
     private static readonly TimeSpan RoundTripMax = TimeSpan.FromMilliseconds(700);
 
-    /// <summary>Until a member's connection arrives: the refusal of its last attempt, its link's pause, and TCP's handshake.</summary>
+    /// <summary>The longest time until a former member connects: its last refused attempt, its backoff, and the TCP handshake.</summary>
     private static readonly TimeSpan ConnectionTime = PeerTimes.BackoffMaximum + (2 * RoundTripMax);
 
     /// <summary>Until its first frame arrives, after two round trips for TLS 1.2 and one for the stream.</summary>
@@ -47,7 +47,7 @@ internal sealed partial class FormerClusterGuard(
             && options.Roles.Contains(Role.Acceptor) && options.Roles.Contains(Role.Client) && (wasEmpty || File.Exists(UnconfirmedPath));
         if (isAlone && (options.ExpectsPeers || !wasEmpty))
         {
-            Hold("it started with an empty folder, and waits briefly in case members of an existing cluster connect");
+            BlockRequests("it started with an empty folder, and waits briefly in case members of an existing cluster connect");
         }
         else
         {
@@ -69,7 +69,7 @@ internal sealed partial class FormerClusterGuard(
         {
             if (former.Callers is [_, ..] callers)
             {
-                Hold(Report(DescribeLoss(callers))!);
+                BlockRequests(Report(DescribeLoss(callers))!);
             }
             else if (requests.IsHeld && timeProvider.GetElapsedTime(start) >= ListeningTime)
             {
@@ -111,7 +111,7 @@ internal sealed partial class FormerClusterGuard(
         return former.Obstacle = obstacle;
     }
 
-    private void Hold(string obstacle)
+    private void BlockRequests(string obstacle)
     {
         if (!requests.IsHeld)
         {

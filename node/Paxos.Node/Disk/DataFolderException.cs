@@ -17,10 +17,10 @@ internal sealed class DataFolderException(string message, Exception? inner = nul
                 + "Raise the quota of the user that the node runs as.",
             Errno.ENOTDIR => $"The data folder {folder} is not a folder.",
             Errno.EACCES or Errno.EPERM => $"The data folder {folder} is not writable: {failure.Message} "
-                + "Make it the folder of the user that the node runs as (chown), or give another one.",
+                + "Change its owner to the user that the node runs as (chown), or use another folder.",
             Errno.EROFS => $"The data folder {folder} is not writable: {failure.Message} Mount it for writing, or give another one.",
-            Errno.ENOENT => $"The data folder {folder} cannot be made or lacks a file: {failure.Message} Give a folder on a disk.",
-            _ => $"The data folder {folder} cannot be used: {failure.Message} Give a folder on a disk of this machine.",
+            Errno.ENOENT => $"Cannot initialize the data folder {folder}: {failure.Message} Use a writable folder on a local disk.",
+            _ => $"The data folder {folder} cannot be used: {failure.Message} Use a folder on a local disk.",
         },
         failure);
 }

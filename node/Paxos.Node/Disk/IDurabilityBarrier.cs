@@ -3,10 +3,12 @@ using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.Disk;
 
-/// <summary>Holds a role's messages back until the records that they depend on are durable (rule D1).</summary>
+/// <summary>
+/// Holds a Paxos role's outgoing messages back until the records that they depend on are durable (rule D1 in protocol.md).
+/// </summary>
 internal interface IDurabilityBarrier
 {
-    /// <summary>False while so much waits for the disk that the role should be given no more work.</summary>
+    /// <summary>False while the disk write backlog is so large that the role should get no more work.</summary>
     public bool HasCapacity { get; }
 
     /// <summary>Takes the records of one step, and the messages to send once these and all earlier records are durable.</summary>

@@ -24,8 +24,8 @@ internal sealed class NoDiskBarrier(Action<IReadOnlyList<Envelope>> deliver) : I
 }
 
 /// <summary>
-/// The barrier of a role whose disk cannot be trusted: nothing becomes durable any more, so no message that depends on records leaves
-/// (rule D1). Messages that promise nothing, gossip above all, do not pass through it.
+/// The barrier of a role whose disk cannot be trusted. It drops everything, because a message may only be sent once its records are durable
+/// (rule D1 in protocol.md). Messages that depend on no records, such as gossip, bypass it.
 /// </summary>
 internal sealed class QuarantineBarrier : IDurabilityBarrier
 {

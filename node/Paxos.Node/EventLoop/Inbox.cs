@@ -8,8 +8,8 @@ namespace Paxos.Node.EventLoop;
 /// bytes, which a Channel cannot do. A message that does not fit is rejected, and the writer treats it as lost or reports an error to its
 /// caller.
 /// </summary>
-/// <param name="envelopesMax">Envelopes that wait at most.</param>
-/// <param name="bytesMax">Bytes, as the writers count them, that wait at most.</param>
+/// <param name="envelopesMax">The maximum number of queued messages.</param>
+/// <param name="bytesMax">Their maximum total size, as reported by the writers.</param>
 internal sealed class Inbox(int envelopesMax, long bytesMax) : IThreadPoolWorkItem
 {
     /// <summary>Several seconds of the heaviest traffic measured; more would only be served too late.</summary>

@@ -46,7 +46,7 @@ internal static class JournalReplay
         yield return part;
     }
 
-    // A batch keeps its digest, so the thread that applies it need not compute that.
+    // Computes each batch's cached digest in advance, so that the applying thread need not.
     private static List<DurableRecord> WithDigests(List<DurableRecord> records, Slot covered)
     {
         foreach (var chosen in records.OfType<ChosenRecord>().Where(chosen => chosen.Slot > covered))

@@ -15,7 +15,7 @@ internal sealed class LeadershipTransfer(Inbox inbox, NodeId? proposer, TimeProv
     /// <summary>How long a process that stops waits for another leader, also after its proposer has given the transfer up.</summary>
     private static readonly TimeSpan StepDownTimeout = TimeSpan.FromMilliseconds(1_500);
 
-    /// <summary>The same while the transfer is in flight, as on slow links or disks. The stop must fit into a pod's grace period.</summary>
+    /// <summary>The same timeout while a transfer is in flight, for slow links or disks. It must fit into a pod's grace period.</summary>
     private static readonly TimeSpan StepDownTimeoutMax = TimeSpan.FromSeconds(6);
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);

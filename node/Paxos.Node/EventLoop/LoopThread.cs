@@ -20,7 +20,7 @@ internal sealed class LoopThread(NodeHost host, HostedRoles roles, Inbox inbox, 
         thread.Start();
     }
 
-    /// <summary>Announces by gossip that the node leaves, and seals the journals.</summary>
+    /// <summary>Announces by gossip that the node leaves, and flushes and closes the journals.</summary>
     public async Task StopAsync()
     {
         await stopping.CancelAsync();

@@ -59,7 +59,7 @@ internal sealed class MessageRouter(string ownName, Inbox inbox, IPeerSender pee
     public void Flush() => peers.Flush();
 
     /// <summary>
-    /// Sends the messages that have waited for the disk. The disk's thread must not run the roles, because the next group waits for it.
+    /// Sends the messages that have waited for the disk. The disk's thread must not run the roles, because the next commit waits for it.
     /// </summary>
     public void FlushFromDisk()
     {
@@ -82,7 +82,7 @@ internal sealed class MessageRouter(string ownName, Inbox inbox, IPeerSender pee
 
         if (disk?.TryEnqueue(message) != true)
         {
-            throw new System.Diagnostics.UnreachableException($"A role sent its host a {message.GetType().Name}.");
+            throw new System.Diagnostics.UnreachableException($"No handler for the message type {message.GetType().Name}.");
         }
     }
 }

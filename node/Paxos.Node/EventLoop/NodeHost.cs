@@ -7,7 +7,7 @@ namespace Paxos.Node.EventLoop;
 /// <summary>
 /// The event loop of all roles in the process. One thread at a time owns it. A run takes a bounded number of messages from the inbox,
 /// moves time forward if a tick is due, and handles the effects of every role: messages that promise nothing leave first, and messages
-/// that depend on records when these are durable (rule D1).
+/// that depend on records when these are durable (rule D1 in protocol.md).
 /// </summary>
 /// <remarks>
 /// The thread that delivers a message runs the loop itself, because waking another thread costs more than most messages do. If another
@@ -25,11 +25,11 @@ internal sealed class NodeHost(
     TimeSpan heartbeat,
     TimeProvider timeProvider)
 {
-    /// <summary>Messages in one run at most: a few milliseconds of work, so that effects and ticks do not wait longer.</summary>
+    /// <summary>The maximum number of messages per run: a few milliseconds of work, so that effects and ticks are not delayed.</summary>
     public const int MessagesPerRunMax = 1_024;
 
     /// <summary>
-    /// Runs at most on a thread that has delivered a message: it has other work, and the host's thread does the rest.
+    /// The maximum number of runs on a thread that delivers a message. It has other work, so the host's thread does the rest.
     /// </summary>
     public const int PendingRunsMax = 16;
 

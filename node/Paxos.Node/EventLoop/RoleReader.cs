@@ -12,7 +12,7 @@ internal sealed class RoleReader : ITickObserver
     // When it is full, callers wait.
     private readonly Channel<Action<IEnumerable<BaseNode>>> reads = Channel.CreateBounded<Action<IEnumerable<BaseNode>>>(ReadsMax);
 
-    /// <param name="read">Returns something that does not change with the roles.</param>
+    /// <param name="read">Must return a copy or an immutable value.</param>
     public async Task<T> ReadAsync<T>(Func<IEnumerable<BaseNode>, T> read, CancellationToken cancellationToken)
     {
         var result = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -3,8 +3,8 @@ using System.Runtime.InteropServices;
 namespace Paxos.Node.EventLoop;
 
 /// <summary>
-/// A buffer pool for slices of large responses that stay within this process. Allocating them would cause a garbage collection every
-/// hundred slices, and promote those in flight to the old generation. Thread-safe.
+/// A buffer pool for the slices (chunks) in which a large response is streamed within this process. Allocating them would cause a garbage
+/// collection every hundred slices, and promote those in flight to the old generation. Thread-safe.
 /// </summary>
 internal static class SliceBuffers
 {
@@ -16,7 +16,7 @@ internal static class SliceBuffers
 
     private static readonly Stack<byte[]> Free = new(KeptMax);
 
-    /// <summary>Memory with any content. It need not be returned, and is not when its slice goes to another process.</summary>
+    /// <summary>Returns uninitialized memory. Returning it is optional, and is skipped for slices sent to another process.</summary>
     public static Memory<byte> Rent(int length)
     {
         if (length is <= BufferBytes / 4 or > BufferBytes)

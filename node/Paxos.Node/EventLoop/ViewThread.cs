@@ -4,8 +4,8 @@ using Paxos.Protocol.Store.Views;
 namespace Paxos.Node.EventLoop;
 
 /// <summary>
-/// Runs a learner's work on frozen views, in the order of arrival. It is a thread of its own, because the thread pool is small and small
-/// calls would wait behind this work there. The learner bounds how much waits. The thread starts with the first work.
+/// Runs a learner's work on views (immutable point-in-time versions of the store), in arrival order. It has its own thread, because short
+/// calls would queue behind this work in the small thread pool. The learner bounds the queue. The thread starts on demand.
 /// </summary>
 internal sealed class ViewThread(Inbox inbox, NodeFailure failure) : IHostMessageHandler
 {

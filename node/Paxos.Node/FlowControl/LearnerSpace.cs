@@ -18,7 +18,7 @@ internal sealed class LearnerSpace
     // Gossip discovers every running node well within this time.
     private static readonly TimeSpan GossipTime = TimeSpan.FromSeconds(10);
 
-    private Instant? ledSince;
+    private Instant? leaderKnownSince;
 
     /// <summary>How large the store may be; 0 if the reserve is reached, null if it is not known or the store is all in memory.</summary>
     public long? CapacityBytes { get; private set; }
@@ -33,12 +33,12 @@ internal sealed class LearnerSpace
     /// <summary>Called after each tick by the owner of the event loop.</summary>
     public void AfterTick(Learner learner, Membership membership, Instant now)
     {
-        ledSince = learner.Leader.Length > 0 ? ledSince ?? now : null;
-        var mayKeepApart = learner.WantsValuesApart && ledSince is { } since && KnowsNoOlderNode(
+        leaderKnownSince = learner.Leader.Length > 0 ? leaderKnownSince ?? now : null;
+        var maySeparateValues = learner.WantsValuesApart && leaderKnownSince is { } since && KnowsNoOlderNode(
             membership.Members.ToDictionary(member => member.Name, member => member.Version),
             learner.Configuration!.Acceptors.Select(acceptor => acceptor.Name).Append(learner.Leader),
             TimeSpan.FromMilliseconds(now.Since(since)));
-        learner.MayProposeValueSeparation = mayKeepApart;
+        learner.MayProposeValueSeparation = maySeparateValues;
     }
 
     /// <summary>Updates <see cref="CapacityBytes"/>. Called once a second on the event loop.</summary>

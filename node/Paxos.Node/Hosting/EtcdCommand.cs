@@ -15,7 +15,7 @@ internal static class EtcdCommand
     // .NET reports only the path with symbolic links resolved.
     private const string CommandLine = "/proc/self/cmdline";
 
-    /// <summary>etcd's arguments; null when the program is called as itself.</summary>
+    /// <summary>etcd's arguments; null when the program is not invoked as etcd.</summary>
     public static string[]? FindArguments(string[] arguments)
     {
         var program = File.Exists(CommandLine) ? File.ReadAllText(CommandLine).Split('\0')[0] : Environment.ProcessPath;
@@ -40,7 +40,7 @@ internal static class EtcdCommand
         var flags = new GivenFlags(arguments, environment);
         if (flags.WantsHelp || flags.IsOn("version"))
         {
-            // Tools choose their flags by the first line.
+            // Tools parse the first line of the version output to decide which flags to pass.
             Console.Write(flags.WantsHelp
                 ? EtcdHelpText.Write()
                 : $"etcd Version: {EtcdVersion.Server}\npaxos-node Version: {ProgramVersion.Text}\n");
@@ -62,14 +62,14 @@ internal static class EtcdCommand
         return options is not null ? await NodeApplication.RunAsync(options) : NodeApplication.Refuse(flags.Errors.Messages);
     }
 
-    private static async Task DiscoverAsync(GivenFlags flags, DiscoveryOptions discovery, NodeOptions alone)
+    private static async Task DiscoverAsync(GivenFlags flags, DiscoveryOptions discovery, NodeOptions options)
     {
-        var tcpScheme = alone.Tls.PairOf(PortKind.Peer) is null ? "http" : "https";
-        var scheme = alone.HasPeerSockets ? "unix" : tcpScheme;
+        var tcpScheme = options.Tls.PairOf(PortKind.Peer) is null ? "http" : "https";
+        var scheme = options.HasPeerSockets ? "unix" : tcpScheme;
         try
         {
             flags.SetDiscovered(await new MemberDiscovery(discovery, Console.Error, TimeProvider.System)
-                .FindAsync(flags.Text("name"), $"{scheme}://{alone.PeerAddress}", CancellationToken.None));
+                .FindAsync(flags.Text("name"), $"{scheme}://{options.PeerAddress}", CancellationToken.None));
         }
         catch (Exception failure) when (failure is DiscoveryException or TlsFileException)
         {

@@ -47,8 +47,8 @@ internal static class HealthCheck
     /// <summary>Sends the request and prints the response.</summary>
     /// <param name="path">From <see cref="PathFor"/>.</param>
     /// <param name="arguments">The command line, with the same settings as the node's.</param>
-    /// <param name="output">Takes a good response.</param>
-    /// <param name="error">Takes a bad one, or the reason why there is none.</param>
+    /// <param name="output">Receives the response if the check passes.</param>
+    /// <param name="error">Receives the response or the error if it fails.</param>
     /// <returns>The process's exit code.</returns>
     public static async Task<int> RunAsync(
         string path,

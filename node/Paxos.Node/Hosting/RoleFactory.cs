@@ -191,7 +191,7 @@ internal sealed class RoleFactory
             Role.Acceptor => new Acceptor(context, random, carriesGossip),
             Role.Learner => new Learner(context, random, carriesGossip),
             Role.Client => new Client(context, random, carriesGossip),
-            _ => throw new System.Diagnostics.UnreachableException($"A role of number {(int)role}."),
+            _ => throw new System.Diagnostics.UnreachableException($"Unknown role {(int)role}."),
         };
     }
 

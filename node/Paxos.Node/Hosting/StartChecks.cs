@@ -73,7 +73,7 @@ internal static class StartChecks
     public static bool WasUsed(string data) =>
         new[] { data, $"{data}/acceptor", $"{data}/learner" }.Any(folder => File.Exists($"{folder}/{SuperblockFile.Name}"));
 
-    // A killed process leaves its socket's file behind. A file with content, or one that somebody listens on, is not that.
+    // Removes the socket file that a killed process left behind. A non-empty file, or a socket in use, is kept.
     private static void RemoveIfStale(UnixDomainSocketEndPoint endpoint)
     {
         try

@@ -12,7 +12,7 @@ namespace Paxos.Node.Hosting;
 /// </summary>
 internal static partial class YoungGeneration
 {
-    /// <summary>As in the project file.</summary>
+    /// <summary>The default size of generation 0; it must match the project file.</summary>
     private const long DefaultBytes = 8 << 20;
 
     /// <summary>Beyond this, pauses grow longer and their sum falls little.</summary>
@@ -34,7 +34,7 @@ internal static partial class YoungGeneration
     /// </summary>
     public static void Resize()
     {
-        // A managed build would pay for a second start of the runtime, and is not there for speed.
+        // Only the native (AOT) build re-executes: a JIT build would pay for a second runtime start, and is not meant to be fast.
         if (RuntimeFeature.IsDynamicCodeSupported || Variables.Any(name => Environment.GetEnvironmentVariable(name) is not null))
         {
             return;

@@ -13,12 +13,12 @@ internal static class GrpcHeaders
 {
     public const string ContentType = "application/grpc";
 
-    /// <summary>Before each message: whether it is compressed, and its length.</summary>
+    /// <summary>The size of a message's prefix: the compression flag and the length.</summary>
     public const int PrefixBytes = 5;
 
     /// <summary>
-    /// A trailer that says whether the cluster serves, sent with a refused request: the texts of etcd's statuses cannot carry a reason,
-    /// because clients compare them as a whole.
+    /// A trailer that reports the cluster's availability with a refused request. The reason cannot be added to etcd's error texts, because
+    /// clients match them exactly.
     /// </summary>
     public const string ServiceTrailer = "paxos-service";
 
@@ -31,7 +31,7 @@ internal static class GrpcHeaders
 
     private static ReadOnlySpan<double> SecondsByUnit => [1e-9, 1e-6, 1e-3, 1, 60, 3_600];
 
-    /// <summary>The time that the caller waits, at most a day; null if it names none.</summary>
+    /// <summary>The call's grpc-timeout, capped at one day; null if it is missing or malformed.</summary>
     public static TimeSpan? FindTimeout(HttpContext http) =>
         http.Request.Headers.GrpcTimeout is [{ Length: > 1 and <= TimeoutDigitsMax + 1 } text]
         && ulong.TryParse(text.AsSpan()[..^1], NumberStyles.None, CultureInfo.InvariantCulture, out var count)
@@ -39,7 +39,7 @@ internal static class GrpcHeaders
             ? TimeSpan.FromSeconds(Math.Min(count * SecondsByUnit[unit], TimeSpan.SecondsPerDay))
             : null;
 
-    /// <summary>Why a call is refused for the time that it names; null if it is not. gRPC's handler would take it for no limit.</summary>
+    /// <summary>Rejects a zero or malformed grpc-timeout, which gRPC would treat as unlimited. Null if it is valid or absent.</summary>
     public static Status? CheckTimeout(HttpContext http)
     {
         if (http.Request.Headers.GrpcTimeout is not [var text, ..])
@@ -87,13 +87,13 @@ internal static class GrpcHeaders
         CopyTrailers(failure, fields);
     }
 
-    /// <summary>Passes on what a failure says beside its status.</summary>
+    /// <summary>Copies the trailers with a failure's reason to the response.</summary>
     public static void CopyTrailers(RpcException failure, IHeaderDictionary fields)
     {
         fields[ServiceTrailer] = failure.Trailers.GetValue(ServiceTrailer);
         fields[RefusalTrailer] = failure.Trailers.GetValue(RefusalTrailer);
     }
 
-    // No more than gRPC demands, because some clients compare etcd's texts without decoding them.
+    // Percent-encodes only what gRPC requires, because some clients compare etcd's error texts without decoding them.
     private static string Escape(byte code) => (char)code is >= ' ' and <= '~' and not '%' ? $"{(char)code}" : $"%{code:X2}";
 }

@@ -7,7 +7,10 @@ using Paxos.Backup.Writing;
 
 namespace Paxos.Node.Settings;
 
-/// <summary>The rows of <see cref="SettingTable"/> for continuous archiving and for restoring a new cluster.</summary>
+/// <summary>
+/// The rows of <see cref="SettingTable"/> for continuous archiving and for restoring a new cluster. In names, "begin" means restore, and
+/// "origin" is the restore source.
+/// </summary>
 internal static class ArchiveSettings
 {
     public static Setting Archive { get; } = new(
@@ -120,8 +123,8 @@ internal static class ArchiveSettings
         "number",
         $"{OriginSource.BumpDefault}",
         SettingRule.Number(0, int.MaxValue),
-        "How far revisions jump at restore-from, so that none is used twice; 0 keeps the history, and is right only if nothing was written "
-            + "after that state");
+        "How much a restore adds to the revision, so that none is reused; 0 keeps the history, and is safe only if nothing was written "
+            + "after the restore point");
 
     public static IReadOnlyList<Setting> All { get; } =
     [

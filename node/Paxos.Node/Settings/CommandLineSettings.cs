@@ -8,7 +8,7 @@ internal sealed class CommandLineSettings
     private readonly List<(Setting Setting, Option<string[]> Option)> options;
     private readonly RootCommand root;
 
-    /// <summary>The grammar of the settings' table.</summary>
+    /// <summary>Builds the parser, with one option for each setting.</summary>
     public CommandLineSettings()
     {
         options = [.. SettingTable.All.Select(setting => (setting, new Option<string[]>(setting.OptionName)
@@ -37,7 +37,7 @@ internal sealed class CommandLineSettings
         var result = root.Parse(arguments, new ParserConfiguration { ResponseFileTokenReplacer = null });
         var unknown = result.UnmatchedTokens.Where(token => token.StartsWith('-')).ToList();
 
-        // What stands behind an unknown option is most likely its value.
+        // A token after an unknown option is probably its value, so it is not reported.
         foreach (var token in unknown.Count > 0 ? unknown : result.UnmatchedTokens)
         {
             errors.AddUnknown("argument", token, SettingTable.All.Select(setting => setting.OptionName), "command line");

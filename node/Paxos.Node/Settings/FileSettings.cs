@@ -17,7 +17,7 @@ internal static class FileSettings
     /// <summary>The one mapping of the file that <paramref name="setting"/> names; null after an error.</summary>
     public static DocumentMapping? Load(string setting, string path, SettingErrors errors)
     {
-        // The limit ends the reading, not the length of the file: a pipe has none.
+        // Reads up to the limit instead of checking the file's length, because a pipe has no length.
         var bytes = new byte[BytesMax + 1];
         int length;
         try
@@ -54,7 +54,7 @@ internal static class FileSettings
         List<DocumentNode> documents;
         try
         {
-            // What stands between two separators, or after the last one, may be nothing or a comment.
+            // Skips YAML documents that are empty or contain only comments.
             documents = [.. DocumentParser.Parse(text).Where(document => document is not DocumentScalar { IsEmpty: true })];
         }
         catch (YamlException failure)

@@ -38,7 +38,7 @@ internal sealed record NodeListener(EndPoint EndPoint, PortServices Services)
         return $"{url} ({NameOf(Kind)}{(TakesTls && TakesPlaintext ? ", also plaintext" : "")})";
     }
 
-    /// <summary>The same with TLS, if there is a pair for its kind.</summary>
+    /// <summary>A copy with TLS enabled, if a certificate is configured for this kind of port.</summary>
     public NodeListener SecuredBy(TlsOptions tls) =>
         tls.PairOf(Kind) is null ? this : this with { TakesTls = true, TakesPlaintext = tls.AllowsPlain(Kind) };
 
@@ -46,7 +46,7 @@ internal sealed record NodeListener(EndPoint EndPoint, PortServices Services)
     public bool Serves(PortServices services) => (Services & services) != 0;
 }
 
-/// <summary>Who calls a port; limits and certificates go by it.</summary>
+/// <summary>Who calls a port; this selects its limits and certificates.</summary>
 internal enum PortKind
 {
     Client,

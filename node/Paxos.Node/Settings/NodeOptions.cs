@@ -66,13 +66,13 @@ internal sealed record NodeOptions
     /// <summary>Bytes that the process may take; null: as the container or the machine allows.</summary>
     public long? MemoryBytes { get; init; }
 
-    /// <summary>The limit that the start has found, from that setting and the system; none until then.</summary>
+    /// <summary>The effective memory limit, determined at startup from that setting and the system; unlimited until then.</summary>
     public MemoryLimit MemoryLimit { get; init; } = new(1L << 44, MemorySource.Machine);
 
     /// <summary>How the roles divide it.</summary>
     public MemoryShares Memory => MemoryShares.For(MemoryLimit, Roles, archives: Archive is not null);
 
-    /// <summary>Null without one, and without the role learner.</summary>
+    /// <summary>The continuous archive; null if none is configured, or the node is not a learner.</summary>
     public LearnerArchive? Archive { get; init; }
 
     /// <summary>The restore source for an empty store; null if there is none, or the node is not a learner.</summary>
@@ -96,10 +96,10 @@ internal sealed record NodeOptions
     /// <summary>Calls on the client ports that take longer are logged; null: none is.</summary>
     public TimeSpan? SlowCallTime { get; init; }
 
-    /// <summary>The most comparisons, or operations of one branch, in a transaction.</summary>
+    /// <summary>The maximum number of comparisons, or operations of one branch, in a transaction.</summary>
     public int MaxTxnOps { get; init; } = DefaultMaxTxnOps;
 
-    /// <summary>The largest request that writes.</summary>
+    /// <summary>The maximum size of a write request.</summary>
     public int MaxRequestBytes { get; init; } = DefaultMaxRequestBytes;
 
     public TlsOptions Tls { get; init; } = new();
@@ -110,7 +110,7 @@ internal sealed record NodeOptions
     /// <summary>How long the token of a login is valid.</summary>
     public TimeSpan AuthTokenTimeToLive { get; init; } = TimeSpan.FromSeconds(DefaultAuthTokenSeconds);
 
-    /// <summary>Whether use does not extend a token.</summary>
+    /// <summary>Whether a token expires at a fixed time, even while it is in use.</summary>
     public bool HasFixedTokens { get; init; }
 
     /// <summary>Whether etcd's member list needs no login.</summary>
@@ -141,7 +141,7 @@ internal sealed record NodeOptions
     /// <summary>Whether the peer address of every member is the name of a Unix socket.</summary>
     public bool HasPeerSockets { get; init; }
 
-    /// <summary>The names that etcd's flags give the members, which need not be DNS labels, by the names of their nodes.</summary>
+    /// <summary>Maps node names to the member names in etcd's flags, which need not be DNS labels.</summary>
     public IReadOnlyDictionary<string, string> MemberNames { get; init; } = new Dictionary<string, string>();
 
     /// <summary>This node's own name among them; null without etcd's flags.</summary>
@@ -157,7 +157,7 @@ internal sealed record NodeOptions
         Role.Acceptor => "acceptor",
         Role.Learner => "learner",
         Role.Client => "client",
-        _ => throw new System.Diagnostics.UnreachableException($"A role of number {(int)role}."),
+        _ => throw new System.Diagnostics.UnreachableException($"Unknown role {(int)role}."),
     };
 
     /// <summary>The address of a role in this process; null if the node does not have the role.</summary>
@@ -165,10 +165,10 @@ internal sealed record NodeOptions
 }
 
 /// <summary>etcd's <c>--initial-cluster-token</c>, which keeps a new cluster apart from an old one at the same addresses.</summary>
-/// <param name="Hash">Stands for the token, which may be any text, in a header.</param>
+/// <param name="Hash">Sent in a header instead of the token, which may contain any characters.</param>
 /// <param name="IsRequired">
 /// Whether nodes with another token are rejected until this one has a cluster. Only when it is to form one: a stale token at a restart or
-/// at a join must split nothing.
+/// at a join must not partition the cluster.
 /// </param>
 internal sealed record ClusterToken(string Hash, bool IsRequired);
 

@@ -62,10 +62,10 @@ internal static class SecuritySettings
         "The cluster in the URIs of nodes' certificates, paxos://CLUSTER/ROLE/NODE");
 
     public static Setting MinVersion { get; } = new(
-        "tls-min-version", "word", Tls12, SettingRule.OneOf(Tls12, Tls13), "The oldest version on the client ports and the web port");
+        "tls-min-version", "word", Tls12, SettingRule.OneOf(Tls12, Tls13), "The minimum TLS version on the client ports and the web port");
 
     public static Setting MaxVersion { get; } = new(
-        "tls-max-version", "word", Tls13, SettingRule.OneOf(Tls12, Tls13), "The newest version on the client ports and the web port");
+        "tls-max-version", "word", Tls13, SettingRule.OneOf(Tls12, Tls13), "The maximum TLS version on the client ports and the web port");
 
     public static Setting CipherSuites { get; } = new(
         "cipher-suites",
@@ -140,7 +140,7 @@ internal static class SecuritySettings
         SettingRule.Number(4, 31),
         "The cost of new password hashes; each step doubles the time of a login. Client nodes read this setting");
 
-    /// <summary>Those that make the two pairs, for which etcd's flags have rules of their own.</summary>
+    /// <summary>The settings of the server and peer certificate/key pairs. With etcd's flags, those flags replace them.</summary>
     public static IReadOnlyList<Setting> Pairs { get; } =
     [
         CertFile, KeyFile, TrustedCaFile, ClientCertAuth, ClientCertOptional, AllowedHostname, ClientCrlFile, PeerCertFile, PeerKeyFile,
@@ -153,7 +153,7 @@ internal static class SecuritySettings
         AnonymousMemberList, BcryptCost,
     ];
 
-    /// <summary>What to do instead of a flag of etcd that is no setting, spelled as option, variable or key; else null.</summary>
+    /// <summary>Advice for an etcd flag that has no equivalent setting, in any of its spellings; null for other names.</summary>
     public static string? FindAdvice(string name) =>
         string.Concat(name.Split('=')[0].Replace(Setting.EnvironmentPrefix, "", StringComparison.Ordinal).Where(char.IsAsciiLetter))
             .ToLowerInvariant() switch

@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 namespace Paxos.Node.Settings;
 
 /// <summary>
-/// The variables that Kubernetes gives a pod for each Service of its namespace. Those of a Service named paxos… or etcd… begin like
-/// settings, and PAXOS_WEB_PORT may even be either.
+/// Recognizes the environment variables that Kubernetes injects for each Service. For a Service named paxos… or etcd… they have the same
+/// prefix as settings, and PAXOS_WEB_PORT can only be told apart by its value.
 /// </summary>
 internal static partial class ServiceLinks
 {

@@ -1,6 +1,6 @@
 namespace Paxos.Node.Settings;
 
-/// <summary>One setting of the node: its three names, its unit, its default and its rule.</summary>
+/// <summary>One setting of the node: its names (option, variable, file key), unit, default and validation rule.</summary>
 /// <param name="Name">In words with hyphens; the command line's option is this with two hyphens in front.</param>
 /// <param name="Unit">What its value is, for help: a unit or a form.</param>
 /// <param name="Default">Its value when no source has it; null when there is none.</param>

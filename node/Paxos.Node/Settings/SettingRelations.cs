@@ -8,7 +8,7 @@ namespace Paxos.Node.Settings;
 /// <param name="errors">Takes what is wrong.</param>
 internal sealed class SettingRelations(GivenSettings settings, SettingErrors errors)
 {
-    /// <summary>A vote must fit into one group of the journal, which is at most half a segment.</summary>
+    /// <summary>A vote must fit into one group commit of the journal, which is at most half a segment.</summary>
     private const int LargeRequestSegmentMebibytes = 16;
 
     public void Check()

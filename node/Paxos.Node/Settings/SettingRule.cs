@@ -44,7 +44,7 @@ internal sealed record SettingRule(string Requirement, Func<string, bool> IsVali
         text => text.Split("://", 2) is ["unix" or "unixs", not ""]
             || (text.Split("://", 2) is ["http" or "https", var rest] && NamedEndpoint.IsAddress(rest)));
 
-    /// <summary>The ends of a rule for numbers.</summary>
+    /// <summary>The inclusive bounds of a numeric rule.</summary>
     public (int Low, int High) Range { get; private init; }
 
     /// <summary>Brings a value into the one spelling that <see cref="IsValid"/> takes.</summary>

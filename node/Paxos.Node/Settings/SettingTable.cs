@@ -204,7 +204,7 @@ internal static class SettingTable
         null,
         SettingRule.Number(128, 1 << 24),
         "How much memory the process may take. The store, requests and responses get shares of it. If the container's limit is lower, "
-        + "that counts")
+        + "it applies instead")
     {
         DefaultText = "the container's limit, or the machine's memory",
     };
@@ -214,9 +214,9 @@ internal static class SettingTable
         "MiB",
         null,
         SettingRule.Number(0, 1 << 24),
-        "The most memory in which a learner caches values of more than 256 bytes. The others are read from its disk")
+        "The maximum size of a learner's cache for values over 256 bytes. Uncached values are read from its disk")
     {
-        DefaultText = "what the index leaves of the store's share",
+        DefaultText = "the store's share of memory, minus the index",
     };
 
     public static Setting Quota { get; } = new(
@@ -263,21 +263,21 @@ internal static class SettingTable
         "number",
         Text(NodeOptions.DefaultMaxTxnOps),
         SettingRule.Number(1, 1 << 16),
-        "The most comparisons, or operations of one branch, in a transaction. Client nodes read this setting");
+        "The maximum number of comparisons, or operations of one branch, in a transaction. Client nodes read this setting");
 
     public static Setting MaxRequestBytes { get; } = new(
         "max-request-bytes",
         "bytes",
         Text(NodeOptions.DefaultMaxRequestBytes),
         SettingRule.Number(1, 4_000_000),
-        "The largest request that writes through etcd's API. Client nodes read this setting");
+        "The maximum size of a write request through etcd's API. Client nodes read this setting");
 
     public static Setting SlowCallTime { get; } = new(
         "warning-unary-request-duration",
         "duration",
         "300ms",
         SettingRule.Duration("0s", "24h"),
-        "Calls that take longer are logged with where their time went, one for each method in 10 s. 0 logs none. Client nodes read "
+        "Slower calls are logged with a latency breakdown, at most one per method in 10 s. 0 logs none. Client nodes read "
             + "this setting");
 
     public static Setting GossipProbeInterval { get; } = new(

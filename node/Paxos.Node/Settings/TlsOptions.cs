@@ -8,22 +8,22 @@ internal sealed record TlsOptions
 {
     public const string DefaultClusterName = "paxos";
 
-    /// <summary>For the client ports and the web port; null: they speak plaintext.</summary>
+    /// <summary>The certificate of the client ports and the web port; null for plaintext.</summary>
     public PairOptions? Server { get; init; }
 
-    /// <summary>For the peer port and the links to other nodes; null: they speak plaintext.</summary>
+    /// <summary>The certificate of the peer port and of connections to other nodes; null for plaintext.</summary>
     public PairOptions? Peer { get; init; }
 
-    /// <summary>Whether the common name of a client's certificate is a user.</summary>
+    /// <summary>Whether the common name of a client's certificate is its user name.</summary>
     public bool ClientCertAuth { get; init; }
 
-    /// <summary>The cluster in the URIs of nodes' certificates.</summary>
+    /// <summary>The cluster name in the URI SANs of node certificates.</summary>
     public string ClusterName { get; init; } = DefaultClusterName;
 
-    /// <summary>The versions on the client ports and the web port.</summary>
+    /// <summary>The TLS versions allowed on the client ports and the web port.</summary>
     public SslProtocols Versions { get; init; }
 
-    /// <summary>The suites of TLS 1.2 there; none: the runtime's defaults.</summary>
+    /// <summary>The TLS 1.2 cipher suites allowed on those ports; empty for the runtime's defaults.</summary>
     public IReadOnlyList<TlsCipherSuite> CipherSuites { get; init; } = [];
 
     /// <summary>The ports that accept plaintext beside TLS.</summary>
@@ -54,16 +54,18 @@ internal sealed record PairOptions(SettingFile Certificate, SettingFile Key)
     /// <summary>If there are any, a caller's certificate must be valid for one of them.</summary>
     public IReadOnlyList<string> AllowedHostnames { get; init; } = [];
 
-    /// <summary>If there are any, a caller's certificate must have one of them. Only with etcd's flags, as all that follow.</summary>
+    /// <summary>
+    /// If not empty, a caller's certificate must have one of these names. Only etcd-compatible flags set this and the properties below.
+    /// </summary>
     public IReadOnlyList<string> AllowedCommonNames { get; init; } = [];
 
-    /// <summary>Whether a member's certificate without our URIs must name the address that the member calls from.</summary>
+    /// <summary>Whether a peer certificate without this project's URI SANs must match the address that the peer connects from.</summary>
     public bool ChecksCallerAddress { get; init; }
 
-    /// <summary>Another pair to dial with.</summary>
+    /// <summary>A separate certificate and key for outgoing connections.</summary>
     public PairOptions? Dialling { get; init; }
 
-    /// <summary>Not null if the node makes the pair itself.</summary>
+    /// <summary>Set if the node generates a self-signed certificate.</summary>
     public SelfSignedOptions? SelfSigned { get; init; }
 }
 

@@ -4,7 +4,7 @@ using static Paxos.Node.Settings.SecuritySettings;
 
 namespace Paxos.Node.Settings;
 
-/// <summary>Checks the rules between <see cref="SecuritySettings"/>, and makes <see cref="TlsOptions"/> of them.</summary>
+/// <summary>Validates the combination of <see cref="SecuritySettings"/>, and builds <see cref="TlsOptions"/> from them.</summary>
 internal static class TlsOptionsReader
 {
     private static readonly (Setting Given, Setting Needed)[] Needs =
@@ -15,7 +15,7 @@ internal static class TlsOptionsReader
         (ClientCertOptional, ClientCertAuth),
     ];
 
-    /// <summary>The suites that etcd knows begin so; the others are anonymous, or need keys of other kinds.</summary>
+    /// <summary>The name prefixes of the suites that etcd supports. Other suites are anonymous or need other key types.</summary>
     private static readonly string[] SuitePrefixes = ["TLS_ECDHE_ECDSA_", "TLS_ECDHE_RSA_", "TLS_RSA_WITH_", "TLS_AES_", "TLS_CHACHA20_"];
 
     public static void Check(GivenSettings settings, SettingErrors errors)
@@ -72,7 +72,7 @@ internal static class TlsOptionsReader
         SuitePrefixes.Any(prefix => name.StartsWith(prefix, StringComparison.Ordinal))
         && !name.Contains("_NULL_", StringComparison.Ordinal)
 
-        // Go also has the names of ChaCha20 without their hash.
+        // Go also accepts the ChaCha20 suite names without the _SHA256 suffix.
         && Enum.TryParse<TlsCipherSuite>(name.EndsWith("_POLY1305", StringComparison.Ordinal) ? $"{name}_SHA256" : name, out var suite)
             ? suite
             : null;

@@ -7,7 +7,9 @@ internal sealed record ArchiveStatus
 {
     public required string Url { get; init; }
 
-    /// <summary>Whether this learner uploads; the others repeat what it has logged.</summary>
+    /// <summary>
+    /// Whether this learner is the uploader. The others show the progress that the uploader writes to the replicated log.
+    /// </summary>
     public required bool Uploads { get; init; }
 
     /// <summary>Whether the recovery point (RPO) is within twice the archive interval.</summary>
@@ -16,7 +18,7 @@ internal sealed record ArchiveStatus
     /// <summary>The health as text, with the cause and start time of a problem.</summary>
     public required string Sentence { get; init; }
 
-    /// <summary>The slot up to which it has everything but the learners' notes about the archive itself.</summary>
+    /// <summary>The slot up to which the archive is complete, ignoring log entries that only record archiving progress.</summary>
     public required ulong ArchivedSlot { get; init; }
 
     /// <summary>The age of the oldest slot that the archive lacks; 0 if it lacks none.</summary>
@@ -37,13 +39,13 @@ internal sealed record ArchiveStatus
     /// <summary>Whether the newest state needs an object that is damaged or missing.</summary>
     public required bool Damaged { get; init; }
 
-    /// <summary>Since the process started.</summary>
+    /// <summary>The bytes uploaded since the process started.</summary>
     public required long UploadedBytes { get; init; }
 
     /// <summary>Gaps, damage and new timelines that this learner has encountered since it started.</summary>
     public required int Gaps { get; init; }
 
-    /// <summary>8 hexadecimal digits.</summary>
+    /// <summary>The id of the archive's current timeline, as 8 hexadecimal digits.</summary>
     public required string Timeline { get; init; }
 
     /// <summary>A warning if the cluster started empty while the archive has another cluster's backups; otherwise empty.</summary>

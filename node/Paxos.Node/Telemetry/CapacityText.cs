@@ -6,8 +6,8 @@ using Paxos.Protocol.Gossip;
 namespace Paxos.Node.Telemetry;
 
 /// <summary>
-/// Encodes a <see cref="CapacityReport"/> as entries in a member's gossiped conditions. Every version ignores unknown entries; 0.5.0
-/// knows all but <c>Limit</c>.
+/// Encodes a <see cref="CapacityReport"/> as entries of the comma-separated status text ("conditions") that each member gossips, such as
+/// <c>DiskRoom 512 MiB</c>. Every version ignores unknown entries; 0.5.0 knows all but <c>Limit</c>.
 /// </summary>
 internal static class CapacityText
 {
@@ -21,7 +21,9 @@ internal static class CapacityText
     private const string DiskEntry = "DiskRoom";
     private const string LimitEntry = "Limit";
 
-    /// <summary>The report's figures. The alarm and a full acceptor are in the list already, as conditions of their roles.</summary>
+    /// <summary>
+    /// The entries for memory, disk and the reached limit. The alarm and a full acceptor disk are reported by their roles instead.
+    /// </summary>
     public static IEnumerable<(string Name, string Detail)> Format(CapacityReport report)
     {
         if (report.Memory is { } memory)

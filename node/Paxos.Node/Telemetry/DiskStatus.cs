@@ -1,5 +1,5 @@
 namespace Paxos.Node.Telemetry;
 
-/// <summary>The file system of the data folder. The operator expands volumes by it.</summary>
-/// <param name="FreeBytes">What the node's user may still write.</param>
+/// <summary>The size and free space of the data folder's file system. The operator uses it to decide when to expand a volume.</summary>
+/// <param name="FreeBytes">The bytes available to the user that the node runs as.</param>
 internal sealed record DiskStatus(long TotalBytes, long FreeBytes);

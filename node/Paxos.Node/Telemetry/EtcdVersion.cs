@@ -1,7 +1,8 @@
 namespace Paxos.Node.Telemetry;
 
 /// <summary>
-/// The version of etcd whose API this is. Clients decide by it: for example, Kubernetes requests the progress of watches from 3.5.13 on.
+/// The etcd version that this server reports. Clients enable features based on it: for example, Kubernetes requests watch progress from
+/// 3.5.13 on.
 /// </summary>
 internal static class EtcdVersion
 {

@@ -3,14 +3,14 @@ using Paxos.Node.Settings.Memory;
 namespace Paxos.Node.Telemetry;
 
 /// <summary>The process's memory, as a part of the status.</summary>
-/// <param name="LimitBytes">What the process may take.</param>
+/// <param name="LimitBytes">The process's memory limit.</param>
 /// <param name="Source">Where that limit comes from.</param>
-/// <param name="HeapLimitBytes">The part of it for the collected heap.</param>
+/// <param name="HeapLimitBytes">The part of that limit for the garbage-collected heap.</param>
 /// <param name="HeapBytes">What the heap held after the last full collection; 0 before the first.</param>
-/// <param name="StoreRoomBytes">How large a store this process's learner holds; 0 without one.</param>
+/// <param name="StoreRoomBytes">The largest store that fits into this process's memory; 0 without the learner role.</param>
 internal sealed record MemoryStatus(long LimitBytes, MemorySource Source, long HeapLimitBytes, long HeapBytes, long StoreRoomBytes)
 {
-    /// <summary>Null without the client role.</summary>
+    /// <summary>The memory budget for client connections; null without the client role.</summary>
     public CallerMemory? Callers { get; init; }
 
     public static MemoryStatus Read(MemoryShares shares, CallerMemory? callers)
@@ -24,6 +24,6 @@ internal sealed record MemoryStatus(long LimitBytes, MemorySource Source, long H
     }
 }
 
-/// <summary>How large a store the memory of a learner holds.</summary>
+/// <summary>The largest store that fits into a learner's memory.</summary>
 /// <param name="IsDisk">Always false; a released field of the status document.</param>
 internal sealed record LearnerMemory(string Learner, long Bytes, MemorySource Source, bool IsDisk = false);

@@ -36,7 +36,7 @@ internal sealed partial class NodeJson : JsonSerializerContext
 /// </summary>
 internal sealed record AdvertisedMember(string? MemberName, IReadOnlyList<string>? ClientUrls);
 
-/// <summary>What etcd's list of members last showed of one.</summary>
+/// <summary>A member's last known name and URLs, cached for etcd's member list.</summary>
 internal sealed record KnownMember(string Name, IReadOnlyList<string> PeerUrls, IReadOnlyList<string> ClientUrls)
 {
     /// <summary>When this process last asked the member itself.</summary>

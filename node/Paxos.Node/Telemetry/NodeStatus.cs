@@ -78,7 +78,7 @@ internal sealed record NodeStatus
     /// <summary>The node's name, unique in its cluster.</summary>
     public required string Name { get; init; }
 
-    /// <summary>Its name on etcd's command line, which need not be a DNS label; null if it was not started so.</summary>
+    /// <summary>Its name from etcd's command-line flags, which need not be a DNS label; null if it was not started with them.</summary>
     public string? MemberName { get; init; }
 
     /// <summary>The setting <c>advertise-client-urls</c>.</summary>
@@ -91,7 +91,7 @@ internal sealed record NodeStatus
     [JsonIgnore]
     public SizeLimit? StoreMemory { get; init; }
 
-    /// <summary>The same in the status document.</summary>
+    /// <summary><see cref="StoreMemory"/> as it appears in the JSON.</summary>
     public LearnerMemory? StoreRoom => StoreMemory is { } it ? new(it.Node, it.Bytes, CapacityText.SourceOf(it)) : null;
 
     [JsonIgnore]
@@ -109,13 +109,13 @@ internal sealed record NodeStatus
     /// <summary>16 hexadecimal digits; zeros while the cluster is unknown.</summary>
     public required string ClusterId { get; init; }
 
-    /// <summary>The newest epoch that the node knows.</summary>
+    /// <summary>The newest epoch (version of the acceptor set) that the node knows.</summary>
     public required uint Epoch { get; init; }
 
     /// <summary>The acceptors of that epoch; none while the cluster is unknown.</summary>
     public IReadOnlyList<NamedDisk> Acceptors { get; init; } = [];
 
-    /// <summary>The members that etcd's API has announced; known where the process is a client node.</summary>
+    /// <summary>The members added through etcd's member API. Only client nodes know them.</summary>
     [JsonIgnore]
     public ExpectMembers Expected { get; init; } = ReconfigurationState.Initial.Expected;
 
@@ -140,7 +140,7 @@ internal sealed record NodeStatus
     /// <summary>Whether the node can do its role's work; <c>/readyz</c> returns it.</summary>
     public required bool Ready { get; init; }
 
-    /// <summary>Whether the cluster as a whole serves, as this node sees it.</summary>
+    /// <summary>Whether the cluster as a whole is available, as this node sees it.</summary>
     public ClusterHealth Service { get; init; } = ClusterHealth.Starting;
 
     /// <summary>The store's alarms, named as in etcd: <c>NOSPACE</c>, <c>CORRUPT</c>.</summary>
@@ -235,7 +235,7 @@ internal sealed record ClusterMember
     /// <summary>How often it had to refute a rumour of its death (SWIM, section 4.2).</summary>
     public required ulong Incarnation { get; init; }
 
-    /// <summary>host:port of its page; empty while unknown.</summary>
+    /// <summary>host:port of its web UI; empty while unknown.</summary>
     public required string WebAddress { get; init; }
 
     /// <summary>host:port where it receives frames; empty while unknown.</summary>
@@ -268,7 +268,7 @@ internal sealed record ClusterMember
     public double? RoundTripMilliseconds { get; init; }
 }
 
-/// <summary>Whether the cluster serves, in one word. A larger value is worse.</summary>
+/// <summary>The cluster's availability. A larger value is worse.</summary>
 internal enum ClusterHealthState
 {
     /// <summary>It serves reads and writes, and at least one more node may fail.</summary>

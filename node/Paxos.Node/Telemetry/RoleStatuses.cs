@@ -58,7 +58,7 @@ internal sealed record AcceptorStatus
     /// <summary>Bytes of its journal on disk.</summary>
     public required long JournalBytes { get; init; }
 
-    /// <summary>Groups written since the process started; each costs one fsync.</summary>
+    /// <summary>The journal's group commits since the process started; each costs one fsync.</summary>
     public required long JournalGroups { get; init; }
 
     /// <summary>Milliseconds that the newest fsync took.</summary>
@@ -157,8 +157,8 @@ internal sealed record ClientStatus
     public long FailedWritesTotal { get; init; }
 }
 
-/// <summary>A learner's large values.</summary>
-/// <param name="Bytes">Of all versions.</param>
+/// <summary>Statistics of the large values that a learner stores in value files (key-value separation).</summary>
+/// <param name="Bytes">Their total size, including old revisions.</param>
 /// <param name="Missing">Values that are damaged, or have not come from another learner yet.</param>
 /// <param name="Unwritten">Values that predate key-value separation and are not in a value file yet.</param>
 /// <param name="BlockingReads">Values for which the event loop has waited since the store was loaded.</param>

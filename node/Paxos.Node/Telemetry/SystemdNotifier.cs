@@ -12,7 +12,7 @@ internal sealed partial class SystemdNotifier(ILogger<SystemdNotifier> logger)
 
     public Task AnnounceReadyAsync(CancellationToken cancellationToken) => SendAsync("READY=1", cancellationToken);
 
-    /// <summary>Says that the start makes progress, so that the unit's time limit does not end it.</summary>
+    /// <summary>Extends the unit's start timeout, so that systemd does not kill a slow startup that is making progress.</summary>
     public Task ExtendTimeoutAsync(string progress, CancellationToken cancellationToken) =>
         SendAsync($"EXTEND_TIMEOUT_USEC={(long)Extension.TotalMicroseconds}\nSTATUS={progress}", cancellationToken);
 

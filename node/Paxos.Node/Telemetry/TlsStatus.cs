@@ -1,6 +1,8 @@
 namespace Paxos.Node.Telemetry;
 
-/// <summary>A node's certificates and connections. Whoever issues certificates waits for this before each next step.</summary>
+/// <summary>
+/// The status of a node's certificates and connections. A certificate issuer checks it before each step of a rollout or rotation.
+/// </summary>
 internal sealed record TlsStatus
 {
     /// <summary>The ports that accept plaintext beside TLS; with any, the cluster is migrating to TLS.</summary>
@@ -8,7 +10,7 @@ internal sealed record TlsStatus
 
     public required IReadOnlyList<CertificateStatus> Certificates { get; init; }
 
-    /// <summary>False while one is not valid or in the last third of its life, or a changed file is refused.</summary>
+    /// <summary>False if a certificate is invalid or in the last third of its lifetime, or a changed file was rejected on reload.</summary>
     public required bool CertificatesValid { get; init; }
 
     /// <summary>Open connections by port; <c>peer</c> includes those that this node dialled.</summary>
@@ -16,7 +18,7 @@ internal sealed record TlsStatus
 
     public required IReadOnlyDictionary<string, int> TlsConnections { get; init; }
 
-    /// <summary>Since the start; only those above 0.</summary>
+    /// <summary>The refused connections since startup, by port and reason. Zero counts are omitted.</summary>
     public required IReadOnlyList<RefusedConnections> RefusedConnections { get; init; }
 }
 
@@ -24,7 +26,7 @@ internal sealed record TlsStatus
 /// <param name="Pair"><c>server</c> or <c>peer</c>; with etcd's flags also <c>peer-client</c>.</param>
 /// <param name="Fingerprint">SHA-256 of its DER, in lower-case hexadecimal digits.</param>
 /// <param name="Trusted">The fingerprints of the CAs that its ports trust.</param>
-/// <param name="Refused">Why a changed file of its ports is not in use; null if all are.</param>
+/// <param name="Refused">Why a changed TLS file was rejected on reload; null if none was.</param>
 internal sealed record CertificateStatus(
     string Pair,
     string Serial,

@@ -31,7 +31,7 @@ public sealed class AcceptorDisk
     /// <summary>The conflict that blocks cluster formation until an administrator acts; null if there is none.</summary>
     public string? FormingContradiction => formation.Contradiction;
 
-    /// <summary>Whether it waits to be admitted to a formed cluster (rule F3).</summary>
+    /// <summary>Whether it waits to be admitted to a formed cluster (rule F3 in protocol.md).</summary>
     public bool IsForeign => node.Configuration is null
         && (formation.ForeignConfiguration is not null || (node.Options.JoinOnly && Identity?.State == DiskState.Blank));
 
@@ -46,7 +46,7 @@ public sealed class AcceptorDisk
     /// <summary>Why it may never vote again; empty when it may.</summary>
     public string QuarantineReason { get; private set; } = string.Empty;
 
-    /// <summary>The newest durable group of its journal, as far as this role knows.</summary>
+    /// <summary>The sequence number of its journal's newest durable group commit, as far as this role knows.</summary>
     public ulong NewestGroup => rollback.NewestGroup;
 
     /// <summary>The journal positions of the other acceptors' disks.</summary>
@@ -80,7 +80,7 @@ public sealed class AcceptorDisk
 
             if (IsJoining)
             {
-                return $"joins, and waits for the journal positions of {string.Join(", ", rollback.AwaitedConfirmations)}";
+                return $"is joining, and waits for the journal positions of {string.Join(", ", rollback.AwaitedConfirmations)}";
             }
 
             if (IsForeign)
@@ -117,8 +117,8 @@ public sealed class AcceptorDisk
     };
 
     /// <summary>
-    /// Whether it may vote in an epoch: it knows that configuration (rule E6) and is confirmed in it, or in the previous one if it is a
-    /// member only there (rule K1).
+    /// Whether it may vote in an epoch (version of the acceptor set): it knows that configuration (rule E6) and is confirmed in it, or in
+    /// the previous one if it is a member only there (rule K1).
     /// </summary>
     internal bool MayVoteIn(uint epoch)
     {

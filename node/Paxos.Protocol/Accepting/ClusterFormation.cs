@@ -5,7 +5,7 @@ namespace Paxos.Protocol.Accepting;
 
 /// <summary>
 /// Bootstraps exactly one cluster from the disks of the initial acceptors. A disk moves from Blank to Recorded (it has stored a
-/// configuration) to Active. It never moves back, and only a reconfiguration may change what it recorded (rules F1 to F3).
+/// configuration) to Active. It never moves back, and only a reconfiguration may change what it recorded (rules F1 to F3 in protocol.md).
 /// </summary>
 /// <param name="initialNames">The names that the cluster is to be formed of, this one among them.</param>
 /// <param name="pinnedClusterId">The only cluster id to record, or 0.</param>
@@ -75,7 +75,7 @@ internal sealed class ClusterFormation(string name, IReadOnlyList<string> initia
         }
         else if (ForeignConfiguration is not null || (joinOnly && Identity.State == DiskState.Blank))
         {
-            // It forms nothing, so other blank disks may come and go.
+            // This disk takes no part in forming a cluster, so changes of other blank disks are not conflicts.
             return;
         }
         else if (identities.TryGetValue(from, out var before) && before.Disk != response.Disk)

@@ -33,7 +33,9 @@ internal sealed class LeaderContact(BaseNode node, VoteLog votes)
         name = leader;
     }
 
-    /// <summary>Records a message of a leader, and its watermark, unless a message of a higher ballot came before it.</summary>
+    /// <summary>
+    /// Records a message of a leader, and its watermark (commit index), unless a message of a higher ballot came before it.
+    /// </summary>
     public void Record(string leader, Ballot leaderBallot, ulong messageCounter, Slot chosenTo)
     {
         if (leaderBallot < ballot)

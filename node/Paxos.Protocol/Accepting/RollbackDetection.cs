@@ -6,8 +6,9 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Accepting;
 
 /// <summary>
-/// Detects that this acceptor's disk was restored to an older state (rules K1 and K2). Such a disk has forgotten promises and votes, and
-/// nothing on it shows that; but the other acceptors remember the journal positions that were reported to them.
+/// Detects that this acceptor's disk was restored to an older state (rules K1 and K2 in protocol.md). Such a disk has forgotten promises
+/// and votes, and nothing on it shows that; but the other acceptors remember the journal positions that were reported to them. A position
+/// is the sequence number of a "group": one group commit of the journal. An incarnation is one run of a process.
 /// </summary>
 internal sealed class RollbackDetection(BaseNode node, ClusterFormation formation)
 {
@@ -158,7 +159,7 @@ internal sealed class RollbackDetection(BaseNode node, ClusterFormation formatio
     private bool IsMajorityHeard(Configuration configuration) =>
         CountConfirmations(configuration) >= Quorum.Majority(configuration.Acceptors.Count);
 
-    // A loop, because every message of a leader comes through here.
+    // A loop instead of LINQ, because this runs for every message from the leader.
     private int CountConfirmations(Configuration configuration)
     {
         var count = 0;
@@ -191,7 +192,7 @@ internal sealed class RollbackDetection(BaseNode node, ClusterFormation formatio
         return true;
     }
 
-    // To those that have not confirmed the newest group. The host reports only groups that are durable, so this need not wait for the disk.
+    // Sent to the acceptors that have not confirmed the newest group. That group is durable already, so this need not wait for the disk.
     private void ReportPosition(Configurations known, bool isSettled)
     {
         var report = new JournalPositionReport(
@@ -208,9 +209,8 @@ internal sealed class RollbackDetection(BaseNode node, ClusterFormation formatio
         }
     }
 
-    // Other incarnations of this disk were earlier, so this one must have started with everything that they reported. A position of this
-    // incarnation can only be above what the disk holds if the machine's memory was restored as well. A late message names less, never
-    // more.
+    // This incarnation must have started with everything that earlier ones reported. Its own position can be above what the disk holds only
+    // if the machine's memory was restored as well. A delayed message can only report a lower position, so it causes no false alarm.
     private string? FindRollback(NodeId from, JournalPosition position)
     {
         var isOwn = position.IncarnationId == node.Context.IncarnationId;
@@ -219,8 +219,8 @@ internal sealed class RollbackDetection(BaseNode node, ClusterFormation formatio
             return null;
         }
 
-        return $"This disk was restored to an older state: {from.Name} knows its group {position.NewestGroup}, and "
-            + (isOwn ? $"it holds {NewestGroup}. " : $"it began with {groupAtStart}. ")
+        return $"This disk was restored to an older state: {from.Name} saw its journal at commit {position.NewestGroup}, but "
+            + (isOwn ? $"it ends at commit {NewestGroup}. " : $"it ended at commit {groupAtStart} at startup. ")
             + "What it promised and voted for in between is lost. If its newest data folder "
             + "still exists, restore that; else start the acceptor with an empty data folder, and it will be replaced.";
     }

@@ -49,7 +49,8 @@ internal sealed class VoteLoader(BaseNode node, VoteLog votes)
             return;
         }
 
-        // Votes can be evicted before they are durable, so the read waits for the journal sync, as a message would (rule V2).
+        // Votes can be evicted before they are durable, so the read waits for the journal sync, as a message would (rule V2 in
+        // protocol.md).
         isReading = true;
         node.Send(NodeId.Host, new JournalReadRequest(votes.BeginRead(waiting[0].Slot), PageBytes));
     }

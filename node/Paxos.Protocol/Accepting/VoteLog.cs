@@ -11,8 +11,8 @@ internal sealed record VoteChunk(SlotRange Covers, IReadOnlyList<Vote> Votes, IR
 
 /// <summary>
 /// An acceptor's votes: the newest of each slot above <see cref="TrimmedTo"/>, and the slots whose vote is damaged on its disk. Memory
-/// holds those that are not known to be chosen and a bounded tail of the others (rule V1). Of older ones it knows only that they exist;
-/// they are <i>loaded</i> for a while after a read of the journal.
+/// holds those that are not known to be chosen and a bounded tail of the others (rule V1 in protocol.md). Of older ones it knows only that
+/// they exist; they are <i>loaded</i> for a while after a read of the journal.
 /// </summary>
 internal sealed class VoteLog(ProtocolOptions options)
 {
@@ -44,7 +44,7 @@ internal sealed class VoteLog(ProtocolOptions options)
     public int FaultyCount => int.CreateSaturating(faulty.Count);
     public Slot Highest => voted.Highest;
 
-    /// <summary>Takes over a watermark; a lower one changes nothing.</summary>
+    /// <summary>Takes over a watermark (commit index); a lower one changes nothing.</summary>
     public void RaiseChosenTo(Slot chosenTo) => ChosenTo = Slot.Max(ChosenTo, chosenTo);
 
     /// <summary>The lowest damaged slots, as one range of at most <paramref name="countMax"/> slots; null when none is damaged.</summary>

@@ -4,7 +4,7 @@ using Paxos.Protocol.Nodes;
 
 namespace Paxos.Protocol.Accepting;
 
-/// <summary>Fetches the chosen batches of damaged slots from learners.</summary>
+/// <summary>Repairs an acceptor's damaged votes by fetching the chosen batches of those slots from learners.</summary>
 internal sealed class VoteRepair(BaseNode node, VoteLog votes)
 {
     private Instant nextRequest;
@@ -26,7 +26,7 @@ internal sealed class VoteRepair(BaseNode node, VoteLog votes)
         }
     }
 
-    /// <summary>A learner has only chosen batches in its log, so what it sends beats every vote.</summary>
+    /// <summary>Stores the fetched batches. A learner's log has only chosen batches, so they override any vote.</summary>
     public void OnFetchResponse(FetchResponse response)
     {
         var slot = response.First;

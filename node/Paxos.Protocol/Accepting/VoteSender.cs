@@ -11,8 +11,8 @@ namespace Paxos.Protocol.Accepting;
 internal sealed class VoteSender(BaseNode node, VoteLog votes)
 {
     /// <summary>
-    /// Sends a promise. Votes at or below the watermark are left out: those slots are chosen, and the proposer must not propose in them
-    /// again. So a promise is as short as what is in flight, however long the log is.
+    /// Sends a promise. Votes at or below the watermark (commit index) are left out: those slots are chosen, and the proposer must not
+    /// propose in them again. So a promise is as short as what is in flight, however long the log is.
     /// </summary>
     public void SendPromise(NodeId to, Prepare prepare, DiskId disk)
     {

@@ -52,8 +52,8 @@ internal sealed record RecoveryPlan(Slot Base, IReadOnlyList<Batch> Batches, Slo
 }
 
 /// <summary>
-/// Phase 2's constraint (Lamport, "Paxos Made Simple", section 2.2, P2c) for every slot at once (rule P2): in a slot that a phase-1
-/// quorum may have voted in, the batch is that of the highest ballot voted for in the quorum; where none voted, nothing can have
+/// Phase 2's constraint (Lamport, "Paxos Made Simple", section 2.2, P2c) for every slot at once (rule P2 in protocol.md): in a slot that a
+/// phase-1 quorum may have voted in, the batch is that of the highest ballot voted for in the quorum; where none voted, nothing can have
 /// been chosen and a no-op closes the slot.
 /// </summary>
 internal static class Recovery

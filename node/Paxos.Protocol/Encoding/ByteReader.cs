@@ -130,7 +130,7 @@ public ref struct ByteReader(ReadOnlyMemory<byte> source)
     {
         if (Remaining != 0)
         {
-            throw new EncodingException($"{Remaining} bytes are left after the end.");
+            throw new EncodingException($"{Remaining} bytes are left after the end of the encoded data.");
         }
     }
 
@@ -146,8 +146,8 @@ public ref struct ByteReader(ReadOnlyMemory<byte> source)
         return bytes.Slice(start, length);
     }
 
-    // Building a text in a method makes each of its calls slower, also when nothing is thrown.
-    private readonly EncodingException TooMany(ulong count) => new($"A count says {count}, and only {Remaining} bytes are left.");
+    // Separate methods, because inline string formatting would slow the hot path even when nothing is thrown.
+    private readonly EncodingException TooMany(ulong count) => new($"The encoded count is {count}, but only {Remaining} bytes are left.");
 
     private readonly EncodingException TooShort(int length) =>
         new($"{length} bytes are needed at offset {position}, and {Remaining} are left.");

@@ -99,7 +99,7 @@ public sealed class ByteWriter(int capacity = 256)
         return this;
     }
 
-    /// <summary>Writes a signed number, folded so that small magnitudes stay short.</summary>
+    /// <summary>Writes a signed number in ZigZag encoding, so that small magnitudes stay short.</summary>
     public ByteWriter SignedVarint(long value) => Varint((ulong)((value << 1) ^ (value >> 63)));
 
     /// <summary>Writes a byte string with its length in front.</summary>

@@ -9,7 +9,7 @@ public sealed class CallerBudget(long capacity)
     /// <summary>What a connection may still use after its address has reached its limit: enough for a watch, a lease and a lock.</summary>
     public const long GuaranteedBytes = 128 << 10;
 
-    // Alone, a connection gets three quarters, and all connections of an address get fifteen sixteenths.
+    // A caller may hold N times the free memory. So a lone connection gets 3/4 of the capacity, and a lone address 15/16.
     private const int ConnectionTimesFree = 3;
     private const int AddressTimesFree = 15;
     private const int GuaranteedTimesFree = 63;
@@ -18,7 +18,7 @@ public sealed class CallerBudget(long capacity)
 
     // Oldest first, without those that are being shed.
     private readonly LinkedList<CallerAccount> open = [];
-    private long leavingBytes;
+    private long closingBytes;
 
     /// <summary>The limit of <see cref="UsedBytes"/>.</summary>
     public long Capacity { get; private set; } = capacity;
@@ -62,7 +62,7 @@ public sealed class CallerBudget(long capacity)
     /// <summary>Releases the connection's own memory.</summary>
     public void Close(CallerAccount account)
     {
-        Leave(account);
+        MarkClosing(account);
         Add(account, -account.OwnBytes);
     }
 
@@ -72,14 +72,14 @@ public sealed class CallerBudget(long capacity)
     {
         var tolerated = bytes + (bytes / 8);
         var shed = new List<CallerAccount>();
-        if (UsedBytes - leavingBytes > tolerated)
+        if (UsedBytes - closingBytes > tolerated)
         {
             // Addresses that hold little come last.
             var candidates = open.Reverse().OrderBy(account => byAddress.GetValueOrDefault(account.Address) <= 2 * GuaranteedBytes);
-            foreach (var account in candidates.ToList().TakeWhile(_ => UsedBytes - leavingBytes > tolerated))
+            foreach (var account in candidates.ToList().TakeWhile(_ => UsedBytes - closingBytes > tolerated))
             {
                 shed.Add(account);
-                Leave(account);
+                MarkClosing(account);
             }
         }
 
@@ -90,12 +90,12 @@ public sealed class CallerBudget(long capacity)
 
     private bool Fits(long held, long bytes, int timesFree) => held + bytes <= timesFree * (Capacity - UsedBytes - bytes);
 
-    private void Leave(CallerAccount account)
+    private void MarkClosing(CallerAccount account)
     {
         if (account.Place.List is not null)
         {
             open.Remove(account.Place);
-            leavingBytes += account.Bytes;
+            closingBytes += account.Bytes;
         }
     }
 
@@ -103,7 +103,7 @@ public sealed class CallerBudget(long capacity)
     {
         account.Bytes += bytes;
         UsedBytes += bytes;
-        leavingBytes += account.Place.List is null ? bytes : 0;
+        closingBytes += account.Place.List is null ? bytes : 0;
         byAddress.Remove(account.Address, out var held);
         if (held + bytes > 0)
         {

@@ -51,7 +51,7 @@ public sealed record CapacityReport(string Node, RoleSet Roles)
     /// <summary>For how long it has been dead or stopped; null while it runs.</summary>
     public long? AwayMilliseconds { get; init; }
 
-    /// <summary>The largest index that fits into its learner's memory.</summary>
+    /// <summary>The largest store, excluding values in value files, that fits into its learner's memory.</summary>
     public SizeLimit? Memory { get; init; }
 
     /// <summary>The largest store that fits on its learner's disk.</summary>

@@ -16,7 +16,7 @@ public sealed class FullPrefix
     private TimeSpan refusedAt;
     private long usedBytes;
 
-    /// <summary>Whether the quotas should be read.</summary>
+    /// <summary>Whether a prefix is being tracked, so that quota usage must be polled.</summary>
     public bool IsFollowed => refusal is not null;
 
     /// <summary>What this node reports to the others.</summary>

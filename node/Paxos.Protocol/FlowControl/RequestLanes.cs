@@ -25,7 +25,7 @@ public interface ILaneRequest
     public TimeSpan? Queued { get; set; }
 }
 
-/// <summary>The requests of one kind and class: those in flight, and those that wait.</summary>
+/// <summary>The queued and in-flight requests of one kind (write or type of read) and one priority class.</summary>
 public sealed class Lane(FastestAnswer fastest)
 {
     /// <summary>When a request last completed.</summary>
@@ -105,9 +105,9 @@ public sealed class RequestLanes
     /// <param name="isNodeFull">Whether only the capacity reserved for urgent requests is left.</param>
     public Arrival Add(ILaneRequest added, RequestKind kind, RequestClass given, bool isAlone, bool isNodeFull)
     {
-        var own = given == RequestClass.Bulk && isAlone && added.Bytes <= LightBytesMax ? RequestClass.Light : given;
-        var lane = lanes[(((int)kind - 1) * Classes) + (int)own];
-        if (isNodeFull && (own == RequestClass.Bulk || lane.Waiting.Count >= ReservedPlaces))
+        var effective = given == RequestClass.Bulk && isAlone && added.Bytes <= LightBytesMax ? RequestClass.Light : given;
+        var lane = lanes[(((int)kind - 1) * Classes) + (int)effective];
+        if (isNodeFull && (effective == RequestClass.Bulk || lane.Waiting.Count >= ReservedPlaces))
         {
             return Arrival.Refused;
         }

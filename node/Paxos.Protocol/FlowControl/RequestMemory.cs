@@ -45,15 +45,17 @@ public abstract class RequestReservation(RequestClass requestClass)
 /// </summary>
 /// <remarks>
 /// A connection may hold four times the free memory (a dynamic threshold, as in switch buffers). So one caller can use four fifths, and any
-/// number of heavy callers leave some memory for a light one (rule S5).
+/// number of heavy callers leave some memory for a light one (rule S5 in protocol.md).
 /// </remarks>
 /// <param name="streamsMax">The streams that one connection may open.</param>
 public sealed class RequestMemory(long bytesMax, int streamsMax)
 {
-    /// <summary>Each connection may have one call of this size, and each urgent class <see cref="ReservedCalls"/>.</summary>
+    /// <summary>
+    /// The request size that is always admitted: once per connection, and <see cref="ReservedCalls"/> times per urgent class.
+    /// </summary>
     public const int OwnBytes = 4 << 10;
 
-    /// <summary>Calls of each urgent class beyond all other bounds.</summary>
+    /// <summary>The number of calls of each urgent class (cleanup, liveness) that are admitted beyond all other limits.</summary>
     public const int ReservedCalls = 512;
 
     private const int TimesFree = 4;
@@ -148,7 +150,8 @@ public sealed class RequestMemory(long bytesMax, int streamsMax)
         Serve();
     }
 
-    // Large requests always have a quarter, and up to a half while the small ones leave it. Each is in memory twice until it is answered.
+    // Large requests may use a quarter of the memory, or up to half if small ones leave it free. Each is in memory twice until it
+    // completes.
     private bool FitsLarge(long bytes) => large == 0 || large + bytes <= Math.Clamp((bytesMax * 3 / 4) - small, bytesMax / 4, bytesMax / 2);
 
     private bool TryReserve(RequestReservation call)

@@ -25,12 +25,12 @@ public sealed class ResponseReservation(ulong connection, long responseBytes, lo
 }
 
 /// <summary>
-/// The memory budget for responses (rule S4). One connection gets at most a quarter, and each size class leaves a part to the smaller
-/// classes (rule S5). One response per class and per connection may exceed these limits, so that none starves.
+/// The memory budget for responses (rule S4 in protocol.md). One connection gets at most a quarter, and each size class leaves a part to
+/// the smaller classes (rule S5). One response per class and per connection may exceed these limits, so that none starves.
 /// </summary>
 public sealed class ResponseMemory(long capacity)
 {
-    /// <summary>A caller that reads nothing for this long counts as stalled. It must read at least one slice in this time.</summary>
+    /// <summary>A caller counts as stalled if it does not read at least one chunk of a response in this time.</summary>
     public static readonly TimeSpan StallTime = TimeSpan.FromSeconds(2);
 
     private static readonly (long ResponseBytesMax, int Sixteenths)[] Classes =

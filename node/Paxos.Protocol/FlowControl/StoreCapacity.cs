@@ -1,7 +1,8 @@
 namespace Paxos.Protocol.FlowControl;
 
 /// <summary>
-/// The largest store that the learners can hold. Memory limits its size without separated values; disk limits its total size.
+/// The largest store that the learners can hold. Disk limits its total size. Memory limits its size excluding separated values: the large
+/// values that are kept in value files.
 /// </summary>
 /// <param name="Memory">Null while no learner reports it.</param>
 /// <param name="Disk">Null if no disk limit is known.</param>

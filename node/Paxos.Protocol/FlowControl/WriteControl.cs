@@ -11,7 +11,7 @@ public sealed class WriteControl
     private IReadOnlyList<string> acceptors = [];
     private int quorum;
 
-    /// <summary>The write credit. Only client nodes use it.</summary>
+    /// <summary>The bytes that may be written before the next check of the store's size. Only client nodes use it.</summary>
     public WriteCredit Credit { get; } = new();
 
     /// <summary>The prefix that is at its quota. Only client nodes use it.</summary>

@@ -13,8 +13,8 @@ public sealed record WaitingWrite(long Number, long Bytes, long KnownBytes, Acti
 public readonly record struct SizeCheck(long EndedBytes, long LastWaiting);
 
 /// <summary>
-/// Limits how much a client node writes between two checks of the store's size (rule S1). Each check grants credit for a part of the free
-/// capacity. A write that exceeds the credit waits, and triggers the next check early.
+/// Limits how much a client node writes between two checks of the store's size (rule S1 in protocol.md). Each check grants credit for a
+/// part of the free capacity. A write that exceeds the credit waits, and triggers the next check early.
 /// </summary>
 public sealed class WriteCredit
 {

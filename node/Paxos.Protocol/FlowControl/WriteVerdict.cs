@@ -1,6 +1,8 @@
 namespace Paxos.Protocol.FlowControl;
 
-/// <summary>Whether the store has capacity for writes, and if not, why. Refusals and every status print this (rule S2).</summary>
+/// <summary>
+/// Whether the store has capacity for writes, and if not, why. Refusals and every status print this (rule S2 in protocol.md).
+/// </summary>
 /// <param name="Node">The node that has the limit, or the first of several; empty if no node has it.</param>
 /// <param name="Reason">The limit and its remedy, as a sentence fragment.</param>
 public sealed record WriteVerdict(LimitKind Limit, string Node, string Reason)

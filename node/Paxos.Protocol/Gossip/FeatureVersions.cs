@@ -37,7 +37,7 @@ public static class FeatureVersions
     /// <summary>Continuous archiving, and restoring from an archive.</summary>
     public static readonly Version Archive = new(0, 5, 0);
 
-    /// <summary>The Combined layout on Kubernetes and Swarm.</summary>
+    /// <summary>The Combined layout (all roles in each process) on Kubernetes and Swarm.</summary>
     public static readonly Version CombinedLayout = new(0, 5, 0);
 
     /// <summary>Timelines, restoring from an empty archive, and a private CA and virtual-hosted addressing for S3.</summary>
@@ -49,7 +49,7 @@ public static class FeatureVersions
     /// <summary>The setting <c>--preferred-leaders</c>.</summary>
     public static readonly Version PreferredLeaders = new(0, 6, 0);
 
-    /// <summary>The archive's uploader and progress in the log.</summary>
+    /// <summary>Recording the archive's uploader and progress in the replicated log.</summary>
     public static readonly Version ArchiveNotes = new(0, 6, 0);
 
     /// <summary>The votes that a leader forwards to learners.</summary>

@@ -38,10 +38,10 @@ public sealed record Member(
     /// <summary>The program's version.</summary>
     public string Version => Details.Version;
 
-    /// <summary>Random bits of this process's start.</summary>
+    /// <summary>A random id, new at each start of the process.</summary>
     public ulong IncarnationId => Details.IncarnationId;
 
-    /// <summary>A version that is no number is that of a build of the current sources.</summary>
+    /// <summary>Compares versions. An unparsable version is a development build, which counts as current.</summary>
     internal bool IsOlderThan(Version first) => System.Version.TryParse(Version.Split('-')[0], out var version) && version < first;
 }
 
@@ -77,8 +77,8 @@ public sealed record MemberDetails(
 }
 
 /// <summary>
-/// What a member reports of itself while it runs, some seconds old. No quorum is ever computed from it (rule G1), and no safety depends on
-/// it: it only decides which node to ask first, and what users see.
+/// What a member reports of itself while it runs, some seconds old. No quorum is ever computed from it (rule G1 in protocol.md), and no
+/// safety depends on it: it only decides which node to ask first, and what users see.
 /// </summary>
 /// <param name="ClusterId">The cluster that it belongs to; 0 while it knows none.</param>
 /// <param name="Epoch">The highest configuration epoch that it knows.</param>

@@ -63,7 +63,7 @@ internal static class MemberFields
         var roles = reader.Byte();
         if ((roles & ~RoleSet.All.Bits) != 0)
         {
-            throw new EncodingException($"A member's roles must be bits of {RoleSet.All.Bits}. They are {roles}.");
+            throw new EncodingException($"A member's role mask must be at most {RoleSet.All.Bits}. It is {roles}.");
         }
 
         return new MemberDetails(

@@ -33,12 +33,13 @@ internal sealed class AppliedState(ProtocolOptions options)
     // The lowest slot whose batch is held; the slot after the last one applied when none is.
     private Slot First => new(AppliedTo.Number + 1 - (ulong)batches.Count);
 
-    /// <summary>Applies the batch of a slot (rule L3: in order, without gaps, each once).</summary>
+    /// <summary>Applies the batch of a slot (rule L3 in protocol.md: in order, without gaps, each once).</summary>
     public IReadOnlyList<ApplyResult> Apply(Slot slot, Batch batch)
     {
         Invariant.Check(slot == AppliedTo.Next, $"L3: slot {slot} would be applied after {AppliedTo}");
 
-        // The store keeps the bytes that commands point to. A leader's commands point into the messages that brought them, not the batch.
+        // Decode the commands again from the batch: the store retains their buffers, and on the leader those would be whole network
+        // messages.
         batch.ForgetCommands();
         var results = Machine.Apply(slot, batch);
         ArchiveFeed.Add(slot, batch);

@@ -2,7 +2,10 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Protocol.Learning;
 
-/// <summary>Collects what continuous archiving needs to know about applied batches. Snapshots do not include it.</summary>
+/// <summary>
+/// Collects what continuous archiving needs to know about applied batches. Snapshots do not include it. An archive note is a log entry by
+/// which the learners' archivers share their progress.
+/// </summary>
 public sealed class ArchiveFeed
 {
     // A learner without an archive never drains the queue, so the oldest notes are dropped.

@@ -18,7 +18,7 @@ internal sealed class BatchApplier(
     Subscriptions subscriptions,
     WaitingWatches watches)
 {
-    // The chain hash at the slot where the leader of baseBallot took over; null while it is unknown.
+    // The chain hash (the log's running hash) at the slot where the leader of baseBallot took over; null while it is unknown.
     private ChainHash? baseHash;
     private Ballot baseBallot;
     private Ballot mismatchedBallot;

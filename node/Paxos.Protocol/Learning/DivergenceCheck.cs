@@ -6,8 +6,8 @@ using Paxos.Protocol.Snapshots;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>
-/// Detects state divergence by comparing this learner's hashes with those that other learners report (rule T4). Two learners that differ
-/// cannot know which is right, so both stop. A learner continues if most of the others agree with it.
+/// Detects state divergence by comparing this learner's hashes with those that other learners report (rule T4 in protocol.md). Two learners
+/// that differ cannot know which is right, so both stop. A learner continues if most of the others agree with it.
 /// </summary>
 internal sealed class DivergenceCheck(BaseNode node, AppliedState state)
 {

@@ -9,9 +9,9 @@ namespace Paxos.Protocol.Learning;
 internal sealed record HeldBatch(Ballot Ballot, Batch Batch, bool IsChosen);
 
 /// <summary>
-/// Buffers the batches above a learner's applied slot, and determines which may be applied (rule L4). A batch is decided if it was received
-/// as chosen, or if the watermark (commit index) of the same ballot covers its slot. A batch of an older ballot may have been replaced, so
-/// a later leader's watermark does not decide it.
+/// Buffers the batches above a learner's applied slot, and determines which may be applied (rule L4 in protocol.md). A batch is decided if
+/// it was received as chosen, or if the watermark (commit index) of the same ballot covers its slot. A batch of an older ballot may have
+/// been replaced, so a later leader's watermark does not decide it.
 /// </summary>
 /// <param name="slotsMax">How many slots above the applied ones it holds.</param>
 /// <param name="bytesMax">The maximum size of the batches, not counting the last. The highest slots are evicted first.</param>

@@ -19,7 +19,7 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
     private Instant nextRequest;
     private int firstAcceptor;
 
-    // The votes for the last request to all acceptors. They are collected beyond its timeout (rule Q1).
+    // The votes for the last request to all acceptors. They are collected beyond its timeout (rule Q1 in protocol.md).
     private VoteCollector? votes;
 
     // The request in flight. requestedFrom is null for a request to all acceptors.

@@ -5,9 +5,9 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>
-/// Keeps cluster time advancing in an idle cluster, so that leases expire. Time advances only with batches, so a learner requests an empty
-/// batch when a lease is due by its own clock. It also does so periodically, because a new leader continues from the last batch (rule C3).
-/// Only the leader's timestamp on the batch decides expiry (rule M3).
+/// Keeps cluster time (the replicated clock) advancing in an idle cluster, so that leases expire. Time advances only with batches, so a
+/// learner requests an empty batch when a lease is due by its own clock. It also does so periodically, because a new leader continues from
+/// the last batch (rule C3 in protocol.md). Only the leader's timestamp on the batch decides expiry (rule M3).
 /// </summary>
 internal sealed class PassTimeTimer(BaseNode node, AppliedState state, SnapshotWriter snapshots)
 {
@@ -20,7 +20,9 @@ internal sealed class PassTimeTimer(BaseNode node, AppliedState state, SnapshotW
         ? Math.Max(0, node.Now.Since(changedAt) - Math.Max(0, end - clusterTime))
         : 0;
 
-    /// <param name="isUrgent">Whether free space depends on the next slice of a sweep, or on the next snapshot.</param>
+    /// <param name="isUrgent">
+    /// Whether freeing disk space waits for the next step of a sweep (removal of compacted revisions), or for a snapshot.
+    /// </param>
     public void Tick(NodeId? leader, bool isUrgent)
     {
         if (state.Machine.ClusterTime != clusterTime)

@@ -8,7 +8,9 @@ using Paxos.Protocol.Store.Views;
 
 namespace Paxos.Protocol.Learning;
 
-/// <summary>Executes reads that are ready: small ones inline, large ones from a frozen view on a worker thread of the host.</summary>
+/// <summary>
+/// Executes reads that are ready: small ones inline, large ones on a worker thread, from a view (a point-in-time image of the store).
+/// </summary>
 internal sealed class QueryResponder(BaseNode node, AppliedState state, ValueStorage values, ReadGate gate)
 {
     private readonly ViewTable views = new(node.Options.Views, node.Random);

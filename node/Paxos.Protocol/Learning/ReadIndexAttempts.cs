@@ -4,7 +4,8 @@ namespace Paxos.Protocol.Learning;
 
 /// <summary>
 /// Tracks a learner's outstanding read index requests. A timeout triggers a retry but does not invalidate the request: each response
-/// releases exactly the reads that arrived before its request was sent (rule Q1). Reads are numbered from 1 in order of arrival.
+/// releases exactly the reads that arrived before its request was sent (rule Q1 in protocol.md). Reads are numbered from 1 in order of
+/// arrival.
 /// </summary>
 internal sealed class ReadIndexAttempts(BaseNode node)
 {

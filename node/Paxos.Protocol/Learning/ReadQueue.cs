@@ -89,7 +89,7 @@ internal sealed class ReadQueue(BaseNode node, AppliedState state, QueryResponde
         }
     }
 
-    // A learner that has not seen authentication enabled would confirm that any user is root.
+    // Root is checked locally only if authentication is on here: a learner that missed its enabling would treat any user as root.
     private bool NeedsNoLeader(Operation operation) =>
         operation is StatisticsOperation or ViewStep or AuthorizeOperation { Right: Right.AnyUser }
         || (operation is AuthorizeOperation { Right: Right.Root } && state.Machine.Store.Access.State.IsEnabled);

@@ -8,8 +8,9 @@ namespace Paxos.Protocol.Learning;
 
 /// <summary>
 /// Restores a new cluster's blank store from a backup. A learner with a restore source loads the state and proposes a
-/// <see cref="BeginFrom"/> command that identifies it. The first such command in the log wins (rule O1). A learner passes that slot only
-/// with exactly that state, or with a later snapshot (rule O2).
+/// <see cref="BeginFrom"/> command that identifies it. The first such command in the log wins (rule O1 in protocol.md). A learner passes
+/// that slot only with exactly that state, or with a later snapshot (rule O2). In type names, "origin" is the restore source; a "spill"
+/// writes large values to disk during the load.
 /// </summary>
 internal sealed class RestoreCoordinator(BaseNode node, AppliedState state, SnapshotWriter snapshots, ValueStorage values)
 {
@@ -19,7 +20,9 @@ internal sealed class RestoreCoordinator(BaseNode node, AppliedState state, Snap
     private string failure = string.Empty;
     private Instant nextStep;
 
-    /// <summary>Whether the host cannot load the decided source, so that another learner's snapshot is needed instead.</summary>
+    /// <summary>
+    /// Whether the host (the I/O layer) cannot load the decided source, so that another learner's snapshot is needed instead.
+    /// </summary>
     public bool NeedsSnapshot => decided is not null && (!HasSource || failure.Length > 0);
 
     /// <summary>Whether the host is loading the source. Fetching a snapshot at the same time would double the memory use.</summary>

@@ -57,7 +57,7 @@ public sealed class SalvagedState : IDisposable
     /// <summary>Lets the learner delete the value files that only this state needs.</summary>
     public void Dispose() => pin.Dispose();
 
-    // Large values that are in files stay there.
+    // Copies the state. Values that are already in value files are referenced by location, not copied.
     private StateMachine Copy()
     {
         var store = new StoreImporter(source.Store.Metadata);

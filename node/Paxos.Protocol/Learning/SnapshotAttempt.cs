@@ -6,7 +6,7 @@ using Paxos.Protocol.Snapshots;
 
 namespace Paxos.Protocol.Learning;
 
-/// <summary>One attempt to write a snapshot file, from its creation until the last chunk is handed to the host.</summary>
+/// <summary>One attempt to write a snapshot file, from its creation until the last chunk is handed to the host (the I/O layer).</summary>
 /// <param name="number">Distinguishes the host's responses for this file from late ones for earlier files; 0 before the first file.</param>
 internal sealed class SnapshotAttempt(BaseNode node, ulong number, Slot slot)
 {
@@ -71,7 +71,7 @@ internal sealed class SnapshotAttempt(BaseNode node, ulong number, Slot slot)
         }
     }
 
-    /// <summary>Asks for the finished file to be made durable.</summary>
+    /// <summary>Seals the finished file: the host makes it durable under its final name.</summary>
     public void Seal()
     {
         node.SendToHost(new SealSnapshotFile(number, Finished!.Value.Manifest) { Addresses = Values!.Addresses });

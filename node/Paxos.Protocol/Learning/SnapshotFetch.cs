@@ -86,7 +86,7 @@ internal sealed class SnapshotFetch(BaseNode node, SnapshotManifest manifest, Sn
         }
     }
 
-    /// <summary>Handles a chunk, in any order and also after its timeout (rule Q1); returns whether it was new.</summary>
+    /// <summary>Handles a chunk, in any order and also after its timeout (rule Q1 in protocol.md); returns whether it was new.</summary>
     /// <exception cref="EncodingException">It is not the chunk that the manifest names.</exception>
     public bool Add(int index, ReadOnlyMemory<byte> bytes)
     {
@@ -105,7 +105,7 @@ internal sealed class SnapshotFetch(BaseNode node, SnapshotManifest manifest, Sn
     /// <summary>Decodes the chunks that follow without a gap.</summary>
     /// <returns>The whole state, once every chunk is here.</returns>
     /// <exception cref="EncodingException">
-    /// The chunks are those that the manifest names and hold what no snapshot may hold, so no other source has better ones.
+    /// The chunks match the manifest but their content is invalid, so fetching from another source would not help.
     /// </exception>
     public RestoredState? Decode()
     {

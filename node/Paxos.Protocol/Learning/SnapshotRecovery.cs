@@ -13,7 +13,7 @@ internal sealed class SnapshotRecovery(BaseNode node, AppliedState state, ValueS
     private SnapshotDecoder? decoder;
     private int located;
 
-    /// <summary>The value addresses of the snapshot that is being read, or was read last.</summary>
+    /// <summary>Where the large values of the current or last loaded snapshot are in the value files.</summary>
     public SnapshotAddresses? Addresses { get; set; }
 
     /// <summary>Handles a recovered manifest, chunk or read error. Returns the state after the last chunk of an intact snapshot.</summary>

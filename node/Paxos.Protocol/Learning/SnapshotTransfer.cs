@@ -8,8 +8,8 @@ using Paxos.Protocol.Snapshots;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>
-/// Transfers snapshots between learners: fetches one if the acceptors have trimmed slots that this learner is missing (rule T3), and serves
-/// its own newest one to others.
+/// Transfers snapshots between learners: fetches one if the acceptors have trimmed slots that this learner is missing (rule T3 in
+/// protocol.md), and serves its own newest one to others.
 /// </summary>
 internal sealed class SnapshotTransfer(
     BaseNode node, AppliedState state, LearnWindow window, SnapshotWriter writer, RestoreCoordinator restore, BatchGate gate)

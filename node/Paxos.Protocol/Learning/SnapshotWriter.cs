@@ -8,8 +8,9 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>
-/// Writes snapshots: of this learner's own state, a slice at each tick, or one that <see cref="SnapshotTransfer"/> fetches. The host writes
-/// one file at a time, and a snapshot counts only once it is durable.
+/// Writes snapshots: of this learner's own state, a small part (slice) per tick, or one that <see cref="SnapshotTransfer"/> fetches. The
+/// host (the I/O layer) writes one file at a time, and a snapshot counts only once it is sealed (complete and durable). "Values apart"
+/// means key-value separation: large values stay in value files, which the snapshot references.
 /// </summary>
 internal sealed class SnapshotWriter(BaseNode node, AppliedState state, DivergenceCheck divergence, ValueStorage values)
 {
@@ -67,7 +68,7 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
 
     private bool IsBusy => attempt.Encoder is not null || attempt.Finished is not null || sealing is not null || IsFetching;
 
-    // A change of the acceptors is complete only when snapshots hold the slot in which its epoch started (rule E5).
+    // A change of the acceptors is complete only when snapshots hold the slot in which its epoch started (rule E5 in protocol.md).
     private Slot EpochStartedIn => state.Machine.Reconfiguration.StartedIn;
 
     /// <summary>Counts the slot that was just applied, and starts a snapshot if one is due. All learners choose the same slots.</summary>

@@ -7,8 +7,8 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>
-/// Decides when to propose key-value separation, and when value files need an extra snapshot: to free disk space, or to record the
-/// addresses of repaired values.
+/// Decides when to propose key-value separation ("values apart": large values move to value files), and when those files need an extra
+/// snapshot: to free disk space, or to record the addresses of repaired values.
 /// </summary>
 internal sealed class ValueSeparationPolicy(BaseNode node, AppliedState state, ValueStorage values, SnapshotWriter snapshots)
 {

@@ -5,7 +5,7 @@ namespace Paxos.Protocol.Learning;
 
 /// <summary>
 /// Finds the chosen batches in the votes of a phase-1 quorum: in a slot known to be chosen, it is the vote of the highest ballot, if no
-/// acceptor of the quorum reports the slot as damaged or trimmed (rule L5). Votes alone never show that a slot is chosen.
+/// acceptor of the quorum reports the slot as damaged or trimmed (rule L5 in protocol.md). Votes alone never show that a slot is chosen.
 /// </summary>
 /// <param name="nonce">The number of this attempt.</param>
 /// <param name="slots">Slots that a leader reported as chosen.</param>
@@ -18,8 +18,8 @@ internal sealed class VoteCollector(ulong nonce, SlotRange slots, Configurations
     public VotesRequest Request => new(nonce, slots, ResponsesMax: 1);
 
     /// <summary>Whether a retry would have the same parameters, so that it can reuse the responses collected here.</summary>
-    public bool IsFor(Slot first, Configurations present, ReconfigurationState presentApplied) =>
-        first == slots.First && ReferenceEquals(present, known) && ReferenceEquals(presentApplied, applied);
+    public bool IsFor(Slot first, Configurations current, ReconfigurationState currentApplied) =>
+        first == slots.First && ReferenceEquals(current, known) && ReferenceEquals(currentApplied, applied);
 
     /// <summary>Handles the votes of one acceptor; returns the chosen batches, from the first slot on, that a quorum now shows.</summary>
     public IReadOnlyList<Batch> Add(VotesResponse response)

@@ -5,8 +5,8 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>
-/// Counts the votes that the leader forwards and those of the acceptor in this process, and moves the watermark over the slots in which
-/// they are a quorum (rule L6). Nothing is repeated: after a lost message the leader's own watermark decides.
+/// Counts the votes that the leader forwards and those of the acceptor in this process, and moves the watermark (commit index) over the
+/// slots in which they are a quorum (rule L6 in protocol.md). Nothing is repeated: after a lost message the leader's own watermark decides.
 /// </summary>
 internal sealed class VoteTally(BaseNode node, LearnWindow window)
 {
@@ -17,7 +17,7 @@ internal sealed class VoteTally(BaseNode node, LearnWindow window)
     /// <summary>Whether the current leader has forwarded votes lately. Otherwise local votes are of no use.</summary>
     public bool IsCounting => forwardedTo > Slot.None && ballot == window.Ballot && window.Watermark < forwardedTo.Plus(SlotsMax);
 
-    // What a leader has in flight, and as much again for a watermark that is late.
+    // The most slots that a leader can have in flight, doubled to allow for a delayed watermark.
     private ulong SlotsMax => 2 * (ulong)node.Options.FenceSlots;
 
     public void OnForwardedVotes(ForwardedVotes votes)

@@ -6,13 +6,13 @@ namespace Paxos.Protocol.Log;
 /// <summary>
 /// The wall-clock time at which the leader proposed a batch. It is the batch's first command, and only the archive reads it.
 /// </summary>
-/// <param name="Milliseconds">Since 1970, by the median of the nodes' wall clocks.</param>
+/// <param name="Milliseconds">Unix time, by the median of the nodes' wall clocks.</param>
 public sealed record CommitDate(long Milliseconds) : Command
 {
     // The year 9000.
     private const long MillisecondsMax = 221_845_392_000_000;
 
-    // No batch has so many commands, so no session is opened at this index.
+    // The time is encoded as a session id (slot, index), in place of the slot. No batch reaches this index, so no real session has it.
     private const int Index = SessionId.CommandsPerSlotMax - 1;
 
     internal SessionId Session => SessionId.Of(new Slot((ulong)Math.Clamp(Milliseconds, 0, MillisecondsMax)), Index);

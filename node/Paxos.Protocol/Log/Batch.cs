@@ -5,8 +5,8 @@ using Paxos.Protocol.Encoding;
 namespace Paxos.Protocol.Log;
 
 /// <summary>
-/// The value that is chosen in a slot: commands with the leader's cluster time, or a no-op. It is encoded once, and the same bytes go to
-/// acceptors, learners and disks. Two batches are equal if their bytes are.
+/// The value that is chosen in a slot: commands with the leader's cluster time (the replicated clock), or a no-op. It is encoded once, and
+/// the same bytes go to acceptors, learners and disks. Two batches are equal if their bytes are.
 /// </summary>
 public sealed class Batch : IEquatable<Batch>
 {
@@ -59,7 +59,9 @@ public sealed class Batch : IEquatable<Batch>
         }
     }
 
-    /// <summary>Its date; null for a no-op, a change of the acceptors, and a batch of a leader before 0.6.0.</summary>
+    /// <summary>
+    /// The wall-clock time of its proposal; null for a no-op, a change of the acceptors, and a batch of a leader before 0.6.0.
+    /// </summary>
     /// <exception cref="EncodingException">The bytes are not a batch.</exception>
     public CommitDate? ReadDate()
     {
@@ -171,7 +173,7 @@ public sealed class Batch : IEquatable<Batch>
         var count = reader.Count();
         if (count is 0 or > CommandsMax)
         {
-            throw new EncodingException($"A batch holds 1 to {CommandsMax} commands. It says {count}.");
+            throw new EncodingException($"A batch must have 1 to {CommandsMax} commands. It has {count}.");
         }
 
         var decoded = new Command[count];

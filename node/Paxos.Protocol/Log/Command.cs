@@ -15,7 +15,7 @@ public sealed record Execute(SessionId Session, ulong Sequence, ulong AckedBelow
 {
     /// <summary>
     /// Whether the operation involves authentication. A learner before 0.4.0 would reject it as malformed, continue, and diverge. So such a
-    /// command is encoded with its own kind, at which that learner stops (rule U3).
+    /// command is encoded with its own kind, at which that learner stops (rule U3 in protocol.md).
     /// </summary>
     internal bool ConcernsUsers => Payload.Span is [>= 22 and <= 25, ..];
 }
@@ -24,8 +24,8 @@ public sealed record Execute(SessionId Session, ulong Sequence, ulong AckedBelow
 public sealed record KeepAlive(SessionId Session) : Command;
 
 /// <summary>
-/// Changes nothing itself, but the batch that contains it moves cluster time forward, by which leases expire. A learner requests it when it
-/// believes that a lease is due.
+/// Changes nothing itself, but the batch that contains it moves cluster time (the replicated clock) forward, by which leases expire. A
+/// learner requests it when it believes that a lease is due.
 /// </summary>
 public sealed record PassTime : Command;
 

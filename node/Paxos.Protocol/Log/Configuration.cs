@@ -10,8 +10,9 @@ namespace Paxos.Protocol.Log;
 public sealed record ConfiguredAcceptor(string Name, DiskId Disk);
 
 /// <summary>
-/// The agreed set of acceptors, from which alone quorums are computed (rule G1). It has two quorum sizes, as in Flexible Paxos (Howard,
-/// Malkhi, Spiegelman, OPODIS 2016): every phase-1 quorum intersects every phase-2 quorum, because their sizes add up to more than all.
+/// The agreed set of acceptors, from which alone quorums are computed (rule G1 in protocol.md). It has two quorum sizes, as in Flexible
+/// Paxos (Howard, Malkhi, Spiegelman, OPODIS 2016): every phase-1 quorum intersects every phase-2 quorum, because their sizes add up to
+/// more than all.
 /// </summary>
 public sealed class Configuration : IEquatable<Configuration>
 {
@@ -38,7 +39,7 @@ public sealed class Configuration : IEquatable<Configuration>
     /// <summary>0 for the configuration that the cluster was formed with, and one more for each later one.</summary>
     public uint Epoch { get; }
 
-    /// <summary>The slot after the one in which this configuration was decided. No rule reads it.</summary>
+    /// <summary>The slot after the one in which this configuration was decided. Informational only.</summary>
     public Slot FirstSlot { get; }
 
     /// <summary>The acceptors, ordered by name.</summary>

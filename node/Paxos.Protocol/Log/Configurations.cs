@@ -3,8 +3,9 @@ using Paxos.Protocol.Encoding;
 namespace Paxos.Protocol.Log;
 
 /// <summary>
-/// The two newest configurations that a node knows. They are decided in the log (rule E1), so they are facts whoever reports them. Older
-/// ones are never needed: a change is decided only when the one before it is complete (rule E5).
+/// The two newest configurations (sets of acceptors, numbered by epoch) that a node knows. They are decided in the log (rule E1 in
+/// protocol.md), so any node's report of them can be trusted. Older ones are never needed: a change is decided only when the previous one
+/// is complete (rule E5).
 /// </summary>
 /// <param name="Previous">That of the epoch before <paramref name="Newest"/>; null in epoch 0.</param>
 public sealed record Configurations(Configuration Newest, Configuration? Previous = null)

@@ -13,7 +13,7 @@ internal static class LogFields
         var epoch = reader.Varint();
         return epoch <= uint.MaxValue
             ? new Ballot((uint)epoch, reader.Varint(), reader.Fixed64())
-            : throw new EncodingException($"An epoch has 32 bits. It is {epoch}.");
+            : throw new EncodingException($"An epoch must fit into 32 bits. It is {epoch}.");
     }
 
     public static ByteWriter Slot(this ByteWriter writer, Slot slot) => writer.Varint(slot.Number);
@@ -85,7 +85,7 @@ internal static class LogFields
         return position.NewestGroup >= position.GroupAtStart
             ? position
             : throw new EncodingException(
-                $"A journal only grows while a process runs. It began with group {position.GroupAtStart} and has {position.NewestGroup}.");
+                $"Invalid journal position: the newest commit, {position.NewestGroup}, is below that at startup, {position.GroupAtStart}.");
     }
 
     public static ByteWriter Positions(this ByteWriter writer, IReadOnlyList<JournalPosition> positions) =>

@@ -6,7 +6,7 @@ namespace Paxos.Protocol.Log;
 /// <param name="ClusterId">The cluster whose archive has it; 0 for a file.</param>
 /// <param name="Slot">The last slot of that cluster that the state includes completely.</param>
 /// <param name="Revision">The state's revision. It may be reached within the next slot, whose other commands are left out.</param>
-/// <param name="Hash">The chain hash at <paramref name="Slot"/>, or the hash of the file's content.</param>
+/// <param name="Hash">The chain hash (the log's running hash) at <paramref name="Slot"/>, or the hash of the file's content.</param>
 /// <param name="NextRevision">
 /// The revision to which the restored store is bumped and compacted. If it equals <paramref name="Revision"/>, the history is kept.
 /// </param>
@@ -21,7 +21,7 @@ public sealed record Origin(ulong ClusterId, Slot Slot, long Revision, ulong Has
         : $"revision {Revision} of " + (ClusterId == 0 ? $"the snapshot {Hash:x16}" : $"cluster {ClusterId:x16}");
 }
 
-/// <summary>Restores a blank store from a restore source. It has no effect on any other store (rule O1).</summary>
+/// <summary>Restores a blank store from a restore source. It has no effect on any other store (rule O1 in protocol.md).</summary>
 /// <param name="TokenKey">A new token signing key, which invalidates the earlier store's tokens.</param>
 public sealed record BeginFrom(Origin Origin, ReadOnlyMemory<byte> TokenKey) : Command
 {
@@ -34,7 +34,7 @@ public sealed record BeginFrom(Origin Origin, ReadOnlyMemory<byte> TokenKey) : C
         var key = reader.Bytes();
         return key.Length == TokenKeyBytes
             ? new BeginFrom(origin, key.ToArray())
-            : throw new EncodingException($"The key of tokens must have {TokenKeyBytes} bytes. It has {key.Length}.");
+            : throw new EncodingException($"The token signing key must have {TokenKeyBytes} bytes. It has {key.Length}.");
     }
 
     internal ByteWriter Write(ByteWriter writer) => writer.Fixed64(Origin.ClusterId).Slot(Origin.Slot).SignedVarint(Origin.Revision)

@@ -9,7 +9,9 @@ public static class Quorum
     /// <summary>The smallest size for which any two groups of the <paramref name="acceptors"/> intersect.</summary>
     public static int Majority(int acceptors) => (acceptors / 2) + 1;
 
-    /// <summary>Checks that every phase-1 quorum intersects every phase-2 quorum, and every other phase-1 quorum (rule L5).</summary>
+    /// <summary>
+    /// Checks that every phase-1 quorum intersects every phase-2 quorum, and every other phase-1 quorum (rule L5 in protocol.md).
+    /// </summary>
     /// <exception cref="EncodingException">They may be disjoint, or a size is out of range.</exception>
     public static void Validate(int acceptors, int phase1Quorum, int phase2Quorum)
     {

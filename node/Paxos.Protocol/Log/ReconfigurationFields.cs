@@ -3,8 +3,8 @@ using Paxos.Protocol.Encoding;
 namespace Paxos.Protocol.Log;
 
 /// <summary>
-/// Encodes and decodes the fields of reconfiguration. A trailing field stands last in its message or record and has no bytes until the
-/// first change, so that versions without reconfiguration read everything until then.
+/// Encodes and decodes the fields that describe changes of the set of acceptors. A "trailing" field comes last in its message or record and
+/// is omitted until the first change, so older versions without reconfiguration can read everything until then.
 /// </summary>
 internal static class ReconfigurationFields
 {

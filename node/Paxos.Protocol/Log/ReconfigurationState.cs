@@ -2,20 +2,26 @@ namespace Paxos.Protocol.Log;
 
 /// <summary>The part of the replicated state that is about acceptors. It is a function of the log, as the store is.</summary>
 /// <param name="Configurations">The two newest configurations; null until the first change.</param>
-/// <param name="StartedIn">The slot in which the newest epoch started; <see cref="Slot.None"/> until it has, and in epoch 0.</param>
-/// <param name="Expected">The members that were announced by their addresses.</param>
+/// <param name="StartedIn">
+/// The slot in which the newest epoch (version of the acceptor set) started; <see cref="Slot.None"/> until it has, and in epoch 0.
+/// </param>
+/// <param name="Expected">The members added by peer URL through etcd's member API.</param>
 public sealed record ReconfigurationState(Configurations? Configurations, Slot StartedIn, ExpectMembers Expected)
 {
     /// <summary>The state of a cluster that was never reconfigured.</summary>
     public static ReconfigurationState Initial { get; } = new(null, Slot.None, new ExpectMembers(0, []));
 
-    /// <summary>Whether versions without reconfiguration have the same state, so that nothing of it is written or sent.</summary>
+    /// <summary>
+    /// Whether nothing was ever changed. The state is then omitted from files and messages, so older versions can read them.
+    /// </summary>
     public bool IsInitial => Configurations is null && Expected.Version == 0;
 
     /// <summary>The newest epoch that is decided.</summary>
     public uint Epoch => Configurations?.Epoch ?? 0;
 
-    /// <summary>Whether everything that the epochs before <paramref name="epoch"/> could have chosen is applied (rule E4).</summary>
+    /// <summary>
+    /// Whether everything that the epochs before <paramref name="epoch"/> could have chosen is applied (rule E4 in protocol.md).
+    /// </summary>
     public bool HasStarted(uint epoch) => epoch == 0 || epoch < Epoch || (epoch == Epoch && StartedIn != Slot.None);
 
     /// <summary>The state after a command; exactly this object if the command does nothing.</summary>

@@ -5,7 +5,9 @@ namespace Paxos.Protocol.Log;
 /// <param name="IsChosen">Whether the batch is known to be chosen, which outweighs every other vote.</param>
 public sealed record Vote(Slot Slot, Ballot Ballot, Batch Batch, bool IsChosen);
 
-/// <summary>Selects, among the votes of a phase-1 quorum in one slot, the one that must be proposed or learned (rules P2 and L5).</summary>
+/// <summary>
+/// Selects, among the votes of a phase-1 quorum in one slot, the one that must be proposed or learned (rules P2 and L5 in protocol.md).
+/// </summary>
 internal static class DecidingVote
 {
     /// <summary>The vote known to be chosen if there is one, else the vote of the highest ballot; null without any vote.</summary>

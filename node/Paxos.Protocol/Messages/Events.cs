@@ -29,7 +29,7 @@ public sealed record WrongCluster(ulong Expected, ulong Found, string From) : Ev
 /// <summary>A frame of another cluster was dropped.</summary>
 public sealed record ForeignFrameDropped(NodeId From, ulong ClusterId, uint Epoch) : Event;
 
-/// <summary>A message was dropped because its sender's role never sends that kind (rule N3).</summary>
+/// <summary>A message was dropped because its sender's role never sends that kind (rule N3 in protocol.md).</summary>
 public sealed record ForbiddenMessageDropped(NodeId From, string Kind) : Event;
 
 /// <summary>A proposer asks whether acceptors would promise it a ballot.</summary>
@@ -92,7 +92,7 @@ public sealed record LearnerChosen(string Learner) : Event;
 /// <summary>An acceptor deletes its votes up to a slot, because durable snapshots hold these slots.</summary>
 public sealed record VotesTrimmed(Slot TrimmedTo) : Event;
 
-/// <summary>An acceptor ignored a request to trim votes above the watermark in the same message.</summary>
+/// <summary>An acceptor ignored a request to trim votes above the watermark (commit index) in the same message.</summary>
 public sealed record TrimRefused(string From, Slot TrimTo, Slot ChosenTo) : Event;
 
 /// <summary>

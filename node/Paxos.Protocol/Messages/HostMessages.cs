@@ -80,7 +80,7 @@ public sealed record LinkLost(string Name) : Message;
 public sealed record DiskSpaceChanged(bool HasSpace) : Message;
 
 /// <summary>Tells an acceptor how far its journal is durable; sent regularly while it grows.</summary>
-/// <param name="NewestGroup">The number of the newest durable group of records; it never falls.</param>
+/// <param name="NewestGroup">The sequence number of the newest durable group commit; it never decreases.</param>
 public sealed record GroupsDurable(ulong NewestGroup) : Message;
 
 /// <summary>Asks a proposer to transfer its leadership. A proposer that does not lead ignores it.</summary>
@@ -97,7 +97,7 @@ public sealed record Stopping : Message;
 // The host owns a learner's snapshot files. An attempt writes one file, for a local or a fetched snapshot. At most one attempt is in
 // progress, and its snapshot exists once SnapshotWritten has arrived.
 
-/// <summary>Starts a file, and abandons one that was started and not sealed.</summary>
+/// <summary>Starts a snapshot file, and abandons any unfinished one.</summary>
 /// <param name="Attempt">The attempt's number, unique in this incarnation.</param>
 /// <param name="Slot">The last slot in the snapshot.</param>
 /// <param name="ChunkBytes">The size of every chunk but the last.</param>

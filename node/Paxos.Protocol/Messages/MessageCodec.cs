@@ -18,7 +18,9 @@ public static class MessageCodec
     /// <summary>The version of this encoding; every frame of epoch 0 carries it.</summary>
     public const uint Version = 1;
 
-    /// <summary>The version of frames of later epochs, so that a program that knows no changes of the acceptors refuses them.</summary>
+    /// <summary>
+    /// The version of frames after the first change of the acceptors, so that releases without reconfiguration reject them.
+    /// </summary>
     public const uint ReconfiguredVersion = 2;
 
     private const byte GossipKind = 100;
@@ -47,7 +49,7 @@ public static class MessageCodec
             < 90 => ReadSnapshots(kind, ref reader),
             GossipKind => GossipCodec.Read(ref reader),
             _ => null,
-        } ?? throw new EncodingException($"No message has the kind {kind}.");
+        } ?? throw new EncodingException($"Unknown message type {kind}.");
         reader.ExpectEnd();
         return message;
     }
@@ -147,7 +149,7 @@ public static class MessageCodec
         return accept.First.Number >= 1 && accept.Batches.Count >= 1
             ? accept
             : throw new EncodingException(
-                $"An Accept has at least one batch and begins at slot 1 or more. It has {accept.Batches.Count} from {accept.First}.");
+                $"An Accept must have a batch and start at slot 1 or later. It has {accept.Batches.Count} batches from {accept.First}.");
     }
 
     // Learners: kinds 30 to 49.
@@ -213,7 +215,7 @@ public static class MessageCodec
     {
         50 => reader.Batch() is { IsNoop: false } batch && !batch.Commands.Any(command => command is ReconfigurationCommand or CommitDate)
             ? new Submit(batch.Commands)
-            : throw new EncodingException("A Submit has at least one command, and none that only a leader makes."),
+            : throw new EncodingException("A Submit message must have at least one command, and no leader-only commands."),
         51 => new Rejected(
             Known((RejectionReason)reader.Byte()), reader.Text(), reader.List(static (ref reader) => reader.Command())),
         52 => new SubscribeRequest(

@@ -3,8 +3,8 @@ using Paxos.Protocol.Log;
 namespace Paxos.Protocol.Messages;
 
 /// <summary>
-/// Which roles send which messages (rule N3). A certificate proves the sender's role, and this table limits what that role can do: a client
-/// node cannot lead, and a learner cannot vote.
+/// Which roles send which messages (rule N3 in protocol.md). A certificate proves the sender's role, and this table limits what that role
+/// can do: a client node cannot lead, and a learner cannot vote.
 /// </summary>
 public static class MessageSenders
 {

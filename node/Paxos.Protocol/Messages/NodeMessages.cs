@@ -61,14 +61,14 @@ public sealed record IdentityRequest(ulong Nonce, Configurations? Configurations
 /// <param name="Disk">The identity of its disk.</param>
 /// <param name="Configuration">The newest recorded configuration; null while the disk is blank.</param>
 /// <param name="Previous">The one before it; null until the first change.</param>
-/// <param name="MayVote">Whether it would vote in the newest epoch; false until the first change.</param>
+/// <param name="MayVote">Whether it would vote in the newest epoch (version of the acceptor set); false until the first change.</param>
 public sealed record IdentityResponse(
     ulong Nonce, DiskState State, DiskId Disk, Configuration? Configuration, Configuration? Previous = null, bool MayVote = false)
     : Message;
 
 /// <summary>
-/// Reports how far an acceptor's journal is durable, and asks for the position that the receiver remembers (rule K1). Repeated until
-/// there is a response.
+/// Reports how far an acceptor's journal is durable, and asks for the position that the receiver remembers (rule K1 in protocol.md).
+/// Repeated until there is a response.
 /// </summary>
 /// <param name="Position">The journal position of the sender's disk.</param>
 public sealed record JournalPositionReport(JournalPosition Position) : Message;
@@ -97,7 +97,7 @@ public sealed record ProgressRequest : Message;
 /// <param name="Learner">Its disk.</param>
 /// <param name="AppliedTo">The last slot applied.</param>
 /// <param name="Hash">The <see cref="ChainHash"/> up to there.</param>
-/// <param name="ClusterTime">Cluster time at that slot, in milliseconds.</param>
+/// <param name="ClusterTime">Cluster time (the replicated clock) at that slot, in milliseconds.</param>
 public sealed record ProgressReport(DiskId Learner, Slot AppliedTo, ChainHash Hash, long ClusterTime) : Message
 {
     /// <summary>What the log up to there says about the acceptors.</summary>
@@ -134,7 +134,7 @@ public sealed record Nack(Ballot Rejected, Ballot Promised, DiskId Acceptor) : M
 /// <summary>Phase 2a for consecutive slots.</summary>
 /// <param name="Ballot">The leader's ballot.</param>
 /// <param name="Batches">One batch for each slot, at least one.</param>
-/// <param name="ChosenTo">The leader's watermark.</param>
+/// <param name="ChosenTo">The leader's watermark (commit index).</param>
 /// <param name="TrimTo">Votes up to here may be trimmed; see <see cref="Trim"/>.</param>
 /// <param name="Counter">Counts the leader's frames to acceptors; see <see cref="Confirm"/>.</param>
 public sealed record Accept(
@@ -151,14 +151,14 @@ public sealed record Accepted(Ballot Ballot, DiskId Acceptor, SlotRange Slots, u
 /// and this message confirms the leader as <see cref="Confirmed"/> does.
 /// </summary>
 /// <param name="Ballot">The leader's ballot.</param>
-/// <param name="Counter">As in <see cref="Accepted"/>.</param>
+/// <param name="Counter">The highest counter at this ballot that the acceptor had processed.</param>
 public sealed record NoSpace(Ballot Ballot, DiskId Acceptor, ulong Counter) : Message;
 
 /// <summary>
 /// Asks an acceptor to confirm that it has promised no higher ballot; also the heartbeat. It changes no promise and waits for no disk.
 /// </summary>
 /// <param name="Ballot">The leader's ballot.</param>
-/// <param name="Counter">Grows with every frame to acceptors, so that a response can be dated against a read.</param>
+/// <param name="Counter">Grows with every frame to acceptors, to show whether a response was requested after a read arrived.</param>
 /// <param name="ChosenTo">The leader's watermark.</param>
 public sealed record Confirm(Ballot Ballot, ulong Counter, Slot ChosenTo) : Message;
 
@@ -195,7 +195,8 @@ public sealed record Heartbeat(Ballot Ballot, Slot ChosenTo) : Message;
 public sealed record NominateSuccessor(Ballot Ballot, ulong Successor) : Message
 {
     /// <summary>
-    /// As <see cref="TransferLeadership.IsPinned"/>. Sent only to the successor, and only if it has version 0.6.0 or later.
+    /// Whether a user chose the successor, which then keeps the leadership even if another proposer is nearer. Sent only to the successor,
+    /// and only if it has version 0.6.0 or later.
     /// </summary>
     public bool IsPinned { get; init; }
 }
@@ -229,7 +230,7 @@ public sealed record FetchResponse(Slot First, IReadOnlyList<Batch> Batches, boo
 
 /// <summary>Asks an acceptor for its votes in slots that are known to be chosen.</summary>
 /// <param name="Nonce">Distinguishes the attempts of a learner.</param>
-/// <param name="ResponsesMax">As in <see cref="FetchRequest"/>.</param>
+/// <param name="ResponsesMax">The maximum number of responses, at least 1.</param>
 public sealed record VotesRequest(ulong Nonce, SlotRange Slots, byte ResponsesMax) : Message;
 
 /// <summary>The response to a <see cref="VotesRequest"/>. It is sent once every vote in it is durable.</summary>
@@ -238,7 +239,7 @@ public sealed record VotesRequest(ulong Nonce, SlotRange Slots, byte ResponsesMa
 /// <param name="Covers">The slots that it covers completely; fewer than requested if it would grow too long.</param>
 /// <param name="Votes">The votes in those slots, ordered by slot.</param>
 /// <param name="Faulty">Slots whose vote is damaged.</param>
-/// <param name="IsLast">As in <see cref="FetchResponse"/>.</param>
+/// <param name="IsLast">Whether no other response to this request follows.</param>
 public sealed record VotesResponse(
     ulong Nonce, DiskId Acceptor, Slot TrimmedTo, SlotRange Covers, IReadOnlyList<Vote> Votes, IReadOnlyList<SlotRange> Faulty, bool IsLast)
     : Message

@@ -3,7 +3,8 @@ using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Protocol.Messages;
 
-// Messages between a learner and its host for restoring a new cluster. One load is in progress at a time.
+// Messages between a learner and its host (the I/O layer) for restoring a new cluster from a backup. The "origin" is the restore source,
+// and to "begin" from it is to restore it. One load is in progress at a time.
 
 /// <summary>
 /// Asks the host to load the restore source; the response is <see cref="OriginLoaded"/> or <see cref="OriginNotLoaded"/>.

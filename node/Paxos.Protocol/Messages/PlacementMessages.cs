@@ -13,7 +13,7 @@ public sealed record RoundTripRequest : Message;
 /// <param name="Milliseconds">The round trip.</param>
 public sealed record RoundTripResponse(long Milliseconds) : Message;
 
-/// <summary>A leader offers its leadership to a proposer that is much nearer to the acceptors (rule Q3).</summary>
+/// <summary>A leader offers its leadership to a proposer that is much nearer to the acceptors (rule Q3 in protocol.md).</summary>
 /// <param name="Name">That proposer.</param>
 /// <param name="Milliseconds">Its round trip to a quorum.</param>
 /// <param name="LeaderMilliseconds">The leader's.</param>

@@ -2,7 +2,7 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Protocol.Messages;
 
-// Between a proposer and its host, about the acceptors. Every request gets one AcceptorsResponse at once.
+// Between a proposer and its host (the I/O layer), about the acceptors. Every request gets one AcceptorsResponse at once.
 
 /// <summary>Requests the status of the acceptors from the leader.</summary>
 /// <param name="RequestId">Chosen by the host, and unique in this incarnation.</param>
@@ -17,7 +17,7 @@ public sealed record AcceptorChangeRequest(
     ulong RequestId, uint FromEpoch, IReadOnlyList<string> Names, IReadOnlyList<string> Replaced, bool IsDryRun = false)
     : AcceptorsRequest(RequestId);
 
-/// <summary>Asks the leader to propose another list of expected members.</summary>
+/// <summary>Asks the leader to propose a new list of expected members: those added by peer URL through etcd's member API.</summary>
 public sealed record ExpectationRequest(ulong RequestId, ExpectMembers Expected) : AcceptorsRequest(RequestId);
 
 /// <summary>The response to an <see cref="AcceptorsRequest"/>.</summary>
@@ -35,16 +35,16 @@ public enum ChangeRule
     /// <summary>It names 1 to 64 acceptors, each once, and replaces only members.</summary>
     ValidNames = 1,
 
-    /// <summary>It starts from the newest epoch.</summary>
+    /// <summary>It starts from the newest epoch (version of the acceptor set).</summary>
     NewestEpoch = 2,
 
-    /// <summary>The change before it is complete (rule E5).</summary>
+    /// <summary>The change before it is complete (rule E5 in protocol.md).</summary>
     OneAtATime = 3,
 
     /// <summary>It changes something.</summary>
     ChangesSomething = 4,
 
-    /// <summary>Every running node has a version that knows changes.</summary>
+    /// <summary>Every running node has a version that supports reconfiguration.</summary>
     AllUpgraded = 5,
 
     /// <summary>Every joining acceptor reports a blank disk.</summary>
@@ -82,7 +82,7 @@ public enum ChangePhase
 /// <summary>A disk's membership status in the newest configuration.</summary>
 public enum DiskStanding
 {
-    /// <summary>It belongs to it.</summary>
+    /// <summary>The disk is a member of the configuration.</summary>
     Member = 1,
 
     /// <summary>It belongs to a configuration that does not vote yet.</summary>
@@ -110,7 +110,7 @@ public sealed record ReportedDisk(string Name, DiskId Disk, DiskStanding Standin
 /// <param name="Newest">The newest configuration that is decided.</param>
 /// <param name="WaitsFor">For users: what the next step waits for; empty if there is none to take.</param>
 /// <param name="Disks">By name. A disk that is not among them is not needed.</param>
-/// <param name="OlderNodes">The running nodes whose version knows no changes.</param>
+/// <param name="OlderNodes">The running nodes whose version does not support reconfiguration.</param>
 public sealed record AcceptorsReport(
     Configuration Newest,
     ChangePhase Phase,

@@ -7,7 +7,8 @@ namespace Paxos.Protocol.Messages;
 /// <summary>
 /// The binary encoding of the durable records: one byte for the kind, then the fields. Records that are only recovered
 /// (<see cref="FaultyRecord"/>, <see cref="NewestGroupRecord"/>, <see cref="SnapshotRecord"/>) have no encoding, because the disk layer
-/// makes them from what it found. Nor has <see cref="QuarantineRecord"/>, whose reason the superblock holds as text.
+/// makes them from what it found. Nor has <see cref="QuarantineRecord"/>, whose reason the superblock (the journal's metadata) holds as
+/// text.
 /// </summary>
 public static class RecordCodec
 {
@@ -48,7 +49,7 @@ public static class RecordCodec
             5 => new TrimRecord(reader.Slot()),
             6 => new DivergedRecord(reader.Text(), reader.Disk(), reader.Text()),
             7 => new KnownPositionsRecord(reader.Positions()),
-            _ => throw new EncodingException($"No record has the kind {kind}."),
+            _ => throw new EncodingException($"Unknown journal record type {kind}."),
         };
         reader.ExpectEnd();
         return record;

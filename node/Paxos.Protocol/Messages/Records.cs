@@ -4,12 +4,12 @@ using Paxos.Protocol.Snapshots;
 namespace Paxos.Protocol.Messages;
 
 /// <summary>
-/// What a role asks its host to make durable, and gets back when its next incarnation starts. Some records are made by the host alone, from
-/// what it finds on the disk.
+/// A record that a role asks its host (the I/O layer) to persist, and gets back after a restart. Those marked "Only recovered" are never
+/// written: the host creates them at startup from what it finds on the disk.
 /// </summary>
 public abstract record DurableRecord;
 
-/// <summary>The disk's identity and configuration. The newest record counts; the superblock holds it.</summary>
+/// <summary>The disk's identity and configuration. The newest record counts; the superblock (the journal's metadata) holds it.</summary>
 /// <param name="State">The disk's state in cluster formation.</param>
 /// <param name="Disk">The disk's identity, which never changes.</param>
 /// <param name="Configuration">The newest configuration that it has recorded; null while blank.</param>
@@ -24,12 +24,12 @@ public sealed record IdentityRecord(DiskState State, DiskId Disk, Configuration?
     public Configurations? FindConfigurations() => State == DiskState.Active ? new Configurations(Configuration!, Previous) : null;
 }
 
-/// <summary>An acceptor's promise to take part in no lower ballot (rule A1).</summary>
+/// <summary>An acceptor's promise to take part in no lower ballot (rule A1 in protocol.md).</summary>
 /// <param name="Ballot">The promised ballot.</param>
 public sealed record PromiseRecord(Ballot Ballot) : DurableRecord;
 
 /// <summary>An acceptor's vote, which is also a promise of the same ballot.</summary>
-/// <param name="ChosenTo">The highest watermark that the acceptor had received. It is correct, but may be old.</param>
+/// <param name="ChosenTo">The highest watermark (commit index) that the acceptor had received. It is correct, but may be old.</param>
 public sealed record VoteRecord(Ballot Ballot, Slot Slot, Batch Batch, Slot ChosenTo) : DurableRecord;
 
 /// <summary>A batch known to be chosen: an entry of a learner's log, or the repair of an acceptor's damaged vote.</summary>
@@ -66,7 +66,7 @@ public sealed record DivergedRecord(string Learner, DiskId Disk, string Reason) 
 /// <param name="Reason">The error text for users.</param>
 public sealed record QuarantineRecord(string Reason) : DurableRecord;
 
-/// <summary>Only recovered: the newest group of records in the journal at the start.</summary>
+/// <summary>Only recovered: the journal's newest group commit at startup.</summary>
 /// <param name="NewestGroup">Its number; 0 if there is none.</param>
 public sealed record NewestGroupRecord(ulong NewestGroup) : DurableRecord;
 

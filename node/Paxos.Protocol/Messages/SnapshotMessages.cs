@@ -5,10 +5,10 @@ namespace Paxos.Protocol.Messages;
 
 /// <summary>The leader asks a learner for its newest durable snapshot.</summary>
 /// <param name="Ballot">The leader's ballot.</param>
-/// <param name="Sequence">Grows with every request, so that a response can be dated by its request.</param>
+/// <param name="Sequence">Grows with every request, so that the leader can tell how old a response is.</param>
 public sealed record SnapshotStatusRequest(Ballot Ballot, ulong Sequence) : Message;
 
-/// <summary>A learner's newest durable snapshot. Trimming depends on it (rule T1).</summary>
+/// <summary>A learner's newest durable snapshot. Trimming depends on it (rule T1 in protocol.md).</summary>
 /// <param name="Ballot">Copied from the request.</param>
 /// <param name="Sequence">Copied from the request.</param>
 /// <param name="Learner">The learner's disk.</param>

@@ -2,7 +2,7 @@ using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Messages;
 
-/// <summary>A learner asks another one for values that it lacks.</summary>
+/// <summary>A learner requests large values, by key and revision, that are missing from its value files.</summary>
 /// <param name="Nonce">Comes back with the response.</param>
 public sealed record ValuesRequest(ulong Nonce, IReadOnlyList<ValueName> Names) : Message;
 
@@ -11,8 +11,8 @@ public sealed record ValuesRequest(ulong Nonce, IReadOnlyList<ValueName> Names) 
 public sealed record ValuesResponse(ulong Nonce, IReadOnlyList<ReadOnlyMemory<byte>> Values) : Message;
 
 /// <summary>
-/// I/O on value files that a learner hands to its host. The host runs it outside the event loop and passes the result back. Reads may run
-/// in any order; all other work runs in order of arrival.
+/// I/O on value files that a learner hands to its host (the I/O layer). The host runs it outside the event loop and passes the result back.
+/// Reads may run in any order; all other work runs in order of arrival.
 /// </summary>
 public abstract record ValueWork : Message
 {
@@ -20,7 +20,7 @@ public abstract record ValueWork : Message
     public abstract Message? Run(IValueFiles files);
 }
 
-/// <summary>Reads and checks values.</summary>
+/// <summary>Reads values from their locations in the value files, and verifies them.</summary>
 public sealed record ReadValues(ulong Number, IReadOnlyList<ValuePlace> Places) : ValueWork
 {
     /// <inheritdoc/>

@@ -4,14 +4,15 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Protocol.Nodes;
 
 /// <summary>
-/// A role that does not form the cluster but joins it: it asks the initial acceptors for their identities and adopts the cluster that a
-/// majority of them is active in. Initial acceptors may have been removed since, so a majority of those that one of them names is enough.
+/// The base class of the roles that discover the cluster instead of forming it. Such a role requests the identities of the initial
+/// acceptors, and adopts the cluster in which a majority of them is active. They may have been replaced since, so a majority of the
+/// configuration that one of them reports is also enough.
 /// </summary>
 public abstract class AdoptingNode(Role role, NodeContext context, Prng random, bool carriesGossip)
     : BaseNode(role, context, random, carriesGossip)
 {
     private readonly SortedDictionary<string, IdentityResponse> identities = new(StringComparer.Ordinal);
-    private Configurations? referred;
+    private Configurations? newestReported;
     private Instant nextIdentityRequest;
 
     /// <summary>Why this node must not join the cluster that it found; empty if it may, or has found none yet.</summary>
@@ -36,9 +37,9 @@ public abstract class AdoptingNode(Role role, NodeContext context, Prng random, 
         }
     }
 
-    // Gossip of any cluster reaches a node that has none yet, so its acceptors are asked only where the settings pin the cluster.
-    private IEnumerable<string> AskedNames => Context.InitialAcceptors
-        .Union(referred?.Acceptors.Select(acceptor => acceptor.Name) ?? [])
+    // A node without a cluster accepts gossip from any cluster, so acceptors found by gossip are queried only if the cluster id is pinned.
+    private IEnumerable<string> QueriedNames => Context.InitialAcceptors
+        .Union(newestReported?.Acceptors.Select(acceptor => acceptor.Name) ?? [])
         .Union(Context.PinnedClusterId == 0 ? [] : Membership.AliveWith(Role.Acceptor));
 
     /// <inheritdoc/>
@@ -58,7 +59,7 @@ public abstract class AdoptingNode(Role role, NodeContext context, Prng random, 
         if (!IsClusterConfirmed && Now.HasReached(nextIdentityRequest))
         {
             nextIdentityRequest = Now.Plus(Options.IdentityRequestMilliseconds);
-            foreach (var name in AskedNames)
+            foreach (var name in QueriedNames)
             {
                 RequestIdentity(new NodeId(name, Role.Acceptor), Context.IncarnationId);
             }
@@ -98,7 +99,7 @@ public abstract class AdoptingNode(Role role, NodeContext context, Prng random, 
 
     private void OnIdentityResponse(NodeId from, IdentityResponse response)
     {
-        if (IsClusterConfirmed || response.Nonce != Context.IncarnationId || !AskedNames.Contains(from.Name, StringComparer.Ordinal))
+        if (IsClusterConfirmed || response.Nonce != Context.IncarnationId || !QueriedNames.Contains(from.Name, StringComparer.Ordinal))
         {
             return;
         }
@@ -110,7 +111,7 @@ public abstract class AdoptingNode(Role role, NodeContext context, Prng random, 
         }
 
         var found = new Configurations(configuration, response.Previous);
-        referred = found.Epoch > (referred?.Epoch ?? 0) ? found : referred;
+        newestReported = found.Epoch > (newestReported?.Epoch ?? 0) ? found : newestReported;
         if (!IsMajorityActive(Context.InitialAcceptors, configuration.ClusterId) && !HasOwnMajority(found))
         {
             return;
@@ -125,7 +126,8 @@ public abstract class AdoptingNode(Role role, NodeContext context, Prng random, 
         OnClusterFound(found);
     }
 
-    // Not a cluster that was formed of one: the first node of a grown cluster forms such a one if it loses its disk and keeps its settings.
+    // Excludes a newly formed single-acceptor cluster: the first node of a grown cluster forms one by accident if it loses its disk but
+    // keeps its settings.
     private bool HasOwnMajority(Configurations found) => found is not { Epoch: 0, Newest.Acceptors.Count: 1 }
         && new[] { found.Newest, found.Previous }.OfType<Configuration>()
             .Any(set => IsMajorityActive([.. set.Acceptors.Select(acceptor => acceptor.Name)], set.ClusterId));

@@ -41,7 +41,7 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
     /// <summary>Durations and bounds.</summary>
     protected internal ProtocolOptions Options => Context.Options;
 
-    /// <summary>The members as gossip sees them: hints only, no quorum is computed from them (rule G1).</summary>
+    /// <summary>The members as gossip sees them: hints only, no quorum is computed from them (rule G1 in protocol.md).</summary>
     protected internal Membership Membership => Context.Membership;
 
     /// <summary>This role's own randomness.</summary>
@@ -122,7 +122,7 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
         Now = now;
     }
 
-    /// <summary>What the host must do for the inputs since the last call.</summary>
+    /// <summary>What the host (the I/O layer) must do for the inputs since the last call.</summary>
     public Effects TakeEffects()
     {
         OnFlush();

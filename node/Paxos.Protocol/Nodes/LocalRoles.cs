@@ -13,7 +13,7 @@ public sealed class LocalRoles
     private Func<Slot, bool>? learner;
     private Func<bool>? tally;
 
-    /// <summary>Whether the process has a learner that needs the acceptor's votes (rule L6).</summary>
+    /// <summary>Whether the process has a learner that needs the acceptor's votes (rule L6 in protocol.md).</summary>
     internal bool LearnerCountsVotes => tally?.Invoke() ?? false;
 
     internal void AddAcceptor(Func<Confirmation?> confirm) => acceptor = confirm;

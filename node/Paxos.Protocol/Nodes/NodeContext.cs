@@ -4,7 +4,7 @@ using Paxos.Protocol.Log;
 namespace Paxos.Protocol.Nodes;
 
 /// <summary>What the roles of one process share from its start on.</summary>
-/// <param name="IncarnationId">48 random bits of this process start.</param>
+/// <param name="IncarnationId">48 random bits that identify this run (incarnation) of the process.</param>
 /// <param name="FreshDisk">128 random bits of this process start: the identity for a disk that has none yet.</param>
 /// <param name="InitialAcceptors">The names that the cluster is formed of; later only the nodes to ask for its configuration.</param>
 /// <param name="PinnedClusterId">The only cluster that the process may belong to; 0 if these acceptors decide.</param>
@@ -28,8 +28,8 @@ public sealed record NodeContext(
     public Func<CommitDate>? ReadDate { get; init; }
 
     /// <summary>
-    /// The recent round trip to a member's learner, measured by the host because ticks are too coarse for it. It returns null if that is
-    /// unknown or the learner is not ready. Without it, a client node chooses its learner by name alone.
+    /// The recent round trip to a member's learner, measured by the host (the I/O layer) because ticks are too coarse for it. It returns
+    /// null if that is unknown or the learner is not ready. Without it, a client node chooses its learner by name alone.
     /// </summary>
     public Func<Gossip.Member, TimeSpan?>? ReadLearnerRoundTrip { get; init; }
 

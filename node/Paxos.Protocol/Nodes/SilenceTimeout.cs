@@ -1,8 +1,9 @@
 namespace Paxos.Protocol.Nodes;
 
 /// <summary>
-/// An adaptive timeout for a node that sends regularly (rule Q2): the configured time, or twice the longest recent silence from which a
-/// node recovered. So elections back off while processes stall repeatedly, and return to normal within a minute of the last stall.
+/// An adaptive timeout for a node that sends regularly (rule Q2 in protocol.md): the configured time, or twice the longest recent silence
+/// from which a node recovered. So elections back off while processes stall repeatedly, and return to normal within a minute of the last
+/// stall.
 /// </summary>
 internal sealed class SilenceTimeout(BaseNode node, long configuredMilliseconds)
 {
@@ -37,12 +38,12 @@ internal sealed class SilenceTimeout(BaseNode node, long configuredMilliseconds)
 
     private void Roll()
     {
-        var present = node.Now.Milliseconds / PeriodMilliseconds;
-        if (present != period)
+        var current = node.Now.Milliseconds / PeriodMilliseconds;
+        if (current != period)
         {
-            longestBefore = present == period + 1 ? longest : 0;
+            longestBefore = current == period + 1 ? longest : 0;
             longest = 0;
-            period = present;
+            period = current;
         }
     }
 }

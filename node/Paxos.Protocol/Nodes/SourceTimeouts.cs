@@ -3,8 +3,8 @@ using Paxos.Protocol.Timing;
 namespace Paxos.Protocol.Nodes;
 
 /// <summary>
-/// Adaptive timeouts for the nodes that a learner fetches from (rule Q2). Large responses over a slow link or from a slow disk take far
-/// longer than a round trip. Late responses are measured too, so a timeout that is too short corrects itself.
+/// Adaptive timeouts for the nodes that a learner fetches from (rule Q2 in protocol.md). Large responses over a slow link or from a slow
+/// disk take far longer than a round trip. Late responses are measured too, so a timeout that is too short corrects itself.
 /// </summary>
 internal sealed class SourceTimeouts(BaseNode node)
 {

@@ -19,7 +19,10 @@ internal sealed class FlapDamping(BaseNode node)
 
     public bool MayTransfer => Elapsed >= holdMilliseconds;
 
-    /// <summary>The shortest round trip that this proposer may claim: for a while, the one that it had as the leader.</summary>
+    /// <summary>
+    /// A lower bound for the round trip that this proposer reports. For a while after a transfer it is the one measured as leader, so that
+    /// the leadership does not bounce back.
+    /// </summary>
     public long RoundTripMin => Elapsed < HoldsRemembered * holdMilliseconds ? roundTripAsLeader : 0;
 
     private long Elapsed => node.Now.Since(transferredAt);

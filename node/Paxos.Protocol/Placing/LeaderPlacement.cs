@@ -5,9 +5,9 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Placing;
 
 /// <summary>
-/// Finds the proposer that should take over from a leader that is far from the acceptors (rule Q3). The leader times its heartbeats. After
-/// a period without a fast one it asks the other proposers for their round trips, and compares its best of the next period with their
-/// worst. So a leader on a local network sends nothing, and neither a pause nor a lucky response moves the leadership.
+/// Finds the proposer that should take over from a leader that is far from the acceptors (rule Q3 in protocol.md). The leader times its
+/// heartbeats. After a period without a fast one it asks the other proposers for their round trips, and compares its best of the next
+/// period with their worst. So a leader on a local network sends nothing, and neither a pause nor a lucky response moves the leadership.
 /// </summary>
 /// <param name="isPinned">Whether a user has chosen this leader. Then it stays, unless it gets much farther away than it has been.</param>
 internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool isPinned)
@@ -27,14 +27,14 @@ internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool i
     private Instant nextRequest;
     private bool isFar;
 
-    /// <summary>Whether a member can read the messages of placement. An older one would close the link.</summary>
+    /// <summary>Whether a member's version supports the leader placement messages. An older one would close the connection.</summary>
     public static bool IsKnownTo(BaseNode node, string name) =>
         node.Membership.Find(name)?.IsOlderThan(FeatureVersions.LeaderPlacement) == false;
 
     public void OnHeartbeatSent(ulong counter) => heartbeat ??= (counter, node.Now);
 
-    /// <summary>Called at a flush, because only then is the clock exact.</summary>
-    /// <param name="confirmed">The highest counter that a quorum has responded.</param>
+    /// <summary>Times the last heartbeat. Called at the end of an event loop iteration, because only then is the clock exact.</summary>
+    /// <param name="confirmed">The highest heartbeat counter that a quorum has acknowledged.</param>
     public void OnConfirmed(ulong confirmed)
     {
         if (heartbeat is not { } sent || confirmed < sent.Counter)

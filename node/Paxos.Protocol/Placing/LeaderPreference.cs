@@ -4,8 +4,8 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Placing;
 
 /// <summary>
-/// Finds the preferred leader that should take over from one that is not preferred (rule Q4): the first in the list that has reached a
-/// quorum of acceptors for a minute, without a restart. So one that keeps failing causes no further elections.
+/// Finds the preferred leader that should take over from one that is not preferred (rule Q4 in protocol.md): the first in the list that has
+/// reached a quorum of acceptors for a minute, without a restart. So one that keeps failing causes no further elections.
 /// </summary>
 /// <param name="isPinned">Whether a user has chosen this leader, which overrides the list.</param>
 internal sealed class LeaderPreference(BaseNode node, FlapDamping damping, bool isPinned)

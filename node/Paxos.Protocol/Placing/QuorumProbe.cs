@@ -14,7 +14,7 @@ internal sealed class QuorumProbe(BaseNode node, NodeId leader, FlapDamping damp
     private AcceptorSet responded;
     private Instant? sentAt;
 
-    /// <summary>Even, so that no response counts in a pre-election, whose nonces are odd.</summary>
+    /// <summary>Even, so that no response counts in a pre-election (pre-vote), whose nonces are odd.</summary>
     public ulong Nonce { get; } = node.Random.NextBits() << 1;
 
     public void OnResponse(PreElectionResponse response)
@@ -25,7 +25,9 @@ internal sealed class QuorumProbe(BaseNode node, NodeId leader, FlapDamping damp
         }
     }
 
-    /// <summary>Sends the requests, or the result. Called at a flush, because only then is the clock exact.</summary>
+    /// <summary>
+    /// Sends the requests, or the result. Called at the end of an event loop iteration, because only then is the clock exact.
+    /// </summary>
     /// <returns>Whether the measurement is over.</returns>
     public bool Flush()
     {

@@ -11,8 +11,8 @@ internal sealed class ClusterClock(long milliseconds)
     public long Milliseconds { get; private set; } = milliseconds;
 
     /// <summary>
-    /// Raises the clock to a time that a learner has applied (rule C1). Phase 1 omits batches that are known to be chosen, so the clock may
-    /// have started far too low, and cluster time would stall until it caught up.
+    /// Raises the clock to a time that a learner has applied (rule C1 in protocol.md). Phase 1 omits batches that are known to be chosen,
+    /// so the clock may have started far too low, and cluster time would stall until it caught up.
     /// </summary>
     public void RaiseTo(long reported) => Milliseconds = Math.Max(Milliseconds, reported);
 

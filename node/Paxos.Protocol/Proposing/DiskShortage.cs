@@ -6,7 +6,7 @@ namespace Paxos.Protocol.Proposing;
 
 /// <summary>
 /// Detects that writes are about to stop because acceptors' disks are full. It relies on gossip and may be wrong, so it only decides when
-/// <see cref="ProtocolOptions.TrimsWithFewerCopiesWhenFull"/> takes effect, never which copies count (rule T1).
+/// <see cref="ProtocolOptions.TrimsWithFewerCopiesWhenFull"/> takes effect, never which copies count (rule T1 in protocol.md).
 /// </summary>
 public static class DiskShortage
 {

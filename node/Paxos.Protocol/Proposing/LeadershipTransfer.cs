@@ -6,8 +6,8 @@ using Paxos.Protocol.Placing;
 namespace Paxos.Protocol.Proposing;
 
 /// <summary>
-/// Offers the leadership to another proposer. The acceptors grant that one a pre-election meanwhile; if no higher ballot shows up in time,
-/// the leader remains the leader.
+/// Offers the leadership to another proposer. The acceptors grant that one a pre-election (pre-vote) meanwhile; if no higher ballot shows
+/// up in time, the leader remains the leader.
 /// </summary>
 internal sealed class LeadershipTransfer(BaseNode node, Ballot ballot)
 {

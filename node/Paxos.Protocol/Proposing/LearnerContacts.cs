@@ -27,8 +27,9 @@ internal sealed class LearnerContacts(BaseNode node)
     }
 
     /// <summary>
-    /// Whether a report is overdue: chosen slots wait to be applied, or gossip believes a learner to be alive. A learner that is alive and
-    /// cannot reach this leader does not name it to client nodes, so no command would ever arrive, and no slot would wait.
+    /// Whether all learners have been silent for too long. The timer runs while chosen slots are unapplied, or gossip shows a live learner.
+    /// The second case matters because client nodes find the leader through learners: if none reaches it, no command arrives and no slot
+    /// waits.
     /// </summary>
     public bool HaveTimedOut(Slot chosenTo)
     {

@@ -4,7 +4,9 @@ using Paxos.Protocol.Nodes;
 
 namespace Paxos.Protocol.Proposing;
 
-/// <summary>Polls learners for their snapshots, and instructs acceptors to delete the votes that those cover (rules T1 and T2).</summary>
+/// <summary>
+/// Polls learners for their snapshots, and instructs acceptors to delete the votes that those cover (rules T1 and T2 in protocol.md).
+/// </summary>
 internal sealed class LogTrimming(BaseNode node, Ballot ballot, Configuration own, LearnerContacts learners)
 {
     private readonly Slot[] trimmedTo = new Slot[own.Acceptors.Count];
@@ -21,7 +23,7 @@ internal sealed class LogTrimming(BaseNode node, Ballot ballot, Configuration ow
     /// <summary>Whether a phase-2 quorum has trimmed its votes up to a slot, so that every phase-1 quorum says so (rule E5).</summary>
     public bool HasQuorumTrimmed(Slot slot) => slot == Slot.None || trimmedTo.Count(trimmed => trimmed >= slot) >= own.Phase2Quorum;
 
-    /// <summary>Repeats both requests.</summary>
+    /// <summary>Periodically sends the snapshot status request to learners and the trim request to acceptors.</summary>
     /// <param name="awaited">
     /// A slot whose trimming completes a change of the acceptors, or none. Until then the requests are more frequent, and ask acceptors
     /// for what they trimmed under earlier leaders.
@@ -86,7 +88,7 @@ internal sealed class LogTrimming(BaseNode node, Ballot ballot, Configuration ow
         }
     }
 
-    // The learner of a process that leaves is deleted with its acceptor, so it must not be the one copy that is left.
+    // Where each process has all roles, a removed acceptor's learner is deleted with it, so its snapshot must not count as a copy.
     private bool IsCounted(NodeId learner) =>
         !node.Options.LimitsTrimCopiesToAcceptors || own.Acceptors.Any(acceptor => acceptor.Name == learner.Name);
 

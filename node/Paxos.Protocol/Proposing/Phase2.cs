@@ -8,9 +8,11 @@ namespace Paxos.Protocol.Proposing;
 
 /// <summary>
 /// Phase 2 of one leadership: sends batches to acceptors and learners, each slot under this ballot only, counts votes, and moves the
-/// watermark.
+/// watermark (commit index).
 /// </summary>
-/// <param name="electionMilliseconds">How long the election took, which had a round trip and a sync as every commit has.</param>
+/// <param name="electionMilliseconds">
+/// How long the election took. It is the first estimate of commit latency, since both need a round trip and a sync.
+/// </param>
 internal sealed class Phase2(
     BaseNode node,
     Ballot ballot,
@@ -24,7 +26,9 @@ internal sealed class Phase2(
     /// <summary>Bytes that travel and reach a disk within one resend interval, even on a busy machine.</summary>
     private const int BytesPerResendInterval = 1 << 20;
 
-    /// <summary>A new leader may propose any number of bytes again, and must not wait long if they are lost.</summary>
+    /// <summary>
+    /// Caps the extra resend delay for large batches: a new leader may re-propose any amount, and must resend it soon if it is lost.
+    /// </summary>
     private const int TransferIntervalsMax = 8;
 
     private readonly SlotMap<InFlightSlot> inFlight = new();
@@ -106,8 +110,8 @@ internal sealed class Phase2(
     }
 
     /// <summary>
-    /// Moves the watermark over the next slot if that is chosen (rule L1): a phase-2 quorum voted for its batch at this one ballot, or it
-    /// was chosen before phase 1 and an acceptor has trimmed it since.
+    /// Moves the watermark over the next slot if that is chosen (rule L1 in protocol.md): a phase-2 quorum voted for its batch at this one
+    /// ballot, or it was chosen before phase 1 and an acceptor has trimmed it since.
     /// </summary>
     /// <returns>The batch of that slot; null if the slot is not chosen yet.</returns>
     public Batch? AdvanceChosenTo()

@@ -31,7 +31,7 @@ internal sealed class Pipeline(BaseNode node, Phase2 phase2)
     private long Depth =>
         Math.Clamp(CommitMilliseconds / Math.Max(BatchIntervalMilliseconds, (long)queueingMilliseconds), 1, node.Options.PipelineDepthMax);
 
-    // C2: the next leader's fence must cover every slot in flight.
+    // At most FenceSlots may be in flight, because the next leader overwrites only that many with no-ops (rule C2 in protocol.md).
     private bool HasFreeSlot => phase2.InFlightCount < node.Options.InFlightSlotsMax
         || (phase2.InFlightCount < Math.Min(Depth * node.Options.InFlightSlotsMax, node.Options.FenceSlots)
             && phase2.InFlightBytes < (node.Options.InFlightSlotsMax - 1L) * node.Options.BatchBytesMax);
@@ -50,7 +50,7 @@ internal sealed class Pipeline(BaseNode node, Phase2 phase2)
         timed ??= (slot, node.Now);
     }
 
-    /// <summary>Called at a flush, because only then is the clock exact.</summary>
+    /// <summary>Samples the commit latency. Called at the end of an event loop iteration, because only then is the clock exact.</summary>
     public void MeasureCommit()
     {
         if (timed is { } commit && commit.Slot <= phase2.ChosenTo)

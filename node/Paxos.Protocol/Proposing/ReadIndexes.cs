@@ -5,11 +5,11 @@ namespace Paxos.Protocol.Proposing;
 
 /// <summary>
 /// Reads that wait for the leader to be confirmed (Ongaro's thesis, section 6.4, with an acceptor quorum in place of followers). A read
-/// captures its index when it arrives. It is released when a phase-2 quorum of acceptors has acknowledged a frame that was sent after
-/// the capture, because then no higher ballot had finished phase 1 before it (rule R1).
+/// captures its index when it arrives. It is released when a phase-2 quorum of acceptors has acknowledged a frame that was sent after the
+/// capture, because then no higher ballot had finished phase 1 before it (rule R1 in protocol.md).
 /// </summary>
 /// <param name="quorum">How many must confirm.</param>
-/// <param name="countMax">Reads that wait at most. One more is dropped, and its learner repeats the request.</param>
+/// <param name="countMax">The maximum number of waiting reads. Further ones are dropped, and their learners retry.</param>
 /// <param name="recoveredTo">The last slot that phase 1 found.</param>
 internal sealed class ReadIndexes(int acceptors, int quorum, int countMax, Slot recoveredTo)
 {
@@ -30,7 +30,7 @@ internal sealed class ReadIndexes(int acceptors, int quorum, int countMax, Slot 
     /// <summary>The reads that are not released yet.</summary>
     public IEnumerable<(NodeId Learner, ulong Nonce)> Unreleased => early.Concat(waiting.Select(read => (read.Learner, read.Nonce)));
 
-    /// <summary>The highest counter that a quorum has responded.</summary>
+    /// <summary>The highest counter that a quorum has acknowledged.</summary>
     public ulong Confirmed { get; private set; }
 
     /// <summary>The first quorum that acknowledged that counter; empty before any has.</summary>

@@ -4,9 +4,9 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Protocol.Proposing;
 
 /// <summary>
-/// Computes how far acceptors may trim their votes: as far as enough learners have durable snapshots (rule T1). A learner counts only
-/// through its own recent response to this leader, because a silent one may have lost its disk. Each disk counts once, whatever names it
-/// uses.
+/// Computes how far acceptors may trim their votes: as far as enough learners have durable snapshots (rule T1 in protocol.md). A learner
+/// counts only through its own recent response to this leader, because a silent one may have lost its disk. Each disk counts once, whatever
+/// names it uses.
 /// </summary>
 internal sealed class TrimTracker(ProtocolOptions options)
 {
@@ -72,7 +72,7 @@ internal sealed class TrimTracker(ProtocolOptions options)
     public void Forget(string name) => copies.RemoveAll(copy => copy.Learner.Name == name);
 
     /// <summary>Counts the copies that there are now.</summary>
-    /// <param name="chosenTo">The leader's watermark: nothing above it is ever trimmed.</param>
+    /// <param name="chosenTo">The leader's watermark (commit index): nothing above it is ever trimmed.</param>
     /// <param name="known">The learners that gossip knows, dead ones too; only to name who is missing.</param>
     /// <param name="mayUseFewerCopies">Whether the learners that keep up suffice, even if they are fewer than required.</param>
     /// <returns>Whether <see cref="WaitsFor"/> changed.</returns>

@@ -7,7 +7,7 @@ namespace Paxos.Protocol.Proposing;
 
 /// <summary>
 /// Forwards the durable votes of the acceptor in the leader's process to the learners that share a process with another acceptor. Among
-/// three acceptors those two votes are a quorum, so such a learner applies a write one round trip sooner (rule L6).
+/// three acceptors those two votes are a quorum, so such a learner applies a write one round trip sooner (rule L6 in protocol.md).
 /// </summary>
 internal sealed class VoteForwarding(BaseNode node, Ballot ballot, Configuration own, Phase2 phase2, AcceptorContacts acceptors)
 {
@@ -19,7 +19,9 @@ internal sealed class VoteForwarding(BaseNode node, Ballot ballot, Configuration
     public Slot ReadIndex => Slot.Max(phase2.ChosenTo, forwardedTo);
 
     /// <summary>Decides who gets votes from now on.</summary>
-    /// <param name="isLatencyBound">Otherwise the additional messages cost more than the round trip that they save.</param>
+    /// <param name="isLatencyBound">
+    /// Whether network and disk latency dominate commits. If not, the extra messages cost more than they save.
+    /// </param>
     public void Tick(bool isLatencyBound)
     {
         var isUseful = local is not null && node.Options.ForwardsVotes && isLatencyBound;
@@ -44,7 +46,8 @@ internal sealed class VoteForwarding(BaseNode node, Ballot ballot, Configuration
         }
     }
 
-    // Reads wait until a forwarded slot is chosen, and they should outlast full disks. So all acceptors must be able to vote.
+    // Reads wait until every forwarded slot is chosen, and must keep working when disks fill up. So forward only while all acceptors can
+    // vote.
     private NodeId[] FindLearners()
     {
         var members = own.Acceptors.Select(acceptor => node.Membership.Find(acceptor.Name)).OfType<Member>().ToList();

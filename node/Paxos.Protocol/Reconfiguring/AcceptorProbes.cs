@@ -7,7 +7,7 @@ namespace Paxos.Protocol.Reconfiguring;
 
 /// <summary>
 /// Polls acceptors for the identity of their disks, on behalf of the leader. Members that acknowledge heartbeats are not polled, so a
-/// healthy cluster has no extra traffic. Gossip only selects whom to poll (rule G1).
+/// healthy cluster has no extra traffic. Gossip only selects whom to poll (rule G1 in protocol.md).
 /// </summary>
 internal sealed class AcceptorProbes(BaseNode node, Ballot ballot, Configuration own)
 {

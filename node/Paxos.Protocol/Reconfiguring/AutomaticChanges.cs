@@ -8,7 +8,10 @@ namespace Paxos.Protocol.Reconfiguring;
 /// <param name="Obstacle">For users: what it still waits for; empty when it is due.</param>
 internal sealed record AutomaticChange(IReadOnlyList<string> Names, IReadOnlyList<string> Replaced, string Reason, string Obstacle);
 
-/// <summary>Finds the blank disks that join by themselves: under a member's name, or at the address of an expected member.</summary>
+/// <summary>
+/// Finds acceptors with blank disks that the leader admits automatically: one that has a member's name replaces that member, and one at the
+/// address of an expected member (announced through etcd's member API) is added.
+/// </summary>
 internal sealed class AutomaticChanges(BaseNode node, Configuration own, AcceptorProbes probes, ChangeGuards guards)
 {
     public AutomaticChange? Find(ExpectMembers expected) => (FindReplacement() ?? FindAddition(expected)) switch

@@ -5,10 +5,12 @@ using Paxos.Protocol.Nodes;
 
 namespace Paxos.Protocol.Reconfiguring;
 
-/// <summary>Refuses changes after which the cluster might not serve. No safety rule depends on these guards.</summary>
+/// <summary>
+/// Rejects changes of the set of acceptors that could make the cluster unavailable. Safety does not depend on these checks.
+/// </summary>
 internal sealed class ChangeGuards(BaseNode node, Configuration own, AcceptorProbes probes)
 {
-    /// <summary>The running nodes that could neither read a change in the log nor follow it.</summary>
+    /// <summary>The running nodes whose version does not support reconfiguration.</summary>
     public IReadOnlyList<Member> OlderNodes =>
     [
         .. node.Membership.Members.Where(member => member.State is MemberState.Alive or MemberState.Suspect
@@ -36,10 +38,10 @@ internal sealed class ChangeGuards(BaseNode node, Configuration own, AcceptorPro
 
     public ChangeRefusal? Check(IReadOnlyList<string> names, IReadOnlyList<string> replaced)
     {
-        if (replaced.FirstOrDefault(name => own.Find(name) is null || !names.Contains(name)) is { } stranger)
+        if (replaced.FirstOrDefault(name => own.Find(name) is null || !names.Contains(name)) is { } nonMember)
         {
-            return new(ChangeRule.ValidNames, $"{stranger} cannot be replaced, because it is not a remaining member. The acceptors are "
-                + $"{Join(own.Acceptors)}: name one of them, or add {stranger}.");
+            return new(ChangeRule.ValidNames, $"{nonMember} cannot be replaced, because it is not a remaining member. The acceptors are "
+                + $"{Join(own.Acceptors)}: name one of them, or add {nonMember}.");
         }
 
         var staying = own.Acceptors.Where(member => names.Contains(member.Name) && !replaced.Contains(member.Name)).ToArray();

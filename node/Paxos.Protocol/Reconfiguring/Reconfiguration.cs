@@ -80,7 +80,7 @@ internal sealed class Reconfiguration
         }
     }
 
-    /// <summary>To be called when everything that phase 1 found is proposed, and nothing else (rule E4).</summary>
+    /// <summary>To be called when everything that phase 1 found is proposed, and nothing else (rule E4 in protocol.md).</summary>
     public void StartEpoch()
     {
         if (Phase == ChangePhase.Switched)
@@ -130,8 +130,9 @@ internal sealed class Reconfiguration
     }
 
     /// <summary>
-    /// Whether to run phase 1 in the next epoch now. Writes pause for it, so a quorum of both sets must be able to respond at once. A
-    /// joining acceptor that is slower than the quorums gets one election timeout, because it would miss the first votes.
+    /// Whether to run phase 1 in the next epoch (version of the acceptor set) now. Writes pause for it, so a quorum of both sets must be
+    /// able to respond at once. A joining acceptor that is slower than the quorums gets one election timeout, because it would miss the
+    /// first votes.
     /// </summary>
     public bool IsSwitchDue()
     {

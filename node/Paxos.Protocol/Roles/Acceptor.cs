@@ -7,7 +7,7 @@ namespace Paxos.Protocol.Roles;
 
 /// <summary>
 /// The acceptor role: promises ballots and votes for batches (Lamport, "Paxos Made Simple", section 2.2). One promise covers all slots. A
-/// response is sent only once it is durable (rule D1), so this is the only role whose disk delays a write.
+/// response is sent only once it is durable (rule D1 in protocol.md), so this is the only role whose disk delays a write.
 /// </summary>
 public sealed class Acceptor : BaseNode
 {
@@ -37,7 +37,7 @@ public sealed class Acceptor : BaseNode
     /// <summary>The highest ballot promised, durable or about to be.</summary>
     public Ballot Promised { get; private set; }
 
-    /// <summary>The highest watermark received from any leader: slots up to it are chosen.</summary>
+    /// <summary>The highest watermark (commit index) received from any leader: slots up to it are chosen.</summary>
     public Slot ChosenTo => votes.ChosenTo;
 
     /// <summary>Votes up to this slot are forgotten.</summary>

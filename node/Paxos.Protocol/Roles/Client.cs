@@ -6,8 +6,9 @@ using Paxos.Protocol.Routing;
 namespace Paxos.Protocol.Roles;
 
 /// <summary>
-/// Serves the applications of a client node: takes their requests from the host, sends writes to the leader and everything else to a
-/// learner, repeats them until their deadline, and matches responses to requests. The parts in <see cref="Routing"/> do the work.
+/// Serves the applications of a client node: takes their requests from the host (the process that runs this role), sends writes to the
+/// leader and everything else to a learner, repeats them until their deadline, and matches responses to requests. The parts in
+/// <see cref="Routing"/> do the work.
 /// </summary>
 public sealed class Client : AdoptingNode
 {
@@ -65,7 +66,7 @@ public sealed class Client : AdoptingNode
     /// <summary>The name of the learner that serves it; empty when there is none.</summary>
     public string LearnerName => routes.Learner;
 
-    /// <summary>The members that were announced by their addresses, as far as its learners have applied them.</summary>
+    /// <summary>The members that the cluster was told to expect, by address, in the newest version that a learner has reported.</summary>
     public ExpectMembers Expected { get; private set; } = ReconfigurationState.Initial.Expected;
 
     /// <summary>How many sessions it has open.</summary>

@@ -8,8 +8,10 @@ using Paxos.Protocol.Reconfiguring;
 namespace Paxos.Protocol.Roles;
 
 /// <summary>
-/// Leads at one ballot: runs phase 2 for what phase 1 found and then for new batches, serves read indexes, and steps down when it cannot do
-/// its work. When to step down is a matter of liveness only; no safety rule depends on it.
+/// The proposer's state while it leads at one ballot: runs phase 2 for the batches that phase 1 recovered and then for new ones, serves
+/// read indexes, and steps down when it cannot make progress (which affects only liveness, never safety). An epoch is one configuration of
+/// acceptors. Cluster time is the replicated clock by which leases expire. The fence is a run of no-op slots that a new leader gets chosen
+/// before its own commands.
 /// </summary>
 internal sealed class Leading : ProposerState
 {
@@ -149,7 +151,7 @@ internal sealed class Leading : ProposerState
 
     public override void OnFlush()
     {
-        // C4: while nothing can be chosen no lease can be renewed, so that time must not count against it.
+        // Rule C4 in protocol.md: cluster time pauses while nothing can be chosen, because no lease can be renewed then.
         clock.Advance(Proposer.Now, isRunning: Phase2.ChosenTo > Slot.None && acceptors.HasQuorumSpace && !Phase2.IsOverdue);
         pipeline.MeasureCommit();
         if (Queue.Count > 0 && acceptors.HasQuorumSpace)
@@ -170,8 +172,9 @@ internal sealed class Leading : ProposerState
         }
     }
 
-    // C2: a former leader may have left batches with later timestamps at acceptors outside the phase-1 quorum. If a later leader recovered
-    // them after this one's commands, cluster time would jump. So no-ops are chosen in their slots first (the fence).
+    // Rule C2 (no lease expires early): a former leader may have left batches with later timestamps at acceptors outside the phase-1
+    // quorum. If a later leader recovered them after this one's commands, cluster time would jump. So no-ops are chosen in their slots
+    // first (the fence).
     private void ProposeQueued()
     {
         if (Phase2.NextSlot <= fencedTo)
@@ -255,7 +258,8 @@ internal sealed class Leading : ProposerState
         }
     }
 
-    // R2: the acceptors in the learner's process and in this one have both confirmed after the reads started, and may be a quorum.
+    // Rule R2: a read needs no confirmation round if the acceptors in the learner's process and in this one have both confirmed after the
+    // reads started, and form a quorum.
     private bool IsConfirmedWithoutRound(ReadIndexRequest request)
     {
         var confirmed = AddConfirmed(AddConfirmed(default, request.Confirmation), Proposer.Context.LocalRoles.Confirm());

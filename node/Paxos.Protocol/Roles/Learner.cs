@@ -84,7 +84,7 @@ public sealed class Learner : AdoptingNode
     /// <summary>How many watches wait for changes.</summary>
     public int WatchCount => clients.Watches.Count;
 
-    /// <summary>How many frozen views it holds for large responses.</summary>
+    /// <summary>How many views (immutable copies of the store) it holds for large responses.</summary>
     public int ViewCount => clients.Responder.ViewCount;
 
     /// <summary>The highest ballot received from a leader.</summary>
@@ -99,7 +99,10 @@ public sealed class Learner : AdoptingNode
     /// <summary>The slot of that snapshot; none if this learner lacks some of its values.</summary>
     public Slot WholeSnapshotAt => snapshots.Intact?.Slot ?? Slot.None;
 
-    /// <summary>Whether it would propose key-value separation if <see cref="MayProposeValueSeparation"/> were set.</summary>
+    /// <summary>
+    /// Whether it would propose key-value separation (storing large values in value files) if <see cref="MayProposeValueSeparation"/> were
+    /// set.
+    /// </summary>
     public bool WantsValuesApart => separation.IsWanted;
 
     /// <summary>Whether it may propose key-value separation. The host sets this when all nodes support it.</summary>
@@ -108,7 +111,7 @@ public sealed class Learner : AdoptingNode
     /// <summary>Whether it reclaims space as if its disk were nearly full, regardless of the measured free space.</summary>
     public bool ForcesLowDiskMode { get => values.ForcesLowDiskMode; set => values.ForcesLowDiskMode = value; }
 
-    /// <summary>For an archive, to be read on the thread that drives this role.</summary>
+    /// <summary>The feed of applied batches for the backup archive. Read it only on the thread that drives this role.</summary>
     public ArchiveFeed ArchiveFeed => state.ArchiveFeed;
 
     /// <summary>Its value files and its cache.</summary>
@@ -205,7 +208,7 @@ public sealed class Learner : AdoptingNode
     /// <summary>For an archive: makes a snapshot soon, unless the newest one holds <paramref name="least"/>.</summary>
     public void RequestSnapshot(Slot least) => snapshots.Request(Slot.Min(least, AppliedTo));
 
-    /// <summary>For an archive: sends a note to the leader, if one is known. It may be lost.</summary>
+    /// <summary>Submits a record about the backup archive to the leader, if one is known. Delivery is not guaranteed.</summary>
     public void Propose(ArchiveNote note)
     {
         if (leader.Node is { } known)

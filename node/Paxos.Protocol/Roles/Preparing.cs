@@ -7,7 +7,8 @@ namespace Paxos.Protocol.Roles;
 
 /// <summary>
 /// Phase 1, once for all slots: collects promises at its ballot until a phase-1 quorum covers every slot that may have a vote. It repeats
-/// its request to each acceptor that has not responded. A leader that switches to the next epoch comes through here as well.
+/// its request to each acceptor that has not responded. A leader that switches to the next epoch (configuration of acceptors) also enters
+/// this state, and keeps its queued commands and reads in <c>kept</c>.
 /// </summary>
 internal sealed class Preparing : ProposerState
 {
@@ -17,7 +18,7 @@ internal sealed class Preparing : ProposerState
     private readonly Slot from;
     private readonly SortedDictionary<DiskId, PromiseCollector> collectors = [];
 
-    // When each acceptor last said that it has taken the ballot. Its promise follows when its disk has it.
+    // When each acceptor last reported that it has adopted the ballot. It sends its promise once that is synced to disk.
     private readonly SortedDictionary<DiskId, Instant> syncing = [];
     private EpochSwitch? kept;
     private Instant nextPrepare;

@@ -20,9 +20,9 @@ public enum ProposerActivity
 }
 
 /// <summary>
-/// Proposes batches under its own ballots (Lamport, "Paxos Made Simple", section 3: one distinguished proposer runs phase 1 once
-/// for all slots, and phase 2 for each). It keeps nothing on disk: a ballot holds random bits of the process start, so no ballot is
-/// ever used twice.
+/// Proposes batches under its own ballots (Lamport, "Paxos Made Simple", section 3: one distinguished proposer runs phase 1 once for all
+/// slots, and phase 2 for each). It keeps nothing on disk: a ballot holds random bits chosen at process start, so no ballot is ever used
+/// twice.
 /// </summary>
 public sealed class Proposer : AdoptingNode
 {
@@ -65,7 +65,7 @@ public sealed class Proposer : AdoptingNode
         _ => ProposerActivity.Standby,
     };
 
-    /// <summary>This proposer in this incarnation, as in <see cref="Ballot.Owner"/>.</summary>
+    /// <summary>The id of this proposer and this run of its process, which its ballots carry as <see cref="Ballot.Owner"/>.</summary>
     public ulong Owner { get; }
 
     /// <summary>The highest ballot that it used or received.</summary>
@@ -106,7 +106,7 @@ public sealed class Proposer : AdoptingNode
 
     internal FlapDamping Damping { get; }
 
-    /// <summary>Whether a user asked for its last campaign. That outlasts a switch of the epoch.</summary>
+    /// <summary>Whether a user requested its last campaign. The flag survives an epoch switch (a change of the acceptors).</summary>
     internal bool IsPinned { get; set; }
 
     internal Slot ReportedChosenTo { get; set; }
@@ -127,7 +127,8 @@ public sealed class Proposer : AdoptingNode
     }
 
     /// <summary>
-    /// Whose promises count (rule E3). Whether the epoch has started comes from the same report that sets the first slot of phase 1.
+    /// The acceptors whose promises phase 1 needs: those of the epoch and, until it has started, of the previous one (rule E3 in
+    /// protocol.md). Whether the epoch has started comes from the same report that sets the first slot of phase 1.
     /// </summary>
     internal Electorate? FindElectorate(uint epoch)
     {

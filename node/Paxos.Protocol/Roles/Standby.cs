@@ -7,12 +7,13 @@ using Paxos.Protocol.Proposing;
 namespace Paxos.Protocol.Roles;
 
 /// <summary>
-/// Watches the leader. When that is silent for a random time, it asks the acceptors whether they would promise a ballot (pre-election), and
-/// starts phase 1 only if a phase-1 quorum would. So a node that was cut off and comes back does not depose a working leader.
+/// The proposer's state while it follows a leader. When the leader is silent for a random time, it asks the acceptors whether they would
+/// promise a ballot (pre-election), and starts phase 1 only if a phase-1 quorum would. So a node that was cut off and comes back does not
+/// depose a working leader.
 /// </summary>
 internal sealed class Standby(Proposer proposer, Instant campaignFrom) : ProposerState(proposer)
 {
-    // Gossip may delay a campaign by so many election timeouts but never prevent it.
+    // While gossip reports the leader as alive, a campaign is delayed, but by at most this many election timeouts.
     private const int TimeoutsDespiteGossip = 2;
 
     private readonly SortedSet<DiskId> grants = [];
@@ -43,7 +44,7 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
                 OnPreElectionResponse(response);
                 break;
             case ProgressReport when nonce != 0:
-                // It may say that the epoch has started, after which fewer grants are enough.
+                // The report may show that the new epoch (configuration of acceptors) has started, after which fewer grants are needed.
                 CountGrants();
                 break;
             case NominateSuccessor nomination when nomination.Successor == Proposer.Owner && !Proposer.IsStopping:
@@ -101,7 +102,7 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
         var random = (long)Proposer.Random.Next(minimum, maximum);
         if (!Proposer.HasKnownLeader)
         {
-            // It doubles with each attempt, so that a slow network gets its time.
+            // The delay doubles with each attempt, so that an election can finish on a slow network.
             random = random * Math.Min(minimum, (long)Proposer.Options.FirstElectionMilliseconds << Math.Min(missedTimeouts, 8)) / minimum;
         }
 
@@ -153,7 +154,7 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
 
     private void StartPreElection(string reason)
     {
-        // Until a leader is heard again the nonce stays, so that late grants count (rule Q1).
+        // Until a leader is heard again the nonce stays, so that late grants count (rule Q1 in protocol.md).
         nonce = nonce != 0 ? nonce : Proposer.Random.NextBits() | 1;
         nominationNonce = 0;
         grants.Clear();

@@ -29,7 +29,9 @@ internal sealed class ClientRoutes(BaseNode node)
         new NodeId(learner, Role.Learner),
         new Query(request.RequestId ^ RequestIdMask, kind, request.Operation) { WaitMilliseconds = waitMilliseconds });
 
-    /// <summary>The id of the request that a learner responds to; no request has it if an earlier incarnation sent that.</summary>
+    /// <summary>
+    /// Recovers the request id from a learner's response. A response to an earlier run of this process matches no request.
+    /// </summary>
     public ulong RequestIdOf(QueryResponse response) => response.RequestId ^ RequestIdMask;
 
     public void Complete(ClientRequest request, ReadOnlyMemory<byte> result) =>

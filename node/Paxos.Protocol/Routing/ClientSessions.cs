@@ -21,7 +21,7 @@ internal sealed class ClientSession(SessionId id, Instant now, bool isUrgent)
     /// <summary>When a command was last sent that keeps the session from expiring.</summary>
     public Instant SentAt { get; set; } = now;
 
-    /// <summary>No response below this number is waited for.</summary>
+    /// <summary>The lowest sequence number that still waits for a response.</summary>
     public ulong AckedBelow => Pending.Count > 0 ? Pending.Lowest : next;
 
     public bool HasCapacity => next < AckedBelow + SessionTable.WindowMax;
@@ -41,11 +41,11 @@ internal sealed class ClientSession(SessionId id, Instant now, bool isUrgent)
 /// </summary>
 internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
 {
-    // One in use, and one that waits for a late response.
+    // One urgent session in use, and one that waits for a late response.
     private const int UrgentSessionsMax = 2;
     private const int DoublingsMax = 3;
 
-    // Lists, because they are short and every tick walks them, for which a tree allocates a stack.
+    // Sorted lists instead of trees: they are short, every tick enumerates them, and enumerating a tree allocates.
     private readonly SortedList<SessionId, ClientSession> sessions = [];
     private readonly SortedList<ulong, Opening> opening = [];
     private ulong openedCount;
@@ -128,7 +128,8 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
         }
     }
 
-    // The nonce stays, so that the response to any copy counts (rule Q1). The sessions that the other copies open expire unused.
+    // The nonce stays, so that the response to any copy counts (rule Q1 in protocol.md). The sessions that the other copies open expire
+    // unused.
     private void RepeatOpening()
     {
         for (var index = 0; index < opening.Count; index++)

@@ -10,7 +10,7 @@ namespace Paxos.Protocol.Routing;
 /// </summary>
 internal sealed class EveryLearnerQueries(BaseNode node, ClientRoutes routes)
 {
-    // Only an operator's command makes such requests.
+    // The limit is low, because only administrative commands make such requests.
     private const int CountMax = 16;
 
     private readonly SortedDictionary<ulong, (PendingRequest Query, SortedSet<string> Unanswered)> queries = [];

@@ -10,7 +10,7 @@ internal sealed class PendingRequest(ClientRequest request, Instant deadline)
 
     public Instant Deadline { get; } = deadline;
 
-    /// <summary>The place of a write or a read in the order of its <see cref="ResendTimer"/>.</summary>
+    /// <summary>The sequence number that its <see cref="ResendTimer"/> assigned to a write or a read.</summary>
     public ulong Number { get; init; }
 
     /// <summary>When it is to be sent again.</summary>
@@ -30,7 +30,7 @@ internal sealed class PendingRequest(ClientRequest request, Instant deadline)
     public bool WasNeverProposed => Sends == 0 || (Sends == 1 && IsRejected);
 
     /// <summary>
-    /// How long to wait for a response on a local network: three resend intervals, and twice as long after each of three repetitions.
+    /// How long to wait for a response on a local network: three resend intervals, doubled with each of the first three resends.
     /// </summary>
     public static long RetryDelay(ProtocolOptions options, int sends) => 3L * options.ResendMilliseconds << Math.Min(sends, 3);
 

@@ -13,7 +13,7 @@ internal sealed class ResendTimer(BaseNode node)
     private ulong lastNumber;
     private (ulong Number, Instant At)? lastResponse;
 
-    /// <summary>The place of a new request in the order.</summary>
+    /// <summary>Assigns the next sequence number to a new request.</summary>
     public ulong NextNumber() => ++lastNumber;
 
     public void OnSent(PendingRequest request) => request.CountSend(node.Now, FindDelay(request.Sends));

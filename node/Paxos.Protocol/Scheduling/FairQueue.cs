@@ -59,7 +59,7 @@ public sealed class FairQueue<T>
     /// <summary>Takes <see cref="Next"/>, which must exist.</summary>
     public T Dequeue()
     {
-        var place = Next ?? throw new InvalidOperationException("Nothing waits.");
+        var place = Next ?? throw new InvalidOperationException("The queue is empty.");
         var flow = place.Flow;
 
         // Newcomers start at this time. It stays within the item that is served, so they neither wait behind a backlog nor starve it.
@@ -135,7 +135,7 @@ public sealed class FairQueue<T>
         }
     }
 
-    /// <summary>An item in the queue.</summary>
+    /// <summary>A handle to a queued item, with which it can be removed.</summary>
     public sealed class Place
     {
         internal Place(T item, long bytes, Flow flow)

@@ -1,8 +1,8 @@
 namespace Paxos.Protocol.Scheduling;
 
 /// <summary>
-/// The minimum recent response latency, which estimates the cluster's latency without queueing. Windows share it, because a window that is
-/// always saturated would mistake its queueing delay for the baseline.
+/// The minimum recent response latency, which estimates the cluster's latency without queueing. All congestion windows
+/// (<see cref="InFlightWindow"/>) share it, because a window that is always saturated would mistake its queueing delay for the baseline.
 /// </summary>
 public sealed class FastestAnswer
 {

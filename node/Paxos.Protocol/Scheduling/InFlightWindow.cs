@@ -6,10 +6,10 @@ namespace Paxos.Protocol.Scheduling;
 /// </summary>
 public sealed class InFlightWindow(FastestAnswer fastest)
 {
-    /// <summary>Enough for some 300 small requests, which fill the batches of a small machine.</summary>
+    /// <summary>The smallest window: enough for about 300 small requests, which fill the batches of a small machine.</summary>
     public const long BytesMin = 128 << 10;
 
-    /// <summary>What a leader has in flight at most.</summary>
+    /// <summary>The largest window: the maximum number of bytes that a leader has in flight.</summary>
     public const long BytesMax = 4 << 20;
 
     /// <summary>This many requests may be in flight regardless of size, so that network and disks work in parallel.</summary>
@@ -18,8 +18,8 @@ public sealed class InFlightWindow(FastestAnswer fastest)
     /// <summary>The maximum number of requests in flight: the windows of two sessions.</summary>
     public const int CountMax = 2_048;
 
-    // Under load a request waits for the batch before its own, and for a queue of this length.
-    private const int FastestTimes = 2;
+    // The target latency is twice the minimum, because under load a request also waits for the previous batch, plus QueueTime.
+    private const int LatencyFactor = 2;
     private static readonly TimeSpan QueueTime = TimeSpan.FromMilliseconds(10);
 
     // A window grows only with responses. Where each takes a second, a small one would hold a burst back until its requests time out.
@@ -58,7 +58,7 @@ public sealed class InFlightWindow(FastestAnswer fastest)
     public void OnAnswer(long size, TimeSpan sentAt, TimeSpan now, bool isHeldBack)
     {
         var latency = now - sentAt;
-        var target = (FastestTimes * fastest.Add(latency, now)) + QueueTime;
+        var target = (LatencyFactor * fastest.Add(latency, now)) + QueueTime;
         if (latency > target)
         {
             growth -= size / 2;

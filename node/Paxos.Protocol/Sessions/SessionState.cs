@@ -3,11 +3,12 @@ using Paxos.Protocol.Log;
 namespace Paxos.Protocol.Sessions;
 
 /// <summary>
-/// One session of <see cref="SessionTable"/>: a window of sequences, and the responses of those already executed.
+/// One session of <see cref="SessionTable"/>: a window of sequence numbers, and the responses of the commands already executed, so that
+/// each is executed only once (rule L3 in protocol.md).
 /// </summary>
 /// <remarks>
-/// A command was executed if its response is kept. Commands below the window are dropped, so a session needs to remember nothing but
-/// the responses in its window.
+/// A command was executed if its response is kept. Commands below the window are dropped, so a session needs to remember nothing but the
+/// responses in its window.
 /// </remarks>
 internal sealed class SessionState
 {
@@ -35,7 +36,10 @@ internal sealed class SessionState
     /// <summary>The client node has the responses of all sequences below this one.</summary>
     public ulong AckedBelow { get; private set; }
 
-    /// <summary>The number of freezes before this object was created. After a later freeze it must not be changed.</summary>
+    /// <summary>
+    /// For copy-on-write: the number of snapshots of the table (freezes) before this object was created. After a later one it must not be
+    /// changed.
+    /// </summary>
     public long Generation { get; set; }
 
     public long ResponseBytes { get; private set; }

@@ -58,13 +58,13 @@ public sealed class SessionTable
     // snapshot evicts the same sessions.
     private readonly SortedSet<(long LastActive, SessionId Id)> byIdleness = [];
 
-    // The number of freezes. A session that was created before the last one may still be read by its reader.
+    // The number of calls of Freeze. A session created before the last one is copied before it is changed.
     private long generation;
 
     /// <summary>The number of sessions.</summary>
     public int Count => sessions.Count;
 
-    /// <summary>Adds one session of an export, which comes from a disk or another node and is checked.</summary>
+    /// <summary>Restores one session from a snapshot. It is validated, because it comes from a disk or another node.</summary>
     /// <exception cref="EncodingException">
     /// The session exists already, there are too many, or its responses are out of its window.
     /// </exception>

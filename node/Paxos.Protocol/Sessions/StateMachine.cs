@@ -47,7 +47,7 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
     /// <summary>Cluster time in milliseconds: the highest one on the batches applied.</summary>
     public long ClusterTime => Store.ClusterTime;
 
-    /// <summary>Called after each operation, with it, and after leases had their time to expire, with null.</summary>
+    /// <summary>Called after each operation with that operation, and after the lease expiry of each batch with null.</summary>
     public Action<Operation?>? OnExecuted { get; set; }
 
     /// <summary>Applies the batch of a slot.</summary>

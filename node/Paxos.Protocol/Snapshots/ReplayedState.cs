@@ -59,7 +59,9 @@ public sealed class ReplayedState
         };
     }
 
-    /// <summary>Applies the batch of the next slot, or its part up to a revision. Nothing may follow such a part.</summary>
+    /// <summary>
+    /// Applies the batch of the next slot. If it stops at <paramref name="untilRevision"/>, no further batch may be applied.
+    /// </summary>
     /// <exception cref="EncodingException">The bytes are not a batch.</exception>
     public void Apply(Batch batch, long untilRevision = long.MaxValue)
     {

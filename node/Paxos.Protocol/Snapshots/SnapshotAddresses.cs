@@ -2,7 +2,10 @@ using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Snapshots;
 
-/// <summary>The file addresses of a snapshot's separated values. They are local to one learner, and never sent to another.</summary>
+/// <summary>
+/// The file addresses of a snapshot's large values, which are stored separately in value files. They are local to one learner, and never
+/// sent to another.
+/// </summary>
 /// <param name="Addresses">The address of each large value, in snapshot order; 0 for one that is not fetched yet.</param>
 /// <param name="NextFile">Neither this snapshot nor an older one names a value file from this number on.</param>
 public sealed record SnapshotAddresses(IReadOnlyList<long> Addresses, long NextFile)

@@ -11,13 +11,13 @@ namespace Paxos.Protocol.Snapshots;
 
 /// <summary>The state restored from a snapshot.</summary>
 /// <param name="Configuration">The configuration in force after its slot.</param>
-/// <param name="Growth">As in <see cref="SnapshotSchedule.Growth"/>, up to its slot.</param>
+/// <param name="Growth">The cumulative bytes written up to its slot, which determine when the next snapshot is due.</param>
 /// <param name="Machine">Store, sessions and cluster time.</param>
 internal sealed record RestoredState(SnapshotManifest Manifest, Configuration Configuration, long Growth, StateMachine Machine);
 
 /// <summary>
-/// Restores the state of a snapshot from its chunks, in order, one at a time. Nothing in them is trusted (rule T3): each chunk must have
-/// the hash in the manifest, and its content must follow the rules of the store and the sessions.
+/// Restores the state of a snapshot from its chunks, in order, one at a time. Nothing in them is trusted (rule T3 in protocol.md): each
+/// chunk must have the hash in the manifest, and its content must follow the rules of the store and the sessions.
 /// </summary>
 internal sealed class SnapshotDecoder
 {
@@ -47,7 +47,10 @@ internal sealed class SnapshotDecoder
         this.sessionTimeToLiveMilliseconds = sessionTimeToLiveMilliseconds;
     }
 
-    /// <summary>Finds a separated value in this learner's files. If null, all separated values count as missing.</summary>
+    /// <summary>
+    /// Finds a separated value (one that the snapshot only refers to) in this learner's value files. If null, all separated values count as
+    /// missing.
+    /// </summary>
     public Func<ValueName, ValuePlace, (long Address, bool IsMissing)>? Locate { get; init; }
 
     /// <summary>Spills the snapshot's inline large values to disk; null to keep them in memory.</summary>
@@ -91,12 +94,12 @@ internal sealed class SnapshotDecoder
     {
         var reader = new ByteReader(item);
         var kind = (SnapshotItemKind)reader.Byte();
-        Require(!isEnded, $"After its end a snapshot holds an item of kind {(byte)kind}.");
+        Require(!isEnded, $"Invalid snapshot: an item of kind {(byte)kind} follows the end marker.");
         Require(store is not null == kind is not SnapshotItemKind.Header,
-            $"A snapshot has one header, first. Item {(byte)kind} breaks that.");
+            $"Invalid snapshot: unexpected item of kind {(byte)kind}. There must be one header, at the start.");
         Require(
             kind is SnapshotItemKind.Response || responsesDue == 0,
-            $"Session {session?.Id} of a snapshot misses {responsesDue} responses.");
+            $"Session {session?.Id} of a snapshot is missing {responsesDue} responses.");
         switch (kind)
         {
             case SnapshotItemKind.Header:
@@ -107,7 +110,7 @@ internal sealed class SnapshotDecoder
                 TakeSession(ref reader);
                 break;
             case SnapshotItemKind.Response:
-                Require(responsesDue > 0, $"Session {session?.Id} of a snapshot has a response too many.");
+                Require(responsesDue > 0, $"Session {session?.Id} of a snapshot has more responses than it declares.");
                 responses.Add(new CachedResponse(reader.Varint(), reader.Bytes().ToArray()));
                 responsesDue--;
                 AddSessionIfComplete();
@@ -195,7 +198,7 @@ internal sealed class SnapshotDecoder
     {
         Require(
             sessionsStated == (ulong)sessions.Count && leasesStated == leases && versionsStated == versions,
-            $"A snapshot says {sessionsStated} sessions, {leasesStated} leases and {versionsStated} versions. "
+            $"A snapshot declares {sessionsStated} sessions, {leasesStated} leases and {versionsStated} versions. "
             + $"It holds {sessions.Count}, {leases} and {versions}.");
         isEnded = true;
     }

@@ -7,7 +7,7 @@ using Paxos.Protocol.Store.Engine;
 namespace Paxos.Protocol.Snapshots;
 
 /// <summary>
-/// Encodes a snapshot in slices of bounded work, and cuts it into chunks. Equal states give equal bytes, whichever learner encodes them.
+/// Encodes a snapshot in steps of bounded work, and cuts it into chunks. Equal states give equal bytes, whichever learner encodes them.
 /// </summary>
 internal sealed class SnapshotEncoder
 {
@@ -15,7 +15,7 @@ internal sealed class SnapshotEncoder
     private readonly int chunkBytes;
     private readonly IEnumerator<bool> items;
     private readonly List<SnapshotHash> hashes = [];
-    private readonly Dictionary<int, ByteWriter> handedOut = [];
+    private readonly Dictionary<int, ByteWriter> unreleasedChunks = [];
     private ByteWriter writer;
     private long length;
     private bool isExhausted;
@@ -39,7 +39,7 @@ internal sealed class SnapshotEncoder
     /// <inheritdoc cref="SnapshotSource.LeavesValuesApart"/>
     public bool LeavesValuesApart => source.LeavesValuesApart;
 
-    /// <summary>The addresses of the separated values encoded so far.</summary>
+    /// <summary>The addresses in value files of the large values that the snapshot has referred to so far.</summary>
     public List<long> Addresses { get; } = [];
 
     /// <summary>Encodes at most <paramref name="itemsMax"/> items, or until a chunk is full.</summary>
@@ -75,7 +75,7 @@ internal sealed class SnapshotEncoder
     /// <summary>Allows the encoder to reuse the memory of a chunk.</summary>
     public void Release(int index)
     {
-        if (handedOut.Remove(index, out var written))
+        if (unreleasedChunks.Remove(index, out var written))
         {
             written.Release();
         }
@@ -90,7 +90,7 @@ internal sealed class SnapshotEncoder
         var chunk = full.Memory[..Math.Min(chunkBytes, full.Length)];
         writer = NewWriter();
         writer.Raw(full.Written[chunk.Length..]);
-        handedOut.Add(NextIndex, full);
+        unreleasedChunks.Add(NextIndex, full);
         length += chunk.Length;
         hashes.Add(SnapshotHash.Compute(chunk.Span));
         return chunk;
@@ -218,7 +218,7 @@ internal sealed class SnapshotEncoder
 /// <param name="Configuration">The configuration after <paramref name="Slot"/>.</param>
 /// <param name="Slot">The last slot applied.</param>
 /// <param name="ChainHash">The hash of all batches up to there.</param>
-/// <param name="Growth">As in <see cref="SnapshotSchedule.Growth"/>, up to there.</param>
+/// <param name="Growth">The cumulative bytes written up to its slot, which determine when the next snapshot is due.</param>
 /// <param name="Store">The store with its cluster time.</param>
 /// <param name="Sessions">The sessions, frozen.</param>
 internal sealed record SnapshotSource(

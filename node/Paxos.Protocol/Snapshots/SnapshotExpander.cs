@@ -6,8 +6,9 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Snapshots;
 
 /// <summary>
-/// Converts a snapshot with separated values into a self-contained one, as backups need. It holds only a few chunks in memory. A first pass
-/// computes the manifest; then chunks can be read, fastest in ascending order. Every call may throw <see cref="EncodingException"/>.
+/// Converts a snapshot that only refers to its large values, which are in value files, into a self-contained one, as backups need. It holds
+/// only a few chunks in memory. A first pass computes the manifest; then chunks can be read, fastest in ascending order. Every call may
+/// throw <see cref="EncodingException"/>.
 /// </summary>
 /// <param name="index">The manifest of the snapshot without values.</param>
 /// <param name="readChunk">Reads a chunk of the snapshot without values.</param>
@@ -58,11 +59,11 @@ public sealed class SnapshotExpander(
         var size = index.ChunkBytes;
         var chunk = new byte[size];
         var filled = 0;
-        var values = 0;
+        var valueIndex = 0;
         var skipped = (long)first * size;
         foreach (var item in Enumerable.Range(0, index.Chunks.Count).SelectMany(number => items.Split(readChunk(number).Bytes)))
         {
-            Expand(item, writer, ref values, skipped);
+            Expand(item, writer, ref valueIndex, skipped);
             var rest = writer.Memory[(int)Math.Min(skipped, writer.Length)..];
             skipped -= writer.Length - rest.Length;
             while (!rest.IsEmpty)
@@ -86,8 +87,8 @@ public sealed class SnapshotExpander(
         }
     }
 
-    // Zeroes stand for a value that lies within the bytes which are skipped.
-    private void Expand(ReadOnlyMemory<byte> item, ByteWriter writer, ref int values, long skipped)
+    // A value that lies entirely within the skipped bytes is not read from disk; zeroes replace it.
+    private void Expand(ReadOnlyMemory<byte> item, ByteWriter writer, ref int valueIndex, long skipped)
     {
         var reader = new ByteReader(item);
         var kind = (SnapshotItemKind)reader.Byte();
@@ -102,7 +103,7 @@ public sealed class SnapshotExpander(
 
         var version = reader.KeyValue();
         var order = reader.SignedVarint();
-        var place = new ValuePlace(addresses.Addresses.ElementAtOrDefault(values++), (int)reader.Fixed32(), reader.Fixed32());
+        var place = new ValuePlace(addresses.Addresses.ElementAtOrDefault(valueIndex++), (int)reader.Fixed32(), reader.Fixed32());
         var value = skipped > item.Length + place.Length + sizeof(uint) ? new byte[place.Length]
             : place.ReadFrom(files) ?? throw new DamagedValueException(new ValueName(version.Key.ToArray(), version.ModRevision), place);
         var start = SnapshotItems.Begin(writer, SnapshotItemKind.KeyVersion);

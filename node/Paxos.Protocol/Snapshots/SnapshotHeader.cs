@@ -5,8 +5,10 @@ using Paxos.Protocol.Store.Codecs;
 
 namespace Paxos.Protocol.Snapshots;
 
-/// <summary>The first item of a snapshot.</summary>
-/// <param name="Growth">As in <see cref="SnapshotSchedule.Growth"/>.</param>
+/// <summary>
+/// The first record (item) of a snapshot: the acceptors, the last slot applied, the hash of the log up to it, and the store's metadata.
+/// </summary>
+/// <param name="Growth">The cumulative bytes written up to its slot, which determine when the next snapshot is due.</param>
 /// <param name="Metadata">Without users, roles and quotas, which are items of their own.</param>
 public sealed record SnapshotHeader(
     Configuration Configuration, Slot Slot, ChainHash Hash, long Growth, StoreMetadata Metadata, ReconfigurationState Reconfiguration)

@@ -5,7 +5,10 @@ using static Paxos.Protocol.Store.Engine.ImportRules;
 
 namespace Paxos.Protocol.Snapshots;
 
-/// <summary>Finds the items in the chunks of a snapshot. An item consists of its length, its kind, and its fields.</summary>
+/// <summary>
+/// Frames the items (records) of a snapshot, and reassembles them from its chunks. An item consists of its length, its kind, and its
+/// fields.
+/// </summary>
 internal sealed class SnapshotItems
 {
     // The largest item is a response that a session keeps. It may be larger than a value with its key.
@@ -27,7 +30,7 @@ internal sealed class SnapshotItems
 
     public static void End(ByteWriter writer, int start) => writer.Fixed32At(start, (uint)(writer.Length - start - sizeof(uint)));
 
-    /// <summary>The items that end in the next chunk, each from its kind on.</summary>
+    /// <summary>Returns the items that this chunk completes, without their length prefixes.</summary>
     /// <exception cref="EncodingException">One is too long.</exception>
     public IEnumerable<ReadOnlyMemory<byte>> Split(ReadOnlyMemory<byte> chunk)
     {
@@ -46,7 +49,7 @@ internal sealed class SnapshotItems
         }
     }
 
-    // The bytes that an item lacks; those that its length lacks, as long as that is incomplete.
+    // How many more bytes complete the item or, while its length prefix is incomplete, that prefix.
     private static int CountMissing(ReadOnlySpan<byte> start, int present)
     {
         var size = BinaryPrimitives.TryReadUInt32LittleEndian(start, out var stated) ? stated : 0;

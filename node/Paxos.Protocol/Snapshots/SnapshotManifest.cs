@@ -12,7 +12,9 @@ public sealed class SnapshotManifest
     /// <summary>The format until the acceptors are changed. No release had an earlier one.</summary>
     public const uint CurrentFormat = 2;
 
-    /// <summary>The format with a <see cref="ReconfigurationState"/>. The log decides which of the two a slot's snapshot has.</summary>
+    /// <summary>
+    /// The format once the acceptors have changed, which adds a <see cref="ReconfigurationState"/>. The choice depends only on the log.
+    /// </summary>
     public const uint ReconfiguredFormat = 3;
 
     /// <summary>The format from the first user or role on.</summary>
@@ -21,7 +23,9 @@ public sealed class SnapshotManifest
     /// <summary>The format while a prefix has a quota.</summary>
     public const uint QuotaFormat = 5;
 
-    /// <summary>The format once key-value separation is enabled, regardless of other features.</summary>
+    /// <summary>
+    /// The format once key-value separation is enabled (large values are stored apart, in value files), regardless of other features.
+    /// </summary>
     public const uint ApartFormat = 6;
 
     /// <summary>The maximum size of a chunk: 1 MiB, so that none blocks a stream between nodes for long.</summary>
@@ -121,7 +125,7 @@ public sealed class SnapshotManifest
         if (format < CurrentFormat)
         {
             throw new UnsupportedFormatException(
-                $"A snapshot has format version {format}, of an early version. This program reads versions from {CurrentFormat} on.");
+                $"A snapshot has format version {format}, which is too old. This program reads versions from {CurrentFormat} on.");
         }
 
         return DecodeBody(source[..body]);
@@ -159,7 +163,7 @@ public sealed class SnapshotManifest
     {
         if (ClusterId != clusterId)
         {
-            throw new EncodingException($"The snapshot {Id} is of cluster {ClusterId:x16}. This node belongs to {clusterId:x16}.");
+            throw new EncodingException($"The snapshot {Id} belongs to cluster {ClusterId:x16}. This node belongs to {clusterId:x16}.");
         }
     }
 

@@ -18,14 +18,14 @@ internal sealed class SnapshotSchedule(int slotsMax, long bytesMax)
     private long storeBytes;
 
     /// <summary>
-    /// The growth of all slots so far. Each adds the size of its batch or the growth of the store, whichever is more, and at least the
+    /// The cumulative growth in bytes. Each slot adds the size of its batch or the growth of the store, whichever is more, and at least the
     /// minimum growth of a slot. So the sum is never less than the size of the store.
     /// </summary>
     public long Growth { get; private set; }
 
     /// <summary>
-    /// The store's size for scheduling, where a separated value counts as a few hundred bytes. The log between two snapshots is then about
-    /// four times a snapshot, which keeps both write amplification and replay at startup low.
+    /// The store's size for scheduling, where a value that is stored in a value file counts as a few hundred bytes. The log between two
+    /// snapshots is then about four times a snapshot, which keeps both write amplification and replay at startup low.
     /// </summary>
     public static long WeightOf(KeyValueStore store) =>
         Math.Min(store.Bytes, store.IndexBytes + (SeparatedValueWeight * store.Values.Count));

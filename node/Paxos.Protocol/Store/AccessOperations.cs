@@ -11,13 +11,13 @@ public sealed record Caller(CallerKind Kind, string Name)
     /// <summary>The client node itself. It may not write keys.</summary>
     public static Caller Node { get; } = new(CallerKind.Node, string.Empty);
 
-    /// <summary>For a token: the <see cref="User.Stamp"/> at login.</summary>
+    /// <summary>For a token: the auth revision at which the user's password was last set, as of login (<see cref="User.Stamp"/>).</summary>
     public long Stamp { get; init; }
 
     /// <summary>For a token: the <see cref="AccessState.KeyRevision"/> of the key that verified it.</summary>
     public long KeyRevision { get; init; }
 
-    /// <summary>Of a token: the cluster time at which it expires, in milliseconds; 0 for one that is in use.</summary>
+    /// <summary>For a token: the cluster time at which it expires, in milliseconds; 0 for one that is in use.</summary>
     public long EndsAt { get; init; }
 
     /// <summary>The operation on behalf of <paramref name="caller"/>; without one it stays as it is.</summary>
@@ -29,7 +29,7 @@ public sealed record Caller(CallerKind Kind, string Name)
         operation is CalledOperation called ? (called.Caller, called.Inner) : (null, operation);
 }
 
-/// <summary>How a caller was identified. The log contains the numbers.</summary>
+/// <summary>How a caller was identified. The numeric values are serialized, and must not change.</summary>
 public enum CallerKind
 {
     /// <summary>By a token from a login.</summary>
@@ -42,7 +42,7 @@ public enum CallerKind
     Node = 3,
 }
 
-/// <summary>An operation on the <see cref="AccessTable"/>. It takes no revision, and returns <see cref="AccessResult"/>.</summary>
+/// <summary>An operation on users and roles. It does not raise the store's revision, and returns <see cref="AccessResult"/>.</summary>
 public abstract record AccessOperation : Operation;
 
 /// <summary>Enables authentication. There must be a user root with the role root.</summary>
@@ -105,7 +105,7 @@ public sealed record AuthorizeOperation(Right Right, KeyRange Range = default) :
 /// <param name="Skip">The number of roles and users on the pages before.</param>
 public sealed record ExportAccessOperation(int Skip) : AccessQuery;
 
-/// <summary>What <see cref="AuthorizeOperation"/> asks about. Messages contain the numbers.</summary>
+/// <summary>What <see cref="AuthorizeOperation"/> asks about. The numeric values are serialized, and must not change.</summary>
 public enum Right
 {
     /// <summary>The caller is any authenticated user.</summary>

@@ -97,7 +97,7 @@ public sealed record UserRole(string Name, IReadOnlyList<KeyGrant> Grants)
 /// <summary>A permission for a range of keys.</summary>
 public readonly record struct KeyGrant(KeyAccess Access, KeyRange Range);
 
-/// <summary>What a permission allows. The log contains the numbers, which are those of etcd.</summary>
+/// <summary>What a permission allows. The numeric values are stored in the log, and are those of etcd.</summary>
 public enum KeyAccess
 {
     /// <summary>Ranges, comparisons and watches.</summary>

@@ -1,6 +1,6 @@
 namespace Paxos.Protocol.Store;
 
-/// <summary>A field by which keys are compared or sorted. Logs and messages contain the numbers.</summary>
+/// <summary>A field by which keys are compared or sorted. The numeric values are serialized, and must not change.</summary>
 public enum KeyField
 {
     /// <summary>The key itself. Only for sorting.</summary>
@@ -22,7 +22,9 @@ public enum KeyField
     Lease = 5,
 }
 
-/// <summary>The relation that must hold between a key's field and the given value. Logs and messages contain the numbers.</summary>
+/// <summary>
+/// The relation that must hold between a key's field and the given value. The numeric values are serialized, and must not change.
+/// </summary>
 public enum Relation
 {
     /// <summary>The field is equal.</summary>
@@ -40,7 +42,7 @@ public enum Relation
 
 /// <summary>A condition of a transaction. It must hold for every existing key of its range.</summary>
 /// <param name="Key">The first key, 1 to <see cref="OperationLimits.BoundBytesMax"/> bytes.</param>
-/// <param name="RangeEnd">As in <see cref="RangeOperation"/>.</param>
+/// <param name="RangeEnd">The exclusive end, as in etcd: empty for a single key, a zero byte for no upper bound.</param>
 /// <param name="Number">The number to compare with; unused for <see cref="KeyField.Value"/>.</param>
 /// <param name="Value">The value to compare with; unused for the other fields.</param>
 public sealed record Comparison(

@@ -19,7 +19,7 @@ public sealed record KeyValue(
     /// <summary>The lease that the key is attached to; 0 for none.</summary>
     public long Lease { get; init; }
 
-    /// <summary>The position among the changes of its revision, from 0. Only exports contain it.</summary>
+    /// <summary>The position among the changes of its revision, from 0. It is set only in exported state, such as snapshots.</summary>
     public int Order { get; init; }
 
     /// <summary>Whether this is a deletion.</summary>

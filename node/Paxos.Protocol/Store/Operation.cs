@@ -75,7 +75,7 @@ public sealed record AdvanceOperation(long Revision) : Operation;
 /// </summary>
 /// <param name="Revision">The backup's revision, at which the store is compacted.</param>
 /// <param name="Leases">Leases, which must not come after their keys.</param>
-/// <param name="IsLast">Whether the store serves from here on.</param>
+/// <param name="IsLast">Whether this is the final part, after which the store accepts requests.</param>
 public sealed record LoadBackupOperation(
     long Revision, IReadOnlyList<GrantLeaseOperation> Leases, IReadOnlyList<KeyValue> Keys, bool IsLast) : Operation
 {
@@ -174,7 +174,7 @@ public sealed record AlarmOperation(ulong MemberId, AlarmKind Kind, bool IsRaise
 /// Reads the changes to a range in order: as many complete revisions as fit. As a watch, it waits until there are changes.
 /// </summary>
 /// <param name="Key">The first key; empty for the first key of the store.</param>
-/// <param name="RangeEnd">As in <see cref="RangeOperation"/>.</param>
+/// <param name="RangeEnd">The exclusive end, as in etcd: empty for a single key, a zero byte for no upper bound.</param>
 /// <param name="From">The first revision to read, at least 1; it may be above the current one.</param>
 public sealed record ChangesOperation(ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> RangeEnd, long From) : Operation
 {
@@ -190,7 +190,9 @@ public sealed record ChangesOperation(ReadOnlyMemory<byte> Key, ReadOnlyMemory<b
     /// <summary>Whether deletions are omitted.</summary>
     public bool SkipsDeletions { get; init; }
 
-    /// <summary>A watch also returns when <see cref="ChangesResult.AccessVersion"/> is above this.</summary>
+    /// <summary>
+    /// A waiting watch also returns when the version of users and roles (<see cref="ChangesResult.AccessVersion"/>) exceeds this.
+    /// </summary>
     public long KnownAccessVersion { get; init; }
 }
 

@@ -104,7 +104,7 @@ public sealed record ChangesResult(long Revision, long Next, IReadOnlyList<Chang
     /// </summary>
     public int NextOrder { get; init; }
 
-    /// <summary>The <see cref="AccessState.Version"/> of the state that was read; 0 while authentication is disabled.</summary>
+    /// <summary>The version of users and roles, which each change of them raises; 0 while authentication is disabled.</summary>
     public long AccessVersion { get; init; }
 }
 

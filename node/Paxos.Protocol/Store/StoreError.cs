@@ -1,8 +1,6 @@
 namespace Paxos.Protocol.Store;
 
-/// <summary>
-/// Why the store rejected an operation. Logs and messages contain the numbers, so their meaning never changes.
-/// </summary>
+/// <summary>Why the store rejected an operation. The numeric values are serialized, and must not change.</summary>
 public enum StoreError
 {
     /// <summary>The revision is compacted (etcd's <c>ErrCompacted</c>).</summary>
@@ -104,7 +102,10 @@ public enum StoreError
     /// <summary>A limit of <see cref="AccessTable"/> would be exceeded.</summary>
     AccessLimit = 33,
 
-    /// <summary>This learner does not hold the view: it never did, or has closed it.</summary>
+    /// <summary>
+    /// This learner does not hold the view (the immutable copy of the store from which a large response is streamed): it never did, or has
+    /// closed it.
+    /// </summary>
     ViewClosed = 34,
 
     /// <summary>The learner has no memory left to sort a range.</summary>

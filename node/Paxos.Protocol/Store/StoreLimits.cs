@@ -47,8 +47,8 @@ public static class StoreLimits
     public const int CompactionSliceKeys = 10_000;
 
     /// <summary>
-    /// The approximate number of batches that a sweep takes in a large store, whose slices are larger so that compacted revisions do not
-    /// keep their memory for long.
+    /// The approximate number of batches over which a large store frees compacted revisions. Each then visits more keys (a larger slice),
+    /// so that the memory is not retained for long.
     /// </summary>
     public const int CompactionSlices = 64;
 

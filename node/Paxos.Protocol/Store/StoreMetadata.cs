@@ -5,7 +5,7 @@ namespace Paxos.Protocol.Store;
 /// <param name="CompactRevision">The oldest readable revision; 0 before the first compaction.</param>
 public sealed record StoreMetadata(long Revision, long CompactRevision)
 {
-    /// <summary>Cluster time, in milliseconds.</summary>
+    /// <summary>Cluster time: the replicated clock that leaders write on batches, in milliseconds.</summary>
     public long ClusterTime { get; init; }
 
     /// <summary>The active alarms.</summary>
@@ -26,7 +26,7 @@ public sealed record StoreMetadata(long Revision, long CompactRevision)
 /// <param name="IsRepeated">Whether the sweep must be repeated, because there was another compaction meanwhile.</param>
 public sealed record SweepPosition(ReadOnlyMemory<byte> From, bool IsRepeated);
 
-/// <summary>The kinds of alarms. Logs and messages contain the numbers, which are those of etcd.</summary>
+/// <summary>The kinds of alarms. The numeric values are serialized, and are those of etcd.</summary>
 public enum AlarmKind
 {
     /// <summary>The store has exceeded its quota (etcd's NOSPACE). Operations that enlarge it are rejected.</summary>

@@ -1,6 +1,6 @@
 namespace Paxos.Protocol.Store;
 
-/// <summary>The kinds of <see cref="SurveyOperation"/>. Messages contain the numbers.</summary>
+/// <summary>The kinds of survey: a paged scan of the keys under a prefix. The numeric values are serialized, and must not change.</summary>
 public enum SurveyKind
 {
     /// <summary>Lists one level of the slash-separated hierarchy, like a directory: keys, and prefixes with their key counts.</summary>
@@ -14,8 +14,8 @@ public enum SurveyKind
 }
 
 /// <summary>
-/// Reads one page of a key listing, search or usage report under a prefix, called a survey. It visits a bounded number of keys in a frozen
-/// view, and only keys that the caller may read.
+/// Reads one page of a key listing, search or usage report under a prefix, called a survey. It visits a bounded number of keys in an
+/// immutable copy of the store, and only keys that the caller may read.
 /// </summary>
 /// <param name="Prefix">At most <see cref="NameBytesMax"/> bytes.</param>
 /// <param name="Limit">The maximum number of rows, 1 to <see cref="RowsMax"/>. A usage report may add two partial rows.</param>
@@ -27,7 +27,7 @@ public sealed record SurveyOperation(SurveyKind Kind, ReadOnlyMemory<byte> Prefi
     /// <summary>The maximum number of rows: a quarter of a megabyte with the longest names.</summary>
     public const int RowsMax = 250;
 
-    /// <summary>The keys that a step visits: a few milliseconds, for which other views wait.</summary>
+    /// <summary>The maximum number of keys visited for one page (step): a few milliseconds, during which other large reads wait.</summary>
     public const int VisitsMax = 32_768;
 
     /// <summary>The first key to visit; empty for the first of the prefix.</summary>
@@ -40,7 +40,7 @@ public sealed record SurveyOperation(SurveyKind Kind, ReadOnlyMemory<byte> Prefi
     public ReadOnlyMemory<byte> Text { get; init; }
 }
 
-/// <summary>What a row's name stands for. Messages contain the numbers.</summary>
+/// <summary>What a row's name stands for. The numeric values are serialized, and must not change.</summary>
 public enum RowKind
 {
     /// <summary>One key.</summary>

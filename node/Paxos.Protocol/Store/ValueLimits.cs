@@ -1,6 +1,9 @@
 namespace Paxos.Protocol.Store;
 
-/// <summary>A learner's settings for key-value separation. They may differ between learners.</summary>
+/// <summary>
+/// A learner's settings for key-value separation, which stores large values apart from the keys, in value files. They may differ between
+/// learners.
+/// </summary>
 public sealed record ValueLimits
 {
     /// <summary>The default of <see cref="ApartBytes"/>. Below it, a snapshot that includes all values is cheap.</summary>

@@ -8,7 +8,7 @@ public sealed record ViewLimits(long ViewBytes, long StoreBytes)
     /// <summary>The maximum number of open views, far above normal use. Opening one more closes the least recently used.</summary>
     public const int ViewsMax = 1_024;
 
-    /// <summary>After this time without a step a view is closed. It is longer than a client node waits for its caller.</summary>
+    /// <summary>After this time without a request a view is closed. It is longer than a client node waits for its caller.</summary>
     public const int IdleMilliseconds = 45_000;
 
     /// <summary>How often the memory of views is added up.</summary>
@@ -29,13 +29,15 @@ public sealed record ViewLimits(long ViewBytes, long StoreBytes)
     /// <summary>The keys measured per further request: a few milliseconds, during which other views wait.</summary>
     public const int MeasuringSteps = 32_768;
 
-    /// <summary>The smallest slice. A view notes 24 bytes for each.</summary>
+    /// <summary>
+    /// The minimum size of a slice, which is one chunk of a streamed response. A view keeps 24 bytes of bookkeeping per slice.
+    /// </summary>
     public const int SliceBytesMin = 16;
 
     /// <summary>The largest slice, which is far below the size of a message.</summary>
     public const int SliceBytesMax = 1 << 20;
 
-    /// <summary>The compactions whose history is retained at once. One more drops that of the oldest.</summary>
+    /// <summary>The maximum number of compactions whose history is retained at once. One more drops that of the oldest.</summary>
     public const int RetainedMax = 64;
 
     /// <summary>
@@ -43,7 +45,7 @@ public sealed record ViewLimits(long ViewBytes, long StoreBytes)
     /// </summary>
     public const int UsualRetainedMilliseconds = 20_000;
 
-    /// <summary>How long existing watches can still read compacted history, memory permitting (rule X3).</summary>
+    /// <summary>How long existing watches can still read compacted history, memory permitting (rule X3 in protocol.md).</summary>
     public int RetainedMilliseconds { get; init; }
 
     /// <summary>The limits of a process that does not know its memory.</summary>

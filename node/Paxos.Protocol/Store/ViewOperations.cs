@@ -11,7 +11,10 @@ namespace Paxos.Protocol.Store;
 // Any step may find the view closed. The client node then opens the same scans again, at whichever learner, and continues with the next
 // slice: scans name their revisions, so they give the same bytes everywhere.
 
-/// <summary>A read that never enters the log. Learners before 0.5.0 reject it as malformed.</summary>
+/// <summary>
+/// A read that never enters the log. Learners before 0.5.0 reject it as malformed. A view is an immutable copy of the store, from which a
+/// large response is streamed in chunks called slices.
+/// </summary>
 public abstract record ViewOperation : Operation
 {
     private protected ViewOperation()
@@ -27,7 +30,9 @@ public abstract record ViewOperation : Operation
 /// <param name="SliceBytes">The size of every slice but the last.</param>
 public sealed record BoundedReadOperation(Operation Read, int BytesMax, int SliceBytes) : ViewOperation;
 
-/// <summary>Opens a view for a call in progress, whose revisions may have been compacted since it started (rule M2).</summary>
+/// <summary>
+/// Opens a view for a call in progress, whose revisions may have been compacted since it started (rule M2 in protocol.md).
+/// </summary>
 /// <param name="SliceBytes">The size of every slice but the last.</param>
 public sealed record OpenViewOperation(IReadOnlyList<Scan> Scans, int SliceBytes) : ViewOperation;
 
@@ -75,8 +80,8 @@ public sealed record Scan(Operation Source, int Field)
 
 /// <summary>What a <see cref="Scan"/> has found.</summary>
 /// <param name="Bytes">The length of its encoded entries.</param>
-/// <param name="More">As in a <see cref="RangeResult"/>.</param>
-/// <param name="Count">As in a <see cref="RangeResult"/>.</param>
+/// <param name="More">Whether keys were omitted because of the range's limit.</param>
+/// <param name="Count">The number of keys in the range, regardless of limit and filters.</param>
 public readonly record struct ScanSize(long Bytes, bool More, long Count);
 
 /// <summary>A view is open.</summary>

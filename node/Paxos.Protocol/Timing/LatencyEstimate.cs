@@ -7,7 +7,7 @@ namespace Paxos.Protocol.Timing;
 /// <param name="milliseconds">The estimate before the first sample.</param>
 internal sealed class LatencyEstimate(long milliseconds = 0)
 {
-    /// <summary>The highest estimate, which bounds every timeout that follows one.</summary>
+    /// <summary>The maximum estimate, which bounds every timeout derived from it.</summary>
     public const long MillisecondsMax = 3_000;
 
     private (long Sample, Instant At)? slower;

@@ -1,8 +1,9 @@
 namespace Paxos.Protocol.Timing;
 
 /// <summary>
-/// The median of the nodes' wall clocks, which a minority of wrong clocks does not move (rule H3). The others' clocks are remembered as
-/// offsets to this process's monotonic clock, so a step of its own wall clock is outvoted at once. Dates are milliseconds since 1970.
+/// The median of the nodes' wall clocks, which a minority of wrong clocks does not move (rule H3 in protocol.md). The others' clocks are
+/// remembered as offsets to this process's monotonic clock, so a step of its own wall clock is outvoted at once. Dates are milliseconds
+/// since 1970.
 /// </summary>
 public sealed class MedianClock
 {
@@ -16,7 +17,7 @@ public sealed class MedianClock
     // The median of all clocks equals this process's clock, clamped to these offsets.
     private (long Low, long High, Instant Until)? bounds;
 
-    /// <summary>Another node has read its clock within a round trip that ends now.</summary>
+    /// <summary>Records another node's wall clock, which it read during a round trip that ends now.</summary>
     public void Observe(string name, long date, long roundTripMilliseconds, Instant now)
     {
         if (roundTripMilliseconds <= 2 * ToleranceMilliseconds)

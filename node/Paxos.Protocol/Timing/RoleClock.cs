@@ -11,17 +11,17 @@ public sealed class RoleClock(Instant start)
     public const long StepMillisecondsMax = 100;
 
     private Instant tickedAt = start;
-    private long standstillMilliseconds;
+    private long stalledMilliseconds;
 
     /// <summary>The roles' time at a reading of the monotonic clock.</summary>
     public Instant Read(Instant monotonic) =>
-        new(Math.Min(monotonic.Milliseconds - standstillMilliseconds, tickedAt.Milliseconds + StepMillisecondsMax));
+        new(Math.Min(monotonic.Milliseconds - stalledMilliseconds, tickedAt.Milliseconds + StepMillisecondsMax));
 
     /// <summary>Like <see cref="Read"/>, but for a tick. Any gap beyond <see cref="StepMillisecondsMax"/> is skipped permanently.</summary>
     public Instant Tick(Instant monotonic)
     {
         tickedAt = Read(monotonic);
-        standstillMilliseconds = monotonic.Since(tickedAt);
+        stalledMilliseconds = monotonic.Since(tickedAt);
         return tickedAt;
     }
 }

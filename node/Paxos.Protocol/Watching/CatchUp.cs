@@ -5,8 +5,9 @@ using Paxos.Protocol.Store;
 namespace Paxos.Protocol.Watching;
 
 /// <summary>
-/// Serves lagging watches (etcd's unsynced watchers) until the <see cref="SharedFeed"/> can take over: those that start in the past, whose
-/// events did not fit into memory, or that hit a very large revision. Identical reads are shared, and connections are queued fairly.
+/// Serves lagging watches (etcd's unsynced watchers) until the <see cref="SharedFeed"/>, the single read of changes for all synced watches,
+/// can take over: those that start in the past, whose events did not fit into memory, or that hit a very large revision. Identical reads
+/// are shared, and connections are queued fairly.
 /// </summary>
 internal sealed class CatchUp(WatchHub hub)
 {
@@ -17,7 +18,8 @@ internal sealed class CatchUp(WatchHub hub)
 
     private readonly SortedDictionary<GroupKey, (LinkedList<Watch> Watches, FairQueue<GroupKey>.Place Place)> groups = new(Order);
 
-    // Untried watches are read even while memory is low, because their events may fit into each stream's guaranteed memory.
+    // Refused watches wait because their events did not fit into memory. Untried ones are read even while memory is low, because their
+    // events may fit into each stream's guaranteed memory.
     private readonly FairQueue<GroupKey> untried = new();
     private readonly FairQueue<GroupKey> refused = new();
     private int reads;
@@ -74,9 +76,9 @@ internal sealed class CatchUp(WatchHub hub)
 
         if (reply.HasFailed)
         {
-            var alone = new LinkedList<Watch>();
-            watch.MoveTo(alone);
-            RetryLater(alone);
+            var retried = new LinkedList<Watch>();
+            watch.MoveTo(retried);
+            RetryLater(retried);
             return;
         }
 

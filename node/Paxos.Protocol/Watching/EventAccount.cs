@@ -1,6 +1,9 @@
 namespace Paxos.Protocol.Watching;
 
-/// <summary>The memory that the replies of a stream, a connection or the whole node hold. Shared events count once in each.</summary>
+/// <summary>
+/// Tracks the memory of buffered watch replies for one stream, one connection or the whole node; each level is the parent of the one
+/// before. Events that several replies share count once per account.
+/// </summary>
 internal sealed class EventAccount(EventAccount? parent)
 {
     private ReferenceCounts batches;

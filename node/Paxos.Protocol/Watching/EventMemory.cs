@@ -3,8 +3,8 @@ using Paxos.Protocol.Store;
 namespace Paxos.Protocol.Watching;
 
 /// <summary>
-/// Limits the memory of buffered watch events (rule X4). A stream, its connection and the node each have a limit, which one batch may
-/// exceed. A refused watch loses no events: it lags, and reads them again later.
+/// Limits the memory of buffered watch events (rule X4 in protocol.md). A stream, its connection and the node each have a limit, which one
+/// batch may exceed. A refused watch loses no events: it lags, and reads them again later.
 /// </summary>
 internal sealed class EventMemory(WatchLimits limits)
 {

@@ -2,7 +2,9 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Protocol.Watching;
 
-/// <summary>Selects the events of one result for each watch on a range. Most watches get the same events, and share a batch.</summary>
+/// <summary>
+/// Filters the changes that one read returned for each watch on a key range. Most watches get the same events, and share a batch.
+/// </summary>
 /// <param name="changes">The changes within the range.</param>
 internal sealed class EventSelector(IReadOnlyList<Change> changes, ResultBuffer buffer)
 {

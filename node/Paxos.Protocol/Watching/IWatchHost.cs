@@ -3,7 +3,10 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Protocol.Watching;
 
-/// <summary>The services that a <see cref="WatchHub"/> needs from its node. Implementations must not call back into the hub.</summary>
+/// <summary>
+/// The services that a <see cref="WatchHub"/>, the state machine of a client node's watches, needs from its node. Implementations must not
+/// call back into the hub.
+/// </summary>
 public interface IWatchHost
 {
     /// <summary>
@@ -50,7 +53,7 @@ public sealed record WatchQuery(Operation Operation, RequestKind Kind)
     public long TimeoutMilliseconds { get; init; } =
         Kind == RequestKind.Watch ? WatchLimits.PollMilliseconds : WatchLimits.QueryMilliseconds;
 
-    /// <summary>A <see cref="CreateWatch.Caller"/>; null for a query in the node's own name.</summary>
+    /// <summary>The identity whose permissions the query runs with; null for the node's own.</summary>
     public object? Caller { get; init; }
 
     internal Action<OperationResult?>? OnResult { get; init; }

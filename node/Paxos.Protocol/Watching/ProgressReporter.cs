@@ -1,8 +1,8 @@
 namespace Paxos.Protocol.Watching;
 
 /// <summary>
-/// Sends a stream's progress notifications (rule X2). A client resumes after the reported revision, so that must be neither below a watch's
-/// start or last event, nor above what any of the stream's watches has received.
+/// Sends a stream's progress notifications (rule X2 in protocol.md). A client resumes after the reported revision, so that must be neither
+/// below a watch's start or last event, nor above what any of the stream's watches has received.
 /// </summary>
 internal sealed class ProgressReporter(WatchHub hub, WatchSession session)
 {
@@ -11,7 +11,10 @@ internal sealed class ProgressReporter(WatchHub hub, WatchSession session)
     private long notified;
     private WatchTimer? timer;
 
-    /// <summary>Whether a report waits for the feed. Later commands wait behind it.</summary>
+    /// <summary>
+    /// Whether a report waits for the feed (the shared read of changes for all synced watches) to reach its revision. Later commands wait
+    /// behind it.
+    /// </summary>
     public bool IsWaiting { get; private set; }
 
     /// <param name="revision">The store's revision after the request arrived.</param>

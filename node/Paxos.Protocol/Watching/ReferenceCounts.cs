@@ -3,8 +3,8 @@ using System.Runtime.InteropServices;
 namespace Paxos.Protocol.Watching;
 
 /// <summary>
-/// Counts the references to each of some objects. A stream whose caller keeps up holds one at a time, so one is counted without the
-/// dictionary, whose cache misses would be a large part of a fan-out to thousands of streams.
+/// Reference counts by object identity. The first object is counted in a field: a watch stream whose caller keeps up holds only one at a
+/// time, and a dictionary's cache misses would be a large part of the cost of a fan-out to thousands of streams.
 /// </summary>
 internal struct ReferenceCounts
 {

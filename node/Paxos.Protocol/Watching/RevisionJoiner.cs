@@ -4,8 +4,8 @@ using Paxos.Protocol.Store;
 namespace Paxos.Protocol.Watching;
 
 /// <summary>
-/// Reassembles a revision that a learner split over several results, for one read of the <see cref="SharedFeed"/>. If the revision is too
-/// large to buffer, it keeps only a range that covers its keys.
+/// Reassembles a revision that a learner split over several results, for the read of changes that all synced watches share
+/// (<see cref="SharedFeed"/>). If the revision is too large to buffer, it keeps only a range that covers its keys.
 /// </summary>
 /// <param name="done">Receives the result, and the range of what was omitted.</param>
 internal sealed class RevisionJoiner(WatchHub hub, ChangesOperation read, Action<OperationResult?, KeyRange?> done)

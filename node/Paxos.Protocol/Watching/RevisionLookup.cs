@@ -4,8 +4,8 @@ using Paxos.Protocol.Store;
 namespace Paxos.Protocol.Watching;
 
 /// <summary>
-/// Reads the store's revision for a stream's commands, retrying until it succeeds. If no leader confirms it within an election's duration,
-/// it falls back to a serializable read: as in etcd, a watch on a partitioned node starts from that node's state.
+/// Reads the store's revision for a watch stream's commands, retrying until it succeeds. If no leader confirms it within an election's
+/// duration, it falls back to a serializable read: as in etcd, a watch on a partitioned node starts from that node's state.
 /// </summary>
 /// <param name="done">Receives the response, and whether a leader has confirmed it.</param>
 internal sealed class RevisionLookup(WatchHub hub, WatchSession session, Action<StatisticsResult, bool> done)

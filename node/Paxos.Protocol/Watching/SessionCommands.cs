@@ -3,8 +3,8 @@ using Paxos.Protocol.Store;
 namespace Paxos.Protocol.Watching;
 
 /// <summary>
-/// Runs the commands of one stream in their order. The store's revision is read after they have arrived, so a watch starts after every
-/// write that was acknowledged before it was requested.
+/// Runs the commands of one watch stream (create, cancel, progress) in order. The store's revision is read after they have arrived, so a
+/// watch starts after every write that was acknowledged before it was requested.
 /// </summary>
 internal sealed class SessionCommands(WatchHub hub, WatchSession session)
 {
@@ -143,7 +143,8 @@ internal sealed class SessionCommands(WatchHub hub, WatchSession session)
             return;
         }
 
-        // The feed may have advanced since the lookup. Starting at its position saves a catch-up read.
+        // The feed (the shared read of changes for all synced watches) may have advanced since the lookup. Starting at its position saves a
+        // catch-up read.
         var revision = Math.Max(store.Statistics.Revision, hub.Feed.JoinsFrom - 1);
         var watch = new Watch(request.Id != 0 ? request.Id : TakeFreeId(), request, session)
         {
@@ -169,7 +170,7 @@ internal sealed class SessionCommands(WatchHub hub, WatchSession session)
 
     private void Start(Watch watch, bool isPast)
     {
-        // A learner may retain compacted history, but only for watches that existed before the compaction (rule M2).
+        // A learner may retain compacted history, but only for watches that existed before the compaction (rule M2 in protocol.md).
         if (watch.Position < store.Statistics.CompactRevision)
         {
             hub.End(watch, new WatchReply(WatchReplyKind.Compacted, watch.Id, store.Statistics.CompactRevision));

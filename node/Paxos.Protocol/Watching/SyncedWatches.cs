@@ -3,8 +3,8 @@ using Paxos.Protocol.Store;
 namespace Paxos.Protocol.Watching;
 
 /// <summary>
-/// The watches of the feed by their ranges. Watches of a single key are found by a look-up, and equal ranges are compared only once,
-/// however many watches have them.
+/// Indexes the synced (caught-up) watches by key range, to find those that a change affects. Watches of a single key are found by a
+/// look-up, and equal ranges are compared only once, however many watches have them.
 /// </summary>
 internal sealed class SyncedWatches
 {
@@ -51,7 +51,7 @@ internal sealed class SyncedWatches
         Narrow();
     }
 
-    /// <summary>The watches of each range that has some of the changes, with those in their order.</summary>
+    /// <summary>Maps the watches of each affected range to the changes within that range, in order.</summary>
     public OrderedDictionary<LinkedList<Watch>, List<Change>> Distribute(List<Change> changes)
     {
         var found = new OrderedDictionary<LinkedList<Watch>, List<Change>>();

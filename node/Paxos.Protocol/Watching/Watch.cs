@@ -5,14 +5,14 @@ namespace Paxos.Protocol.Watching;
 /// <summary>One watch. The <see cref="SharedFeed"/> serves it while it is synced, and <see cref="CatchUp"/> while it lags.</summary>
 internal sealed class Watch
 {
-    private readonly LinkedListNode<Watch> place;
+    private readonly LinkedListNode<Watch> listNode;
 
     public Watch(long id, CreateWatch request, WatchSession session)
     {
         Id = id;
         Request = request;
         Session = session;
-        place = new(this);
+        listNode = new(this);
     }
 
     public long Id { get; }
@@ -45,11 +45,13 @@ internal sealed class Watch
     /// <summary>Its last reply with events, while that is still queued and can be appended to.</summary>
     public WatchReply? OpenReply { get; set; }
 
-    /// <summary>Puts it at the end of a list, or into none. It is in at most one, which says what it waits for.</summary>
+    /// <summary>
+    /// Moves the watch to the end of a list; null only removes it. It is in at most one list, which shows what it waits for.
+    /// </summary>
     public void MoveTo(LinkedList<Watch>? list)
     {
-        place.List?.Remove(place);
-        list?.AddLast(place);
+        listNode.List?.Remove(listNode);
+        list?.AddLast(listNode);
     }
 
     public ChangesOperation ReadFrom(long revision) => new(Request.Keys.From, Request.Keys.RangeEnd, revision)

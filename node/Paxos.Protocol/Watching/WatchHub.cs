@@ -4,8 +4,9 @@ using Paxos.Protocol.Store;
 namespace Paxos.Protocol.Watching;
 
 /// <summary>
-/// All watches of a client node, as a state machine without clock, thread or lock. Each watch behaves as if it were the only one
-/// (rule X1). The host encodes and sends the replies, on any thread.
+/// All watches of a client node, as a state machine without clock, thread or lock. Each watch behaves as if it were the only one (rule X1
+/// in protocol.md). The host encodes and sends the replies, on any thread. A session is one watch stream. The feed reads changes once for
+/// all synced watches, and catch-up reads serve the lagging ones.
 /// </summary>
 public sealed class WatchHub
 {

@@ -7,7 +7,10 @@ namespace Paxos.Protocol.Watching;
 /// <param name="NotifyMilliseconds">The interval of progress notifications.</param>
 public sealed record WatchLimits(long CapacityBytes, long NotifyMilliseconds)
 {
-    /// <summary>The duration of the feed's long poll, and so the maximum age of an idle watch's known position.</summary>
+    /// <summary>
+    /// The duration of a long poll of the feed (the shared read of changes for all synced watches), and so the maximum age of an idle
+    /// watch's known position.
+    /// </summary>
     public const int PollMilliseconds = 5_000;
 
     /// <summary>The timeout of any other query.</summary>
@@ -33,7 +36,10 @@ public sealed record WatchLimits(long CapacityBytes, long NotifyMilliseconds)
     /// <summary>A stream's buffer limit while half of the memory is free, so that one burst does not make its watches lag.</summary>
     public long StreamBytes { get; init; } = 4 << 20;
 
-    /// <summary>The buffer guaranteed to each stream. It is charged with the stream's own cost, not to the capacity.</summary>
+    /// <summary>
+    /// The buffer guaranteed to each stream. It is budgeted as part of each stream's fixed cost, not as part of
+    /// <see cref="CapacityBytes"/>.
+    /// </summary>
     public long GuaranteedBytes { get; init; } = 8 << 10;
 
     /// <summary>The usual size of a learner's result. A queued reply grows to this size, far below clients' message limits.</summary>

@@ -14,7 +14,9 @@ public enum WatchReplyKind
     /// <summary>Events. The watch is complete up to the revision.</summary>
     Events,
 
-    /// <summary>The events of the revision are too large to be held. The host streams them from a learner's view.</summary>
+    /// <summary>
+    /// The events of the revision are too large to be held. The host streams them from an immutable copy of a learner's store.
+    /// </summary>
     LargeRevision,
 
     /// <summary>The watch, or each one of the stream, has all events up to the revision.</summary>

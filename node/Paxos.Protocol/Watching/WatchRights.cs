@@ -5,7 +5,7 @@ namespace Paxos.Protocol.Watching;
 
 /// <summary>
 /// Rechecks the permissions of watches after users or roles change. The node reads changes with its own identity, so it delays delivery
-/// until every watch's caller is authorized at the auth version of the result (rule U1).
+/// until every watch's caller is authorized at the auth version of the result (rule U1 in protocol.md).
 /// </summary>
 internal sealed class WatchRights(WatchHub hub)
 {

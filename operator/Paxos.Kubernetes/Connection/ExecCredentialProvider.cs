@@ -12,8 +12,8 @@ using k8s.KubeConfigModels;
 namespace Paxos.Kubernetes.Connection;
 
 /// <summary>
-/// Gets credentials from a program, such as that of a cloud provider (<c>exec</c> in a kubeconfig). The client package's own implementation
-/// joins the arguments with spaces, and needs reflection, which a program compiled ahead of time does not support.
+/// Gets credentials from a program, such as that of a cloud provider (<c>exec</c> in a kubeconfig). The KubernetesClient package's own
+/// implementation joins the arguments with spaces, and needs reflection, which a program compiled ahead of time does not support.
 /// </summary>
 /// <param name="cluster">The cluster that the credentials are for. Some programs request it.</param>
 internal sealed class ExecCredentialProvider(ExternalExecution execution, ClusterEndpoint cluster) : ITokenProvider

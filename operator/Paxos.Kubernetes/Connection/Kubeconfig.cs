@@ -4,7 +4,7 @@ using k8s.KubeConfigModels;
 namespace Paxos.Kubernetes.Connection;
 
 /// <summary>
-/// Finds and merges kubeconfigs as kubectl does. The client package merges only those that the process's own environment names.
+/// Finds and merges kubeconfigs as kubectl does. The KubernetesClient package merges only those that the process's own environment names.
 /// </summary>
 internal static class Kubeconfig
 {

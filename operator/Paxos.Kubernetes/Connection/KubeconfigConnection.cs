@@ -10,8 +10,8 @@ using Paxos.Api.Certificates;
 namespace Paxos.Kubernetes.Connection;
 
 /// <summary>
-/// Creates the connection of a context by kubectl's rules. Those of the client package differ: it supports neither token files nor proxies,
-/// accepts a certificate for any name, sends credentials over http, and prefers files to data in the kubeconfig itself.
+/// Creates the connection of a context by kubectl's rules. Those of the KubernetesClient package differ: it supports neither token files
+/// nor proxies, accepts a certificate for any name, sends credentials over http, and prefers files to data in the kubeconfig itself.
 /// </summary>
 internal static class KubeconfigConnection
 {

@@ -7,8 +7,8 @@ using YamlDotNet.RepresentationModel;
 namespace Paxos.Kubernetes.Connection;
 
 /// <summary>
-/// Reads one kubeconfig, field by field. The client package's YAML reader uses reflection, which a program compiled ahead of time does not
-/// support, and first registers every kind of object, which takes half a second and memory for as long as the process runs.
+/// Reads one kubeconfig, field by field. The KubernetesClient package's YAML reader uses reflection, which a program compiled ahead of time
+/// does not support, and first registers every kind of object, which takes half a second and memory for as long as the process runs.
 /// </summary>
 internal static class KubeconfigFile
 {

@@ -10,50 +10,50 @@ public abstract record AccessChange(string Text)
     /// Returns the ordered calls that reconcile root and the listed users and roles with the spec. Grants precede revocations, and
     /// authentication is enabled last, so a request that both states allow never fails in between.
     /// </summary>
-    public static IReadOnlyList<AccessChange> Between(AccessState present, AuthSpec wanted)
+    public static IReadOnlyList<AccessChange> Between(AccessState current, AuthSpec desired)
     {
-        if (!wanted.Enabled)
+        if (!desired.Enabled)
         {
-            return present.IsEnabled ? [new SwitchUsers(IsOn: false)] : [];
+            return current.IsEnabled ? [new SwitchUsers(IsOn: false)] : [];
         }
 
         IEnumerable<AccessChange> changes =
         [
-            .. present.Roles.ContainsKey(AuthSpec.Root) ? [] : new[] { new AddRole(AuthSpec.Root) },
-            .. wanted.Roles.SelectMany(role => ForRole(role, present.Roles.GetValueOrDefault(role.Name))),
-            .. wanted.PresentUsers.Prepend(new AuthUser { Name = AuthSpec.Root, Roles = [AuthSpec.Root] })
-                .SelectMany(user => ForUser(user, present.Users.GetValueOrDefault(user.Name))),
-            .. wanted.AbsentUsers.Where(user => present.Users.ContainsKey(user.Name)).Select(user => new DeleteUser(user.Name)),
+            .. current.Roles.ContainsKey(AuthSpec.Root) ? [] : new[] { new AddRole(AuthSpec.Root) },
+            .. desired.Roles.SelectMany(role => ForRole(role, current.Roles.GetValueOrDefault(role.Name))),
+            .. desired.PresentUsers.Prepend(new AuthUser { Name = AuthSpec.Root, Roles = [AuthSpec.Root] })
+                .SelectMany(user => ForUser(user, current.Users.GetValueOrDefault(user.Name))),
+            .. desired.AbsentUsers.Where(user => current.Users.ContainsKey(user.Name)).Select(user => new DeleteUser(user.Name)),
         ];
         changes = changes.OrderBy(change => change is RevokeKeys or RevokeRole);
-        return present.IsEnabled ? [.. changes] : [.. changes, new SwitchUsers(IsOn: true)];
+        return current.IsEnabled ? [.. changes] : [.. changes, new SwitchUsers(IsOn: true)];
     }
 
-    private static IEnumerable<AccessChange> ForRole(AuthRole role, IReadOnlyList<KeyGrant>? present)
+    private static IEnumerable<AccessChange> ForRole(AuthRole role, IReadOnlyList<KeyGrant>? current)
     {
-        var wanted = role.Permissions.Select(KeyGrant.From).ToList();
-        var known = present ?? [];
+        var desired = role.Permissions.Select(KeyGrant.From).ToList();
+        var known = current ?? [];
         return
         [
-            .. present is null ? new[] { new AddRole(role.Name) } : [],
-            .. wanted.Where(one => !known.Any(other => other.HasRangeOf(one) && other.Access == one.Access))
+            .. current is null ? new[] { new AddRole(role.Name) } : [],
+            .. desired.Where(one => !known.Any(other => other.HasRangeOf(one) && other.Access == one.Access))
                 .Select(one => new GrantKeys(role.Name, one)),
-            .. known.Where(one => !wanted.Any(one.HasRangeOf)).Select(one => new RevokeKeys(role.Name, one)),
+            .. known.Where(one => !desired.Any(one.HasRangeOf)).Select(one => new RevokeKeys(role.Name, one)),
         ];
     }
 
-    private static IEnumerable<AccessChange> ForUser(AuthUser user, UserState? present)
+    private static IEnumerable<AccessChange> ForUser(AuthUser user, UserState? current)
     {
-        if (present?.Password == PasswordState.Forbidden && user is { HasPassword: true, Name: not AuthSpec.Root })
+        if (current?.Password == PasswordState.Forbidden && user is { HasPassword: true, Name: not AuthSpec.Root })
         {
-            return [new DeleteUser(user.Name), .. ForUser(user, present: null)];
+            return [new DeleteUser(user.Name), .. ForUser(user, current: null)];
         }
 
-        var roles = present?.Roles ?? [];
+        var roles = current?.Roles ?? [];
         return
         [
-            .. present is null ? new[] { new AddUser(user.Name) } : [],
-            .. present?.Password == PasswordState.Differs ? new[] { new SetPassword(user.Name) } : [],
+            .. current is null ? new[] { new AddUser(user.Name) } : [],
+            .. current?.Password == PasswordState.Differs ? new[] { new SetPassword(user.Name) } : [],
             .. user.Roles.Except(roles).Select(role => new GrantRole(user.Name, role)),
             .. roles.Except(user.Roles).Select(role => new RevokeRole(user.Name, role)),
         ];

@@ -11,7 +11,7 @@ namespace Paxos.Operator.Api.Access;
 /// <param name="passwords">Passwords by user name. A user without an entry keeps the current password, or is added without one.</param>
 public sealed class AccessClient(CallInvoker invoker, IReadOnlyDictionary<string, string> passwords)
 {
-    /// <summary>A call may hash a password and wait for disks.</summary>
+    /// <summary>The timeout of one call, which may hash a password and wait for disk syncs.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
     private readonly Auth.AuthClient auth = new(invoker);

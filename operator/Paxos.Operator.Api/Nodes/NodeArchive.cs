@@ -8,7 +8,10 @@ namespace Paxos.Operator.Api.Nodes;
 /// <param name="Entry">The key to read from a Kubernetes Secret; null for all keys.</param>
 public sealed record ArchiveSecret(string Setting, string Name, string? Entry);
 
-/// <summary>Translates <c>spec.backup</c> and <c>spec.bootstrap</c> into learner settings, for both Kubernetes and Swarm.</summary>
+/// <summary>
+/// Translates <c>spec.backup</c> and <c>spec.bootstrap</c> into learner settings, for both Kubernetes and Swarm. The <c>archive</c>
+/// settings configure backups, and the <c>begin-</c> settings configure a restore.
+/// </summary>
 public static partial class NodeArchive
 {
     private const string KeysEntry = "keys";
@@ -26,7 +29,7 @@ public static partial class NodeArchive
         }
     }
 
-    /// <summary>Where a claim with an archive is mounted.</summary>
+    /// <summary>The mount path of a PersistentVolumeClaim that holds a backup archive.</summary>
     public static string FolderOf(VolumeSpec volume) => $"/archives/{volume.ClaimName}";
 
     public static IReadOnlyList<ArchiveSecret> SecretsOf(ClusterSpec spec)
@@ -63,7 +66,7 @@ public static partial class NodeArchive
     }
 
     /// <summary>Returns the archive and the recovery target of a restore, in the format of the node's setting.</summary>
-    public static string SourceOf(FromBackupSpec from) => $"{UrlOf(from.Destination)}#{StateOf(from)}".TrimEnd('#');
+    public static string SourceOf(FromBackupSpec from) => $"{UrlOf(from.Destination)}#{RecoveryTargetOf(from)}".TrimEnd('#');
 
     private static string UrlOf(DestinationSpec destination) => destination.S3 is { } s3
         ? $"s3://{s3.Bucket}/{s3.Prefix}?{OptionsOf(s3)}".TrimEnd('?')
@@ -72,16 +75,16 @@ public static partial class NodeArchive
     private static string OptionsOf(S3Spec s3) =>
         Join('&', ("endpoint", s3.Endpoint), ("region", s3.Region), ("addressing", s3.Addressing?.ToString().ToLowerInvariant()));
 
-    private static string StateOf(FromBackupSpec from) => Join(
+    private static string RecoveryTargetOf(FromBackupSpec from) => Join(
         ',',
         ("cluster", from.ClusterId),
         ("timeline", from.Timeline),
-        ("at", WithWholeOffset(from.At ?? "")),
+        ("at", NormalizeUtcOffset(from.At ?? "")),
         ("revision", from.Revision),
         ("backup", from.Name));
 
     // Version 0.5.0 requires minutes in a UTC offset, and accepts no zone name after it.
-    private static string WithWholeOffset(string time) =>
+    private static string NormalizeUtcOffset(string time) =>
         Offset().Replace(time, offset => $"{offset.Groups[1]}:{offset.Groups[2].Value.PadLeft(2, '0')}");
 
     private static string Join(char separator, params (string Name, string? Value)[] pairs) =>

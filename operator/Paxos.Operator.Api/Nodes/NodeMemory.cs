@@ -10,17 +10,19 @@ public static class NodeMemory
 
     private const long Mebibyte = 1 << 20;
 
-    /// <summary>How large a store a learner holds within a limit, without large values, in MiB; beyond it, writes are refused.</summary>
+    /// <summary>
+    /// The maximum store size in MiB, not counting large values, for a learner with this memory limit. Beyond it, writes are refused.
+    /// </summary>
     /// <param name="spec">Further roles and an archive take memory too; null for a learner without either.</param>
     public static long StoreMebibytesWithin(long limitBytes, ClusterSpec? spec = null)
     {
         var heap = Math.Max(limitBytes / 2, limitBytes - (48 * Mebibyte) - (limitBytes / 16));
-        var share = Math.Clamp(heap / 48, 8 * Mebibyte, 256 * Mebibyte);
+        var bufferBudget = Math.Clamp(heap / 48, 8 * Mebibyte, 256 * Mebibyte);
         var log = Math.Clamp(heap / 48, 4 * Mebibyte, 32 * Mebibyte);
-        var queue = Math.Min(share, 64 * Mebibyte);
-        var otherRoles = spec?.IsCombined == true ? share + queue + log : 0;
+        var queue = Math.Min(bufferBudget, 64 * Mebibyte);
+        var otherRoles = spec?.IsCombined == true ? bufferBudget + queue + log : 0;
         var archive = spec?.Backup is null ? 0 : 32 * Mebibyte;
-        var working = (16 * Mebibyte) + (4 * queue) + (3 * share) + log + otherRoles + archive;
+        var working = (16 * Mebibyte) + (4 * queue) + (3 * bufferBudget) + log + otherRoles + archive;
         return Math.Max(1, (heap - working) / 2 / Mebibyte);
     }
 

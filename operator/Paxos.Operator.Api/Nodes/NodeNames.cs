@@ -41,7 +41,7 @@ public static class NodeNames
         Acceptor => spec.Acceptors.Replicas,
         Learner => spec.Learners.Replicas,
         Client => spec.Clients.Replicas,
-        _ => throw new UnreachableException($"A role '{role}'."),
+        _ => throw new UnreachableException($"Unknown role '{role}'."),
     };
 
     /// <summary>Returns the section of the spec for the nodes that have a role.</summary>
@@ -51,7 +51,7 @@ public static class NodeNames
         Acceptor => spec.Acceptors,
         Learner => spec.Learners,
         Client => spec.Clients,
-        _ => throw new UnreachableException($"A role '{role}'."),
+        _ => throw new UnreachableException($"Unknown role '{role}'."),
     };
 
     public static bool HasDisk(string role) => role is Acceptor or Learner;

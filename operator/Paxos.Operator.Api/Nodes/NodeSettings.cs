@@ -35,7 +35,7 @@ public static class NodeSettings
         PaxosCluster cluster, string role, string listenAddress, string host, IEnumerable<(string Name, string Host)> acceptors)
     {
         var roles = NodeNames.RolesOf(cluster.Spec.Layout, role);
-        var listsToAnybody = roles.Contains(NodeNames.Client) && cluster.Spec.Auth.AnonymousMemberList == true
+        var allowsAnonymousList = roles.Contains(NodeNames.Client) && cluster.Spec.Auth.AnonymousMemberList == true
             && NodeVersion.IsAtLeast(cluster, NodeVersion.AnonymousMemberList);
         var preferredLeaders = roles.Contains(NodeNames.Proposer) ? cluster.Spec.PreferredLeaders : [];
         (string Setting, string? Value)[] settings =
@@ -45,7 +45,7 @@ public static class NodeSettings
             ("advertise-address", host),
             ("data", NodeNames.HasDisk(role) ? NodeImage.DataFolder : null),
             ("acceptors", string.Join(',', acceptors.Select(acceptor => $"{acceptor.Name}={acceptor.Host}:{NodeImage.PeerPort}"))),
-            ("anonymous-member-list", listsToAnybody ? "true" : null),
+            ("anonymous-member-list", allowsAnonymousList ? "true" : null),
             ("preferred-leaders", preferredLeaders.Count > 0 ? string.Join(',', preferredLeaders) : null),
             .. For(cluster),
         ];

@@ -27,7 +27,7 @@ public static class NodeVersion
     /// <summary>Whether a cluster's nodes have at least this version. A pre-release counts as its release.</summary>
     public static bool IsAtLeast(PaxosCluster cluster, string version) => IsAtLeast(cluster.Spec.Version, version);
 
-    public static bool IsAtLeast(string present, string version) => NumbersOf(present).CompareTo(NumbersOf(version)) >= 0;
+    public static bool IsAtLeast(string actual, string version) => NumbersOf(actual).CompareTo(NumbersOf(version)) >= 0;
 
     private static (decimal Major, decimal Minor, decimal Patch) NumbersOf(string version)
     {

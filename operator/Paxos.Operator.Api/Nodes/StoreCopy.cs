@@ -12,6 +12,6 @@ public readonly record struct StoreCopy(long SnapshotSlot, long AppliedTo)
     /// Whether this copy durably contains every slot that the acceptors have trimmed. A learner that caught up from the log takes no
     /// snapshot while the cluster is idle, so its log also counts once <see cref="WritebackTime"/> has passed.
     /// </summary>
-    /// <param name="waited">For how long a removal has waited while this learner was ready.</param>
+    /// <param name="waited">How long the removal of another learner has waited while this learner was ready.</param>
     public bool Covers(long trimmedTo, TimeSpan waited) => SnapshotSlot >= trimmedTo || (AppliedTo >= trimmedTo && waited >= WritebackTime);
 }

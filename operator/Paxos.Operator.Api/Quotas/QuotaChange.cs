@@ -12,12 +12,12 @@ public sealed record QuotaChange(string Prefix, long LimitBytes)
     /// <summary>
     /// Returns the changes to apply. A manually set quota is adopted if the spec lists it. Removals come first, to free table entries.
     /// </summary>
-    public static IReadOnlyList<QuotaChange> Between(IReadOnlyList<PresentQuota> present, IReadOnlyList<QuotaSpec> wanted) =>
+    public static IReadOnlyList<QuotaChange> Between(IReadOnlyList<PresentQuota> current, IReadOnlyList<QuotaSpec> desired) =>
     [
-        .. present.Where(one => one.IsManaged && wanted.All(other => other.Prefix != one.Prefix))
+        .. current.Where(one => one.IsManaged && desired.All(other => other.Prefix != one.Prefix))
             .Select(one => new QuotaChange(one.Prefix, 0)),
-        .. wanted.Select(one => new QuotaChange(one.Prefix, one.Size!.Whole))
-            .Where(change => !present.Contains(new(change.Prefix, change.LimitBytes, IsManaged: true))),
+        .. desired.Select(one => new QuotaChange(one.Prefix, one.Size!.Whole))
+            .Where(change => !current.Contains(new(change.Prefix, change.LimitBytes, IsManaged: true))),
     ];
 }
 

@@ -9,7 +9,7 @@ namespace Paxos.Operator.Api.Quotas;
 /// <param name="invoker">A connection to a client port, as root if authentication is enabled.</param>
 public sealed class QuotaClient(CallInvoker invoker)
 {
-    /// <summary>A new quota counts the keys of its prefix, and waits for disks.</summary>
+    /// <summary>The timeout of one call. Setting a new quota counts the keys of its prefix, and waits for disk syncs.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
     private readonly Usage.UsageClient usage = new(invoker);

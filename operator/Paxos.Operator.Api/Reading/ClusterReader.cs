@@ -59,14 +59,14 @@ public static class ClusterReader
     /// <param name="warnings">The warnings found so far.</param>
     internal static ClusterReadResult Read(DocumentMapping document, params IEnumerable<Finding> warnings)
     {
-        var mistakes = new FindingCollector();
-        var binder = new FieldBinder(mistakes);
+        var errors = new FindingCollector();
+        var binder = new FieldBinder(errors);
         var cluster = binder.Bind(document);
-        var findings = warnings.Concat(mistakes.Findings).ToList();
+        var findings = warnings.Concat(errors.Findings).ToList();
 
         // A field with an error has its default here, so rules about it would report a value that nobody wrote.
         findings.AddRange(ClusterRules.Check(cluster)
-            .Where(finding => !mistakes.IsFaulty(finding.Path) && !mistakes.IsFaulty(finding.OtherPath))
+            .Where(finding => !errors.IsFaulty(finding.Path) && !errors.IsFaulty(finding.OtherPath))
             .Select(finding => finding with { Position = binder.PositionOf(finding.Path) }));
         return new ClusterReadResult(
             findings.Any(finding => finding.Severity == Severity.Error) ? null : cluster,

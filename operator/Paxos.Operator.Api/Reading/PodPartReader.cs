@@ -5,7 +5,9 @@ using Paxos.Operator.Api.Schema;
 
 namespace Paxos.Operator.Api.Reading;
 
-/// <summary>Converts a part of a pod from a document to JSON and checks its names and types.</summary>
+/// <summary>
+/// Converts a fragment of a Kubernetes pod spec, such as tolerations, from YAML to JSON, and validates its field names and types.
+/// </summary>
 internal sealed class PodPartReader(FindingCollector findings)
 {
     /// <summary>Reads a part; null if it has errors.</summary>

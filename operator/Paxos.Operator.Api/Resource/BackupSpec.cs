@@ -102,7 +102,7 @@ public enum S3Addressing
 
 public sealed record VolumeSpec
 {
-    [Field("The claim's name.", Pattern = TextPatterns.ObjectPattern, PatternText = TextPatterns.ObjectText)]
+    [Field("The PersistentVolumeClaim's name.", Pattern = TextPatterns.ObjectPattern, PatternText = TextPatterns.ObjectText)]
     [Required]
     public string ClaimName { get; init; } = "";
 }
@@ -147,7 +147,7 @@ public sealed record FromBackupSpec
         LengthMax = 42)]
     public string? At { get; init; }
 
-    [Field("The revision.", Pattern = "^[1-9][0-9]{0,17}$", PatternText = "a whole number in quotes", LengthMax = 18)]
+    [Field("The revision to restore.", Pattern = "^[1-9][0-9]{0,17}$", PatternText = "a whole number in quotes", LengthMax = 18)]
     public string? Revision { get; init; }
 
     [Field(

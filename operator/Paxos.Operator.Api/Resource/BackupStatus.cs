@@ -2,7 +2,7 @@ using Paxos.Operator.Api.Schema;
 
 namespace Paxos.Operator.Api.Resource;
 
-/// <summary>The archive of a cluster. The times stay as they were last reported while no learner responds.</summary>
+/// <summary>The status of a cluster's backup archive. While no learner responds, the times keep their last reported values.</summary>
 public sealed record BackupStatus
 {
     [Field("The start of the newest continuous window for point-in-time recovery. Requires version 0.6.0 or later.")]

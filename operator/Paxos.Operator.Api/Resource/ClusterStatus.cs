@@ -4,9 +4,9 @@ using Paxos.Operator.Api.Schema;
 namespace Paxos.Operator.Api.Resource;
 
 /// <summary>
-/// The status of a cluster. Each reconciliation reads it again from the nodes and from Kubernetes, except for what is written once
-/// (<see cref="ClusterId"/>, <see cref="Initialized"/>, <see cref="Restore"/>), what <see cref="Backup"/> last knew, the transition
-/// times of the conditions, <see cref="MemberStatus.SilentSince"/> and <see cref="MemberStatus.UnreadySince"/>.
+/// The status of a PaxosCluster. Each reconciliation rebuilds it from the nodes and from Kubernetes. Only these values carry over: those
+/// that are written once (<see cref="ClusterId"/>, <see cref="Initialized"/>, <see cref="Restore"/>), the last known <see cref="Backup"/>,
+/// the conditions' transition times, <see cref="MemberStatus.SilentSince"/> and <see cref="MemberStatus.UnreadySince"/>.
 /// </summary>
 public sealed record ClusterStatus
 {
@@ -22,7 +22,7 @@ public sealed record ClusterStatus
     [Field("The cluster ID, 16 hexadecimal digits. It is set once, when the cluster forms.")]
     public string? ClusterId { get; init; }
 
-    [Field("The timeline that the cluster writes in its archive: 8 hexadecimal digits. Requires version 0.6.0 or later.")]
+    [Field("The ID of the backup archive's current timeline (history branch): 8 hexadecimal digits. Requires version 0.6.0 or later.")]
     public string? Timeline { get; init; }
 
     [Field("What can be restored from the archive. Absent without spec.backup.")]
@@ -136,7 +136,7 @@ public sealed record AcceptorChangeStatus
     [Field("The acceptors after the change.", ItemsMax = 64)]
     public IReadOnlyList<string> Target { get; init; } = [];
 
-    [Field("What the rolling update is waiting for, if anything.")]
+    [Field("What the membership change is waiting for, if anything.")]
     public string? Waiting { get; init; }
 }
 
@@ -183,7 +183,7 @@ public sealed record MemberStatus
     [Field("The state that the node reports, such as Ready or CatchingUp, or the pod's state if the node does not respond.")]
     public string State { get; init; } = "";
 
-    [Field("What the rolling update is waiting for, if anything.")]
+    [Field("Why the node is not ready; absent if it is ready or does not respond.")]
     public string? Reason { get; init; }
 
     [Field("Whether the node is ready.")]

@@ -2,6 +2,7 @@ using Paxos.Operator.Api.Schema;
 
 namespace Paxos.Operator.Api.Resource;
 
+/// <summary>An entry of <c>spec.quotas</c>: a size limit for the keys under a prefix.</summary>
 public sealed record QuotaSpec
 {
     [Field("The key prefix that the quota applies to.", Pattern = "^.+$", PatternText = "a non-empty single-line string", LengthMax = 256)]
@@ -14,6 +15,7 @@ public sealed record QuotaSpec
     public Quantity? Size { get; init; }
 }
 
+/// <summary>The settings of the nodes' web UI.</summary>
 public sealed record PageSpec
 {
     [Field(

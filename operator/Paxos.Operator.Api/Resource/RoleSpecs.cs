@@ -206,16 +206,16 @@ public sealed record ResourcesSpec
 
 public sealed record ResourceRequests
 {
-    [Field("Processor time.", Unit = "cores")]
+    [Field("The amount of CPU.", Unit = "cores")]
     public Quantity Cpu { get; init; } = Quantity.Parse("100m");
 
-    [Field("Memory.", Unit = "bytes")]
+    [Field("The amount of memory.", Unit = "bytes")]
     public Quantity Memory { get; init; } = Quantity.Parse("128Mi");
 }
 
 public sealed record ResourceLimits
 {
-    [Field("Processor time.", Unit = "cores")]
+    [Field("The amount of CPU.", Unit = "cores")]
     public Quantity? Cpu { get; init; }
 
     [Field(

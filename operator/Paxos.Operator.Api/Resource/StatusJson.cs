@@ -19,7 +19,7 @@ public sealed partial class StatusJson : JsonSerializerContext
         JsonSerializer.SerializeToNode(status, Default.ClusterStatus)!.AsObject();
 
     /// <summary>Reads a status. Fields of later versions are ignored.</summary>
-    /// <exception cref="JsonException">It has a wrong form.</exception>
+    /// <exception cref="JsonException">The JSON does not match the status schema.</exception>
     public static ClusterStatus Read(JsonNode? status)
     {
         var read = status?.Deserialize(Default.ClusterStatus) ?? new ClusterStatus();

@@ -2,6 +2,7 @@ using Paxos.Operator.Api.Schema;
 
 namespace Paxos.Operator.Api.Resource;
 
+/// <summary>The <c>spec.tls</c> section of a PaxosCluster: the source of certificates, and whether applications must use TLS.</summary>
 public sealed record TlsSpec
 {
     [Field("Where the nodes' certificates come from: Operator issues them, CertManager requests them from issuerRef, Secrets takes them "

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace Paxos.Operator.Api.Schema;
 
-/// <summary>The schema of a field, from the type and the attributes of its property.</summary>
+/// <summary>The schema of one PaxosCluster field, derived from the type and attributes of its C# property.</summary>
 public sealed class FieldSchema
 {
     private readonly Regex? pattern;
@@ -75,12 +75,13 @@ public sealed class FieldSchema
     /// <summary>Whether it is an object that is absent unless it is given. Its fields are required only then.</summary>
     public bool IsOptionalSection { get; }
 
-    /// <summary>The default; null if there is none. That of an object consists of the defaults of its fields.</summary>
+    /// <summary>The default value; null if there is none. An object's default consists of the defaults of its fields.</summary>
     public object? Default { get; }
 
     /// <summary>The name of the node's setting; null for other fields.</summary>
     public string? NodeSetting { get; }
 
+    /// <summary>The first node version that supports the setting; empty if all do.</summary>
     public string Since { get; }
 
     /// <summary>The fields of an object, or of each object of a list.</summary>

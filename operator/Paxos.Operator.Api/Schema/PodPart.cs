@@ -4,8 +4,8 @@ using static Paxos.Operator.Api.JsonNodes;
 namespace Paxos.Operator.Api.Schema;
 
 /// <summary>
-/// A part of a pod in Kubernetes' own form, such as its tolerations, so that users can copy it from elsewhere. Its names and types are
-/// checked when it is read (<see cref="PodParts"/>). Otherwise an error would only show when the server rejects the pod.
+/// A fragment of a Kubernetes pod spec, such as its tolerations, kept as JSON so that users can copy it from other manifests. It is
+/// validated against <see cref="PodParts"/> when it is read. Otherwise an error would only show when the API server rejects the pod.
 /// </summary>
 public sealed record PodPart
 {
@@ -18,7 +18,7 @@ public sealed record PodPart
     public override string ToString() => json;
 }
 
-/// <summary>The structure of a value in a part of a pod. The reader and the CRD use it.</summary>
+/// <summary>The schema of a <see cref="PodPart"/> or of a value in it, for validation and for generating the CRD.</summary>
 internal sealed record PodPartShape(PodPartKind Kind)
 {
     public static PodPartShape Text { get; } = new(PodPartKind.Text);
@@ -56,7 +56,7 @@ internal sealed record PodPartShape(PodPartKind Kind)
         PodPartKind.List => $"a list of at most {ItemsMax} items",
         PodPartKind.Map => "a mapping of strings to strings",
         PodPartKind.Members => $"a mapping with {string.Join(", ", Members.Select(member => member.Name))}",
-        _ => throw new System.Diagnostics.UnreachableException($"A kind {Kind}."),
+        _ => throw new System.Diagnostics.UnreachableException($"Unknown pod part kind {Kind}."),
     };
 
     public static PodPartShape OneOf(params string[] values) => Text with { Values = values };

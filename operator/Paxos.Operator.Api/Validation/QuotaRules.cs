@@ -28,7 +28,7 @@ internal static class QuotaRules
             {
                 findings.AddError("quota-list", Path, $"An entry of {Path} must have {fault}");
             }
-            else if (quotas.FirstOrDefault(other => other.Prefix != quota.Prefix && Lies(quota, other)) is { } outer
+            else if (quotas.FirstOrDefault(other => other.Prefix != quota.Prefix && IsNestedIn(quota, other)) is { } outer
                 && outer.Size?.Value < quota.Size?.Value)
             {
                 findings.AddWarning("quota-overlap", Path,
@@ -38,7 +38,7 @@ internal static class QuotaRules
         }
     }
 
-    private static bool Lies(QuotaSpec inner, QuotaSpec outer) => inner.Prefix.StartsWith(outer.Prefix, StringComparison.Ordinal);
+    private static bool IsNestedIn(QuotaSpec inner, QuotaSpec outer) => inner.Prefix.StartsWith(outer.Prefix, StringComparison.Ordinal);
 
     // The minimum catches 256m, a typo for 256Mi that means a quarter of a byte.
     private static string? FindFault(QuotaSpec quota, IEnumerable<QuotaSpec> earlier)

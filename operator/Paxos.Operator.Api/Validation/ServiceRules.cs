@@ -29,9 +29,9 @@ internal static class ServiceRules
                 "spec.network.ipFamilyPolicy");
         }
 
-        void CheckType(string field, object? value, bool isTaken, string types)
+        void CheckType(string field, object? value, bool isAllowed, string types)
         {
-            if (value is not null && !isTaken)
+            if (value is not null && !isAllowed)
             {
                 findings.AddError(
                     "service-type",

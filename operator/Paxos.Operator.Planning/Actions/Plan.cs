@@ -2,7 +2,9 @@ using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Actions;
 
-/// <summary>The next steps for a cluster.</summary>
+/// <summary>
+/// The result of planning one reconciliation of a PaxosCluster: the actions to execute, and what the cluster is waiting for.
+/// </summary>
 /// <param name="Actions">What to do now, in this order. No action depends on another.</param>
 public sealed record Plan(IReadOnlyList<PlannedAction> Actions, IReadOnlyList<PlannedWait> Waits)
 {
@@ -24,7 +26,7 @@ public sealed record Plan(IReadOnlyList<PlannedAction> Actions, IReadOnlyList<Pl
     public bool IsSettled => Waits.Count == 0
         && Actions.All(action => action is WriteSecret or { Reason: Reasons.StorageExpanded } || IsContestedRepair(action));
 
-    /// <summary>Whether an action repeats a repair that somebody else reverts each time.</summary>
+    /// <summary>Whether an action repeats a drift correction (repair) that another controller reverts each time.</summary>
     public static bool IsContestedRepair(PlannedAction action) => action is ApplyObject { Reason: Reasons.FieldHeld };
 
     /// <summary>Returns the plan with the failed actions as its first wait, so that the status reports them.</summary>
@@ -47,7 +49,7 @@ public sealed record Plan(IReadOnlyList<PlannedAction> Actions, IReadOnlyList<Pl
 public sealed record PlannedWait(string Subject, string Reason, string Message, DateTimeOffset Deadline)
 {
     /// <summary>
-    /// A wait that takes longer needs a person. A pod may take minutes for its image and its disk, and a node for a long log.
+    /// A longer wait requires manual intervention. Pulling an image, attaching a disk or replaying a long log can take minutes.
     /// </summary>
     public static readonly TimeSpan ProgressDeadline = TimeSpan.FromMinutes(10);
 

@@ -22,7 +22,7 @@ public abstract record PlannedAction(string Reason, string Subject)
 public sealed record ApplyObject(IKubernetesObject<V1ObjectMeta> Target, bool IsNew, string Reason)
     : PlannedAction(Reason, Repair.SubjectOf(Target));
 
-/// <summary>Makes a disk larger by applying its claim with the new size. The storage class may reject that.</summary>
+/// <summary>Makes a disk larger by applying its claim (PVC) with the new size. The storage class may reject that.</summary>
 /// <param name="Target">The claim with its new size.</param>
 public sealed record GrowClaim(V1PersistentVolumeClaim Target, string Reason)
     : PlannedAction(Reason, Repair.SubjectOf(Target))
@@ -63,7 +63,7 @@ public sealed record ChangeAccess(string Pod, IReadOnlyList<AccessChange> Change
 public sealed record ChangeQuotas(string Pod, IReadOnlyList<QuotaChange> Changes) : PlannedAction(Reasons.QuotasChanged, "spec.quotas");
 
 /// <summary>A step in changing the acceptors. As for <see cref="DeletePod"/>, a plan made without caches must still contain it.</summary>
-/// <param name="Message">The text of its event. It names all that the step does, so equal messages mean the same step.</param>
+/// <param name="Message">The Kubernetes event text. It fully describes the step, so equal messages mean the same step.</param>
 public abstract record AcceptorAction(string Reason, string Subject, string Message) : PlannedAction(Reason, Subject);
 
 /// <summary>Creates an acceptor's next claim. Its StatefulSet and its pod follow the newest claim.</summary>
@@ -77,7 +77,7 @@ public sealed record RetireClaim(V1PersistentVolumeClaim Target) : AcceptorActio
     Repair.SubjectOf(Target),
     $"The claim {Target.Metadata.Name} is not needed any more: kubectl delete pvc {Target.Metadata.Name} -n {Target.Namespace()}.");
 
-/// <summary>Deletes the StatefulSet of an acceptor that the leader does not need, and with it the pod.</summary>
+/// <summary>Deletes the StatefulSet and pod of an acceptor that has been removed from the membership.</summary>
 public sealed record RemoveAcceptor(V1StatefulSet Target)
     : AcceptorAction(Reasons.AcceptorRemoved, $"StatefulSet/{Target.Metadata.Name}", $"Deleted StatefulSet/{Target.Metadata.Name}.");
 

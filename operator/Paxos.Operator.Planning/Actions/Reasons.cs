@@ -9,7 +9,7 @@ public static class Reasons
     /// <summary>Disks of different clusters are mixed up.</summary>
     public const string ClusterIdMismatch = "ClusterIdMismatch";
 
-    /// <summary>The retained claims belong to a cluster with another layout.</summary>
+    /// <summary>The retained claims (PVCs) belong to a cluster with another layout.</summary>
     public const string LayoutMismatch = "LayoutMismatch";
 
     /// <summary>Nodes share a host, which lowers the fault tolerance.</summary>
@@ -24,7 +24,9 @@ public static class Reasons
     /// <summary>The store had data before it got this <c>spec.bootstrap</c>.</summary>
     public const string StoreNotEmpty = "StoreNotEmpty";
 
-    /// <summary>The cluster has another number of acceptors than the spec, and cannot change it: it is too old, or not formed.</summary>
+    /// <summary>
+    /// The acceptor count differs from the spec and cannot change, because the version is too old or the cluster is not bootstrapped.
+    /// </summary>
     public const string AcceptorsMismatch = "AcceptorsMismatch";
 
     /// <summary>The version in the spec cannot move acceptors, read the disks of a cluster that has changed them, or speak TLS.</summary>
@@ -154,7 +156,7 @@ public static class Reasons
     /// <summary>Somebody reverts a field each time that the operator repairs it.</summary>
     public const string FieldHeld = "FieldHeld";
 
-    /// <summary>The cluster needs Secrets, and the operator has no right to them.</summary>
+    /// <summary>The cluster needs Secrets, and the operator lacks RBAC permission for them.</summary>
     public const string SecretsForbidden = "SecretsForbidden";
 
     /// <summary>A user-provided Secret is missing or invalid, or an unrelated Secret has a name that the operator needs.</summary>

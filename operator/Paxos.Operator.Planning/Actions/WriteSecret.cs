@@ -17,6 +17,7 @@ public abstract record SecretPart(string Name)
     public sealed override string ToString() => Name;
 }
 
+/// <summary>A Secret entry whose value is known at planning time, unlike the generated ones below.</summary>
 public sealed record KnownText(string Name, string Text) : SecretPart(Name)
 {
     public static IEnumerable<KnownText> Of(string name, CertificatePair? pair) =>

@@ -36,7 +36,7 @@ internal sealed class Authority
         // Server-side apply does not remove keys that another tool has written, such as a backup tool during a restore.
         Next = Find(NextPair) is { } next && next.Facts.Fingerprint != Current?.Facts.Fingerprint ? next : null;
         PreviousUntil = DateTimeOffset.TryParse(secret?.Text(PreviousUntilKey), CultureInfo.InvariantCulture, out var until)
-            && view.Now < until && !request.Drops ? until : null;
+            && view.Now < until && !request.SkipsGracePeriod ? until : null;
 
         StoredPair? Find(string pair) =>
             secret?.Pair(pair) is { Facts.IsAuthority: true } found && view.Now < found.Facts.Validity.NotAfter ? found : null;
@@ -61,17 +61,18 @@ internal sealed class Authority
     private IReadOnlyList<CertificateFacts> Trusted =>
         view.Observed.Secrets.Trusted(isForNodes ? ClusterSecrets.NodesTrustKey : ClusterSecrets.ClientsTrustKey);
 
-    private string Side => isForNodes ? RenewalRequest.Nodes : RenewalRequest.Clients;
+    private string Audience => isForNodes ? RenewalRequest.Nodes : RenewalRequest.Clients;
 
-    /// <summary>Returns who does not trust a CA yet, for a message; null if everybody does.</summary>
+    /// <summary>Returns the name of a trust bundle Secret or node that does not trust the CA yet; null if all do.</summary>
     public string? FindMissingTrust(CertificateFacts authority) => !Trusted.Has(authority)
         ? $"Secret/{view.Observed.Secrets.Names.Trust}"
         : view.TlsNodes().FirstOrDefault(node =>
             node.Report?.Tls?.Find(isForNodes)?.Trusted.Contains(authority.Fingerprint) != true)?.Identity.Name;
 
     /// <summary>Returns the end of the grace period in which applications must load a new CA; null if it is over.</summary>
-    public DateTimeOffset? NoticeUntil(StoredPair authority) =>
-        !isForNodes && !request.Drops && authority.Facts.Validity.NotBefore + CertificateTimes.NoticeOf(view.Cluster) is var end
+    public DateTimeOffset? GracePeriodEnd(StoredPair authority) =>
+        !isForNodes && !request.SkipsGracePeriod
+        && authority.Facts.Validity.NotBefore + CertificateTimes.GracePeriodOf(view.Cluster) is var end
         && view.Now < end ? end : null;
 
     /// <summary>Returns the parts of a Secret for a new certificate; null before the CA exists.</summary>
@@ -83,28 +84,28 @@ internal sealed class Authority
         ]
         : null;
 
-    /// <summary>Plans the next step of its Secret.</summary>
+    /// <summary>Plans the next write of the CA's Secret: creating the next CA, switching to it, or removing the previous one.</summary>
     /// <returns>A description of the rotation's progress; null if there is no rotation.</returns>
     public CertificateState? Plan(SecretWrites writes)
     {
-        var served = secret?.Text(RequestKey) ?? "";
-        var asked = request.UnknownWord is null ? request.For(Side) : served;
+        var handled = secret?.Text(RequestKey) ?? "";
+        var requested = request.UnknownWord is null ? request.For(Audience) : handled;
         var isDue = Current is null || view.Now >= Current.Facts.Validity.At(CertificateTimes.AuthorityRenewal);
         var current = KnownText.Of(StoredSecret.MainPair, Current?.Pair);
-        if ((isDue && Next is null) || (asked.Length > 0 && asked != served))
+        if ((isDue && Next is null) || (requested.Length > 0 && requested != handled))
         {
             var isFirst = Current is null && Trusted.Count == 0 && !view.TlsNodes().Any();
             var created = new NewAuthority(
                 isFirst ? StoredSecret.MainPair : NextPair,
-                $"{view.Cluster.Metadata.Name} {Side} CA",
+                $"{view.Cluster.Metadata.Name} {Audience} CA",
                 Validity.From(view.Now, CertificateAuthority.DefaultLifetime));
             Write(Reasons.AuthorityCreated, [.. current, created], Previous, PreviousUntil);
             return isFirst ? null : Step("the new CA is being created", waitsForNodes: true);
         }
 
         var withoutTrust = Next is null ? null : FindMissingTrust(Next.Facts);
-        var notice = Next is null || Current is null ? null : NoticeUntil(Next);
-        if (Next is not null && withoutTrust is null && notice is null)
+        var graceEnd = Next is null || Current is null ? null : GracePeriodEnd(Next);
+        if (Next is not null && withoutTrust is null && graceEnd is null)
         {
             Write(
                 Reasons.AuthorityChanged,
@@ -121,7 +122,7 @@ internal sealed class Authority
             writes.Ensure(name, reason,
             [
                 .. pairs,
-                new KnownText(RequestKey, asked),
+                new KnownText(RequestKey, requested),
                 new KnownText(PreviousKey, previous.ToBundle()),
                 new KnownText(PreviousUntilKey, until is { } end ? CertificateTimes.Format(end) : ""),
             ]);
@@ -130,10 +131,10 @@ internal sealed class Authority
     private CertificateState? DescribeGrace()
     {
         const string Hint = $"{RenewalRequest.Annotation}=drop skips the wait";
-        if ((Next ?? (Previous.Any() ? Current : null)) is { } newest && NoticeUntil(newest) is { } notice)
+        if ((Next ?? (Previous.Any() ? Current : null)) is { } newest && GracePeriodEnd(newest) is { } graceEnd)
         {
             return Step($"applications must load ca.crt of Secret/{view.Observed.Secrets.Names.Trust} again before "
-                + $"{CertificateTimes.Format(notice)}; {Hint}", waitsForNodes: false);
+                + $"{CertificateTimes.Format(graceEnd)}; {Hint}", waitsForNodes: false);
         }
 
         return Previous.Any()
@@ -142,5 +143,5 @@ internal sealed class Authority
     }
 
     private CertificateState Step(string text, bool waitsForNodes) =>
-        new(IsValid: true, Reasons.AuthorityChanging, $"The {Side}' CA is being replaced: {text}.") { WaitsForNodes = waitsForNodes };
+        new(IsValid: true, Reasons.AuthorityChanging, $"The {Audience}' CA is being replaced: {text}.") { WaitsForNodes = waitsForNodes };
 }

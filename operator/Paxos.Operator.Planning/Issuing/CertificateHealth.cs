@@ -24,7 +24,7 @@ internal static class CertificateHealth
             return changes[0] with { Message = string.Join(" ", changes.Select(step => step.Message)) };
         }
 
-        var end = workloads.SelectMany(workload => workload.Wanted.Select(workload.Present)).Min(pair => pair!.Facts.Validity.NotAfter);
+        var end = workloads.SelectMany(workload => workload.Desired.Select(workload.Current)).Min(pair => pair!.Facts.Validity.NotAfter);
         var plain = view.Observed.Reports.Sum(report => report.Tls?.PlainConnections.Client ?? 0);
         var valid = $"All certificates are valid. The earliest expires at {CertificateTimes.Format(end)}.";
         return view.TlsStage != TlsStage.Enabled || view.TlsNodes().Any(node => PodTls.StageOf(node.Pod) != TlsStage.Enabled)
@@ -36,8 +36,8 @@ internal static class CertificateHealth
 
     private static IEnumerable<CertificateState> FindProblems(ClusterView view, IReadOnlyList<WorkloadSecret> workloads)
     {
-        var pairs = workloads.SelectMany(workload => workload.Wanted.Select(wanted => (Workload: workload, Wanted: wanted))).ToList();
-        foreach (var fault in pairs.Select(pair => pair.Wanted.FindGiven(view.Observed.Secrets, view.Now).Fault).OfType<string>())
+        var pairs = workloads.SelectMany(workload => workload.Desired.Select(desired => (Workload: workload, Desired: desired))).ToList();
+        foreach (var fault in pairs.Select(pair => pair.Desired.FindProvided(view.Observed.Secrets, view.Now).Fault).OfType<string>())
         {
             yield return new(IsValid: false, Reasons.SecretUnusable, fault);
         }
@@ -52,21 +52,21 @@ internal static class CertificateHealth
             }
         }
 
-        foreach (var (workload, wanted) in pairs)
+        foreach (var (workload, desired) in pairs)
         {
-            if (workload.Present(wanted)?.Facts.Validity is not { } validity)
+            if (workload.Current(desired)?.Facts.Validity is not { } validity)
             {
-                yield return new(IsValid: false, Reasons.CertificatesPending, $"Secret/{workload.Name} has no {wanted.Name}.crt yet.");
+                yield return new(IsValid: false, Reasons.CertificatesPending, $"Secret/{workload.Name} has no {desired.Name}.crt yet.");
                 continue;
             }
 
             // A node that has not loaded its new certificates still reports the old expiry.
-            var end = workload.Nodes.Select(node => node.Report?.Tls?.Find(wanted.IsForPeers)?.NotAfter).Append(validity.NotAfter).Min();
+            var end = workload.Nodes.Select(node => node.Report?.Tls?.Find(desired.IsForPeers)?.NotAfter).Append(validity.NotAfter).Min();
             if (view.Now >= end - (validity.NotAfter - validity.At(CertificateTimes.Warning)))
             {
-                var next = wanted.Source is null ? "" : $" Renew it in Secret/{wanted.Source}.";
+                var next = desired.Source is null ? "" : $" Renew it in Secret/{desired.Source}.";
                 yield return new(IsValid: false, Reasons.CertificateEnding,
-                    $"The certificate {wanted.Name} of {workload.Workload} is valid until {CertificateTimes.Format(end!.Value)}.{next}");
+                    $"The certificate {desired.Name} of {workload.Workload} is valid until {CertificateTimes.Format(end!.Value)}.{next}");
             }
         }
     }
@@ -74,12 +74,13 @@ internal static class CertificateHealth
     // Count only nodes that report different certificates. A restarting node is not a certificate problem.
     private static CertificateState? FindUnloaded(ClusterView view, IReadOnlyList<WorkloadSecret> workloads)
     {
-        var late = workloads.Select(workload => workload.Straggler).FirstOrDefault(node => node is { IsReady: true, IsResponding: true })
+        var lagging = workloads.Select(workload => workload.LaggingNode)
+            .FirstOrDefault(node => node is { IsReady: true, IsResponding: true })
             ?? view.TlsNodes().FirstOrDefault(node => node.Report?.Tls is { } tls
                 && !(Trusts(tls.Find(isForPeers: true), ClusterSecrets.NodesTrustKey)
                     && Trusts(tls.Find(isForPeers: false), ClusterSecrets.ClientsTrustKey)));
-        return late is null ? null : Renewing(
-            $"{late.Identity.Name} has not loaded its new certificates yet, which takes up to two minutes.");
+        return lagging is null ? null : Renewing(
+            $"{lagging.Identity.Name} has not loaded its new certificates yet, which takes up to two minutes.");
 
         bool Trusts(NodeReport.PairReport? pair, string key) =>
             view.Observed.Secrets.Trusted(key).Select(one => one.Fingerprint).ToHashSet().SetEquals(pair?.Trusted ?? []);

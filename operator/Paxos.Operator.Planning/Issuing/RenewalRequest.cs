@@ -20,7 +20,7 @@ internal sealed class RenewalRequest(PaxosCluster cluster)
         .Split([',', ' ', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Whether to skip the grace period in which applications load the new CA.</summary>
-    public bool Drops => UnknownWord is null && words.Contains(Drop);
+    public bool SkipsGracePeriod => UnknownWord is null && words.Contains(Drop);
 
     /// <summary>An unknown word, which invalidates the request; null if there is none.</summary>
     public string? UnknownWord => words.FirstOrDefault(word => word is not (Nodes or Clients or Drop) && !IsTag(word));

@@ -18,7 +18,7 @@ public static class SecretNeeds
         var auth = view.Cluster.Spec.Auth;
         IEnumerable<string?> names =
         [
-            .. workloads.SelectMany(workload => workload.Wanted.Select(wanted => wanted.Source).Append(workload.Name)),
+            .. workloads.SelectMany(workload => workload.Desired.Select(desired => desired.Source).Append(workload.Name)),
             .. view.Observed.Objects.OfType<V1StatefulSet>().Select(workload => ClusterSecrets.OfWorkload(workload.Name())),
             .. auth.PresentUsers.Select(user => user.PasswordSecret?.Name),
             .. auth.Users.Select(user => view.Observed.Secrets.Names.OfUser(user.Name)),
@@ -26,9 +26,10 @@ public static class SecretNeeds
         return names.OfType<string>().Distinct();
     }
 
-    /// <summary>Returns the Certificates of cert-manager.</summary>
-    public static IEnumerable<string> Requests(ClusterView view) => Requested(WorkloadSecret.AllOf(view)).Select(wanted => wanted.Source!);
+    /// <summary>Returns the names of the cert-manager Certificate resources that the cluster needs.</summary>
+    public static IEnumerable<string> Requests(ClusterView view) =>
+        Requested(WorkloadSecret.AllOf(view)).Select(desired => desired.Source!);
 
-    internal static IEnumerable<WantedPair> Requested(IEnumerable<WorkloadSecret> workloads) =>
-        workloads.SelectMany(workload => workload.Wanted).Where(wanted => wanted.IsRequested).DistinctBy(wanted => wanted.Source);
+    internal static IEnumerable<DesiredPair> Requested(IEnumerable<WorkloadSecret> workloads) =>
+        workloads.SelectMany(workload => workload.Desired).Where(desired => desired.IsRequested).DistinctBy(desired => desired.Source);
 }

@@ -6,6 +6,7 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Issuing;
 
 /// <summary>Plans the writes of the operator's own Secrets.</summary>
+/// <remarks><c>Secrets.Own</c> finds a Secret only if it has this cluster's label; <c>Secrets.Given</c> finds any Secret by name.</remarks>
 internal sealed class SecretWrites(ClusterView view, PlanBuilder plan)
 {
     /// <summary>Plans a write unless the Secret has these parts already. Keys that others have added are ignored.</summary>

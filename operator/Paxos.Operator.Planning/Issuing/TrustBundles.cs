@@ -15,28 +15,28 @@ internal static class TrustBundles
         ObservedSecrets secrets, Authority nodes, Authority clients, IReadOnlyList<WorkloadSecret> workloads)
     {
         List<CertificateFacts> forPeers = [.. nodes.Certificates], forUsers = [.. clients.Certificates];
-        var givenServers = new List<StoredPair>();
-        foreach (var (workload, wanted) in workloads.SelectMany(workload => workload.Wanted.Select(wanted => (workload, wanted))))
+        var providedServers = new List<StoredPair>();
+        foreach (var (workload, desired) in workloads.SelectMany(workload => workload.Desired.Select(desired => (workload, desired))))
         {
-            var present = workload.Present(wanted);
-            var given = workload.Given(wanted);
-            if (wanted.IsForPeers)
+            var current = workload.Current(desired);
+            var provided = workload.Provided(desired);
+            if (desired.IsForPeers)
             {
-                forPeers.AddRange([.. present?.Issuers ?? [], .. given?.Issuers ?? []]);
+                forPeers.AddRange([.. current?.Issuers ?? [], .. provided?.Issuers ?? []]);
                 continue;
             }
 
-            givenServers.AddRange(new[] { given, workload.HasGivenServer ? present : null }.OfType<StoredPair>());
-            forUsers.AddRange(workload.HasGivenServer ? [] : present?.Issuers ?? []);
+            providedServers.AddRange(new[] { provided, workload.HasProvidedServer ? current : null }.OfType<StoredPair>());
+            forUsers.AddRange(workload.HasProvidedServer ? [] : current?.Issuers ?? []);
         }
 
-        var mayRemove = workloads.All(workload => workload.Straggler is null);
+        var mayRemove = workloads.All(workload => workload.LaggingNode is null);
         return
         [
             Bundle(ClusterSecrets.NodesTrustKey, forPeers),
             Bundle(ClusterSecrets.ClientsTrustKey, forUsers),
-            Bundle(ClusterSecrets.AuthorityKey, forUsers.Concat(givenServers.SelectMany(pair => pair.Issuers))),
-            Bundle(ClusterSecrets.ServersKey, givenServers.Select(pair => pair.Facts)),
+            Bundle(ClusterSecrets.AuthorityKey, forUsers.Concat(providedServers.SelectMany(pair => pair.Issuers))),
+            Bundle(ClusterSecrets.ServersKey, providedServers.Select(pair => pair.Facts)),
         ];
 
         KnownText Bundle(string key, IEnumerable<CertificateFacts> needed) =>

@@ -6,6 +6,7 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Issuing;
 
 /// <summary>The passwords that root and the listed users should have.</summary>
+/// <remarks><c>secrets.Own</c> finds an operator-managed Secret, and <c>secrets.Given</c> a user-provided one.</remarks>
 public sealed class UserPasswords
 {
     /// <summary>The limit of bcrypt.</summary>

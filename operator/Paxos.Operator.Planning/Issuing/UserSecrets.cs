@@ -12,6 +12,9 @@ namespace Paxos.Operator.Planning.Issuing;
 /// Keeps a Secret for each listed user, with all that an application needs to connect. It does so while authentication is disabled too, so
 /// that applications can have their credentials before they need them.
 /// </summary>
+/// <remarks>
+/// <c>secrets.Own</c> finds an operator-managed Secret, and <c>secrets.Given</c> any Secret, including user-provided ones.
+/// </remarks>
 internal sealed class UserSecrets(ClusterView view, Authority clients, PlanBuilder plan)
 {
     private readonly ObservedSecrets secrets = view.Observed.Secrets;
@@ -68,7 +71,7 @@ internal sealed class UserSecrets(ClusterView view, Authority clients, PlanBuild
             return [writes.KeepOrCreatePassword(name)];
         }
 
-        // While the given Secret is missing or wrong, the store keeps the last password, and so does the copy.
+        // While the user-provided Secret is missing or invalid, the store keeps the last password, so this Secret keeps it too.
         var password = secrets.Given(given.Name)?.Password(given.Key) is { } text && UserPasswords.IsValid(text)
             ? text
             : secrets.Own(name)?.Password();

@@ -20,7 +20,7 @@ internal sealed class WorkloadSecret
     {
         this.view = view;
         Workload = nodes[0].Workload;
-        Wanted = WantedPair.For(view.Cluster, nodes);
+        Desired = DesiredPair.For(view.Cluster, nodes);
         secret = view.Observed.Secrets.Own(Name);
     }
 
@@ -28,17 +28,17 @@ internal sealed class WorkloadSecret
 
     public string Name => ClusterSecrets.OfWorkload(Workload);
 
-    public IReadOnlyList<WantedPair> Wanted { get; }
+    public IReadOnlyList<DesiredPair> Desired { get; }
 
-    public bool IsComplete => Wanted.All(wanted => Present(wanted) is not null);
+    public bool IsComplete => Desired.All(desired => Current(desired) is not null);
 
-    public bool HasGivenServer => secret?.Text(ServerSourceKey) is not null;
+    public bool HasProvidedServer => secret?.Text(ServerSourceKey) is not null;
 
     /// <summary>A node that has not loaded the Secret's certificates yet; null if all have.</summary>
-    public NodeView? Straggler => Nodes.FirstOrDefault(node =>
+    public NodeView? LaggingNode => Nodes.FirstOrDefault(node =>
         (!node.IsReady && node.IsMember && !view.IsLongDown(node))
-        || Wanted.Where(wanted => !wanted.IsForPeers || wanted.Name == node.Identity.Name).Any(wanted =>
-            Present(wanted) is not { } pair || node.Report?.Tls?.Find(wanted.IsForPeers)?.Fingerprint != pair.Facts.Fingerprint));
+        || Desired.Where(desired => !desired.IsForPeers || desired.Name == node.Identity.Name).Any(desired =>
+            Current(desired) is not { } pair || node.Report?.Tls?.Find(desired.IsForPeers)?.Fingerprint != pair.Facts.Fingerprint));
 
     public IEnumerable<NodeView> Nodes => view.TlsNodes().Where(node => node.Identity.Workload == Workload);
 
@@ -51,32 +51,34 @@ internal sealed class WorkloadSecret
             .Select(nodes => new WorkloadSecret(view, [.. nodes])),
     ];
 
-    public StoredPair? Present(WantedPair wanted) => secret?.Pair(wanted.Name);
+    /// <summary>Returns the certificate and key that the Secret contains now; null if they are missing.</summary>
+    public StoredPair? Current(DesiredPair desired) => secret?.Pair(desired.Name);
 
-    public StoredPair? Given(WantedPair wanted) => wanted.FindGiven(view.Observed.Secrets, view.Now).Pair;
+    /// <summary>Returns the certificate and key from the user's or cert-manager's Secret; null if there is no usable one.</summary>
+    public StoredPair? Provided(DesiredPair desired) => desired.FindProvided(view.Observed.Secrets, view.Now).Pair;
 
-    /// <summary>Plans its next content.</summary>
-    /// <param name="hasTurn">Whether valid certificates may be renewed now. Invalid ones are always replaced.</param>
-    /// <returns>Whether a pair is new.</returns>
-    public bool Plan(SecretWrites writes, Authority nodes, Authority clients, bool hasTurn)
+    /// <summary>Plans the Secret's next content, issuing or copying the certificates that need replacement.</summary>
+    /// <param name="mayRenew">Whether valid certificates may be renewed now. Invalid ones are always replaced.</param>
+    /// <returns>Whether any certificate is added or replaced.</returns>
+    public bool Plan(SecretWrites writes, Authority nodes, Authority clients, bool mayRenew)
     {
         var parts = new List<SecretPart>();
         var isChanged = false;
-        foreach (var wanted in Wanted)
+        foreach (var desired in Desired)
         {
-            var authority = wanted.IsForPeers ? nodes : clients;
-            var isUrgent = IsUrgent(wanted);
-            var next = isUrgent || hasTurn ? FindReplacement(wanted, authority, isUrgent) : null;
-            parts.AddRange(next ?? KnownText.Of(wanted.Name, Present(wanted)));
+            var authority = desired.IsForPeers ? nodes : clients;
+            var isUrgent = IsUrgent(desired);
+            var next = isUrgent || mayRenew ? FindReplacement(desired, authority, isUrgent) : null;
+            parts.AddRange(next ?? KnownText.Of(desired.Name, Current(desired)));
             isChanged |= next is not null;
-            if (!wanted.IsForPeers)
+            if (!desired.IsForPeers)
             {
-                parts.Add(new KnownText(ServerSourceKey, (next is null ? secret?.Text(ServerSourceKey) : wanted.Source) ?? ""));
+                parts.Add(new KnownText(ServerSourceKey, (next is null ? secret?.Text(ServerSourceKey) : desired.Source) ?? ""));
             }
         }
 
         // Pods keep their mounted files while the Secret is missing. Writing an incomplete Secret would remove some of them.
-        var canCreate = Wanted.All(wanted => parts.Any(part => part.Name == StoredPair.IssuerKey(wanted.Name)));
+        var canCreate = Desired.All(desired => parts.Any(part => part.Name == StoredPair.IssuerKey(desired.Name)));
         if (secret is null && !canCreate)
         {
             return false;
@@ -86,36 +88,37 @@ internal sealed class WorkloadSecret
         return isChanged;
     }
 
-    private IReadOnlyList<SecretPart>? FindReplacement(WantedPair wanted, Authority authority, bool isUrgent)
+    private IReadOnlyList<SecretPart>? FindReplacement(DesiredPair desired, Authority authority, bool isUrgent)
     {
-        if (wanted.Source is not null)
+        if (desired.Source is not null)
         {
-            return Copy(wanted, authority);
+            return Copy(desired, authority);
         }
 
-        return isUrgent || NeedsIssue(wanted, authority) ? authority.Issue(wanted.Name, wanted.Profile) : null;
+        return isUrgent || NeedsIssue(desired, authority) ? authority.Issue(desired.Name, desired.Profile) : null;
     }
 
-    private bool IsUrgent(WantedPair wanted) => Present(wanted) is not { } pair
+    private bool IsUrgent(DesiredPair desired) => Current(desired) is not { } pair
         || view.Now >= pair.Facts.Validity.At(CertificateTimes.Urgent)
         || (pair.Issuers.Count > 0 && pair.Issuers.All(issuer => view.Now >= issuer.Validity.NotAfter))
-        || (wanted.Source is not null && Nodes.Any(node => node.Report?.Tls?.Find(wanted.IsForPeers)?.Refused is not null));
+        || (desired.Source is not null && Nodes.Any(node => node.Report?.Tls?.Find(desired.IsForPeers)?.Refused is not null));
 
-    private IReadOnlyList<SecretPart>? Copy(WantedPair wanted, Authority authority)
+    private IReadOnlyList<SecretPart>? Copy(DesiredPair desired, Authority authority)
     {
-        if (Given(wanted) is not { } given || KnownText.Of(wanted.Name, given).SequenceEqual(KnownText.Of(wanted.Name, Present(wanted))))
+        if (Provided(desired) is not { } provided
+            || KnownText.Of(desired.Name, provided).SequenceEqual(KnownText.Of(desired.Name, Current(desired))))
         {
             return null;
         }
 
-        var isTrusted = wanted.IsForPeers
-            ? given.Issuers.All(issuer => authority.FindMissingTrust(issuer) is null)
-            : view.Observed.Secrets.Trusted(ClusterSecrets.ServersKey).Has(given.Facts);
+        var isTrusted = desired.IsForPeers
+            ? provided.Issuers.All(issuer => authority.FindMissingTrust(issuer) is null)
+            : view.Observed.Secrets.Trusted(ClusterSecrets.ServersKey).Has(provided.Facts);
         // A certificate that expires soon is better than one that the other nodes do not trust.
-        return isTrusted || Present(wanted)?.Facts.Validity.Contains(view.Now) != true ? KnownText.Of(wanted.Name, given) : null;
+        return isTrusted || Current(desired)?.Facts.Validity.Contains(view.Now) != true ? KnownText.Of(desired.Name, provided) : null;
     }
 
-    private bool NeedsIssue(WantedPair wanted, Authority authority)
+    private bool NeedsIssue(DesiredPair desired, Authority authority)
     {
         if (authority.Current is not { } signer)
         {
@@ -123,9 +126,9 @@ internal sealed class WorkloadSecret
         }
 
         // While TLS is being disabled, the spec no longer says where the pairs came from, and applications still depend on them.
-        var pair = Present(wanted)!;
+        var pair = Current(desired)!;
         return view.Now >= pair.Facts.Validity.At(CertificateTimes.Renewal) || (view.Cluster.Spec.Tls.IsEnabled
-            && (!pair.Facts.Profile.Hosts.SequenceEqual(wanted.Profile.Hosts)
-                || (!pair.Issuers.Has(signer.Facts) && (HasGivenServer || authority.NoticeUntil(signer) is null))));
+            && (!pair.Facts.Profile.Hosts.SequenceEqual(desired.Profile.Hosts)
+                || (!pair.Issuers.Has(signer.Facts) && (HasProvidedServer || authority.GracePeriodEnd(signer) is null))));
     }
 }

@@ -7,9 +7,10 @@ namespace Paxos.Operator.Planning.Objects;
 /// <summary>
 /// The acceptors that currently need Kubernetes objects: members, joiners and leavers. Each list has their numbers in ascending order.
 /// </summary>
+/// <remarks>An epoch is the version number of the acceptor membership; each membership change increments it.</remarks>
 public sealed record AcceptorLayout
 {
-    /// <summary>How many acceptors form or formed the cluster. It never changes afterwards.</summary>
+    /// <summary>The number of acceptors at bootstrap. It never changes afterwards.</summary>
     public required int Founders { get; init; }
 
     /// <summary>The newest epoch that is known to have started.</summary>
@@ -21,7 +22,7 @@ public sealed record AcceptorLayout
     /// <summary>The acceptors that the cluster should have.</summary>
     public required IReadOnlyList<int> Wanted { get; init; }
 
-    /// <summary>Members, desired acceptors, and former ones whose claims are not retired yet.</summary>
+    /// <summary>Members, desired acceptors, and former ones whose claims (PVCs) are not retired yet.</summary>
     public required IReadOnlyList<PodIdentity> All { get; init; }
 
     /// <summary>Whether an acceptor with an empty disk is forbidden to form a cluster.</summary>
@@ -47,7 +48,7 @@ public sealed record AcceptorLayout
     /// <summary>Returns the member that a joining acceptor replaces; null if it replaces none or is not joining.</summary>
     public int? PredecessorOf(int number) => Members.Contains(number) || !Wanted.Contains(number)
         ? null
-        : Members.Where(member => AcceptorNumbers.PlaceOf(member) == AcceptorNumbers.PlaceOf(number)).Cast<int?>().FirstOrDefault();
+        : Members.Where(member => AcceptorNumbers.PositionOf(member) == AcceptorNumbers.PositionOf(number)).Cast<int?>().FirstOrDefault();
 
     /// <summary>
     /// Returns the seed acceptors through which a new pod finds the cluster. Joining acceptors are seeds only for each other, because a
@@ -61,16 +62,16 @@ public sealed record AcceptorLayout
 }
 
 /// <summary>
-/// Acceptor numbering. The last digit, 1 to 9, is the acceptor's place: its position in <c>placement.acceptorNodes</c>. A replacement on
-/// another host runs alongside the old acceptor, so it needs a new name with the same place: acceptor12 replaces acceptor2.
+/// Acceptor numbering. The last digit, 1 to 9, is the acceptor's position in <c>placement.acceptorNodes</c>. A replacement on another host
+/// runs alongside the old acceptor, so it needs a new name with the same position: acceptor12 replaces acceptor2.
 /// </summary>
 internal static class AcceptorNumbers
 {
     private const int Step = 10;
 
-    public static int PlaceOf(int number) => number % Step;
+    public static int PositionOf(int number) => number % Step;
 
-    public static IEnumerable<int> AtPlace(int place) => Enumerable.InfiniteSequence(place, Step);
+    public static IEnumerable<int> AtPosition(int position) => Enumerable.InfiniteSequence(position, Step);
 
     public static IReadOnlyList<int> First(int count) => [.. Enumerable.Range(1, count)];
 
@@ -78,7 +79,7 @@ internal static class AcceptorNumbers
 
     /// <summary>Parses the numbers of these acceptor names, skipping names that the operator would not generate.</summary>
     public static IReadOnlyList<int> FromNames(IEnumerable<string?> names) =>
-        [.. names.Select(name => ParseAfter(NodeNames.Acceptor, name)).OfType<int>().Where(it => PlaceOf(it) > 0).Distinct().Order()];
+        [.. names.Select(name => ParseAfter(NodeNames.Acceptor, name)).OfType<int>().Where(it => PositionOf(it) > 0).Distinct().Order()];
 
     public static string Format(IEnumerable<int> numbers) => string.Join(',', numbers.Select(NameOf));
 

@@ -4,7 +4,8 @@ using Paxos.Operator.Api.Resource;
 namespace Paxos.Operator.Planning.Objects;
 
 /// <summary>
-/// Builds the CronJob that verifies a cluster's archive. The Job records its result in the archive, and the learners report it.
+/// Builds the CronJob that verifies a cluster's backup archive by replaying it (a restore drill). The Job records its result in the
+/// archive, and the learners report it.
 /// </summary>
 public static class ArchiveDrill
 {

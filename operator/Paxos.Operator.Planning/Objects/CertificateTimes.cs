@@ -24,7 +24,7 @@ internal static class CertificateTimes
     public static TimeSpan LifetimeOf(PaxosCluster cluster) => TimeSpan.FromDays(cluster.Spec.Tls.ValidityDays ?? DefaultDays);
 
     /// <summary>Returns how long applications have to load a new CA before the client port presents a certificate from it.</summary>
-    public static TimeSpan NoticeOf(PaxosCluster cluster) => LifetimeOf(cluster) / 3;
+    public static TimeSpan GracePeriodOf(PaxosCluster cluster) => LifetimeOf(cluster) / 3;
 
     public static string Format(DateTimeOffset time) => time.ToString("u", CultureInfo.InvariantCulture);
 }

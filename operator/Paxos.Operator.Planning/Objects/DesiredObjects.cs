@@ -16,9 +16,9 @@ public static class DesiredObjects
     /// <summary>Returns the objects in the order in which they are applied. An object comes after those that it refers to.</summary>
     /// <param name="cluster">A valid resource.</param>
     /// <param name="clusterId">The cluster's id; null before the cluster is formed.</param>
-    /// <param name="learners">The number of learners for now; null for that of the spec.</param>
-    /// <param name="layout">The acceptors for now; null for those of a new cluster.</param>
-    /// <param name="tls">The stage of TLS for now; null for that of a new cluster.</param>
+    /// <param name="learners">The number of learners to run now; null to use the spec.</param>
+    /// <param name="layout">The acceptors to run now; null for a new cluster.</param>
+    /// <param name="tls">The current stage of the migration between plaintext and TLS; null for a new cluster.</param>
     public static IReadOnlyList<IKubernetesObject<V1ObjectMeta>> Build(
         PaxosCluster cluster, string? clusterId = null, int? learners = null, AcceptorLayout? layout = null, TlsStage? tls = null)
     {

@@ -12,7 +12,7 @@ internal static class DisruptionBudgets
     /// budget is a minimum, because an acceptor without a pod would not count as unavailable. Null for a single acceptor, whose host could
     /// never be drained.
     /// </summary>
-    /// <param name="count">Includes those that join or leave. They are not ready, so no voter is evicted while they exist.</param>
+    /// <param name="count">The acceptor count, including joining and leaving ones. Those are unready, so they block evictions.</param>
     public static V1PodDisruptionBudget? Acceptors(PaxosCluster cluster, int count)
     {
         if (count == 1)

@@ -8,7 +8,7 @@ namespace Paxos.Operator.Planning.Objects;
 /// <summary>Builds the pod template of a node. Roles differ only in disk, ports and placement.</summary>
 internal static class NodePod
 {
-    /// <summary>The volume of the disk. The names of learners' claims begin with it.</summary>
+    /// <summary>The volume of the disk. The names of learners' claims (PVCs) begin with it.</summary>
     public const string DataVolume = "data";
 
     public const string Container = "node";
@@ -150,7 +150,7 @@ internal static class NodePod
 
     private static V1PodSecurityContext BuildSecurityContext(PaxosCluster cluster, V1PodSecurityContext given)
     {
-        // The platform rejects pods that name a user of their own.
+        // With PodUser.Platform, the platform (such as OpenShift) assigns the user ID and rejects pods that set one.
         long? user = cluster.Spec.PodUser == PodUser.Platform ? null : User;
         given.RunAsNonRoot ??= true;
         given.RunAsUser ??= user;

@@ -11,7 +11,7 @@ public static class ObjectMetadata
     /// <summary>The field manager of the operator's writes.</summary>
     public const string FieldManager = "paxos-operator";
 
-    /// <summary>The label with the cluster's id on the acceptors' claims.</summary>
+    /// <summary>The label with the cluster's id on the acceptors' claims (PVCs).</summary>
     public const string ClusterIdLabel = $"{ClusterLabels.Prefix}cluster-id";
 
     /// <summary>The annotation with the number of acceptors that formed the cluster, on their claims.</summary>

@@ -14,7 +14,7 @@ internal static class PodArchive
     private const int FileMode = 0b100_100_000;
 
     /// <summary>Adds volumes and mounts, and returns the variables that name them.</summary>
-    /// <param name="areSecretsOptional">Whether the pod starts without them. A learner then serves, and reports the missing file.</param>
+    /// <param name="areSecretsOptional">Whether the pod starts without the Secrets. The learner then reports the missing file.</param>
     public static IEnumerable<V1EnvVar> AddTo(V1PodSpec pod, ClusterSpec spec, bool areSecretsOptional)
     {
         foreach (var secret in NodeArchive.SecretsOf(spec))

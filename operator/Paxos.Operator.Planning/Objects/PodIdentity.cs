@@ -21,7 +21,7 @@ public sealed record PodIdentity(string Cluster, string Role, int Number)
     /// </summary>
     public int ClaimGeneration { get; init; } = 1;
 
-    /// <summary>The id of the lost disk that an acceptor's claim was made for; null if it replaces none.</summary>
+    /// <summary>The id of the lost disk that an acceptor's claim (PVC) was made for; null if it replaces none.</summary>
     public string? ReplacedDisk { get; init; }
 
     /// <summary>The host that an acceptor is bound to; null if it may run on any.</summary>

@@ -16,7 +16,7 @@ internal static class PodPlacement
 
     /// <summary>Returns the host that the spec names for an acceptor; null if it names none.</summary>
     public static string? HostOf(PaxosCluster cluster, int number) =>
-        cluster.Spec.Placement.AcceptorNodes.ElementAtOrDefault(AcceptorNumbers.PlaceOf(number) - 1);
+        cluster.Spec.Placement.AcceptorNodes.ElementAtOrDefault(AcceptorNumbers.PositionOf(number) - 1);
 
     /// <summary>Returns the host that an acceptor's StatefulSet is bound to; null if there is none.</summary>
     public static string? HostOf(V1StatefulSet? workload) =>
@@ -49,7 +49,7 @@ internal static class PodPlacement
 
         if (identity.IsAcceptor)
         {
-            affinity.PodAntiAffinity = KeepApart(cluster, affinity.PodAntiAffinity ?? new V1PodAntiAffinity());
+            affinity.PodAntiAffinity = AddAntiAffinity(cluster, affinity.PodAntiAffinity ?? new V1PodAntiAffinity());
         }
 
         return affinity is { NodeAffinity: null, PodAffinity: null, PodAntiAffinity: null } ? null : affinity;
@@ -105,7 +105,7 @@ internal static class PodPlacement
         LabelSelector = new V1LabelSelector { MatchLabels = ObjectMetadata.Selector(cluster, NodeNames.Acceptor) },
     };
 
-    private static V1PodAntiAffinity KeepApart(PaxosCluster cluster, V1PodAntiAffinity affinity)
+    private static V1PodAntiAffinity AddAntiAffinity(PaxosCluster cluster, V1PodAntiAffinity affinity)
     {
         var term = AcceptorsIn(cluster, cluster.Spec.Placement.TopologyKey);
         if (cluster.Spec.Placement.AcceptorSpread == Spread.Required)

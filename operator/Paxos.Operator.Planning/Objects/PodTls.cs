@@ -10,7 +10,7 @@ public enum TlsStage
 {
     None,
 
-    /// <summary>It has certificates, and all its ports also accept plaintext.</summary>
+    /// <summary>The pod is migrating: it has certificates, but all its ports also accept plaintext.</summary>
     Moving,
 
     Enabled,

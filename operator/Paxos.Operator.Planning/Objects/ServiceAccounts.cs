@@ -26,7 +26,10 @@ internal static class ServiceAccounts
         }
     }
 
-    /// <summary>A cloud reads the account's annotations only when a pod is created, so a change of them must replace the pods.</summary>
+    /// <summary>
+    /// Adds a hash of the account's annotations to the pod template, so that changing them replaces the pods. Cloud identity providers read
+    /// them only when a pod is created.
+    /// </summary>
     public static void AddTo(V1PodTemplateSpec template, PaxosCluster cluster, string role)
     {
         if (IsLearner(cluster, role) && cluster.Spec.Learners.ServiceAccount is { Annotations.Count: > 0 } own)

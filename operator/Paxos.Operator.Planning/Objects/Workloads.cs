@@ -40,7 +40,7 @@ internal static class Workloads
 
     /// <summary>
     /// Gives a new claim template the size of the spec, and keeps class and size of an existing one, which are immutable. Kubernetes
-    /// recreates a deleted claim from it, often before the operator does, and a local volume cannot grow afterwards.
+    /// recreates a deleted claim (PVC) from it, often before the operator does, and a local volume cannot grow afterwards.
     /// </summary>
     public static void FitClaimTemplate(PaxosCluster cluster, V1StatefulSet desired, V1StatefulSet? present)
     {

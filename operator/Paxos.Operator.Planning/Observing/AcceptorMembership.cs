@@ -6,9 +6,13 @@ using Paxos.Operator.Planning.Objects;
 namespace Paxos.Operator.Planning.Observing;
 
 /// <summary>
-/// The current and the desired set of acceptors. The current set comes from the leader, or from claim annotations if no leader responds.
-/// The desired set follows from the spec, move requests and lost hosts.
+/// The current and the desired set of acceptors. The current set comes from the leader, or from PVC annotations if no leader responds. The
+/// desired set follows from the spec, move requests and lost hosts.
 /// </summary>
+/// <remarks>
+/// Acceptors are identified by number. The last digit is the position, which a replacement inherits: acceptor12 replaces acceptor2. An
+/// epoch is a membership version, and the founders are the acceptors at bootstrap.
+/// </remarks>
 internal sealed class AcceptorMembership
 {
     private readonly PaxosCluster cluster;
@@ -26,8 +30,9 @@ internal sealed class AcceptorMembership
         Objects = new AcceptorObjects(cluster, observed);
         var recorded = Objects.Claims.MaxBy(claim => claim.Epoch);
         var newest = observed.Reports.Where(report => report.KnownCluster == clusterId).Max(report => (long?)report.Epoch) ?? 0;
-        Report = observed.Acceptors is { } said && said.ClusterId == clusterId && said.Epoch >= Math.Max(newest, recorded?.Epoch ?? 0)
-            ? said
+        Report = observed.Acceptors is { } reported && reported.ClusterId == clusterId
+            && reported.Epoch >= Math.Max(newest, recorded?.Epoch ?? 0)
+            ? reported
             : null;
 
         var isJoinOnly = clusterId is not null && NodeVersion.CanReconfigure(cluster.Spec.Version);
@@ -40,7 +45,7 @@ internal sealed class AcceptorMembership
         (var epoch, members) = Report is { HasStarted: true }
             ? (Report.Epoch, AcceptorNumbers.FromNames(Report.Names))
             : (recorded?.Epoch ?? 0, recorded?.Members ?? AcceptorNumbers.First(founders));
-        var wanted = CanChange ? ChooseWanted() : members;
+        var wanted = CanChange ? ChooseDesired() : members;
         var unretired = Objects.Claims.Select(claim => claim.Identity.Number)
             .Where(number => Objects.NewestClaimOf(number) is { HasClusterId: true, IsRetired: false, IsTerminating: false });
         Layout = new AcceptorLayout
@@ -112,46 +117,47 @@ internal sealed class AcceptorMembership
 
     public bool HasLostHost(int number) => now >= SilentSince(number) + cluster.Spec.Acceptors.OnDataLoss.ParseNodeLossDelay();
 
-    public bool IsAskedToMove(int number) => Objects.NewestClaimOf(number)?.Claim.GetAnnotation(ObjectMetadata.MoveAnnotation) == "true";
+    public bool IsMoveRequested(int number) => Objects.NewestClaimOf(number)?.Claim.GetAnnotation(ObjectMetadata.MoveAnnotation) == "true";
 
-    private List<int> ChooseWanted()
+    private List<int> ChooseDesired()
     {
         var count = cluster.Spec.Acceptors.Replicas;
         var staying = members
-            .Where(number => cluster.Spec.Placement.AcceptorNodes.Count == 0 || AcceptorNumbers.PlaceOf(number) <= count)
+            .Where(number => cluster.Spec.Placement.AcceptorNodes.Count == 0 || AcceptorNumbers.PositionOf(number) <= count)
             .OrderBy(number => Report?.Votes(AcceptorNumbers.NameOf(number)) == false)
             .ThenBy(MustMove)
-            .ThenBy(AcceptorNumbers.PlaceOf)
-            .DistinctBy(AcceptorNumbers.PlaceOf)
+            .ThenBy(AcceptorNumbers.PositionOf)
+            .DistinctBy(AcceptorNumbers.PositionOf)
             .Take(count)
             .ToList();
-        var added = AcceptorNumbers.First(count).Except(staying.Select(AcceptorNumbers.PlaceOf)).Take(count - staying.Count);
-        return [.. staying.Select(number => MustMove(number) ? NewcomerFor(number) : number).Concat(added.Select(NewcomerFor)).Order()];
+        var added = AcceptorNumbers.First(count).Except(staying.Select(AcceptorNumbers.PositionOf)).Take(count - staying.Count);
+        return [.. staying.Select(number => MustMove(number) ? JoinerFor(number) : number).Concat(added.Select(JoinerFor)).Order()];
     }
 
     private bool MustMove(int number)
     {
         if (PodPlacement.HostOf(cluster, number) is { } host)
         {
-            return IsAskedToMove(number) || (PodPlacement.HostOf(Objects.WorkloadOf(number)) ?? host) != host;
+            return IsMoveRequested(number) || (PodPlacement.HostOf(Objects.WorkloadOf(number)) ?? host) != host;
         }
 
         // Only a leader with a quorum can distinguish a lost host from a partitioned operator. An existing replacement is kept during an
         // election.
-        return IsAskedToMove(number)
-            || (ReplacesLosses && HasLostHost(number) && (Report?.HasQuorum == true || Objects.Deployed.Contains(NewcomerFor(number))));
+        return IsMoveRequested(number)
+            || (ReplacesLosses && HasLostHost(number) && (Report?.HasQuorum == true || Objects.Deployed.Contains(JoinerFor(number))));
     }
 
-    // The pod of a former acceptor on a lost host keeps its name until somebody removes the host.
-    private int NewcomerFor(int number) => Objects.Deployed
-        .Where(other => AcceptorNumbers.PlaceOf(other) == AcceptorNumbers.PlaceOf(number) && !IsOutOfReach(other))
-        .Concat(AcceptorNumbers.AtPlace(AcceptorNumbers.PlaceOf(number)).Where(other => Objects.PodOf(other) is null))
+    // Picks the number of a joining acceptor. It skips numbers that still have a pod: a pod on a lost host remains until the host is
+    // removed.
+    private int JoinerFor(int number) => Objects.Deployed
+        .Where(other => AcceptorNumbers.PositionOf(other) == AcceptorNumbers.PositionOf(number) && !IsUnreachable(other))
+        .Concat(AcceptorNumbers.AtPosition(AcceptorNumbers.PositionOf(number)).Where(other => Objects.PodOf(other) is null))
         .First(other => !members.Contains(other));
 
     // A change would wait for ever for a joining acceptor on a lost host. An unreachable former member was probably removed for that
     // reason.
-    private bool IsOutOfReach(int number) => Hosts.IsLost(Objects.IdentityOf(number))
-        || (Objects.NewestClaimOf(number) is { IsRetired: false, WasOfMember: true }
+    private bool IsUnreachable(int number) => Hosts.IsLost(Objects.IdentityOf(number))
+        || (Objects.NewestClaimOf(number) is { IsRetired: false, BelongedToMember: true }
             && observed.ReportOf(AcceptorNumbers.NameOf(number)) is null);
 
     // An acceptor that is to leave stays on the host that has its disk.

@@ -6,7 +6,10 @@ using Paxos.Operator.Planning.Objects;
 
 namespace Paxos.Operator.Planning.Observing;
 
-/// <summary>The existing objects of present and former acceptors, by their numbers.</summary>
+/// <summary>
+/// Finds the claims (PVCs), StatefulSets and pods of current and former acceptors by acceptor number. A claim's generation increases with
+/// each disk replacement, and a retired claim is one that is labelled as no longer needed.
+/// </summary>
 internal sealed class AcceptorObjects
 {
     private readonly PaxosCluster cluster;
@@ -44,16 +47,16 @@ internal sealed class AcceptorObjects
     /// <summary>Returns an acceptor with the claim that it uses or is to use.</summary>
     public PodIdentity Identify(int number, bool isMember)
     {
-        // The StatefulSet remembers a claim that was deleted.
+        // The StatefulSet's annotation still names the claim after the claim was deleted.
         var named = GenerationOf(number, WorkloadOf(number)?.Spec?.Template?.GetAnnotation(ObjectMetadata.ClaimAnnotation)) ?? 1;
         if (NewestClaimOf(number) is not { } newest || newest.Identity.ClaimGeneration < named)
         {
             return IdentityOf(number) with { ClaimGeneration = named };
         }
 
-        // A retired claim that never got a volume is as good as a new one.
-        var isSpent = newest.IsTerminating || (newest.IsRetired && newest.Claim.Status?.Phase != "Pending");
-        return isSpent && !isMember
+        // A retired claim that was never bound holds no data, so it can be reused.
+        var isUnusable = newest.IsTerminating || (newest.IsRetired && newest.Claim.Status?.Phase != "Pending");
+        return isUnusable && !isMember
             ? newest.Identity with { ClaimGeneration = newest.Identity.ClaimGeneration + 1 }
             : newest.Identity with { ReplacedDisk = newest.Claim.GetAnnotation(ObjectMetadata.ReplacesAnnotation) };
     }
@@ -73,6 +76,7 @@ internal sealed record AcceptorClaim(PodIdentity Identity, V1PersistentVolumeCla
     /// <summary>Whether it belongs to a cluster that was formed.</summary>
     public bool HasClusterId => Claim.GetLabel(ObjectMetadata.ClusterIdLabel) is not null;
 
+    /// <summary>The number of acceptors at bootstrap.</summary>
     public int? Founders => AcceptorNumbers.ParseAfter("", Claim.GetAnnotation(ObjectMetadata.AcceptorsAnnotation));
 
     public int Epoch => AcceptorNumbers.ParseAfter("", Claim.GetAnnotation(ObjectMetadata.EpochAnnotation)) ?? 0;
@@ -80,5 +84,5 @@ internal sealed record AcceptorClaim(PodIdentity Identity, V1PersistentVolumeCla
     public IReadOnlyList<int>? Members => AcceptorNumbers.Parse(Claim.GetAnnotation(ObjectMetadata.MembersAnnotation));
 
     /// <summary>Whether its acceptor was a member when it was last written.</summary>
-    public bool WasOfMember => Members?.Contains(Identity.Number) ?? Identity.Number <= Founders;
+    public bool BelongedToMember => Members?.Contains(Identity.Number) ?? Identity.Number <= Founders;
 }

@@ -1,14 +1,18 @@
 namespace Paxos.Operator.Planning.Observing;
 
 /// <summary>The leader's report on acceptor membership: <c>AcceptorsState</c> of acceptors.proto, as far as planning needs it.</summary>
+/// <remarks>
+/// An epoch is a membership version. Members are identified by disk: a disk is needed while the cluster depends on its votes, and blank
+/// while it is empty and has not joined.
+/// </remarks>
 /// <param name="Epoch">The newest epoch that is decided.</param>
 /// <param name="Names">Its acceptors.</param>
 /// <param name="WaitsFor">A human-readable description of what the change is waiting for; empty if no step is left.</param>
-/// <param name="Disks">Every disk that is needed, and every other one that responds. A name may have two.</param>
+/// <param name="Disks">All needed disks, and all others that respond. An acceptor has two while its disk is being replaced.</param>
 public sealed record AcceptorsReport(
     string ClusterId, long Epoch, IReadOnlyList<string> Names, ChangePhase Phase, string WaitsFor, IReadOnlyList<ReportedDisk> Disks)
 {
-    /// <summary>Whether no former disk is needed, and the next change may come.</summary>
+    /// <summary>Whether the membership change has finished: no former disk is needed, and the next change can start.</summary>
     public bool IsComplete => Phase == ChangePhase.Complete;
 
     /// <summary>Whether a quorum of the acceptors of <see cref="Epoch"/> is enough, without the previous set.</summary>
@@ -16,7 +20,7 @@ public sealed record AcceptorsReport(
 
     public bool HasQuorum => Names.Count(Votes) > Names.Count / 2;
 
-    /// <summary>Returns the needed disk of a name; null if there is none.</summary>
+    /// <summary>Returns the ID of the acceptor's needed disk; null if there is none.</summary>
     public string? NeededDiskOf(string name) => Disks.FirstOrDefault(disk => disk.Name == name && disk.IsNeeded)?.Id;
 
     public bool Votes(string name) => Disks.Any(disk => disk.Name == name && disk is { IsNeeded: true, Answers: true });
@@ -27,7 +31,7 @@ public sealed record AcceptorsReport(
 /// <param name="Answers">Whether the disk's node responds to the leader. A member counts only if it can vote.</param>
 public sealed record ReportedDisk(string Name, string Id, bool Answers, bool IsNeeded, bool IsBlank);
 
-/// <summary>The phases of a change; acceptors.proto explains them.</summary>
+/// <summary>The phases of a membership change, in order. From Decided until Started, the previous acceptors are still required.</summary>
 public enum ChangePhase
 {
     Unknown,

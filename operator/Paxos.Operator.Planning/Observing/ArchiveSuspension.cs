@@ -5,8 +5,8 @@ using Paxos.Operator.Api.Resource;
 namespace Paxos.Operator.Planning.Observing;
 
 /// <summary>
-/// Decides whether the learners run without their archive for now. Kubernetes starts no pod with a volume that it cannot mount, so an
-/// unreachable NFS server or a deleted claim would otherwise keep the store down.
+/// Decides whether to suspend continuous archiving and run the learners without the backup volume. Kubernetes does not start a pod whose
+/// volume cannot be mounted, so an unreachable NFS server or a deleted claim (PVC) would otherwise keep the store down.
 /// </summary>
 internal static class ArchiveSuspension
 {

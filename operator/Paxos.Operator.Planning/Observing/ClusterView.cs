@@ -37,8 +37,8 @@ public sealed class ClusterView
     public DateTimeOffset Now { get; }
 
     /// <summary>
-    /// The cluster's ids according to its status, its acceptors' claims and its acceptors. More than one means that disks of different
-    /// clusters are mixed up.
+    /// The cluster's ids according to its status, its acceptors' claims (PVCs) and its acceptors. More than one means that disks of
+    /// different clusters are mixed up.
     /// </summary>
     public IReadOnlyList<string> ClusterIds { get; }
 
@@ -51,10 +51,10 @@ public sealed class ClusterView
 
     internal DateTimeOffset? ArchiveSuspendedSince { get; }
 
-    /// <summary>The number of learners for now.</summary>
+    /// <summary>The number of learners to run now, which can differ from the spec during scale-down or after a host loss.</summary>
     public LearnerScaling Learners { get; }
 
-    /// <summary>The stage of TLS that pods should have for now.</summary>
+    /// <summary>The stage of the migration between plaintext and TLS that pods should be in now.</summary>
     public TlsStage TlsStage { get; }
 
     /// <summary>
@@ -72,7 +72,8 @@ public sealed class ClusterView
             : null;
 
     /// <summary>
-    /// The start of the deadline for steps that follow a rolling update, so that the update's own duration does not count.
+    /// When the newest pod was created or the cluster became unready, whichever is later. Deadlines of steps that follow a rolling update
+    /// start here, so that the update's own duration does not count.
     /// </summary>
     public DateTimeOffset RolledAt => Nodes.Select(node => node.CreatedAt ?? default).Append(UnreadySince).Max();
 
@@ -91,12 +92,12 @@ public sealed class ClusterView
     public int Majority => Membership.Layout.Members.Count / 2 + 1;
 
     /// <summary>
-    /// Whether the acceptors have formed the cluster. From then on an acceptor with an empty disk has lost its votes. Acceptors are not
-    /// ready before, so a ready pod is enough to know, even if no node responds.
+    /// Whether the cluster has been bootstrapped. After that, an acceptor with an empty disk has lost its votes. Acceptors become ready
+    /// only after bootstrap, so a ready pod proves it even if no node responds.
     /// </summary>
     public bool IsFormed => Cluster.Status.Initialized == true || ClusterIds.Count > 0 || Acceptors.Any(node => node.IsPodReady);
 
-    /// <summary>Whether there may be votes: the cluster is formed, or an acceptor runs that does not respond.</summary>
+    /// <summary>Whether the cluster may have been bootstrapped: it is known to be, or a running acceptor does not respond.</summary>
     public bool MayBeFormed => IsFormed || Acceptors.Any(node => node is { IsRunning: true, IsResponding: false });
 
     /// <summary>Returns the nodes that have a role, alone or among others.</summary>

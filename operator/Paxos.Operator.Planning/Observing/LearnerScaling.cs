@@ -54,6 +54,7 @@ public sealed record LearnerScaling(int Replicas, string Obstacle)
         }
 
         var copies = new StoreCopies(observed, cluster.Status.FindUnreadySince() ?? now, now);
-        return PodIdentity.ForRole(cluster, NodeNames.Learner, current - 1).Select(copies.FindLack).OfType<string>().FirstOrDefault("");
+        return PodIdentity.ForRole(cluster, NodeNames.Learner, current - 1)
+            .Select(copies.FindCopyProblem).OfType<string>().FirstOrDefault("");
     }
 }

@@ -28,7 +28,7 @@ internal sealed class LostHosts(PaxosCluster cluster, ObservedState observed, Da
         ("untolerated taint(s)", Provisioning),
     ];
 
-    /// <summary>Whether the operator may act on a loss, and not only report it.</summary>
+    /// <summary>Whether the operator may replace nodes on lost hosts, instead of only reporting them.</summary>
     public bool AreReplaced => cluster.Spec.Acceptors.OnDataLoss.Policy == DataLossPolicy.Replace && observed.Reports.Count > 0;
 
     private TimeSpan Delay => cluster.Spec.Acceptors.OnDataLoss.ParseNodeLossDelay();

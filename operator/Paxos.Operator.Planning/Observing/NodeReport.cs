@@ -63,6 +63,7 @@ public sealed partial record NodeReport
     [JsonIgnore]
     public string? KnownCluster => ClusterId.Length == 0 || ClusterId == UnknownCluster ? null : ClusterId;
 
+    /// <summary>Whether this node considers the named node alive, according to gossip.</summary>
     public bool Hears(string node) =>
         Members?.Any(member => member.Name == node && member.State is not ("Suspect" or "Dead" or "Left")) == true;
 
@@ -75,9 +76,9 @@ public sealed partial record NodeReport
         JsonSerializer.Deserialize(json, ReportJson.Default.NodeReport) ?? throw new JsonException("A node's status must be an object.");
 
     /// <summary>Whether the cluster serves requests.</summary>
-    /// <param name="State">Serves, ServesWithoutSpare, ReadsOnly or DoesNotServe.</param>
+    /// <param name="State">Serves (available), ServesWithoutSpare (no failure is tolerated), ReadsOnly or DoesNotServe.</param>
     /// <param name="MayFail">How many nodes of any role may fail at once.</param>
-    /// <param name="Sentence">The same for people, such as <c>serves, and 1 may fail</c>.</param>
+    /// <param name="Sentence">A human-readable summary, such as <c>serves, and 1 may fail</c>.</param>
     public sealed record ServiceReport(string State, int MayFail, string Sentence);
 
     public sealed record MemberState(string Name, string State);

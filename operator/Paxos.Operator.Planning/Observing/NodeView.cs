@@ -4,7 +4,7 @@ using Paxos.Operator.Planning.Objects;
 
 namespace Paxos.Operator.Planning.Observing;
 
-/// <summary>A node: its identity, its pod, its claim and the status that it reports.</summary>
+/// <summary>The operator's combined information about one cluster node: its identity, pod, claim (PVC) and self-reported status.</summary>
 public sealed class NodeView(
     PodIdentity identity, string desiredTemplate, V1Pod? pod, V1PersistentVolumeClaim? claim, NodeReport? report, bool needsRestart)
 {
@@ -32,16 +32,16 @@ public sealed class NodeView(
     /// <summary>False for an acceptor that is to leave, or has left.</summary>
     public required bool IsWanted { get; init; }
 
-    /// <summary>Whether it is an acceptor that only stays until the leader does not need its disk.</summary>
+    /// <summary>Whether it is a removed acceptor, which keeps running only until the cluster no longer needs its disk.</summary>
     public bool HasLeft => !IsMember && !IsWanted;
 
     /// <summary>Whether the leader says that it votes. The leader is asked last, so this is newer than the node's own report.</summary>
     public required bool IsVotingForLeader { get; init; }
 
-    /// <summary>The epoch for which <see cref="IsMember"/> holds.</summary>
+    /// <summary>The epoch (membership version) that <see cref="IsMember"/> refers to.</summary>
     public required long Epoch { get; init; }
 
-    /// <summary>Whether too few of the acceptors in its pod's settings are still members.</summary>
+    /// <summary>Whether its pod needs a new seed list, because too few of the acceptors in the current list are still members.</summary>
     public required bool NeedsSeeds { get; init; }
 
     /// <summary>Whether its disk can never vote again. A disk that a later epoch removes votes until that epoch starts.</summary>

@@ -31,11 +31,11 @@ public sealed record ObservedState
     /// <summary>What <see cref="ClusterView.QuotaNode"/> says about quotas; null if none was asked.</summary>
     public QuotaReport? Quotas { get; init; }
 
-    /// <summary>The pods without those of former acceptors, which stay on a lost host until somebody removes that.</summary>
+    /// <summary>All pods except the terminating pods of former acceptors, which remain on a lost host until that host is removed.</summary>
     public IEnumerable<V1Pod> ActivePods => Pods.Where(pod => pod.Metadata.DeletionTimestamp is null
         || Objects.OfType<V1StatefulSet>().Any(workload => pod.Name().StartsWith($"{workload.Name()}-", StringComparison.Ordinal)));
 
-    /// <summary>The operator's recent repairs.</summary>
+    /// <summary>The operator's recent drift corrections.</summary>
     public IReadOnlyList<Repair> Repairs { get; init; } = [];
 
     /// <summary>Whether the spec lists quotas, or the store still has some from an earlier spec.</summary>

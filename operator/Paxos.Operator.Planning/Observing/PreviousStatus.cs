@@ -12,7 +12,9 @@ internal static class PreviousStatus
     public static DateTimeOffset? FindUnreadySince(this ClusterStatus status) =>
         status.Find("Ready") is { Status: not "True" } ready ? ready.LastTransitionTime : null;
 
-    /// <summary>False while the first pods start, also if the resource was deleted and created again.</summary>
+    /// <summary>
+    /// Whether the cluster has ever been available. False while the first pods start, also after the resource is recreated.
+    /// </summary>
     public static bool HasServed(this ClusterStatus status) =>
         status.Find("QuorumAvailable") is { } known ? known.Reason != "NotFormed" : status.Initialized == true;
 }

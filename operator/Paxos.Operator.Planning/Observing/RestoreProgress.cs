@@ -5,25 +5,28 @@ using Paxos.Operator.Planning.Objects;
 
 namespace Paxos.Operator.Planning.Observing;
 
-/// <summary>Tracks the outcome of <c>spec.bootstrap</c>. It is recorded in the status, because nodes forget it when they restart.</summary>
+/// <summary>
+/// Tracks the restore from backup that <c>spec.bootstrap</c> requests. The outcome is recorded in the status, because nodes lose it when
+/// they restart.
+/// </summary>
 internal static class RestoreProgress
 {
-    /// <summary>A restore raises the revision by so much: the node's default for <c>bump-revision</c>.</summary>
+    /// <summary>The amount by which a restore increases the revision: the node's default for <c>bump-revision</c>.</summary>
     public const long RevisionBump = 1_000_000_000;
 
-    private const long BlankRevision = 1;
+    private const long EmptyStoreRevision = 1;
 
     public static RestoreStatus? Follow(PaxosCluster cluster, ObservedState observed, bool isFormed, DateTimeOffset now)
     {
-        var known = cluster.Status.Restore;
+        var previous = cluster.Status.Restore;
         if (cluster.Spec.Bootstrap?.FromBackup is not { } from)
         {
-            return known?.Phase == RestoreStatus.Restored ? known : null;
+            return previous?.Phase == RestoreStatus.Restored ? previous : null;
         }
 
-        if (known?.FinishedAt is not null)
+        if (previous?.FinishedAt is not null)
         {
-            return known;
+            return previous;
         }
 
         var source = NodeArchive.SourceOf(from);
@@ -33,18 +36,18 @@ internal static class RestoreProgress
             .ToList();
 
         // Templates with a restore source but no status.restore are from an operator before 0.6.0.
-        var wasBlank = !isFormed || known?.Phase == RestoreStatus.Restoring
-            || (known is null && cluster.Status.Initialized == true && templates.Count > 0);
-        var open = new RestoreStatus { Phase = wasBlank ? RestoreStatus.Restoring : RestoreStatus.Pending, Source = source };
+        var wasEmpty = !isFormed || previous?.Phase == RestoreStatus.Restoring
+            || (previous is null && cluster.Status.Initialized == true && templates.Count > 0);
+        var unfinished = new RestoreStatus { Phase = wasEmpty ? RestoreStatus.Restoring : RestoreStatus.Pending, Source = source };
         if (observed.Reports.Where(report => report.Ready).Max(report => report.Learner?.Revision) is not { } revision)
         {
-            return open;
+            return unfinished;
         }
 
         var restored = observed.Reports.Select(report => report.Learner?.RestoredFrom).FirstOrDefault(state => state is not null);
-        if ((restored is not null && templates.Count > 0) || (wasBlank && revision >= RevisionBump))
+        if ((restored is not null && templates.Count > 0) || (wasEmpty && revision >= RevisionBump))
         {
-            return open with
+            return unfinished with
             {
                 Phase = RestoreStatus.Restored,
                 ClusterId = restored?.ClusterId,
@@ -56,11 +59,12 @@ internal static class RestoreProgress
         // A learner with a restore source becomes ready only after the restore. One without it is also ready with an empty store.
         var allHaveSource = observed.PodsOf(cluster, NodeNames.Learner)
             .All(pod => templates.Contains(pod.GetAnnotation(ObjectMetadata.TemplateHash)));
-        if (revision <= BlankRevision && !allHaveSource)
+        if (revision <= EmptyStoreRevision && !allHaveSource)
         {
-            return open with { Phase = RestoreStatus.Restoring };
+            return unfinished with { Phase = RestoreStatus.Restoring };
         }
 
-        return open with { Phase = wasBlank && from.AllowEmpty == true ? RestoreStatus.Empty : RestoreStatus.Ignored, FinishedAt = now };
+        var phase = wasEmpty && from.AllowEmpty == true ? RestoreStatus.Empty : RestoreStatus.Ignored;
+        return unfinished with { Phase = phase, FinishedAt = now };
     }
 }

@@ -7,23 +7,24 @@ namespace Paxos.Operator.Planning.Observing;
 /// <summary>
 /// Finds the learners with a complete copy of the store. Every action or advice that discards a learner's disk checks this first.
 /// </summary>
-/// <param name="waitingSince">Since when a removal has waited; null if none does.</param>
+/// <param name="waitingSince">When a pending node removal started to wait; null if none is pending.</param>
 internal sealed class StoreCopies(ObservedState observed, DateTimeOffset? waitingSince, DateTimeOffset now)
 {
     private readonly long trimmedTo = observed.Reports.Max(report => report.Acceptor?.TrimmedTo) ?? 0;
 
-    /// <summary>Returns how many staying members other than this node have a copy.</summary>
+    /// <summary>Counts the member learners, other than this node, that have a complete copy.</summary>
     public static int CountWithout(ClusterView view, NodeView? node)
     {
         var copies = new StoreCopies(view.Observed, view.Cluster.Status.FindUnreadySince(), view.Now);
-        return view.OfRole(NodeNames.Learner).Count(other => other != node && other.IsMember && copies.FindLack(other.Identity) is null);
+        return view.OfRole(NodeNames.Learner)
+            .Count(other => other != node && other.IsMember && copies.FindCopyProblem(other.Identity) is null);
     }
 
     /// <summary>Whether the store survives the loss of a node's disk.</summary>
     public static bool CanSpare(ClusterView view, NodeView node) => !node.Identity.Has(NodeNames.Learner) || CountWithout(view, node) > 0;
 
     /// <summary>Returns why a learner does not count as a copy, as a sentence; null if it does.</summary>
-    public string? FindLack(PodIdentity learner)
+    public string? FindCopyProblem(PodIdentity learner)
     {
         if (observed.ReportOf(learner.Name) is not { Ready: true, Learner: { } report })
         {

@@ -8,6 +8,9 @@ namespace Paxos.Operator.Planning.Observing;
 /// Decides the next stage of a migration between plaintext and TLS, from the current stages of pods and templates. A cluster goes through
 /// <see cref="TlsStage.Moving"/> in both directions, so no node that speaks only TLS ever meets one that speaks only plaintext.
 /// </summary>
+/// <remarks>
+/// The migration takes two rolling updates: the first to Moving, in which nodes accept both, and the second to the target stage.
+/// </remarks>
 public static class TlsMove
 {
     /// <summary>Whether the cluster needs certificates: it is to have TLS, or still has it.</summary>
@@ -19,8 +22,8 @@ public static class TlsMove
         var (start, goal) = cluster.Spec.Tls.IsEnabled ? (TlsStage.None, TlsStage.Enabled) : (TlsStage.Enabled, TlsStage.None);
         var stages = StagesOf(observed).ToHashSet();
         // Do not revert the second rolling update just because its own restarts make nodes unready.
-        var mayArrive = stages.Count == 0 || stages.Contains(goal) || ObstacleOf(cluster, observed) is null;
-        return mayArrive && !stages.Contains(start) ? goal : TlsStage.Moving;
+        var mayFinish = stages.Count == 0 || stages.Contains(goal) || ObstacleOf(cluster, observed) is null;
+        return mayFinish && !stages.Contains(start) ? goal : TlsStage.Moving;
     }
 
     /// <summary>Returns what the second rolling update waits for once the first is done; null if nothing.</summary>

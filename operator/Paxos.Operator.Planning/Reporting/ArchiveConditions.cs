@@ -6,7 +6,10 @@ using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Reporting;
 
-/// <summary>The conditions of a cluster with an archive, from what its learners report.</summary>
+/// <summary>
+/// Builds the backup status and conditions of a cluster from its learners' reports. The uploader is the learner that is elected to write to
+/// the backup archive.
+/// </summary>
 public static class ArchiveConditions
 {
     /// <summary>The newest state could be restored now.</summary>
@@ -72,7 +75,9 @@ public static class ArchiveConditions
                 : null;
     }
 
-    /// <summary>Only the uploader changes it, because the others may lag.</summary>
+    /// <summary>
+    /// Returns the archive's timeline (history branch) ID. Only the uploader's report counts, because other learners may lag.
+    /// </summary>
     internal static string? FindTimeline(ClusterView view) => view.Cluster.Spec.Backup is null ? null
         : ReportsOf(view).Find(report => report is { Uploads: true, Timeline.Length: > 0 })?.Timeline ?? view.Cluster.Status.Timeline;
 

@@ -32,14 +32,14 @@ internal sealed record Availability(bool? AcceptsWrites, string Reason, string M
     {
         var voting = view.Acceptors.Count(node => node.IsVoting);
         var counts = $"{voting} of {view.Acceptors.Count()} acceptors vote; {view.Majority} are needed";
-        if (voting + view.Acceptors.Count(IsUnheard) < view.Majority)
+        if (voting + view.Acceptors.Count(IsUnreachable) < view.Majority)
         {
             var reason = view.Acceptors.Any(node => CapacityRule.IsOutOfMemory(view, node)) ? Reasons.OutOfMemory : Reasons.QuorumLost;
             return new(false, reason, $"{counts}.") { Missing = [.. view.Acceptors.Where(node => !node.IsVoting)] };
         }
 
-        // No proposer leads without a learner either, so learners that do not run are among the causes.
-        if (view.Leader is null && !view.OfRole(NodeNames.Proposer).Any(IsUnheard))
+        // A proposer needs a learner to become leader, so learners that are down are listed as causes too.
+        if (view.Leader is null && !view.OfRole(NodeNames.Proposer).Any(IsUnreachable))
         {
             return new(false, Reasons.NoLeader, $"{counts}, and no proposer leads.")
             {
@@ -49,7 +49,7 @@ internal sealed record Availability(bool? AcceptsWrites, string Reason, string M
 
         // The leader learns of a failure by gossip, seconds after Kubernetes may know.
         var refusal = ServiceRule.FindReason(view);
-        if (ServingRoles.FirstOrDefault(role => !view.OfRole(role).Any(node => Works(node) || IsUnheard(node))) is { } lacking)
+        if (ServingRoles.FirstOrDefault(role => !view.OfRole(role).Any(node => Works(node) || IsUnreachable(node))) is { } lacking)
         {
             return new(false, refusal ?? Reasons.NotServing, $"{counts}, and no {lacking} is ready.")
             {
@@ -71,5 +71,5 @@ internal sealed record Availability(bool? AcceptsWrites, string Reason, string M
 
     private static bool Works(NodeView node) => node is { IsRunning: true, Report.Ready: true };
 
-    private static bool IsUnheard(NodeView node) => node is { IsMember: true, IsPodReady: true, IsResponding: false };
+    private static bool IsUnreachable(NodeView node) => node is { IsMember: true, IsPodReady: true, IsResponding: false };
 }

@@ -3,7 +3,10 @@ using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Reporting;
 
-/// <summary>How many hosts may fail. The nodes only count processes, because they do not know which of them share a host.</summary>
+/// <summary>
+/// How many host failures the cluster tolerates. The nodes' own figure counts processes, because they do not know which of them share a
+/// host.
+/// </summary>
 /// <param name="Sharing">Describes the nodes whose shared host lowers the tolerance; null if there are none.</param>
 internal sealed record HostTolerance(int MayFail, string? Sharing)
 {
@@ -13,11 +16,12 @@ internal sealed record HostTolerance(int MayFail, string? Sharing)
 
     public static HostTolerance Of(ClusterView view, string role)
     {
-        var votes = role == NodeNames.Acceptor;
+        var needsQuorum = role == NodeNames.Acceptor;
         var working = view.OfRole(role)
-            .Where(node => node is { IsMember: true, IsRunning: true } && (votes ? node.IsVoting : node.Report?.Ready ?? node.IsPodReady))
+            .Where(node => node is { IsMember: true, IsRunning: true }
+                && (needsQuorum ? node.IsVoting : node.Report?.Ready ?? node.IsPodReady))
             .ToList();
-        var spare = working.Count - (votes ? view.Majority : 1);
+        var spare = working.Count - (needsQuorum ? view.Majority : 1);
 
         // In the worst case the fullest hosts fail.
         var hosts = working.GroupBy(node => node.Pod?.Spec?.NodeName).OrderByDescending(host => host.Count()).ToList();

@@ -3,7 +3,10 @@ using Paxos.Operator.Planning.Rules;
 
 namespace Paxos.Operator.Planning.Reporting;
 
-/// <summary>Whether the cluster serves requests: the sentence that the nodes report, corrected by what only the operator knows.</summary>
+/// <summary>
+/// Builds the availability summary for the status: the sentence that the nodes report, corrected for shared hosts and pod readiness, which
+/// only the operator knows. "Serves, and 1 may fail" means that the cluster is available and tolerates one failure.
+/// </summary>
 internal static class ServiceSummary
 {
     /// <summary>Returns the sentence, such as <c>serves, and 1 may fail</c>; null if no node reports one.</summary>

@@ -10,7 +10,7 @@ using Paxos.Operator.Planning.Rules;
 
 namespace Paxos.Operator.Planning.Reporting;
 
-/// <summary>Builds the status of a cluster from its view and its plan.</summary>
+/// <summary>Builds the status of a PaxosCluster from its desired and observed state (the view) and the reconciliation plan.</summary>
 public static class StatusReport
 {
     private const string StalledPhase = "Stalled";

@@ -16,7 +16,7 @@ internal static class AcceptorChangeRule
     public const string Subject = "acceptors";
 
     /// <summary>How long a replacement waits for another starting one, so that both join in the same membership change.</summary>
-    private static readonly TimeSpan SharingMax = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan BatchingDelayMax = TimeSpan.FromSeconds(15);
 
     public static void Apply(ClusterView view, PlanBuilder plan)
     {
@@ -43,7 +43,7 @@ internal static class AcceptorChangeRule
         }
     }
 
-    /// <summary>Whether there is a change that the leader has yet to be asked for.</summary>
+    /// <summary>Whether a membership change is needed that has not been requested from the leader yet.</summary>
     public static bool IsDue(ClusterView view) => view.Nodes.Any(node => node.IsMember != node.IsWanted || IsJoining(view, node))
         || view.Membership.Report?.Names.Count > view.Membership.Layout.Members.Count;
 
@@ -67,7 +67,7 @@ internal static class AcceptorChangeRule
         var replacing = joining.Where(node => node.IsMember || layout.PredecessorOf(node.Identity.Number) is not null).ToList();
         var ready = replacing.FindAll(node => CanJoin(report, node));
         if (ready.Count > 0
-            && !replacing.Except(ready).Any(node => view.Now < NodeView.ToUtc(node.Claim?.Metadata.CreationTimestamp) + SharingMax))
+            && !replacing.Except(ready).Any(node => view.Now < NodeView.ToUtc(node.Claim?.Metadata.CreationTimestamp) + BatchingDelayMax))
         {
             var leaving = ready.Select(node => layout.PredecessorOf(node.Identity.Number)).OfType<int>().Select(AcceptorNumbers.NameOf);
             TryAdd(view, report, [.. report.Names.Except(leaving).Union(ready.Select(node => node.Identity.Name))], ready, plan);
@@ -76,7 +76,7 @@ internal static class AcceptorChangeRule
         return $"The membership change to {string.Join(", ", names)} is waiting for {obstacle}.";
     }
 
-    // After a request that was reverted and repeated, the blank disk that responds may be on a claim that is retired.
+    // If a spec change was reverted and then repeated, the empty disk that the leader sees may belong to an old, retired claim.
     private static bool CanJoin(AcceptorsReport report, NodeView node) => report.IsBlank(node.Identity.Name)
         && node is { IsRunning: true, IsVotingForLeader: false, HasFormerClaim: false, HasLostDisk: false };
 
@@ -110,30 +110,30 @@ internal static class AcceptorChangeRule
         var spec = view.Cluster.Spec;
         var count = view.Membership.Layout.Members.Count;
         var isResized = spec.Acceptors.Replicas != count;
-        var moving = view.Acceptors.FirstOrDefault(node => view.Membership.IsAskedToMove(node.Identity.Number));
+        var moving = view.Acceptors.FirstOrDefault(node => view.Membership.IsMoveRequested(node.Identity.Number));
         if (!isResized && moving is null)
         {
             return;
         }
 
-        var (wish, undo) = isResized
+        var (request, undo) = isResized
             ? ($"spec.acceptors.replicas is {spec.Acceptors.Replicas}, and the cluster has {count}.", $"set the number back to {count}")
             : ($"The claim {moving!.Identity.Claim} has the annotation {ObjectMetadata.MoveAnnotation}.", "remove the annotation");
         if (!NodeVersion.CanReconfigure(spec.Version))
         {
             plan.AddWait(new PlannedWait(Subject, isResized ? Reasons.AcceptorsMismatch : Reasons.VersionTooOld,
-                $"{wish} Changing the acceptors requires version {NodeVersion.Reconfiguration} or later, and spec.version is "
+                $"{request} Changing the acceptors requires version {NodeVersion.Reconfiguration} or later, and spec.version is "
                     + $"{spec.Version}. Upgrade, or {undo}.", view.Now));
         }
         else if (view.ClusterId is null)
         {
             AddWait(view, Reasons.AcceptorsMismatch,
-                $"{wish} The cluster must first form with its initial acceptors. If it cannot, delete and recreate it.", plan);
+                $"{request} The cluster must first form with its initial acceptors. If it cannot, delete and recreate it.", plan);
         }
         else
         {
             AddWait(view, Reasons.AcceptorsChanging,
-                $"{wish} The change waits for the upgrade of {string.Join(", ", view.Membership.OlderNodes)}.", plan);
+                $"{request} The change waits for the upgrade of {string.Join(", ", view.Membership.OlderNodes)}.", plan);
         }
     }
 

@@ -9,8 +9,8 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>
-/// Checks that it is safe to manage the existing claims and nodes, which a recreated resource finds by name. Nothing is changed if the
-/// claims belong to another cluster, if spec.version is too old for their data or for TLS, or if the operator cannot read the Secrets.
+/// Checks that it is safe to manage the existing claims (PVCs) and nodes, which a recreated resource finds by name. Nothing is changed if
+/// the claims belong to another cluster, if spec.version is too old for their data or for TLS, or if the operator cannot read the Secrets.
 /// </summary>
 internal static class Adoption
 {

@@ -14,7 +14,7 @@ internal static class CapacityRule
     {
         if (view.Nodes.FirstOrDefault(node => node.IsResponding && view.Now - node.RanOutOfMemoryAt < RecentTime) is { } restarted)
         {
-            plan.Advice.Add(new PlannedAdvice(Reasons.OutOfMemory, DescribeEnd(view, restarted)));
+            plan.Advice.Add(new PlannedAdvice(Reasons.OutOfMemory, DescribeOomExit(view, restarted)));
         }
 
         AdviseOnLearners(view, plan);
@@ -37,11 +37,13 @@ internal static class CapacityRule
         }
     }
 
-    /// <summary>Whether a node is down for lack of memory. Between two such exits it runs for a while, and reads its disk.</summary>
+    /// <summary>
+    /// Whether a node is in an out-of-memory crash loop. Between crashes its container runs for a while, loading its data.
+    /// </summary>
     public static bool IsOutOfMemory(ClusterView view, NodeView node) => node is { RanOutOfMemoryAt: { } at, IsResponding: false }
         && !node.IsTerminating && !node.IsPodReady && (!node.IsRunning || view.Now - at < PlannedWait.ProgressDeadline);
 
-    public static string DescribeEnd(ClusterView view, NodeView node)
+    public static string DescribeOomExit(ClusterView view, NodeView node)
     {
         var name = node.Identity.Name;
         var field = NodeMemory.FieldOf(node.Identity.Role);

@@ -31,10 +31,10 @@ internal static class CertificateRule
             writes.Ensure(secrets.Names.Trust, Reasons.TrustChanged, TrustBundles.Build(secrets, nodes, clients, workloads));
         }
 
-        var busy = workloads.Where(workload => workload.Straggler is not null).ToHashSet();
+        var busy = workloads.Where(workload => workload.LaggingNode is not null).ToHashSet();
         foreach (var workload in workloads)
         {
-            if (workload.Plan(writes, nodes, clients, hasTurn: busy.All(other => other == workload)))
+            if (workload.Plan(writes, nodes, clients, mayRenew: busy.All(other => other == workload)))
             {
                 busy.Add(workload);
             }
@@ -45,7 +45,7 @@ internal static class CertificateRule
         {
             steps.Add(CertificateHealth.Renewing($"{write.Subject} is written."));
         }
-        else if (WasChanging(view) && busy.FirstOrDefault()?.Straggler is { } node && !(node.IsReady && node.IsResponding))
+        else if (WasChanging(view) && busy.FirstOrDefault()?.LaggingNode is { } node && !(node.IsReady && node.IsResponding))
         {
             steps.Add(CertificateHealth.Renewing($"Certificate renewal continues when {node.Identity.Name} is ready and responds."));
         }
@@ -57,7 +57,7 @@ internal static class CertificateRule
     }
 
     /// <summary>Adds what the migration between plaintext and TLS waits for, after the waits that may explain it.</summary>
-    public static void AddMoveWait(ClusterView view, PlanBuilder plan)
+    public static void AddMigrationWait(ClusterView view, PlanBuilder plan)
     {
         if (view.TlsStage == TlsStage.Moving && !view.Nodes.Any(node => node.IsOutdated))
         {
@@ -70,16 +70,16 @@ internal static class CertificateRule
         }
     }
 
-    // Otherwise a restart in the middle of a renewal would look like its end.
+    // Without this check, a node restart during a renewal would make the renewal appear finished.
     private static bool WasChanging(ClusterView view) =>
         view.Cluster.Status.Conditions.Any(condition => condition.Reason is Reasons.CertificatesRenewing or Reasons.AuthorityChanging);
 
     private static void Request(ClusterView view, IReadOnlyList<WorkloadSecret> workloads, PlanBuilder plan)
     {
-        foreach (var wanted in SecretNeeds.Requested(workloads))
+        foreach (var pair in SecretNeeds.Requested(workloads))
         {
-            var desired = CertManagerCertificate.Build(view.Cluster, wanted.Source!, wanted.Profile);
-            if (view.Observed.Find<CertManagerCertificate>(wanted.Source!) is { } present)
+            var desired = CertManagerCertificate.Build(view.Cluster, pair.Source!, pair.Profile);
+            if (view.Observed.Find<CertManagerCertificate>(pair.Source!) is { } present)
             {
                 DriftCorrection.Plan(view, desired, present, Reasons.ObjectChanged, plan);
             }
@@ -97,7 +97,7 @@ internal static class CertificateRule
         var shared = new[] { secrets.Names.Trust, secrets.Names.Web }.FirstOrDefault(name => secrets.Own(name) is null);
         foreach (var workload in workloads.Where(one => view.TlsStage != TlsStage.None && (shared is not null || !one.IsComplete)))
         {
-            var fault = workload.Wanted.Select(wanted => wanted.FindGiven(secrets, view.Now).Fault).OfType<string>().FirstOrDefault();
+            var fault = workload.Desired.Select(pair => pair.FindProvided(secrets, view.Now).Fault).OfType<string>().FirstOrDefault();
             plan.HeldWorkloads.Add(workload.Workload);
             plan.AddWait(new PlannedWait(
                 "certificates",
@@ -115,7 +115,7 @@ internal static class CertificateRule
                 $"The annotation {RenewalRequest.Annotation} is ignored: it must be a comma-separated list of nodes, clients, drop or a "
                     + $"date. It has '{word[..Math.Min(word.Length, TextPatterns.LabelLengthMax)]}'."));
         }
-        else if (request.Drops && plan.Certificates?.Reason == Reasons.CertificatesCurrent)
+        else if (request.SkipsGracePeriod && plan.Certificates?.Reason == Reasons.CertificatesCurrent)
         {
             plan.Advice.Add(new PlannedAdvice(Reasons.SpecAdvice,
                 $"Remove the annotation {RenewalRequest.Annotation}: while it contains drop, the next CA rotation also gives applications "

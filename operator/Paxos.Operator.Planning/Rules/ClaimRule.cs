@@ -6,8 +6,8 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>
-/// Creates claims before the pods that need them, labels them with the cluster's id, sets or removes their owner as the spec says, and lets
-/// them grow. The lost claim of an acceptor is left to <see cref="LostDiskRule"/>.
+/// Creates claims (PVCs) before the pods that need them, labels them with the cluster ID, sets or removes their owner reference according
+/// to the reclaim policy, and expands them. <see cref="LostDiskRule"/> handles an acceptor's lost claim.
 /// </summary>
 internal static class ClaimRule
 {

@@ -6,8 +6,8 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>
-/// Deletes objects that only an earlier spec needed, such as network policies that are disabled now. It never deletes claims, because they
-/// are data, nor StatefulSets, which <see cref="RetirementRule"/> does for former acceptors.
+/// Deletes objects that only an earlier spec needed, such as network policies that are disabled now. It never deletes claims (PVCs),
+/// because they are data, nor StatefulSets, which <see cref="RetirementRule"/> does for former acceptors.
 /// </summary>
 internal static class LeftoverRule
 {

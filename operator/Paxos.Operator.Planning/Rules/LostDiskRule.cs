@@ -6,9 +6,10 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>
-/// Replaces an acceptor's lost or unusable disk: it creates a new claim, and then a pod that mounts it. Without a quorum it does neither:
-/// no empty disk could join, and the old volume may still be restored under its claim's name.
+/// Replaces an acceptor's lost or unusable disk: it creates a new claim (PVC), and then a pod that mounts it. Without a quorum it does
+/// neither: no empty disk could join, and the old volume may still be restored under its claim's name.
 /// </summary>
+/// <remarks>A spent disk is one that can never vote again, because it is quarantined or was removed from the membership.</remarks>
 internal static class LostDiskRule
 {
     public static void Apply(ClusterView view, PlanBuilder plan)

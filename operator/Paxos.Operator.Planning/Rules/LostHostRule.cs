@@ -17,17 +17,17 @@ internal static class LostHostRule
         foreach (var node in view.Nodes.Where(node => !node.Identity.IsAcceptor))
         {
             var since = hosts.FindLoss(node.Identity);
-            var hasStandIn = view.Learners.Stranded.Contains(node.Identity.Name);
+            var hasSubstitute = view.Learners.Stranded.Contains(node.Identity.Name);
             if (!node.Identity.HasDisk && hosts.AreReplaced && hosts.IsLost(node.Identity)
                 && node.Pod!.Metadata.DeletionGracePeriodSeconds != 0)
             {
                 plan.Actions.Add(PodReplacement.Delete(node, Reasons.HostLost) with { IsForced = true });
             }
 
-            if (since is not null || hasStandIn)
+            if (since is not null || hasSubstitute)
             {
                 var deadline = (since ?? view.UnreadySinceOf(node)) + PlannedWait.ProgressDeadline;
-                plan.AddWait(new PlannedWait(node.Identity.Name, Reasons.HostLost, Describe(view, node, hasStandIn), deadline)
+                plan.AddWait(new PlannedWait(node.Identity.Name, Reasons.HostLost, Describe(view, node, hasSubstitute), deadline)
                 {
                     IsDegraded = true,
                 });
@@ -35,7 +35,7 @@ internal static class LostHostRule
         }
     }
 
-    private static string Describe(ClusterView view, NodeView node, bool hasStandIn)
+    private static string Describe(ClusterView view, NodeView node, bool hasSubstitute)
     {
         var name = node.Identity.Name;
         var pod = node.Identity.Pod;
@@ -50,7 +50,7 @@ internal static class LostHostRule
 
         var delay = view.Cluster.Spec.Acceptors.OnDataLoss.NodeLossDelay;
         var later = view.Membership.Hosts.AreReplaced ? $" It is replaced after {delay}." : "";
-        var meanwhile = hasStandIn ? " A temporary learner replaces it." : later;
+        var meanwhile = hasSubstitute ? " A temporary learner replaces it." : later;
         var claim = node.Identity.Role == NodeNames.Learner ? $"kubectl delete pvc {node.Identity.Claim} --wait=false, and " : "";
         return $"{what}{meanwhile} If the host does not return: {claim}kubectl delete pod {pod} --force.";
     }

@@ -13,9 +13,9 @@ internal static class NodeDisruption
     /// acceptor stops during a membership change, which needs a quorum of both sets. Other roles need one other ready node, unless they
     /// have only one.
     /// </summary>
-    public static bool IsAllowed(ClusterView view, NodeView node) => node.Identity.Roles.All(role => CanSpare(view, node, role));
+    public static bool IsAllowed(ClusterView view, NodeView node) => node.Identity.Roles.All(role => RoleToleratesStop(view, node, role));
 
-    private static bool CanSpare(ClusterView view, NodeView node, string role)
+    private static bool RoleToleratesStop(ClusterView view, NodeView node, string role)
     {
         var others = view.OfRole(role).Where(other => other != node && other.IsMember).ToList();
         if (role != NodeNames.Acceptor)
@@ -38,14 +38,15 @@ internal static class NodeDisruption
         var willGrow = node.IsReady && view.Membership.Layout.Wanted.Count > view.Membership.Layout.Members.Count;
         return others.Count <= 1
             ? others.All(other => other.IsVoting) && !willGrow
-            : others.All(other => other.IsVoting || IsGivenUp(view, other)) && others.Count(other => other.IsVoting) >= view.Majority;
+            : others.All(other => other.IsVoting || IsConsideredFailed(view, other))
+                && others.Count(other => other.IsVoting) >= view.Majority;
     }
 
     /// <summary>
     /// Whether the operator does not wait for a node any more: its disk is lost, or it was not ready for longer than a start may take. A
     /// missing pod does not count, because its StatefulSet will create it.
     /// </summary>
-    public static bool IsGivenUp(ClusterView view, NodeView node) =>
+    public static bool IsConsideredFailed(ClusterView view, NodeView node) =>
         (!node.IsReady || !node.IsResponding)
         && ((node.Identity.IsAcceptor && node.HasLostDisk)
             || (node.Pod is not null && view.Now >= view.UnreadySinceOf(node) + PlannedWait.ProgressDeadline));

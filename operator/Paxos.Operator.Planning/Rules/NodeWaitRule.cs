@@ -85,7 +85,7 @@ internal static class NodeWaitRule
             { Waiting.Reason: "ImagePullBackOff" or "ErrImagePull" or "InvalidImageName" } => (Reasons.ImageNotPulled,
                 $"The image of {pod} cannot be pulled: {node.Waiting!.Message ?? node.Waiting.Reason}. Correct spec.image or "
                     + "spec.version; the pod is then replaced first."),
-            _ when CapacityRule.IsOutOfMemory(view, node) => (Reasons.OutOfMemory, CapacityRule.DescribeEnd(view, node)),
+            _ when CapacityRule.IsOutOfMemory(view, node) => (Reasons.OutOfMemory, CapacityRule.DescribeOomExit(view, node)),
             { Waiting.Reason: "CrashLoopBackOff" } => (Reasons.PodCrashes,
                 $"{name} keeps crashing: kubectl logs {pod} --previous shows why. Revert the last change of the spec; the pod is then "
                     + "replaced first."),

@@ -17,7 +17,7 @@ internal static class PodReplacement
         var desired = view.Desired.OfType<V1StatefulSet>().Single(workload => workload.Metadata.Name == node.Identity.Workload);
         return view.WorkloadOf(node) is { } present
             && present.Metadata.DeletionTimestamp is null
-            && MarksOf(present) == MarksOf(desired)
+            && TemplateVersionOf(present) == TemplateVersionOf(desired)
             && present.Status?.ObservedGeneration >= present.Metadata.Generation
             && (node.Identity.Claim is null || node.Claim is { Metadata.DeletionTimestamp: null });
     }
@@ -50,7 +50,7 @@ internal static class PodReplacement
         return Reasons.FileSystemResize;
     }
 
-    private static (string? Hash, string? Seeds) MarksOf(V1StatefulSet workload) => (
+    private static (string? Hash, string? Seeds) TemplateVersionOf(V1StatefulSet workload) => (
         workload.Spec?.Template?.GetAnnotation(ObjectMetadata.TemplateHash),
         workload.Spec?.Template?.GetAnnotation(ObjectMetadata.SeedsAnnotation));
 }

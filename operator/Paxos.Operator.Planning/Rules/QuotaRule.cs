@@ -5,7 +5,8 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>
-/// Reconciles <c>spec.quotas</c>. The store marks those that come from the resource, so the operator need not remember them.
+/// Plans the changes that make the store's key-prefix quotas match <c>spec.quotas</c>. The store marks the quotas that come from the
+/// resource, so the operator keeps no record of them.
 /// </summary>
 internal static class QuotaRule
 {

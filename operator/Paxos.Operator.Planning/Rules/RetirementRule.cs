@@ -8,8 +8,9 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>
-/// Retires the disks that the cluster does not need any more. It labels the claim, and deletes an acceptor's StatefulSet in a later pass,
-/// because an acceptor with an unlabelled claim would get a new one. Claims stay, with an owner as the reclaim policy says.
+/// Retires the disks of removed nodes: it labels their claims (PVCs) as no longer needed. An acceptor's StatefulSet is deleted in a later
+/// reconciliation, because it would be recreated while the claim is unlabelled. Claims are never deleted here; their owner reference
+/// follows the reclaim policy.
 /// </summary>
 internal static class RetirementRule
 {
@@ -28,7 +29,7 @@ internal static class RetirementRule
         RetireAcceptors(view, plan);
     }
 
-    /// <summary>Returns the claims of learners that were scaled away, or that stood in for another.</summary>
+    /// <summary>Returns the claims of learners that were removed by a scale-down, or that were temporary replacements.</summary>
     public static IEnumerable<(PodIdentity Identity, V1PersistentVolumeClaim Claim)> FormerLearners(ClusterView view) =>
         from claim in view.Observed.Objects.OfType<V1PersistentVolumeClaim>()
         let number = AcceptorNumbers.ParseAfter(NodeNames.Learner, claim.GetLabel(ClusterLabels.Node)) ?? 0

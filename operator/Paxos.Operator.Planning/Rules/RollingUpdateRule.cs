@@ -78,7 +78,7 @@ internal static class RollingUpdateRule
     /// Whether the update continues although this node is down, because the new template cannot be the cause: the node does not run it, has
     /// lost its disk, or was already down when it was replaced. Any other failure may indicate a bad version.
     /// </summary>
-    private static bool IsIgnored(ClusterView view, NodeView node) => NodeDisruption.IsGivenUp(view, node)
+    private static bool IsIgnored(ClusterView view, NodeView node) => NodeDisruption.IsConsideredFailed(view, node)
         && (!node.HasDesiredTemplate || node.IsPodReady || (node.Identity.IsAcceptor && node.HasLostDisk)
             || InOrder(view).TakeWhile(other => other != node).Any(other => other.IsOutdated || other.CreatedAt > node.CreatedAt));
 

@@ -4,7 +4,7 @@ using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Rules;
 
-/// <summary>Adds a wait while the store refuses writes, which can happen even when every node is ready.</summary>
+/// <summary>Reports in the plan (as a wait) that the store rejects writes, which can happen even when every node is ready.</summary>
 internal static class ServiceRule
 {
     public static void Apply(ClusterView view, PlanBuilder plan)
@@ -31,7 +31,10 @@ internal static class ServiceRule
         _ => Reasons.NotServing,
     };
 
-    /// <summary>Returns the report that says so. Client nodes decide on capacity themselves, and may know before the leader.</summary>
+    /// <summary>
+    /// Returns a node report that shows that writes are rejected; null if there is none. Client nodes check capacity themselves, so they
+    /// may report it before the leader does.
+    /// </summary>
     public static NodeReport? FindRefusal(ClusterView view) => view.Leader?.Report switch
     {
         null => null,

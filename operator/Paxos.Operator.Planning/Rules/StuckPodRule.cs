@@ -4,9 +4,9 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>
-/// Replaces outdated pods that run but were not ready for a while. They come before healthy pods, but one by one, because a node that is
-/// not ready may still vote. Short interruptions do not count: during an election no node is ready. Neither does it count that a node does
-/// not respond to the operator, because it may do its work although the network path from the operator is blocked.
+/// Replaces outdated pods that are running but have been unready for a minute. They are replaced before healthy pods, but one at a time,
+/// because an unready node may still vote. Short interruptions are ignored, because no node is ready during an election. So is a node that
+/// only fails to respond to the operator, because the cause may be a blocked network path.
 /// </summary>
 internal static class StuckPodRule
 {

@@ -7,16 +7,16 @@ namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>
 /// Expands volumes that are filling up, to <c>storage.maxSize</c> at most. Each step doubles the size at least, because providers limit how
-/// often a volume may change. The claims hold the sizes, and the spec is never written.
+/// often a volume may change. The claims (PVCs) hold the sizes, and the spec is never written.
 /// </summary>
 internal static class VolumeExpansion
 {
     private const long Mebibyte = 1 << 20;
 
-    /// <summary>With two snapshots, this is the free space at which a learner refuses writes.</summary>
+    /// <summary>A learner rejects writes when its free space falls to this amount plus the size of two snapshots.</summary>
     private const long ReserveBytes = 256 * Mebibyte;
 
-    /// <summary>A volume grows while a third is still free, because an expansion takes minutes.</summary>
+    /// <summary>A volume is expanded when less than a third of it is free, because an expansion takes minutes.</summary>
     private const int FreeShareMin = 3;
 
     /// <summary>The minimum ratio of file system size to volume size. Below it, the file system has not been resized yet.</summary>
@@ -25,7 +25,7 @@ internal static class VolumeExpansion
     /// <summary>Returns the next size of a node's claim; null if it keeps its size. Adds an advice if it should grow and cannot.</summary>
     public static ResourceQuantity? Decide(ClusterView view, NodeView node, V1PersistentVolumeClaim claim, PlanBuilder plan)
     {
-        if (Claims.StorageOf(view.Cluster, node.Identity).MaxSize is not { } most
+        if (Claims.StorageOf(view.Cluster, node.Identity).MaxSize is not { } maxSize
             || node is not { Report.Disk: { } disk, HasFormerClaim: false })
         {
             return null;
@@ -49,26 +49,27 @@ internal static class VolumeExpansion
             return null;
         }
 
-        if (capacity >= most.Whole)
+        if (capacity >= maxSize.Whole)
         {
             plan.Advice.Add(new PlannedAdvice(Reasons.StorageAtMaximum,
-                $"{filling}, and has reached spec.{node.Identity.Role}s.storage.maxSize ({most}). Raise that, or free space."));
+                $"{filling}, and has reached spec.{node.Identity.Role}s.storage.maxSize ({maxSize}). Raise that, or free space."));
             return null;
         }
 
         // Include a small remainder now, to save a separate resize later.
         var next = Math.Max(2 * capacity, capacity + (4 * reserve));
-        return new ResourceQuantity(next + (next / 2) > most.Whole ? most.Text : $"{next / Mebibyte}Mi");
+        return new ResourceQuantity(next + (next / 2) > maxSize.Whole ? maxSize.Text : $"{next / Mebibyte}Mi");
     }
 
     /// <summary>Gives a new claim the size to which the others of its role have grown, because it is to hold the same data.</summary>
     public static V1PersistentVolumeClaim FitNew(ClusterView view, PodIdentity identity, V1PersistentVolumeClaim claim)
     {
-        if (Claims.StorageOf(view.Cluster, identity).MaxSize is { } most)
+        if (Claims.StorageOf(view.Cluster, identity).MaxSize is { } maxSize)
         {
             var largest = view.OfRole(identity.Role).Select(node => node.Claim).OfType<V1PersistentVolumeClaim>().Append(claim)
                 .Select(Claims.RequestOf).MaxBy(size => size.ToDecimal())!;
-            claim.Spec = Claims.BuildSpec(largest.ToDecimal() > most.Value ? most.Text : largest.ToString(), claim.Spec.StorageClassName);
+            claim.Spec = Claims.BuildSpec(
+                largest.ToDecimal() > maxSize.Value ? maxSize.Text : largest.ToString(), claim.Spec.StorageClassName);
         }
 
         return claim;

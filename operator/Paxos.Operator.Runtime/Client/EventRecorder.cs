@@ -14,7 +14,7 @@ namespace Paxos.Operator.Runtime.Client;
 internal sealed partial class EventRecorder(
     KubernetesClient client, OperatorSettings settings, TimeProvider time, ILogger<EventRecorder> logger)
 {
-    /// <summary>Series in memory. A series that was dropped costs one more read of its event.</summary>
+    /// <summary>The maximum number of event series kept in memory. An evicted series costs one extra read of its event.</summary>
     private const int SeriesMax = 4_096;
 
     private static readonly TimeSpan RepeatInterval = TimeSpan.FromMinutes(1);

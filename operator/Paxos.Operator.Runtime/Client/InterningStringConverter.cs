@@ -38,7 +38,7 @@ internal sealed class InterningStringConverter : JsonConverter<string>
 
         var hash = new HashCode();
         hash.AddBytes(reader.ValueSpan);
-        ref var place = ref known[(uint)hash.ToHashCode() % Capacity];
-        return place is { } shared && Ascii.Equals(reader.ValueSpan, shared) ? shared : place = reader.GetString();
+        ref var entry = ref known[(uint)hash.ToHashCode() % Capacity];
+        return entry is { } shared && Ascii.Equals(reader.ValueSpan, shared) ? shared : entry = reader.GetString();
     }
 }

@@ -164,7 +164,7 @@ internal sealed partial class LeaseElection(
         return api.SendAsync(request, cancellationToken);
     }
 
-    [LoggerMessage(3001, LogLevel.Information, "{Identity} leads.")]
+    [LoggerMessage(3001, LogLevel.Information, "{Identity} has acquired the leader lease.")]
     private partial void LogLeading(string identity);
 
     [LoggerMessage(3002, LogLevel.Critical, "{Identity} has lost its leadership and exits.")]

@@ -6,7 +6,7 @@ using Paxos.Operator.Runtime.Client;
 
 namespace Paxos.Operator.Runtime.Watching;
 
-/// <summary>A reflector of any kind.</summary>
+/// <summary>The non-generic interface of a reflector, which keeps a cache of one Kubernetes kind up to date, as in client-go.</summary>
 internal interface IReflector
 {
     /// <summary>Plural and group of the kind.</summary>

@@ -17,7 +17,7 @@ namespace Paxos.Operator.Clusters;
 /// Executes a plan. The other actions continue when one fails, and a later reconciliation repeats it if it is still planned.
 /// </summary>
 internal sealed class ActionRunner(
-    KubernetesClient client, ClusterObserver observer, INodeProbe probe, AccessProbe users, ClusterHistory history, TimeProvider time)
+    KubernetesClient client, ClusterObserver observer, INodeProbe probe, AccessAdmin users, ClusterHistory history, TimeProvider time)
 {
     /// <summary>The only conflict that a retry cannot solve.</summary>
     private const string AlreadyExists = "AlreadyExists";
@@ -86,7 +86,7 @@ internal sealed class ActionRunner(
                 await users.ApplyAsync(KeyOf(cluster), cluster.Spec.Auth, observed, access, cancellationToken);
                 return true;
             case ChangeQuotas quotas:
-                await QuotaProbe.ApplyAsync(observed, quotas, cancellationToken);
+                await QuotaAdmin.ApplyAsync(observed, quotas, cancellationToken);
                 return true;
             case GrowClaim grow:
                 await client.ApplyAsync(grow.Target, cancellationToken);

@@ -27,7 +27,7 @@ internal sealed class ClusterHistory(OperatorSettings settings, TimeProvider tim
     /// <summary>The users and roles that were read last.</summary>
     public ConcurrentDictionary<ObjectKey, AccessReading> Access { get; } = new();
 
-    /// <summary>The recent repairs of a cluster's objects.</summary>
+    /// <summary>The recent drift corrections (repairs) of a cluster's objects.</summary>
     public IReadOnlyList<Repair> RepairsOf(ObjectKey cluster) => repairs.GetValueOrDefault(cluster) ?? [];
 
     public void RecordRepair(ObjectKey cluster, IKubernetesObject<V1ObjectMeta> target)

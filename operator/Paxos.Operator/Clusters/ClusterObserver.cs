@@ -15,7 +15,7 @@ internal sealed class ClusterObserver(
     KubernetesClient client,
     INodeProbe probe,
     SecretReader secrets,
-    AccessProbe access,
+    AccessAdmin access,
     ClusterHistory history,
     TimeProvider time,
     EntityStore<V1Pod> pods,
@@ -42,7 +42,7 @@ internal sealed class ClusterObserver(
         // Building a view is expensive, and most clusters have no quotas.
         return !observed.HasQuotasToKeep(resource) ? observed : observed with
         {
-            Quotas = await QuotaProbe.ReadAsync(new ClusterView(resource, observed, time.GetUtcNow()), observed.Secrets, cancellationToken),
+            Quotas = await QuotaAdmin.ReadAsync(new ClusterView(resource, observed, time.GetUtcNow()), observed.Secrets, cancellationToken),
         };
     }
 

@@ -21,7 +21,7 @@ internal static class ClusterServices
         services.TryAddSingleton(new PlatformDefaults());
         services.AddSingleton<ClusterHistory>();
         services.AddSingleton<SecretReader>();
-        services.AddSingleton<AccessProbe>();
+        services.AddSingleton<AccessAdmin>();
         services.AddSingleton<ClusterObserver>();
         services.AddSingleton<ActionRunner>();
         services.AddSingleton<BackupReconciler>();
@@ -45,7 +45,7 @@ internal static class ClusterKinds
 
     /// <summary>
     /// Lets changes of a cluster's objects cause calls of its controller. Objects are found by their label and not by their owner, because
-    /// retained claims have none.
+    /// retained claims (PVCs) have none.
     /// </summary>
     public static void AddClusterWatches(this IServiceCollection services)
     {

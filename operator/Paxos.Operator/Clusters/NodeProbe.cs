@@ -16,13 +16,13 @@ internal sealed class NodeProbe : INodeProbe, IDisposable
 {
     private static readonly TimeSpan Timeout = NodeConnection.Timeout;
 
-    /// <summary>A change is a write, which waits for disks.</summary>
+    /// <summary>A membership change gets a longer timeout, because it waits for disk writes.</summary>
     private static readonly TimeSpan ChangeTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>A hundred times the size of a usual status, which names every member of the cluster.</summary>
     private const int StatusBytesMax = 1 << 20;
 
-    /// <summary>For all clusters together.</summary>
+    /// <summary>The limit on concurrent status requests, across all clusters.</summary>
     private const int ConcurrentRequestsMax = 64;
 
     private readonly SemaphoreSlim concurrency = new(ConcurrentRequestsMax);
@@ -103,7 +103,7 @@ internal sealed class NodeProbe : INodeProbe, IDisposable
         await concurrency.WaitAsync(cancellationToken);
         try
         {
-            // The password works while the nodes' CA is lost, and the certificate while the node has not loaded a new password.
+            // Try both credentials: the password works if the nodes' CA is lost, and the certificate if the node has an outdated password.
             return await RequestStatusAsync(pod, secrets, showsCertificate: false, cancellationToken)
                 ?? await RequestStatusAsync(pod, secrets, showsCertificate: true, cancellationToken);
         }

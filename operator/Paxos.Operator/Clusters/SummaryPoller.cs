@@ -35,7 +35,7 @@ internal sealed class SummaryPoller(INodeProbe probe, Action<ObjectKey> reconcil
     {
         var (leader, secrets, summary) = entry.Value;
 
-        // A leader that falls silent counts too: Kubernetes notices the loss of its host only much later.
+        // An unresponsive leader also triggers a reconciliation, because Kubernetes detects a lost host only much later.
         var reports = await probe.ReadStatusAsync([leader], secrets, cancellationToken);
         if (reports.All(report => report.Service != summary) && clusters.TryRemove(entry))
         {
@@ -45,7 +45,7 @@ internal sealed class SummaryPoller(INodeProbe probe, Action<ObjectKey> reconcil
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        // An operator that stands by needs no timer.
+        // Start the timer only once there is a cluster to poll. A standby operator has none.
         await needed.Task.WaitAsync(stoppingToken);
         var due = Task.Delay(Interval, time, stoppingToken);
         while (true)

@@ -62,7 +62,7 @@ internal sealed record StackService(
 
     public TlsStage Tls => ServiceTls.StageOf(Spec);
 
-    /// <summary>The scheme of the node's page.</summary>
+    /// <summary>The URL scheme of the node's web UI.</summary>
     public string Scheme => Tls == TlsStage.Off ? Uri.UriSchemeHttp : Uri.UriSchemeHttps;
 
     public IEnumerable<string> Secrets =>

@@ -46,10 +46,10 @@ public sealed class AcceptorsCommandTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("add", 2, "'acceptors add' needs at least one name")]
-    [InlineData("set a,,b", 2, "A name must not be empty, and one in 'a,,b' is.")]
+    [InlineData("add", 2, "'acceptors add' needs at least one acceptor name")]
+    [InlineData("set a,,b", 2, "The list 'a,,b' contains an empty name.")]
     [InlineData("remove a a", 2, "a is named more than once")]
-    [InlineData("add d=host:7000", 2, "'d=host:7000' has one")]
+    [InlineData("add d=host:7000", 2, "an address, but 'd=host:7000' does")]
     [InlineData("add d b", 1, "b is a member already")]
     [InlineData("remove x", 1, "x is not one. The acceptors are a, b, c")]
     [InlineData("remove a b c", 1, "without a, b, c it has none")]

@@ -41,7 +41,7 @@ public sealed class LocalAcceptorsTests : IAsyncLifetime
         await ControlAsync("acceptors remove acceptor3");
         await UntilPrintedAsync("nodes", " Removed ");
         var removed = await Open(Three).Acceptors.HealAsync(await UpAsync(Three), CancellationToken.None);
-        Assert.Equal((0, 1), (removed.Failures.Count, removed.Outsiders));
+        Assert.Equal((0, 1), (removed.Failures.Count, removed.NonMembers));
 
         Assert.Empty((await Open(five).Acceptors.ChangeAsync(await UpAsync(five), five, CancellationToken.None)).Failures);
         Assert.Matches("acceptor3, acceptor4, acceptor5\nEPOCH +3\n", await ControlAsync("acceptors"));

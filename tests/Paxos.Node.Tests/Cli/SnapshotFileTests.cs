@@ -65,7 +65,7 @@ public sealed class SnapshotFileTests : IAsyncLifetime, IDisposable
         await AssertRefusedAsync(file[..Branch], "truncated after 5 of 7 pages");
         await AssertRefusedAsync(file, "add --skip-hash-check");
         await AssertRefusedAsync([.. file, .. new byte[32]], "its hash does not match");
-        await AssertRefusedAsync(WithHash(Legacy(keys: 2)), "does not fit those before it");
+        await AssertRefusedAsync(WithHash(Legacy(keys: 2)), "is inconsistent with the earlier entries");
         await AssertRefusedAsync(WithHash(await SampleAsync(lastBytes: 1_600_000)), "\"k9\" of 2 bytes with its value of 1600000 bytes");
     }
 

@@ -99,7 +99,7 @@ public sealed class DataFolderTests : IDisposable
     {
         var failure = Assert.Throws<DataFolderException>(() => DataFolder.Open("/proc/x"));
 
-        Assert.Contains("The data folder /proc/x cannot be made", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("Cannot initialize the data folder /proc/x", failure.Message, StringComparison.Ordinal);
     }
 
     [Theory]

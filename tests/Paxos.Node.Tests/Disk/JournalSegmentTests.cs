@@ -131,7 +131,7 @@ public sealed class JournalSegmentTests
         var disk = Written(100);
 
         Assert.Contains(
-            "another data folder", Quarantine(disk, Options() with { FolderSalt = 78 }), StringComparison.Ordinal);
+            "different data folder", Quarantine(disk, Options() with { FolderSalt = 78 }), StringComparison.Ordinal);
     }
 
     /// <summary>After a downgrade the disk is good: it must not be reported as a damaged one, which a person would throw away.</summary>

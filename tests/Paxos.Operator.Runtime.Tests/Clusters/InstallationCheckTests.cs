@@ -31,7 +31,7 @@ public sealed partial class InstallationCheckTests : IAsyncLifetime
         using var web = new HttpClient();
         Assert.True(await CheckAsync(instance, web));
         Assert.Equal(
-            $"The operator is ready: {AddressOf(instance)}readyz returned ok.\nThe API server serves PaxosClusters of the namespace "
+            $"The operator is ready: {AddressOf(instance)}readyz returned ok.\nNumber of PaxosClusters in the namespace "
                 + $"{space.Name}: 0.\n",
             said.ToString());
     }

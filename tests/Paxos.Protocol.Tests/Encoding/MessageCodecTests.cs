@@ -171,7 +171,7 @@ public sealed class MessageCodecTests
 
         var refused = Assert.Throws<EncodingException>(() => MessageCodec.Decode(bytes));
 
-        Assert.Contains("began with group 9 and has 8", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("8, is below that at startup, 9", refused.Message, StringComparison.Ordinal);
     }
 
     private static bool IsRefusedOrShorter(ReadOnlyMemory<byte> cut, Message whole)

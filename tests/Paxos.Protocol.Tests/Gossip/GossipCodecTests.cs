@@ -118,7 +118,7 @@ public class GossipCodecTests
         { "An incarnation must be at most", new Ack(1, First with { IncarnationNumber = ulong.MaxValue }, []) },
         { "An age must be at most", new Ack(1, First with { AgeMilliseconds = long.MaxValue }, []) },
         { "A state's age must be at most", new Ack(1, First with { StateMilliseconds = -1 }, []) },
-        { "must be bits of 15. They are 16", new Ack(1, WithDetails(First.Details with { Roles = new(16) }), []) },
+        { "must be at most 15. It is 16", new Ack(1, WithDetails(First.Details with { Roles = new(16) }), []) },
         { "A peer address", new Ack(1, WithDetails(First.Details with { PeerAddress = new string('a', 261) }), []) },
         { "A version must have", new Ack(1, WithDetails(First.Details with { Version = new string('a', 65) }), []) },
         { "A condition must have", new Ack(1, WithFacts(First.Hints with { Condition = new string('a', 129) }), []) },

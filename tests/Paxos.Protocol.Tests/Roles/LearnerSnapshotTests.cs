@@ -203,7 +203,7 @@ public sealed class LearnerSnapshotTests : LearnerSnapshotFixture
         learner.Receive(Peer, new OfferResponse(manifest.Bytes[..^1]));
 
         var reasons = learner.TakeEffects().Events.OfType<SnapshotRefused>().Select(refused => refused.Reason).ToArray();
-        Assert.Contains("is of cluster 0000000000000063", reasons[0], StringComparison.Ordinal);
+        Assert.Contains("belongs to cluster 0000000000000063", reasons[0], StringComparison.Ordinal);
         Assert.Contains("damaged or truncated", reasons[1], StringComparison.Ordinal);
         Assert.Contains("waits for a learner with a snapshot", learner.NotReadyReason, StringComparison.Ordinal);
     }

@@ -72,8 +72,8 @@ public sealed class RollbackDetectionTests
 
         var effects = acceptor.TakeEffects();
         var reason = Assert.IsType<QuarantineRecord>(Assert.Single(effects.Records)).Reason;
-        Assert.Contains("acceptor2 knows its group 41", reason, StringComparison.Ordinal);
-        Assert.Contains("began with 40", reason, StringComparison.Ordinal);
+        Assert.Contains("acceptor2 saw its journal at commit 41", reason, StringComparison.Ordinal);
+        Assert.Contains("ended at commit 40", reason, StringComparison.Ordinal);
         Assert.Equal([new Quarantined(reason)], effects.Events);
         Assert.StartsWith("This disk was restored", acceptor.NotReadyReason, StringComparison.Ordinal);
     }
@@ -117,7 +117,7 @@ public sealed class RollbackDetectionTests
         // A machine whose memory was restored together with its disk: the incarnation is the same.
         Answer(1, new JournalPosition(Disks[0], Incarnation, 40, 45));
 
-        Assert.Contains("it holds 44", acceptor.Disk.QuarantineReason, StringComparison.Ordinal);
+        Assert.Contains("it ends at commit 44", acceptor.Disk.QuarantineReason, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -149,7 +149,7 @@ public sealed class SnapshotCodecTests
 
         var error = Assert.Throws<EncodingException>(() => new SnapshotDecoder(manifest, 7, TimeToLive));
 
-        var expected = $"is of cluster {Three.ClusterId:x16}. This node belongs to 0000000000000007";
+        var expected = $"belongs to cluster {Three.ClusterId:x16}. This node belongs to 0000000000000007";
         Assert.Contains(expected, error.Message, StringComparison.Ordinal);
     }
 
@@ -172,7 +172,7 @@ public sealed class SnapshotCodecTests
         var newer = Assert.Throws<UnsupportedFormatException>(() => SnapshotManifest.Decode(OfFormat(7)));
         var older = Assert.Throws<UnsupportedFormatException>(() => SnapshotManifest.Decode(OfFormat(1)));
         Assert.Contains("has format version 7. This program knows versions up to 6", newer.Message, StringComparison.Ordinal);
-        Assert.Contains("has format version 1, of an early version", older.Message, StringComparison.Ordinal);
+        Assert.Contains("has format version 1, which is too old", older.Message, StringComparison.Ordinal);
 
         byte[] OfFormat(byte version)
         {

@@ -114,7 +114,7 @@ internal static class CheckCommand
     }
 
     private static async Task<double> ReadMemoryAsync(
-        CommandContext context, EtcdctlPrinter printer, Endpoint endpoint, string moment, CancellationToken cancellationToken)
+        CommandContext context, EtcdctlPrinter printer, Endpoint endpoint, string phase, CancellationToken cancellationToken)
     {
         var handler = new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false, SslOptions = endpoint.Tls?.CreateOptions() };
         using var client = new HttpClient(handler)
@@ -139,7 +139,7 @@ internal static class CheckCommand
             problem = $"cannot be read: {exception.Message}";
         }
 
-        printer.WriteLine($"FAIL: Could not read {MemoryMetric} {moment} the put operations.");
+        printer.WriteLine($"FAIL: Could not read {MemoryMetric} {phase} the put operations.");
         throw CommandFailure.Rejected($"{address} {problem}");
     }
 }

@@ -15,7 +15,7 @@ namespace Paxos.Cli.Etcdctl.Checks;
 /// <param name="Keys">The number of keys of <c>check datascale</c>.</param>
 internal sealed record LoadModel(int Clients, int WritesPerSecond, int Keys);
 
-/// <summary>The options of both checks, and the steps before and after a measurement that they govern.</summary>
+/// <summary>The options that <c>check perf</c> and <c>check datascale</c> share, and the setup and cleanup around a measurement.</summary>
 internal sealed class CheckGrammar
 {
     private static readonly TimeSpan CleanupTimeout = TimeSpan.FromSeconds(30);
@@ -51,7 +51,7 @@ internal sealed class CheckGrammar
     };
 
     /// <summary>Runs a measurement under the prefix, and deletes its keys however it ends.</summary>
-    /// <exception cref="CommandFailure">The prefix has keys, or the cluster does not serve.</exception>
+    /// <exception cref="CommandFailure">The prefix has keys, or the cluster is unavailable.</exception>
     public async Task<TResult> MeasureAsync<TResult>(
         ParseResult parsed,
         CommandContext context,

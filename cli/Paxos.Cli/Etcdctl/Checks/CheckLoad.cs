@@ -10,7 +10,7 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl.Checks;
 
-/// <summary>What a check writes: new keys until their number or the time is reached.</summary>
+/// <summary>The workload of <c>paxosctl check</c>: it writes new keys until the key count or the duration is reached.</summary>
 /// <param name="KeyBytes">The length of a key without the prefix.</param>
 internal sealed record CheckPlan(int Clients, int KeyBytes, int ValueBytes)
 {

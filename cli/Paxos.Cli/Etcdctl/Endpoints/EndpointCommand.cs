@@ -48,7 +48,7 @@ internal static class EndpointCommand
         var first = context.Endpoints[0];
         return [.. urls.Select(url => new EndpointTarget(url, Secure(Endpoint.ParseList(url, first.Settings)[0])))];
 
-        // A password that was given for TLS never follows a member's http:// URL.
+        // Force TLS even if a member advertises http://, so that a password meant for TLS is never sent in plaintext.
         Endpoint Secure(Endpoint member) =>
             first is { UsesTls: true, Settings.Credentials: not null } ? member with { Scheme = Uri.UriSchemeHttps } : member;
     }

@@ -46,7 +46,7 @@ internal sealed class LeaseSession : IAsyncDisposable
         return session;
     }
 
-    /// <summary>Ends the session when a task ends, which in turn must observe <see cref="Ended"/>.</summary>
+    /// <summary>Ends the session when the task completes. The task must itself stop when <see cref="Ended"/> is cancelled.</summary>
     public void EndWith(Task guard) => guards.Add(EndAfterAsync(guard));
 
     public async ValueTask DisposeAsync()
@@ -57,7 +57,7 @@ internal sealed class LeaseSession : IAsyncDisposable
         ended.Dispose();
         if (isLost)
         {
-            // Scripts learn of the loss by the exit, which must not wait for a cluster that does not respond.
+            // Skip the revocation: scripts detect the lost lease by this process's exit, which an unresponsive cluster must not delay.
             return;
         }
 

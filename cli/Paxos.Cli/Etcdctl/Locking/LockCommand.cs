@@ -18,7 +18,7 @@ internal static class LockCommand
             Description = "Runs while the lock is held, with ETCD_LOCK_KEY and ETCD_LOCK_REV. One with options goes after '--'.",
         };
         var ttl = TypedOptions.Number(
-            "--ttl", "The seconds after which the lock of a dead holder is free; 0: 60.", 0, int.MaxValue, fallback: 10);
+            "--ttl", "Seconds until a dead holder's lock is released; 0 means 60.", 0, int.MaxValue, fallback: 10);
         var grammar = new EtcdctlCommand("lock", "Waits for a lock, and holds it until Ctrl-C or while a command runs.", showsKeys: true)
         {
             name, words, ttl,

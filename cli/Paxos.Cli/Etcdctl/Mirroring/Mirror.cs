@@ -37,20 +37,20 @@ internal sealed class Mirror(
     /// <exception cref="CommandFailure">A request was refused, a write got no response, or needed revisions are compacted.</exception>
     public async Task RunAsync(long revision, CancellationToken cancellationToken)
     {
-        // A wrong address fails here. Later on, a cluster that does not serve is waited for.
+        // A wrong address fails here. Later on, the mirror waits for an unavailable cluster.
         var probe = new RangeRequest { Key = first, CountOnly = true };
-        var origin = (await ReadAsync(source.Connection, probe, cancellationToken)).Header;
+        var sourceHeader = (await ReadAsync(source.Connection, probe, cancellationToken)).Header;
         var target = (await ReadAsync(destination, probe, cancellationToken)).Header;
-        if (origin.ClusterId == target.ClusterId && destinationPrefix.Span.StartsWith(prefix.Span))
+        if (sourceHeader.ClusterId == target.ClusterId && destinationPrefix.Span.StartsWith(prefix.Span))
         {
             // This is not proof: two etcds with the same settings have the same id.
-            source.WriteWarning($"Both clusters have the id {origin.ClusterId:x}. If they are the same cluster, stop now: "
+            source.WriteWarning($"Both clusters have the id {sourceHeader.ClusterId:x}. If they are the same cluster, stop now: "
                 + "keys would be copied in a loop.");
         }
 
         try
         {
-            nextRevision = revision > 1 ? revision : await CopyAsync(origin.Revision, cancellationToken);
+            nextRevision = revision > 1 ? revision : await CopyAsync(sourceHeader.Revision, cancellationToken);
             var watch = new ResumingWatch(new() { Key = first, RangeEnd = end, StartRevision = nextRevision, ProgressNotify = true });
             var last = await source.RetryAsync(
                 () => watch.FollowAsync(source, response => ApplyAsync(response, cancellationToken), cancellationToken), cancellationToken);

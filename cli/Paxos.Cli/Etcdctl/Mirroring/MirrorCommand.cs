@@ -20,7 +20,7 @@ internal static class MirrorCommand
         var revision = TypedOptions.Number(
             "--rev", "Mirrors only the changes from this revision on; 0 or 1: copies all keys first.", 0, long.MaxValue, fallback: 0);
         var operations = TypedOptions.Number(
-            "--max-txn-ops", "The most operations in one transaction at the destination.", 1, int.MaxValue, fallback: 128);
+            "--max-txn-ops", "The maximum number of operations per transaction at the destination.", 1, int.MaxValue, fallback: 128);
         var command = new EtcdctlCommand("make-mirror", "Copies keys to another cluster, and then their changes until Ctrl-C.")
         {
             destination, prefix, replacement, strip, revision, operations,

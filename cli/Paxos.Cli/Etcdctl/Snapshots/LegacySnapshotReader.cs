@@ -4,12 +4,12 @@ using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Etcdctl.Snapshots;
 
-/// <summary>Reads what nodes before version 0.3.0 send; snapshot.proto defines the format.</summary>
+/// <summary>Reads the snapshot format of nodes before version 0.3.0: length-prefixed protobuf entries, defined in snapshot.proto.</summary>
 internal static class LegacySnapshotReader
 {
     private const int LengthBytesMax = 5;
 
-    /// <summary>Whether the file begins with a head of version 1: length, tag, length, tag, 1.</summary>
+    /// <summary>Whether the file starts with the protobuf bytes of a version 1 header: length, tag, length, tag, 1.</summary>
     public static bool Recognizes(FileRegion file) => file.Slice(0, Math.Min(5, file.Length)).Read() is [_, 0x0A, _, 0x08, 1];
 
     /// <param name="advance">Receives the number of bytes that were just read.</param>
@@ -20,8 +20,8 @@ internal static class LegacySnapshotReader
         {
             using var prefix = new CodedInputStream(file.Slice(at, Math.Min(LengthBytesMax, file.Length - at)).Read());
             var length = prefix.ReadLength();
-            var place = file.Slice(at + prefix.Position, length);
-            var bytes = place.Read();
+            var region = file.Slice(at + prefix.Position, length);
+            var bytes = region.Read();
             index.AddToChecksum(bytes);
             switch (SnapshotEntry.Parser.ParseFrom(bytes))
             {
@@ -32,12 +32,12 @@ internal static class LegacySnapshotReader
                     index.AddLease(lease);
                     break;
                 case { KeyValue: { Key.IsEmpty: false } pair }:
-                    index.Keys[pair.Key] = new SavedKey(place, pair.Lease);
+                    index.Keys[pair.Key] = new SavedKey(region, pair.Lease);
                     break;
                 case { End: { } end } when end.Keys == index.Keys.Count && end.Leases == index.Leases.Count:
                     return index;
                 default:
-                    throw new InvalidDataException($"the entry at byte {at} does not fit those before it");
+                    throw new InvalidDataException($"the entry at byte {at} is inconsistent with the earlier entries");
             }
 
             at += prefix.Position + length;

@@ -10,12 +10,13 @@ using Paxos.Node.Protos.Etcd;
 namespace Paxos.Cli.Etcdctl.Snapshots;
 
 /// <summary>Finds out whether a snapshot fits into a cluster, whose limits may be lower than those of the one that was saved.</summary>
+/// <remarks>With key-value separation, learners keep large values on disk, so only keys and small values count against memory.</remarks>
 internal static class RestoreLimits
 {
     private const int ShownKeyBytes = 80;
 
-    // What an encoded entry usually has beside its key and value.
-    private const int NumbersBytes = 24;
+    // The typical size of an encoded entry without its key and value.
+    private const int EntryOverheadBytes = 24;
 
     /// <exception cref="CommandFailure">It does not fit. Nothing was written.</exception>
     public static async Task CheckAsync(BackupIndex index, CommandContext context, CancellationToken cancellationToken)
@@ -36,8 +37,8 @@ internal static class RestoreLimits
         var restored = index.Keys.Where(pair => !index.IsExpired(pair.Value));
         if (restored.Any())
         {
-            await ProbeAsync(index.Read(restored.MaxBy(pair => pair.Key.Length).Value), context, cancellationToken);
-            await ProbeAsync(index.Read(restored.MaxBy(pair => pair.Value.Place.Length).Value), context, cancellationToken);
+            await DryRunAsync(index.Read(restored.MaxBy(pair => pair.Key.Length).Value), context, cancellationToken);
+            await DryRunAsync(index.Read(restored.MaxBy(pair => pair.Value.Place.Length).Value), context, cancellationToken);
         }
     }
 
@@ -53,21 +54,21 @@ internal static class RestoreLimits
                 + "Nothing was written. Raise --quota-mebibytes.";
         }
 
-        var small = memory?.SmallValueBytes + NumbersBytes;
-        var held = entries.Sum(entry => entry.Bytes - entry.KeyBytes > small ? entry.KeyBytes : entry.Bytes);
-        return memory is not null && held > size
-            ? $"The snapshot's keys and small values have {GoText.Size(held)}, and the learners' memory holds {GoText.Size(size)}. "
+        var small = memory?.SmallValueBytes + EntryOverheadBytes;
+        var inMemory = entries.Sum(entry => entry.Bytes - entry.KeyBytes > small ? entry.KeyBytes : entry.Bytes);
+        return memory is not null && inMemory > size
+            ? $"The snapshot's keys and small values have {GoText.Size(inMemory)}, and the learners' memory holds {GoText.Size(size)}. "
                 + "Nothing was written. Give the learners more memory."
             : null;
     }
 
     // Limits depend on version and settings, so the cluster decides: it validates a put even in the branch of a transaction that never
     // runs.
-    private static async Task ProbeAsync(KeyValue pair, CommandContext context, CancellationToken cancellationToken)
+    private static async Task DryRunAsync(KeyValue pair, CommandContext context, CancellationToken cancellationToken)
     {
         var put = new PutRequest { Key = pair.Key, Value = pair.Value, Lease = pair.Lease };
-        var probe = new TxnRequest { Failure = { new RequestOp { RequestPut = put } } };
-        var envelopeBytes = probe.CalculateSize() - put.CalculateSize();
+        var dryRun = new TxnRequest { Failure = { new RequestOp { RequestPut = put } } };
+        var envelopeBytes = dryRun.CalculateSize() - put.CalculateSize();
         put.Value = UnsafeByteOperations.UnsafeWrap(pair.Value.Memory[Math.Min(envelopeBytes, pair.Value.Length)..]);
         await context.RunAsync(
             Effect.None,
@@ -75,7 +76,7 @@ internal static class RestoreLimits
             {
                 try
                 {
-                    return await channel.Etcd.Keys.TxnAsync(probe, options);
+                    return await channel.Etcd.Keys.TxnAsync(dryRun, options);
                 }
                 catch (RpcException failure) when (failure.StatusCode is StatusCode.InvalidArgument or StatusCode.ResourceExhausted)
                 {

@@ -18,7 +18,7 @@ internal sealed class RestoredKeys(CommandContext context)
     private readonly HashSet<ByteString> found = [];
     private int written;
 
-    /// <summary>It changes when the restore enables authentication.</summary>
+    /// <summary>The context for requests. It is replaced when the restore enables authentication.</summary>
     public CommandContext Context { get; set; } = context;
 
     /// <summary>The number of restored keys in the cluster.</summary>

@@ -80,14 +80,14 @@ internal sealed class RestoredUsers(BackupIndex index, CommandContext context, C
 
     private async Task WriteRolesAsync(IReadOnlyList<SnapshotRole> roles)
     {
-        var present = (await CallAsync(Effect.None, (auth, options) => auth.RoleListAsync(new(), options))).Roles.ToHashSet();
-        WarnOfPresent("roles", present, "permissions");
+        var existing = (await CallAsync(Effect.None, (auth, options) => auth.RoleListAsync(new(), options))).Roles.ToHashSet();
+        WarnOfExisting("roles", existing, "permissions");
         var done = 0;
         using var progress = new SlowProgress(context.Environment, () => $"{done} of {roles.Count} roles");
         foreach (var role in roles)
         {
             subject = $"role {Quote(role.Name)}";
-            if (!present.Contains(role.Name))
+            if (!existing.Contains(role.Name))
             {
                 await CallAsync(Effect.Changes, (auth, options) => auth.RoleAddAsync(new() { Name = role.Name }, options));
             }
@@ -107,20 +107,20 @@ internal sealed class RestoredUsers(BackupIndex index, CommandContext context, C
 
     private async Task WriteUsersAsync(IReadOnlyList<SnapshotUser> users)
     {
-        var present = (await CallAsync(Effect.None, (auth, options) => auth.UserListAsync(new(), options))).Users.ToHashSet();
-        if (present.Remove(TemporaryUser))
+        var existing = (await CallAsync(Effect.None, (auth, options) => auth.UserListAsync(new(), options))).Users.ToHashSet();
+        if (existing.Remove(TemporaryUser))
         {
             await DeleteTemporaryUserAsync();
         }
 
-        WarnOfPresent("users", present, "passwords and roles");
+        WarnOfExisting("users", existing, "passwords and roles");
         var done = 0;
         using (var progress = new SlowProgress(context.Environment, () => $"{done} of {users.Count} users"))
         {
             foreach (var user in users)
             {
                 subject = $"user {Quote(user.Name)}";
-                await WriteUserAsync(user, exists: present.Contains(user.Name));
+                await WriteUserAsync(user, exists: existing.Contains(user.Name));
                 done++;
                 progress.Update();
             }
@@ -148,7 +148,7 @@ internal sealed class RestoredUsers(BackupIndex index, CommandContext context, C
         }
     }
 
-    private void WarnOfPresent(string kind, HashSet<string> names, string kept)
+    private void WarnOfExisting(string kind, HashSet<string> names, string kept)
     {
         if (names.Count > 0)
         {

@@ -12,7 +12,7 @@ namespace Paxos.Cli.Etcdctl.Snapshots;
 /// <summary>Checks and reads a snapshot file.</summary>
 internal static class SavedSnapshot
 {
-    /// <summary>The limit for a snapshot's revision and for its bump, so that a store accepts their sum.</summary>
+    /// <summary>The maximum for a snapshot's revision and for <c>--bump-revision</c>, so that a store accepts their sum.</summary>
     public const long RevisionMax = long.MaxValue / 4;
 
     /// <summary>Whether the last 32 bytes are the hash of everything before them.</summary>

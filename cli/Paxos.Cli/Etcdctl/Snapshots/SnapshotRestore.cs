@@ -24,7 +24,7 @@ internal static class SnapshotRestore
         var file = Operand.Create("FILE", "A snapshot of this store or of etcd.");
         var bump = new Option<long>("--bump-revision")
         {
-            Description = "Added to the snapshot's revision; choose more than were written after it.",
+            Description = "Added to the snapshot's revision; must exceed the number of revisions written since the snapshot.",
             HelpName = "NUMBER",
             DefaultValueFactory = _ => BumpDefault,
         };
@@ -143,7 +143,7 @@ internal static class SnapshotRestore
 
             await restored.WriteAsync(index.ReadPairs(), leases, progress, cancellationToken);
 
-            // After the keys, which may take more than a quota that was lowered.
+            // Quotas are restored last, because the keys may exceed a quota that was lowered after they were written.
             foreach (var quota in index.Quotas)
             {
                 var request = new SetQuotaRequest { Quota = quota, Force = true };
@@ -166,8 +166,8 @@ internal static class SnapshotRestore
         }
     }
 
-    // The saved cluster and its clients have seen later revisions than the snapshot. When the snapshot returns to the same cluster,
-    // revisions continue anyway.
+    // Bumps the revision, because clients of the original cluster have seen later revisions than the snapshot's. A restore into the same
+    // cluster needs no bump: its revisions continue anyway.
     private static async Task AdvanceAsync(CommandContext context, SnapshotHead head, long by, CancellationToken cancellationToken)
     {
         var request = new AdvanceRequest { Revision = head.Revision + by };

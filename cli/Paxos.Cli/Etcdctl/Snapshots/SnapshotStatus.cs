@@ -39,7 +39,7 @@ internal static class SnapshotStatus
         });
     }
 
-    /// <summary>Says what the file holds and a restore leaves out.</summary>
+    /// <summary>Warns about keys that a restore would skip or change.</summary>
     public static void WarnOfOmissions(BackupIndex index, CommandContext context)
     {
         foreach (var omission in index.DescribeOmissions())

@@ -33,7 +33,7 @@ internal sealed record AuthCalls(ParseResult Parsed, CommandContext Context, Etc
     public async Task ChangeAsync<TResponse>(string done, Call<TResponse> call)
         where TResponse : IMessage => Print(await SendAsync(Effect.Changes, call), [done], _ => { });
 
-    /// <param name="lines">The format simple; keys in them are as <see cref="ByteText"/> decodes them.</param>
+    /// <param name="lines">The lines for the <c>simple</c> output format, with keys decoded by <see cref="ByteText"/>.</param>
     /// <param name="addFields">Adds the fields after the header.</param>
     public void Print(IMessage response, IEnumerable<string> lines, Action<FieldsText> addFields) => Printer.Print(
         response,

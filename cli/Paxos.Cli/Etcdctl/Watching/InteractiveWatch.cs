@@ -34,7 +34,7 @@ internal sealed class InteractiveWatch(CommandContext context, EtcdctlPrinter pr
         }
         finally
         {
-            // Commands must not outlive this process. The first failure is on its way already.
+            // Commands must not outlive this process. Their errors are ignored, because the first one is being thrown.
             await stop.CancelAsync();
             await Task.WhenAny(Task.WhenAll(running.Keys));
         }

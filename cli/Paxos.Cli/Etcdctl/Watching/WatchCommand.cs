@@ -14,7 +14,7 @@ internal static class WatchCommand
         var grammar = new WatchGrammar(showsKeys: true);
         var interactive = new Option<bool>("--interactive", "-i")
         {
-            Description = "Reads lines from standard input: 'watch …' adds a watch, 'progress' asks how far each one is.",
+            Description = "Reads lines from standard input: 'watch …' adds a watch, 'progress' requests progress notifications.",
         };
         grammar.Command.Add(interactive);
         return binder.Bind(grammar.Command, async (parsed, context, printer, cancellationToken) =>

@@ -7,7 +7,10 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Node.Backup.Archiving;
 
-/// <summary>The gRPC service Backups (backups.proto): reports the archive's state, and starts base backups.</summary>
+/// <summary>
+/// The gRPC service Backups (backups.proto): reports the archive's state, and starts base backups. Calls are forwarded to the uploader, the
+/// one learner elected to write to the archive.
+/// </summary>
 internal sealed class BackupsService(ArchiveThread thread, AdminRelay relay, INodeStatusSource status) : Backups.BackupsBase
 {
     private const int BackupsMax = 100;

@@ -43,8 +43,8 @@ internal sealed class LearnerDisk(Learner learner, string folder, JournalIndex i
         if (time.GetElapsedTime(heldAt) >= HoldInterval)
         {
             heldAt = time.GetTimestamp();
-            var isShort = archivedTo < learner.WholeSnapshotAt && space.Poll()?.FreeBytes < FreeBytesMin + (2 * learner.SnapshotBytes);
-            learner.KeepLogAfter(isShort || MeasureLogAfter(archivedTo) > backlogBytes ? null : archivedTo);
+            var isLowOnSpace = archivedTo < learner.WholeSnapshotAt && space.Poll()?.FreeBytes < FreeBytesMin + (2 * learner.SnapshotBytes);
+            learner.KeepLogAfter(isLowOnSpace || MeasureLogAfter(archivedTo) > backlogBytes ? null : archivedTo);
         }
     }
 

@@ -8,8 +8,8 @@ using Paxos.Protocol.Snapshots;
 namespace Paxos.Node.Backup.Archiving;
 
 /// <summary>
-/// Reads a learner's snapshot for a base backup, with the separated values inlined. The files stay open, so the learner may delete them
-/// meanwhile.
+/// Reads a learner's snapshot for a base backup, with the large values from separate value files inlined. The files stay open, so the
+/// learner may delete them meanwhile.
 /// </summary>
 internal sealed class OpenSnapshot : IOpenSnapshot
 {

@@ -24,7 +24,7 @@ internal sealed partial class RestoreLoader(
 
     private volatile string? progress;
     private volatile DataFolderException? refusal;
-    private volatile bool wasAsked;
+    private volatile bool wasLoadRequested;
     private string? lastFailure;
     private long reportedAt;
 
@@ -53,7 +53,7 @@ internal sealed partial class RestoreLoader(
             return false;
         }
 
-        wasAsked = true;
+        wasLoadRequested = true;
         new Thread(() => inbox.PostFromDisk(from, Load(request))) { Name = "restore", IsBackground = true }.Start();
         return true;
     }
@@ -81,7 +81,7 @@ internal sealed partial class RestoreLoader(
                 : folder.MoveAside();
             LogLoaded(folder.KeyCount, folder.Revision, moved);
         }
-        else if (!wasAsked && !options.RestoreFrom!.IsOptional)
+        else if (!wasLoadRequested && !options.RestoreFrom!.IsOptional)
         {
             LogIgnored(await ReadAsync(learner => learner.Store.Revision, cancellationToken));
         }

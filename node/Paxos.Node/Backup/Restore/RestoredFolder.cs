@@ -50,7 +50,7 @@ internal sealed class RestoredFolder
     public static RestoredFolder? Open(NodeOptions options, WorkProgress progress) => !options.IsEtcd ? null : Guard(options, () =>
         EtcdFolder.FindRestoreMark(options.Data!) is not { } raft ? null : Read(options, progress, index =>
         {
-            // The mark's index is that of the database until etcd applies anything.
+            // etcdutl writes a .snap file named after the database's consistent index. The two match until etcd applies an entry.
             var isUntouched = raft.EndsWith($"-{index.ConsistentIndex}.snap", StringComparison.Ordinal);
             var folder = isUntouched ? new RestoredFolder(options, index) : null;
             folder?.loaded = folder.IsClaimed ? null : folder.Try(index, progress);
@@ -116,7 +116,7 @@ internal sealed class RestoredFolder
         }
     }
 
-    // The learner's value files are not open yet. So a store whose values do not fit is only checked here, and loaded again.
+    // The learner's value files are not open yet. So a store whose values do not fit in memory is only checked here, and loaded again.
     private OriginLoaded? Try(BackupIndex index, WorkProgress progress)
     {
         var discarded = new ValueLog(new DiscardedValues(), options.Protocol.Values.FileBytes);

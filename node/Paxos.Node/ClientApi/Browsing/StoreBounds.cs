@@ -5,7 +5,10 @@ using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Node.ClientApi.Browsing;
 
-/// <summary>The limits of the whole store, for a caller that wants to know whether many writes will fit.</summary>
+/// <summary>
+/// The limits of the whole store, for a caller that wants to know whether many writes will fit. Values kept in value files on disk
+/// (<c>ApartBytes</c>) do not count against the memory limit.
+/// </summary>
 internal static class StoreBounds
 {
     /// <param name="liveBytes">The size without history; null if this node does not compact to stay below the quota.</param>

@@ -9,12 +9,15 @@ using Paxos.Protocol.Store.Views;
 
 namespace Paxos.Node.ClientApi.Browsing;
 
-/// <summary>Lists keys, versions and usage for the web UI and paxosctl, in small steps. Thread-safe.</summary>
+/// <summary>
+/// Lists keys, versions and usage for the web UI and paxosctl, in small steps. Each step is one bounded read on a learner, such as a scan
+/// of the keys under a prefix (a survey). Thread-safe.
+/// </summary>
 internal sealed class StoreBrowser(EtcdStore store) : IDisposable
 {
     private const int DefaultLimit = 100;
 
-    // Limits browsing, so that an application's range read waits behind at most two steps from this node on a learner's view thread.
+    // Limits browsing, so that an application's range read waits behind at most two steps from this node on a learner's range-read thread.
     private readonly SemaphoreSlim permits = new(2);
 
     public async Task<ListKeysResponse> ListAsync(ListKeysRequest request, Credentials caller, CancellationToken cancellationToken)

@@ -55,14 +55,15 @@ internal sealed class UsageService(
     public override async Task<SetQuotaResponse> SetQuota(SetQuotaRequest request, ServerCallContext context)
     {
         var caller = Credentials.Of(context);
-        var wanted = (request.Quota ?? new()).FromWire();
-        var change = new SetQuotaOperation(wanted);
+        var desired = (request.Quota ?? new()).FromWire();
+        var change = new SetQuotaOperation(desired);
         if (OperationRules.Check(change) is { } violation)
         {
             throw new RpcException(new Status(StatusCode.InvalidArgument, violation.Message));
         }
 
-        // Older learners would refuse the operation and differ from then on, and older client nodes cannot read its refusals (rule U3).
+        // Older learners would reject the operation and diverge, and older client nodes cannot decode quota errors (rule U3 in
+        // protocol.md).
         if (store.FindOlderMembers(FeatureVersions.Quotas).FirstOrDefault() is { } older)
         {
             throw new RpcException(new Status(
@@ -70,14 +71,14 @@ internal sealed class UsageService(
                 $"Quotas need version {FeatureVersions.Quotas} on every node, and {older.Name} has {older.Version}. Upgrade it first."));
         }
 
-        var present = await store.ReadQuotasAsync(caller, context.CancellationToken);
-        var used = present.FirstOrDefault(use => use.Quota.Prefix.Span.SequenceEqual(wanted.Prefix.Span))?.Bytes
-            ?? (request.Force || wanted.BytesMax == 0 ? 0 : await MeasureAsync());
+        var current = await store.ReadQuotasAsync(caller, context.CancellationToken);
+        var used = current.FirstOrDefault(use => use.Quota.Prefix.Span.SequenceEqual(desired.Prefix.Span))?.Bytes
+            ?? (request.Force || desired.BytesMax == 0 ? 0 : await MeasureAsync());
         var response = Explain(used);
         if (request.Force || response.Warnings.Count == 0)
         {
             var result = await store.RunAsync<QuotasResult>(change, RequestKind.Write, "quota", context);
-            audit.Record(caller, $"set the quota of {KeyText.Escape(wanted.Prefix.Span)} to {wanted.BytesMax} bytes");
+            audit.Record(caller, $"set the quota of {KeyText.Escape(desired.Prefix.Span)} to {desired.BytesMax} bytes");
             response = Explain(result.Quotas is [var set] ? set.Bytes : used);
             response.Done = true;
         }
@@ -88,7 +89,7 @@ internal sealed class UsageService(
             new() { Prefix = request.Quota!.Prefix, Limit = 1 }, caller, context.CancellationToken)).Total.Bytes;
 
         SetQuotaResponse Explain(long bytes) =>
-            new() { UsedBytes = bytes, Warnings = { QuotaWarnings.For(wanted, bytes, [.. present.Select(use => use.Quota)]) } };
+            new() { UsedBytes = bytes, Warnings = { QuotaWarnings.For(desired, bytes, [.. current.Select(use => use.Quota)]) } };
     }
 
     private async Task<IEnumerable<StoreBound>> ReadBoundsAsync(Credentials caller, CancellationToken cancellationToken)

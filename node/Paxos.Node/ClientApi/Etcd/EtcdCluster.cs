@@ -7,10 +7,10 @@ namespace Paxos.Node.ClientApi.Etcd;
 /// <param name="Self">This node's id.</param>
 /// <param name="Term">The round of the highest ballot known.</param>
 /// <param name="Leader">
-/// The client node in the leading proposer's process; without one the first by name that is not dead, so that exactly one member leads. 0
-/// while there is no leader.
+/// The member reported as etcd's leader: the client node in the leading proposer's process, or else the first live client node by name, so
+/// that exactly one member leads. 0 while there is no leader.
 /// </param>
-/// <param name="Members">Those that serve clients by name, then the other acceptors, then the expected ones.</param>
+/// <param name="Members">Client nodes sorted by name, then the other acceptors, then added members that do not vote yet.</param>
 internal sealed record EtcdCluster(ulong Id, ulong Self, ulong Term, ulong Leader, IReadOnlyList<Member> Members)
 {
     public static EtcdCluster FromStatus(NodeStatus status)

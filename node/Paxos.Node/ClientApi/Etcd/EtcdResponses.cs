@@ -53,6 +53,6 @@ internal static class EtcdResponses
             ResponseDeleteRange = ToResponse(deleted, new ResponseHeader { Revision = deleted.Revision }),
         },
         TransactionResult transaction => new ResponseOp { ResponseTxn = ToResponse(transaction, new ResponseHeader()) },
-        _ => throw new UnreachableException($"A transaction's result of type {result.GetType().Name}."),
+        _ => throw new UnreachableException($"Unexpected transaction result type {result.GetType().Name}."),
     };
 }

@@ -53,7 +53,7 @@ internal static class EtcdStatus
 
     public static Status NotEnoughStartedMembers { get; } = Precondition("re-configuration failed due to not enough started members");
 
-    /// <summary>No blank acceptor responds at the member's address.</summary>
+    /// <summary>No acceptor with an empty disk responds at the member's address.</summary>
     public static Status LearnerNotReady { get; } = Precondition("can only promote a learner member which is in sync with leader");
 
     /// <summary>Not an etcd status: a client node without an acceptor joins and leaves by itself.</summary>
@@ -90,7 +90,7 @@ internal static class EtcdStatus
         // Nothing was done: clients that know this text repeat the request at another node.
         ClientResponseKind.Unavailable => NoLeader,
         ClientResponseKind.ResultUnknown or ClientResponseKind.SessionExpired => Timeout,
-        _ => throw new System.Diagnostics.UnreachableException($"A response of kind {response.Kind}."),
+        _ => throw new System.Diagnostics.UnreachableException($"Unexpected response kind {response.Kind}."),
     };
 
     private static Status From(FailedResult failed) => failed.Error switch

@@ -72,8 +72,8 @@ internal sealed class EtcdStore(
     protected override void CheckCaller(ServerCallContext context) => leaders.Check(context);
 
     protected override FailedResult? CheckOperation(Operation operation, RequestKind kind) =>
-        OperationRules.Check(operation, basicLimits) is not { } beyond ? null
-        : OperationRules.Check(operation, limits) ?? (kind == RequestKind.Write ? CheckLearners(beyond) : null);
+        OperationRules.Check(operation, basicLimits) is not { } excess ? null
+        : OperationRules.Check(operation, limits) ?? (kind == RequestKind.Write ? CheckLearners(excess) : null);
 
     protected override void OnResult(OperationResult result)
     {
@@ -87,9 +87,9 @@ internal sealed class EtcdStore(
         }
     }
 
-    private FailedResult? CheckLearners(FailedResult beyond) =>
+    private FailedResult? CheckLearners(FailedResult excess) =>
         FindOlderMembers(FeatureVersions.FullLimits).FirstOrDefault(member => member.Roles.Contains("learner")) is { } older
-        ? new FailedResult(StoreError.Malformed, $"{beyond.Message} To raise the limit, upgrade {older.Name} from version {older.Version}.")
+        ? new FailedResult(StoreError.Malformed, $"{excess.Message} To raise the limit, upgrade {older.Name} from version {older.Version}.")
         : null;
 
     private sealed record CachedCluster(NodeStatus Status, EtcdCluster Cluster);

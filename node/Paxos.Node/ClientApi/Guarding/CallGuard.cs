@@ -40,7 +40,7 @@ internal sealed class CallGuard(
             return Task.CompletedTask;
         }
 
-        return Passes(method) ? next(http) : GuardAsync(http, method, next);
+        return IsExempt(method) ? next(http) : GuardAsync(http, method, next);
     }
 
     /// <summary>Whether the caller is root by what one learner knows, or there are no users.</summary>
@@ -57,7 +57,7 @@ internal sealed class CallGuard(
                 StatusCode.PermissionDenied, $"{method.FullName} has no access rule, so it is denied. Report this as a bug."));
         }
 
-        if (Passes(method))
+        if (IsExempt(method))
         {
             return;
         }
@@ -84,7 +84,7 @@ internal sealed class CallGuard(
         }
     }
 
-    private bool Passes(IMethod method) => (options.ListsMembersToAnybody && method.FullName == MemberList)
+    private bool IsExempt(IMethod method) => (options.ListsMembersToAnybody && method.FullName == MemberList)
         || (CallRules.ByMethod.TryGetValue(method.FullName, out var rule) && rule is CallRule.Anybody or CallRule.ByStore);
 
     // The status keeps etcd's text, by which clients know that they must log in.
@@ -96,7 +96,7 @@ internal sealed class CallGuard(
         return new RpcException(refusal, new Metadata { { GrpcHeaders.ServiceTrailer, advice } });
     }
 
-    // gRPC reads the caller's time only in the handler. A fifth is left, so that the caller gets the reason of a failure.
+    // gRPC parses grpc-timeout only later, in the handler. 20% is held back, so that the caller receives the reason for a failure.
     private static TimeSpan FindDeadline(HttpContext http) =>
         GrpcHeaders.FindTimeout(http) is { } timeout
             ? TimeSpan.FromSeconds(Math.Clamp(0.8 * timeout.TotalSeconds, 0.001, StoreGateway.DeadlineMaximum.TotalSeconds))

@@ -7,7 +7,7 @@ internal enum CallRule
 {
     Anybody,
 
-    /// <summary>The call is made of the store's operations in the caller's name, and the learner checks each.</summary>
+    /// <summary>The store checks permissions: the learner authorizes each of the call's operations as the caller.</summary>
     ByStore,
 
     Root,

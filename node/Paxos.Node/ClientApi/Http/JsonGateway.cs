@@ -160,7 +160,7 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
         }
     }
 
-    // The gateway's way to give a call the metadata that the node reads.
+    // As in etcd's gateway, HTTP clients pass gRPC metadata in Grpc-Metadata-* headers.
     private static void TakeMetadata(IHeaderDictionary headers)
     {
         foreach (var name in (ReadOnlySpan<string>)["token", "authorization", "hasleader", "traceparent"])

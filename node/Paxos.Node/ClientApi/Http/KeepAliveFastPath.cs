@@ -32,7 +32,7 @@ internal sealed class KeepAliveFastPath(
             return next;
         }
 
-        return http => http.Request.Path.Value == path && IsUsual(http) ? AdmitAsync(http, meter) : next(http);
+        return http => http.Request.Path.Value == path && IsPlainGrpc(http) ? AdmitAsync(http, meter) : next(http);
     }
 
     public override void AddMethod<TRequest, TResponse>(Method<TRequest, TResponse> method, UnaryServerMethod<TRequest, TResponse>? handler)
@@ -44,8 +44,8 @@ internal sealed class KeepAliveFastPath(
         Method<TRequest, TResponse> method, DuplexStreamingServerMethod<TRequest, TResponse>? handler) => keepAlive = method;
 
     // FindTimeout shortens longer timeouts to a day.
-    private static bool IsUsual(HttpContext http) =>
-        KvFastPath.IsUsual(http) && http.Request.Headers.GrpcEncoding.Count == 0 && GrpcHeaders.FindTimeout(http) is not { Days: > 0 };
+    private static bool IsPlainGrpc(HttpContext http) =>
+        KvFastPath.IsPlainGrpc(http) && http.Request.Headers.GrpcEncoding.Count == 0 && GrpcHeaders.FindTimeout(http) is not { Days: > 0 };
 
     // A stream may be idle for long, and may carry any number of renewals.
     private static void RemoveBodyLimits(HttpContext http)

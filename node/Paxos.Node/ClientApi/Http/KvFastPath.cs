@@ -30,7 +30,7 @@ internal sealed class KvFastPath(
     public RequestDelegate Wrap(RequestDelegate next)
     {
         KV.BindService(this, service);
-        return http => calls.TryGetValue(http.Request.Path.Value ?? string.Empty, out var call) && IsUsual(http)
+        return http => calls.TryGetValue(http.Request.Path.Value ?? string.Empty, out var call) && IsPlainGrpc(http)
             ? call(http, next)
             : next(http);
     }
@@ -52,7 +52,7 @@ internal sealed class KvFastPath(
     }
 
     /// <summary>Whether a request is plain gRPC, on a port that serves it.</summary>
-    public static bool IsUsual(HttpContext http) =>
+    public static bool IsPlainGrpc(HttpContext http) =>
         http.Request is { Method: "POST", Protocol: "HTTP/2", ContentType: GrpcHeaders.ContentType or $"{GrpcHeaders.ContentType}+proto" }
         && http.Features.Get<NodeListener>()?.Serves(PortServices.Grpc) != false && GrpcHeaders.CheckTimeout(http) is null;
 

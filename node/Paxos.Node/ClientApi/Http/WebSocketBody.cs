@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http.Features;
 namespace Paxos.Node.ClientApi.Http;
 
 /// <summary>The body of a response on a WebSocket: each line is one message. It holds only what was written since the last flush.</summary>
-/// <param name="ending">Cancelled when the socket breaks, and ends what waits for it.</param>
+/// <param name="ending">Cancelled when the socket fails, to abort everything that waits on it.</param>
 internal sealed class WebSocketBody(WebSocket socket, CancellationTokenSource ending) : PipeWriter, IHttpResponseBodyFeature
 {
     private const int BufferBytesMin = 8 << 10;

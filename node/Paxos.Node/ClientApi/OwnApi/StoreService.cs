@@ -119,7 +119,7 @@ internal sealed class StoreService(
             StatusCode.DeadlineExceeded, $"No response in time: {response.Reason}. The request may or may not have been applied."),
         ClientResponseKind.SessionExpired => new Status(
             StatusCode.Aborted, $"The session expired: {response.Reason}. The request may or may not have been applied."),
-        _ => throw new UnreachableException($"A response of kind {response.Kind}."),
+        _ => throw new UnreachableException($"Unexpected response kind {response.Kind}."),
     };
 
     private static Status ToStatus(FailedResult failed) => failed.Error switch

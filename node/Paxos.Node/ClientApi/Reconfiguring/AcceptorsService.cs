@@ -25,7 +25,8 @@ internal sealed class AcceptorsService(AcceptorsRequests proposer, AdminRelay re
             return await ForwardAsync((leader, options) => leader.ChangeAcceptorsAsync(request, options), context);
         }
 
-        // Another leader may have had another change decided from the same epoch (rule E1).
+        // Another leader may have had another change decided from the same epoch (configuration version). Only the first in the log takes
+        // effect (rule E1 in protocol.md).
         var joining = proposed.Disks.Where(disk => disk.Standing == AcceptorStanding.Joining).Select(disk => disk.DiskId).ToHashSet();
         return request.DryRun ? proposed : await UntilDecidedAsync(
             state => state.Epoch > request.FromEpoch && state.Names.ToHashSet().SetEquals(request.Names)

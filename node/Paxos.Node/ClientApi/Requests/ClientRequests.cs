@@ -18,7 +18,7 @@ namespace Paxos.Node.ClientApi.Requests;
 /// </summary>
 internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider timeProvider) : IHostMessageHandler
 {
-    /// <summary>Requests that may wait, apart from those in <see cref="RequestLanes.ReservedPlaces"/>.</summary>
+    /// <summary>The maximum number of pending requests, not counting <see cref="RequestLanes.ReservedPlaces"/>.</summary>
     public const int PendingMax = NodePorts.StreamsMax;
 
     /// <summary>A node that has found no leader after this time is not starting but cut off, and callers should go elsewhere.</summary>
@@ -56,15 +56,15 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
     public TimeSpan ElectionTimeout { get; init; }
 
     /// <summary>
-    /// What a slow cluster adds to the time limits of requests: several times what a write has recently taken, and two elections as far as
-    /// they exceed etcd's default. It is in whole seconds, and so zero in a cluster that is not slow.
+    /// The extra time added to request timeouts on a slow cluster: a multiple of the recent write latency, plus twice the amount by which
+    /// the election timeout exceeds etcd's default. Rounded down to seconds, so it is zero on a fast cluster.
     /// </summary>
     public TimeSpan Allowance => TimeSpan.FromSeconds(
         Math.Min((long)(AllowedWriteTimes * scheduler.WriteTime.TotalSeconds), AllowanceSecondsMax)
         + Math.Max(0, (long)(2 * (ElectionTimeout.TotalSeconds - 1))));
 
     /// <summary>
-    /// The same for writes. Until one has been measured, a serving cluster is assumed to be slow: otherwise a timeout that is too short
+    /// The same for writes. Until one has been measured, an available cluster is assumed to be slow: otherwise a timeout that is too short
     /// for the first write would never grow.
     /// </summary>
     public TimeSpan WriteAllowance => Allowance

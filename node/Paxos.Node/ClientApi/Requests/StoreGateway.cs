@@ -174,7 +174,7 @@ internal class StoreGateway(
             return result;
         }
 
-        // A learner that does not know the operation has no users (rule U3).
+        // A learner that does not know the operation has no users (rule U3 in protocol.md).
         var statistics = Cast<StatisticsResult>(
             ToResult(await SendAsync(Credentials.Node, new StatisticsOperation(), kind, deadline, cancellationToken)));
         return new AccessResult(statistics.Revision, AccessState.Initial, ClusterTime: 0);
@@ -208,7 +208,8 @@ internal class StoreGateway(
             throw new RpcException(GrpcHeaders.Expired);
         }
 
-        // While the cluster serves, a caller with little time left gets all of it, because there is no reason to report.
+        // While the cluster is available, a caller with a short deadline gets all of it, because there is no failure reason to deliver in
+        // time.
         var left = given < ResponseMargin && requests.Health?.State < ClusterHealthState.ReadsOnly ? given + ResponseMargin
             : given - (given / 5 < ResponseMargin ? given / 5 : ResponseMargin);
         var minimum = TimeSpan.FromMilliseconds(1);
@@ -255,7 +256,7 @@ internal class StoreGateway(
             : credentials.Refusal;
     }
 
-    // Nearly every request has its credit at once, and must not pay for one more asynchronous method.
+    // Not async, to save its overhead: nearly every request gets its credit (a reservation of store capacity) immediately.
     private Task<ClientResponse> SendAsync(
         Credentials credentials, Operation called, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken)
     {

@@ -45,7 +45,7 @@ internal sealed class HeavyHitters(DateTimeOffset start)
         }
     }
 
-    /// <summary>A load for each source in each window, as its part of the rate over both.</summary>
+    /// <summary>Returns one entry per source and window. A source's entries add up to its rate over both windows.</summary>
     public Top Read(DateTimeOffset now)
     {
         lock (gate)

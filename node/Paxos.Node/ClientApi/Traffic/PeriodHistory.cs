@@ -21,7 +21,7 @@ internal sealed class PeriodHistory
 
     public static long NumberAt(DateTimeOffset time) => time.ToUnixTimeSeconds() / PeriodSeconds;
 
-    /// <summary>Where a bucket of <see cref="Period.WriteDurations"/> ends.</summary>
+    /// <summary>The upper bound of a bucket in the latency histogram <see cref="Period.WriteDurations"/>.</summary>
     public static double MillisecondsOf(double bucket) => FirstBucketMilliseconds * Math.Pow(2, bucket / 2);
 
     /// <summary>A failed request counts only by its duration.</summary>

@@ -32,7 +32,7 @@ internal readonly record struct RequestSource(string User, IPAddress? Address, R
         return new(caller.User, caller.Address, key[..end]);
     }
 
-    /// <summary>The keys and values of a request.</summary>
+    /// <summary>The size of the keys and values that a request writes.</summary>
     public static long BytesOf(Operation operation) => operation switch
     {
         PutOperation it => it.Key.Length + it.Value.Length,
@@ -42,7 +42,7 @@ internal readonly record struct RequestSource(string User, IPAddress? Address, R
         _ => 0,
     };
 
-    /// <summary>The keys and values that were read, unless they are streamed from a view.</summary>
+    /// <summary>The size of the keys and values in a result, excluding streamed ones.</summary>
     public static long BytesOf(OperationResult? result) => result switch
     {
         RangeResult it => it.KeyValues.Sum(pair => (long)pair.Key.Length + pair.Value.Length),

@@ -2,7 +2,7 @@ using Paxos.Node.Protos;
 
 namespace Paxos.Node.ClientApi.Traffic;
 
-/// <summary>Adds up what client nodes report of their requests.</summary>
+/// <summary>Merges the client nodes' load reports into the top callers, prefixes, slow requests and lagging watches.</summary>
 internal static class TopSummary
 {
     private const int RowsMax = 20;

@@ -31,7 +31,7 @@ internal sealed class Credentials
     /// <summary>Null for the node's own work.</summary>
     public CallerConnection? Connection { get; private init; }
 
-    /// <summary>Null for the node's own work, and for calls that wait on purpose.</summary>
+    /// <summary>Null for the node's own work, and for long-lived calls such as watches.</summary>
     public CallTrace? Trace { get; private init; }
 
     /// <summary>The request's path.</summary>
@@ -60,7 +60,7 @@ internal sealed class Credentials
         };
     }
 
-    /// <summary>The caller for the store; null if there is none, or none is needed. Learners without users could not read one.</summary>
+    /// <summary>The identity to attach to store operations; null if unknown or not needed. Older learners cannot decode one.</summary>
     public Caller? Identify(KnownAccess access)
     {
         var signer = access.Signer;
@@ -128,7 +128,9 @@ internal sealed class Credentials
     }
 }
 
-/// <summary>The statuses of refused callers. Every API has etcd's, by which clients know when to log in again.</summary>
+/// <summary>
+/// The gRPC statuses for authentication and permission errors. Every API uses etcd's, so clients know when to log in again.
+/// </summary>
 internal static class CallerStatus
 {
     /// <summary>Null for a result that is no refusal of the caller.</summary>

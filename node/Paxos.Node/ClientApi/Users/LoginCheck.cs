@@ -10,7 +10,7 @@ namespace Paxos.Node.ClientApi.Users;
 /// </summary>
 internal sealed class LoginCheck(PasswordHasher hasher, TimeProvider timeProvider)
 {
-    /// <summary>Wrong passwords in a minute, for one name from one address.</summary>
+    /// <summary>The maximum number of wrong passwords per minute, for one user name from one address.</summary>
     public const int FailuresMax = 10;
 
     private const int RememberedMax = 10_000;

@@ -12,13 +12,13 @@ namespace Paxos.Node.ClientApi.Users;
 internal sealed partial class PasswordHasher(int cost, Func<bool> isBusy, TimeProvider timeProvider)
 #pragma warning restore CA1001
 {
-    /// <summary>bcrypt ignores what follows.</summary>
+    /// <summary>bcrypt ignores any further bytes.</summary>
     public const int PasswordBytesMax = 72;
 
     public const int WaitingMax = 64;
 
     /// <summary>A comparison at this cost takes seconds, and each step doubles that.</summary>
-    private const int GivenCostMax = 15;
+    private const int ProvidedHashCostMax = 15;
 
     /// <summary>Once this many times RunningMax hashes are pending on a busy node, hashing is throttled to the CPU share below.</summary>
     private const int BacklogFactor = 4;
@@ -79,7 +79,7 @@ internal sealed partial class PasswordHasher(int cost, Func<bool> isBusy, TimePr
         }
 
         var given = int.Parse(form.Groups[1].Value, CultureInfo.InvariantCulture);
-        var maximum = Math.Max(cost, GivenCostMax);
+        var maximum = Math.Max(cost, ProvidedHashCostMax);
         return given <= maximum ? hash : throw Invalid($"a hash's cost must be at most {maximum}. It is {given}: raise bcrypt-cost");
     }
 

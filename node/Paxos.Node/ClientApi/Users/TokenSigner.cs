@@ -8,7 +8,8 @@ namespace Paxos.Node.ClientApi.Users;
 
 /// <summary>
 /// Signs and verifies tokens with the key of one <see cref="AccessState"/>. A token is <c>paxos1.</c> and, in base64, the user's name and
-/// stamp, its expiry, and their HMAC-SHA256. The learner checks whether they are still valid. Thread-safe.
+/// stamp (which changes with the password), its expiry, and their HMAC-SHA256. The learner checks whether they are still valid.
+/// Thread-safe.
 /// </summary>
 internal sealed class TokenSigner(AccessState state)
 {
@@ -21,7 +22,7 @@ internal sealed class TokenSigner(AccessState state)
 
     public AccessState State => state;
 
-    /// <param name="endsAt">Cluster time, in milliseconds.</param>
+    /// <param name="endsAt">The expiry, in milliseconds of cluster time (the replicated log's monotonic clock).</param>
     public string Sign(User user, long endsAt)
     {
         var claims = new ByteWriter().Text(user.Name).SignedVarint(user.Stamp).SignedVarint(endsAt).Finish();

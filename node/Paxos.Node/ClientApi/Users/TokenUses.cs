@@ -16,7 +16,7 @@ internal sealed class TokenUses(TimeSpan life, TimeProvider timeProvider)
     private readonly ConcurrentDictionary<string, StrongBox<long>> usedAt = new(StringComparer.Ordinal);
     private readonly Lock gate = new();
 
-    /// <summary>For tokens that use does not extend.</summary>
+    /// <summary>Tracks nothing: for tokens with a fixed lifetime.</summary>
     public static TokenUses None { get; } = new(TimeSpan.Zero, TimeProvider.System);
 
     public bool IsInUse(string token) =>

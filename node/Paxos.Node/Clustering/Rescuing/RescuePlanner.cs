@@ -89,7 +89,7 @@ internal static class RescuePlanner
         };
     }
 
-    // A disk that has not joined yet never will without a majority of the others (rule K3).
+    // A disk that has not joined yet never will without a majority of the others (rule K3 in protocol.md).
     private static DiskId[] FindVoters(Dictionary<DiskId, Inspection> disks, Configurations known)
     {
         DiskId[] joined = [.. disks.Keys.Where(disk => disks[disk].AcceptorIdentity!.State != DiskState.Blank)];

@@ -78,7 +78,7 @@ internal sealed class RescueService(
 
     private static RpcException Refusal(string sentence) => new(new Status(StatusCode.FailedPrecondition, sentence));
 
-    private static bool IsUnchecked(ServerCallContext context) => context.RequestHeaders.Get(CallGuard.UncheckedHeader) is not null;
+    private static bool IsCallerUnverified(ServerCallContext context) => context.RequestHeaders.Get(CallGuard.UncheckedHeader) is not null;
 
     private async Task<RescuePlan> CheckAsync(RescueExportRequest request, ServerCallContext context)
     {
@@ -117,7 +117,7 @@ internal sealed class RescueService(
         ServerCallContext context)
     {
         await AddVotesAsync(state, plan, context.CancellationToken);
-        if (state.ReadStore().Metadata.Access.State.IsEnabled && IsUnchecked(context))
+        if (state.ReadStore().Metadata.Access.State.IsEnabled && IsCallerUnverified(context))
         {
             throw Refusal(
                 $"The store has users, and the client node could not verify root. Give the peer port of {request.Learner} as --endpoints.");
@@ -152,7 +152,7 @@ internal sealed class RescueService(
         }
 
         var headers = new Metadata { { AdminRelay.ForwardedHeader, status.Current.Name } };
-        if (IsUnchecked(context))
+        if (IsCallerUnverified(context))
         {
             headers.Add(CallGuard.UncheckedHeader, "true");
         }

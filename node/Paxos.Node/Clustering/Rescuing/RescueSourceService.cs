@@ -10,7 +10,9 @@ using Paxos.Protocol.Roles;
 
 namespace Paxos.Node.Clustering.Rescuing;
 
-/// <summary>Reports the contents of this node's disks to a rescue, although no quorum is left to confirm them.</summary>
+/// <summary>
+/// Reports the contents of this node's disks for a rescue (disaster recovery after quorum loss). No quorum confirms them.
+/// </summary>
 internal sealed class RescueSourceService(RoleReader reader) : RescueSource.RescueSourceBase
 {
     public override async Task<InspectResponse> Inspect(InspectRequest request, ServerCallContext context)

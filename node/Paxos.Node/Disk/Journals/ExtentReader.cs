@@ -2,11 +2,14 @@ using Paxos.Node.Disk.Segments;
 
 namespace Paxos.Node.Disk.Journals;
 
-/// <summary>Reads journal groups that are known to have been written. An unreadable group is reported as damaged, never skipped.</summary>
+/// <summary>
+/// Reads groups that are known to have been written to the journal (write-ahead log). A group is the records of one group commit; an extent
+/// is a run of consecutive groups in one segment file. An unreadable group is reported as damaged, never skipped.
+/// </summary>
 internal static class ExtentReader
 {
     /// <summary>The groups of some extents, in order.</summary>
-    /// <param name="isWanted">Says of an extent, and of a group, whether it is to be read; asked just before that.</param>
+    /// <param name="isWanted">Decides from its summary whether an extent or a group is read; called just before each read.</param>
     /// <exception cref="DiskException">The process lacks a descriptor or memory, or the disk fails other than by single blocks.</exception>
     public static IEnumerable<RecoveredGroup> Read(IDisk disk, IEnumerable<JournalExtent> extents, Func<GroupSummary, bool> isWanted)
     {
@@ -41,7 +44,7 @@ internal static class ExtentReader
             }
             else
             {
-                // The next header repeats what the group held. Without that one, it may have held anything of the extent.
+                // The next header repeats this group's summary. If it is lost too, the whole extent's summary is assumed.
                 var next = FindHeader(segment, offset + Blocks.Size, extent.End, sequence + 1);
                 yield return new RecoveredGroup.Faulty(sequence, next?.Header.PreviousSummary ?? extent.Summary);
                 offset = next?.Offset ?? extent.End;

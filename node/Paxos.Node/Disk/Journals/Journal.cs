@@ -5,9 +5,9 @@ using Paxos.Protocol.Log;
 namespace Paxos.Node.Disk.Journals;
 
 /// <summary>
-/// The write-ahead log: groups of records, appended to preallocated segment files. One append is one write and one fdatasync. After any
-/// crash a group whose append has returned is found again, or known to be damaged. The format and the rules are in
-/// docs/internals/disk-format.md.
+/// The write-ahead log: groups of records, appended to preallocated segment files. A group is one group commit: one write and one
+/// fdatasync. A seal is an empty group that proves the previous one complete. After any crash a group whose append has returned is found
+/// again, or known to be damaged. The format and the rules are in docs/internals/disk-format.md.
 /// </summary>
 /// <remarks>
 /// For one thread. After a <see cref="DiskException"/> it must not be used again, because what is on disk is not known then.
@@ -46,9 +46,7 @@ internal sealed class Journal : IDisposable
     /// <summary>Whether every group is synced; false for a log that can be fetched again.</summary>
     public bool IsSynced => options.SyncEachGroup;
 
-    /// <summary>
-    /// The most bytes of records, <see cref="GroupBody.RecordOverhead"/> each included, that a group can hold.
-    /// </summary>
+    /// <summary>The maximum size of a group's records, including <see cref="GroupBody.RecordOverhead"/> for each.</summary>
     public int BodyBytesMax => (int)Blocks.RoundDown(options.GroupBytesMax) - GroupHeader.Size;
 
     /// <summary>
@@ -130,8 +128,8 @@ internal sealed class Journal : IDisposable
     public TrimPlan PlanTrim(Slot trimmedTo) => segments.PlanTrim(trimmedTo);
 
     /// <summary>
-    /// Deletes the segments of a plan, the oldest first. The superblock must have the plan's numbers by then: whatever a crash leaves of
-    /// the segments is right with them.
+    /// Deletes the segments of a plan, oldest first. The superblock (the data folder's metadata) must already record the plan, so that
+    /// recovery is correct whichever segments a crash leaves behind.
     /// </summary>
     public void DeleteSegments(TrimPlan plan)
     {
@@ -180,8 +178,8 @@ internal sealed class Journal : IDisposable
     }
 
     /// <summary>
-    /// A step after a group, while <see cref="IsPreparationDue"/>. It is not synced, because the next group would wait for that. The
-    /// groups set its pace instead: preparing starts in the middle of a segment, and ends in time at three times their size.
+    /// Prepares part of the next segment after an append, while <see cref="IsPreparationDue"/>. It does not sync, which would delay the
+    /// next group. Preparation starts halfway through a segment, so three times each group's size finishes it in time.
     /// </summary>
     /// <exception cref="DiskException">The disk fails: the process must exit.</exception>
     public void PrepareAfterGroup()
@@ -242,7 +240,7 @@ internal sealed class Journal : IDisposable
         return preparer.TryPrepare((essential ? 0 : options.SpareSegments) + (fits ? 0 : 1)) && (fits || tail.TryStartSegment());
     }
 
-    /// <summary>The journal stays unusable until the caller resets the mark, which it does not reach after an exception.</summary>
+    /// <summary>Marks the journal unusable. The caller clears the flag on success, so an exception leaves it set.</summary>
     private void EnterWriting()
     {
         Invariant.Check(!isUnusable, $"D1: the journal in {disk.Path} failed before, and is written again");

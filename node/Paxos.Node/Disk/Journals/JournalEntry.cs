@@ -5,7 +5,10 @@ using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.Disk.Journals;
 
-/// <summary>Records that become durable together, and the messages that wait for them.</summary>
+/// <summary>
+/// An item of the journal's write queue: records that become durable together, and the messages that wait for them. Queued entries are
+/// written in groups (group commit). Metadata records go to the superblock file instead of the journal.
+/// </summary>
 internal sealed class JournalEntry
 {
     public List<DurableRecord> Records { get; } = [];
@@ -28,7 +31,7 @@ internal sealed class JournalEntry
     /// Splits records into as few entries as the size of a group allows. A record for the superblock is an entry of its own.
     /// </summary>
     /// <param name="records">At least one.</param>
-    /// <param name="bytesMax">The most bytes that a group can hold.</param>
+    /// <param name="bytesMax">The maximum size of a group in bytes.</param>
     /// <exception cref="ArgumentException">A record does not fit in a group.</exception>
     public static List<JournalEntry> Split(IReadOnlyList<DurableRecord> records, int bytesMax)
     {
@@ -69,7 +72,7 @@ internal sealed class JournalEntry
     }
 }
 
-/// <summary>The entries that are written at once.</summary>
+/// <summary>The entries of one group commit.</summary>
 /// <param name="Entries">The oldest entries that wait, as many as fit.</param>
 /// <param name="IsEssential">
 /// Whether an essential entry is queued, in or after this group. Order is preserved, so it needs this group written first.

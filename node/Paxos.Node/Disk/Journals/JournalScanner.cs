@@ -3,10 +3,12 @@ using Paxos.Node.Disk.Segments;
 namespace Paxos.Node.Disk.Journals;
 
 /// <summary>
-/// Follows a journal's groups by number and hash, and distinguishes a torn write from corruption (after Alagappan et al., "Protocol-Aware
-/// Recovery for Consensus-Based Storage", 2018). The rules are in docs/internals/disk-format.md. It changes nothing on disk.
+/// Scans the journal at startup, without changing it. It follows the chain of groups by sequence number and hash, and distinguishes a torn
+/// write from corruption (after Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage", 2018). A group is the batch of
+/// records in one group commit; a seal is an empty group which proves that the previous one was written completely. The rules are in
+/// docs/internals/disk-format.md.
 /// </summary>
-/// <param name="index">Gets the place of each group. No group is kept in memory.</param>
+/// <param name="index">Receives the location of each group. No group is kept in memory.</param>
 internal sealed class JournalScanner(IDisk disk, JournalOptions options, JournalIndex index)
 {
     private readonly List<SegmentContent> contents = [];
@@ -96,9 +98,9 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options, Journal
     private string? Check(SegmentFile segment) => segment.Header switch
     {
         null => $"Both copies of the header of {segment.Name} are damaged.",
-        { } header when header.FolderSalt != options.FolderSalt => $"{segment.Name} was written in another data folder.",
+        { } header when header.FolderSalt != options.FolderSalt => $"{segment.Name} belongs to a different data folder.",
         { } header when SegmentFile.NameOf(header.FirstSequence) != segment.Name =>
-            $"{segment.Name} says that it begins with group {header.FirstSequence}.",
+            $"The name of {segment.Name} does not match its header, which says that it begins with group {header.FirstSequence}.",
         _ => null,
     };
 
@@ -142,7 +144,7 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options, Journal
     }
 
     /// <summary>
-    /// The next group at or behind <see cref="tailEnd"/>, which moves there; null at the end or when the journal is damaged.
+    /// The next group at or after <see cref="tailEnd"/>, which moves there; null at the end or when the journal is damaged.
     /// </summary>
     private GroupHeader? FindNext(SegmentFile segment, out string? damage)
     {
@@ -215,7 +217,7 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options, Journal
         content = GroupSummary.None;
     }
 
-    /// <summary>Something was written behind the group that could not be read, so it was acknowledged.</summary>
+    /// <summary>Marks the unreadable group as corrupt, not torn: a later write proves that it was acknowledged.</summary>
     private void Confirm()
     {
         if (unconfirmed is { } damaged)
@@ -264,7 +266,7 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options, Journal
         TornBytes = tornBytes,
     };
 
-    /// <summary>A group with an intact header and a damaged body, behind which nothing was found yet.</summary>
+    /// <summary>A group with an intact header and a damaged body, after which nothing was found yet.</summary>
     private sealed record Unconfirmed(ChainEnd Before, long Offset, GroupHeader Header);
 }
 
@@ -277,7 +279,7 @@ internal sealed record JournalScan
     /// <summary>The segments that stay, oldest first.</summary>
     public IReadOnlyList<SegmentContent> Segments { get; init; } = [];
 
-    /// <summary>Segments behind a cut, oldest first; only ever in a journal that is not synced.</summary>
+    /// <summary>Segments to discard because they follow damage, oldest first. Only an unsynced journal has any.</summary>
     public IReadOnlyList<string> Dropped { get; init; } = [];
 
     /// <summary>Where the next group belongs in the last segment.</summary>
@@ -288,6 +290,6 @@ internal sealed record JournalScan
     /// <summary>The number of the last group of records, intact or damaged; 0 for none.</summary>
     public ulong JournalPosition { get; init; }
 
-    /// <summary>Bytes cut off behind the last group.</summary>
+    /// <summary>Bytes of a torn write after the last group, which are discarded.</summary>
     public long TornBytes { get; init; }
 }

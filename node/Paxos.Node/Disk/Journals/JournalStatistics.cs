@@ -1,8 +1,9 @@
 namespace Paxos.Node.Disk.Journals;
 
+/// <summary>A journal's counters and sync latencies, for the status and metrics. A group is one group commit.</summary>
 internal sealed record JournalStatistics
 {
-    /// <summary>Groups of records written since the start, seals not counted.</summary>
+    /// <summary>Groups written since startup, excluding empty end markers (seals).</summary>
     public long Groups { get; init; }
 
     /// <summary>The time of the last group's write and fdatasync.</summary>
@@ -23,7 +24,7 @@ internal sealed record JournalStatistics
     /// <summary>Bytes of the journal's segments in use.</summary>
     public long JournalBytes { get; init; }
 
-    /// <summary>The counts and times of <paramref name="earlier"/>, with the present state of the journal.</summary>
+    /// <summary>The counts and times of <paramref name="earlier"/>, with the current state of the journal.</summary>
     public static JournalStatistics FromJournal(Journal journal, JournalStatistics earlier) => earlier with
     {
         JournalPosition = journal.JournalPosition,

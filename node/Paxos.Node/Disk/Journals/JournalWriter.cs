@@ -5,9 +5,10 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Node.Disk.Journals;
 
 /// <summary>
-/// Group commit: makes a role's records durable in order, and then releases the messages that depend on them (rule D1). The next group
-/// accumulates while one is written, so groups grow with the load and no timer delays a single record. An unsynced journal accumulates
-/// for a fixed time instead.
+/// Group commit: makes a role's records durable in order, and only then releases the messages that depend on them (rule D1 in protocol.md).
+/// The next group accumulates while one is written, so groups grow with the load and no timer delays a single record. An unsynced journal
+/// accumulates for a fixed time instead. When idle, the writer appends a seal: an empty group which proves that the previous one was
+/// written completely. Essential entries, such as promises, may use a full disk's spare segment.
 /// </summary>
 /// <remarks>
 /// The role calls <see cref="Pass"/>, and one other thread writes: it does what <see cref="PlanWork"/> returns. This class has neither a

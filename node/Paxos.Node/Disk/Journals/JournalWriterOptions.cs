@@ -1,6 +1,9 @@
 namespace Paxos.Node.Disk.Journals;
 
-/// <summary>When the journal is written, and how much may wait for it.</summary>
+/// <summary>
+/// The timings and queue limits of the journal writer. A group is the batch of records in one group commit; a seal is an empty group which
+/// proves that the previous one was written completely.
+/// </summary>
 internal sealed record JournalWriterOptions
 {
     /// <summary>
@@ -10,12 +13,12 @@ internal sealed record JournalWriterOptions
     public long WaitingBytesMax { get; init; } = 24 * 1024 * 1024;
 
     /// <summary>
-    /// Messages without records of their own that wait for one entry. While a disk hangs or is full, every repeated request adds one. More
-    /// are lost, as in the network. Default: 4,096.
+    /// The maximum number of messages without records of their own that wait for one queued write. While a disk hangs or is full, every
+    /// retried request adds one. Further messages are dropped. Default: 4,096.
     /// </summary>
     public int WaitingMessagesMax { get; init; } = 4_096;
 
-    /// <summary>How long after a group a seal follows when nothing else does. Default: 10 ms.</summary>
+    /// <summary>The idle time after which a seal is written. Default: 10 ms.</summary>
     public TimeSpan SealAfter { get; init; } = TimeSpan.FromMilliseconds(10);
 
     /// <summary>
@@ -25,12 +28,11 @@ internal sealed record JournalWriterOptions
     public TimeSpan PrepareAfter { get; init; } = TimeSpan.FromMilliseconds(100);
 
     /// <summary>
-    /// For how long after a group the next one gathers in a journal that is not synced. A kill loses what was gathered, and it is fetched
-    /// again. Default: 50 ms.
+    /// How long an unsynced journal batches records between two writes. A crash loses them, and they are fetched again. Default: 50 ms.
     /// </summary>
     public TimeSpan GatherFor { get; init; } = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Bytes that end the gathering before its time. Default: 1 MiB.</summary>
+    /// <summary>The batch size, in bytes, that triggers the write early. Default: 1 MiB.</summary>
     public long GatherBytesMax { get; init; } = 1024 * 1024;
 
     /// <summary>How often a full disk is tried again. Default: 1 s.</summary>
@@ -43,7 +45,7 @@ internal enum JournalWork
     /// <summary>Writes the oldest entries that wait, and releases their messages.</summary>
     WriteGroup = 0,
 
-    /// <summary>Writes a seal behind the last group.</summary>
+    /// <summary>Writes a seal after the last group.</summary>
     Seal = 1,
 
     /// <summary>Prepares a part of the next segment, or tries again after the disk was full.</summary>

@@ -3,8 +3,9 @@ using Paxos.Node.Disk.Segments;
 namespace Paxos.Node.Disk.Journals;
 
 /// <summary>
-/// Rewrites the last segment before the journal is used. An fdatasync of an earlier incarnation may have failed after the kernel had
-/// marked the pages as clean. What this start has read may then exist in the page cache only, and votes must not depend on it.
+/// Rewrites the journal's last segment at startup. An fdatasync of the previous process may have failed after the kernel had marked the
+/// pages as clean. The recovered data may then exist in the page cache only, and votes must not depend on it. A group is the batch of
+/// records in one group commit; a seal is an empty group which proves that the previous one was written completely.
 /// </summary>
 /// <param name="preparer">Its spare segment becomes the new file, so that a node can start on a full disk.</param>
 internal sealed class TailRewriter(IDisk disk, SegmentPreparer preparer)
@@ -99,7 +100,7 @@ internal sealed class TailRewriter(IDisk disk, SegmentPreparer preparer)
 
         if (preparer.TakeOfLength(length) is { } spare)
         {
-            // If a power loss gave it its old name back, the next start would take what is written now for zeroes.
+            // Sync the rename first: if a power loss undid it, the next start would assume that the spare is still zero-filled.
             disk.Rename(spare, TargetName);
             disk.SyncFolder();
             return (disk.Open(TargetName), true);

@@ -6,8 +6,8 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Node.Disk.Journals;
 
 /// <summary>
-/// One read of an acceptor's votes from its journal (rule V2). A slot may have several records: the last one counts, and a damaged group
-/// masks those before it. It holds one group and the votes of the response at a time.
+/// Reads an acceptor's votes for a range of slots from its journal. A slot may have several records: the last one wins, and a damaged group
+/// (group commit) invalidates the earlier ones (rule V2 in protocol.md). Only one group and the response are in memory at a time.
 /// </summary>
 internal sealed class VoteReader
 {

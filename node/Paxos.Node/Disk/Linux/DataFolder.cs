@@ -25,9 +25,9 @@ internal sealed class DataFolder : IDisposable
 
     public LinuxDisk Disk { get; }
 
-    /// <summary>Creates the folder if it is missing, for this user alone, and locks it.</summary>
+    /// <summary>Creates the folder if it is missing, with owner-only permissions, and locks it.</summary>
     /// <exception cref="DataFolderException">
-    /// It cannot be made, is no folder, full, not writable, or open in another process.
+    /// It cannot be created, is not a folder, is full or not writable, or is open in another process.
     /// </exception>
     public static DataFolder Open(string path)
     {

@@ -3,18 +3,18 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Paxos.Node.Disk.Linux;
 
-/// <summary>The device that a folder is on.</summary>
+/// <summary>Checks whether two folders are on the same device.</summary>
 internal static class FolderDevice
 {
     // The offset of the major and minor device number in struct statx, which every call fills in.
     private const int DeviceOffset = 136;
 
-    /// <summary>False also where that cannot be found out.</summary>
+    /// <summary>Also false if either device cannot be determined.</summary>
     public static bool IsSame(string first, string second) => Find(first) is { } device && device == Find(second);
 
     private static ulong? Find(string path)
     {
-        // An absolute path needs no folder to start from.
+        // statx ignores the directory descriptor for an absolute path.
         using var none = new SafeFileHandle(-1, ownsHandle: false);
         Span<byte> status = stackalloc byte[LibC.StatusBytes];
         return LibC.Status(none, Path.GetFullPath(path), 0, 0, ref MemoryMarshal.GetReference(status)) == 0

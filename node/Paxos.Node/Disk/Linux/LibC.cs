@@ -40,13 +40,13 @@ internal static partial class LibC
 
     public const int NoLease = 2;
 
-    /// <summary>The call is about the descriptor itself.</summary>
+    /// <summary>AT_EMPTY_PATH: the call applies to the descriptor itself.</summary>
     public const int EmptyPath = 0x1000;
 
     /// <summary>The size of <c>struct statx</c>.</summary>
     public const int StatusBytes = 256;
 
-    /// <summary>Asks for the number of the file's names.</summary>
+    /// <summary>STATX_NLINK: requests the number of hard links.</summary>
     public const uint StatusLinks = 4;
 
     public const int StatusLinksOffset = 16;

@@ -8,7 +8,7 @@ namespace Paxos.Node.Disk.Linux;
 /// <param name="path">The folder's absolute path; it exists.</param>
 /// <param name="folder">
 /// The open folder. Without it each <see cref="SyncFolder()"/> needs a new descriptor. If the process has none left, that call fails, and
-/// it must not fail when a file has just got its name.
+/// it must not fail right after a rename.
 /// </param>
 /// <param name="releaser">Without it <see cref="DeleteGradually"/> frees a file at once.</param>
 internal sealed class LinuxDisk(string path, SafeFileHandle? folder = null, SpaceReleaser? releaser = null) : IDisk
@@ -54,7 +54,7 @@ internal sealed class LinuxDisk(string path, SafeFileHandle? folder = null, Spac
 
     public void DeleteGradually(string name)
     {
-        // An open descriptor keeps the blocks. If none is to be had, the file is deleted all the same.
+        // An open descriptor keeps the blocks allocated. If opening fails, the file is deleted at once.
         var descriptor = releaser is null ? -1 : LibC.Open(FullPath(name), LibC.ReadWrite | LibC.CloseOnExec, FileMode);
         var file = descriptor < 0 ? null : new SafeFileHandle(descriptor, ownsHandle: true);
         try
@@ -140,7 +140,7 @@ internal sealed class LinuxDisk(string path, SafeFileHandle? folder = null, Spac
     {
         UnauthorizedAccessException => Errno.EACCES,
         DirectoryNotFoundException or DriveNotFoundException => Errno.ENOENT,
-        _ => (Errno)(failure.HResult & 0xFFFF), // .NET keeps the kernel's number there for what it has no type for
+        _ => (Errno)(failure.HResult & 0xFFFF), // .NET keeps errno there if it has no specific exception type
     };
 
     private string FullPath(string name) => System.IO.Path.Combine(path, name);

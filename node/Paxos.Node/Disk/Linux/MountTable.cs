@@ -14,7 +14,7 @@ internal static class MountTable
     /// <param name="path">An absolute path.</param>
     public static bool IsMountedReadOnly(IEnumerable<string> mountInfo, string path)
     {
-        // The last of equal mount points lies over the others.
+        // Of several mounts at the same path, the last one hides the others.
         var mount = mountInfo
             .Select(line => line.Split(' '))
             .Where(fields => fields.Length > OptionsField && Contains(Unescape(fields[MountPointField]), path))

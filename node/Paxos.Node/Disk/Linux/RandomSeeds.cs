@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 
 namespace Paxos.Node.Disk.Linux;
 
-/// <summary>Random numbers of the operating system: seeds and identities of this start.</summary>
+/// <summary>Secure random numbers, for PRNG seeds and the ids that are generated at startup.</summary>
 internal static class RandomSeeds
 {
     public static ulong Next()

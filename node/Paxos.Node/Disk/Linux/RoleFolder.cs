@@ -6,8 +6,8 @@ using Paxos.Protocol;
 namespace Paxos.Node.Disk.Linux;
 
 /// <summary>
-/// Finds a role's folder: the data folder itself when the process holds one role, otherwise one below it that has the role's name, so that
-/// no journal lies in the folder of another. A node whose roles have changed finds its disk in the other place.
+/// Finds the folder with a role's durable state (its "disk"): the data folder itself if the process has one role, otherwise a subfolder
+/// named after the role. If the node's roles have changed, the existing state may be in the other of these two locations.
 /// </summary>
 internal static class RoleFolder
 {
@@ -16,7 +16,7 @@ internal static class RoleFolder
     /// <param name="role">A role that keeps a disk.</param>
     /// <param name="isAlone">Whether the process holds no other role.</param>
     /// <exception cref="DataFolderException">
-    /// The acceptor's disk is in the other place: an empty one beside it would not know what that one has promised.
+    /// The acceptor's state is in the other location. Starting with an empty folder would forget its promises.
     /// </exception>
     public static string Find(string data, Role role, bool isAlone)
     {

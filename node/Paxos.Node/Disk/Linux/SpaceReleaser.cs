@@ -14,7 +14,7 @@ internal sealed class SpaceReleaser : IDisposable
     /// <summary>The bytes that are freed at once.</summary>
     public const int StepBytes = 1 << 20;
 
-    /// <summary>Files that wait, each with a descriptor. One more is freed at once.</summary>
+    /// <summary>The maximum number of queued files, each holding a descriptor. Further files are freed at once.</summary>
     public const int WaitingMax = 16;
 
     // Lets waiting syncs reach the device between two steps.
@@ -25,7 +25,7 @@ internal sealed class SpaceReleaser : IDisposable
     private readonly Action<long> afterStep;
     private readonly Thread thread;
 
-    /// <param name="folder">Where the files had their names.</param>
+    /// <param name="folder">The folder that the files were deleted from.</param>
     /// <param name="afterStep">Replaces the pause, and gets the bytes that the file has left.</param>
     public SpaceReleaser(string folder, Action<long>? afterStep = null)
     {
@@ -72,7 +72,7 @@ internal sealed class SpaceReleaser : IDisposable
             && LibC.Control(file, LibC.SetLease, LibC.NoLease) == 0;
     }
 
-    // Otherwise a power loss might bring back the name of a file that is cut short. The journal's own descriptor still gets any error.
+    // Otherwise a power loss might undo the unlink and leave a truncated file. The journal's own descriptor still gets any error.
     private bool TrySyncFolder()
     {
         try

@@ -4,7 +4,7 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Node.Disk.Segments;
 
-/// <summary>The fields of fixed size that headers share.</summary>
+/// <summary>Encodes and decodes the fixed-size fields of the journal's segment headers and group commit headers.</summary>
 internal static class FixedFields
 {
     /// <summary>A hash: 16 bytes, the low half first.</summary>

@@ -2,10 +2,10 @@ using System.Buffers.Binary;
 
 namespace Paxos.Node.Disk.Segments;
 
-/// <summary>The records of a group: each is its length in four bytes, little-endian, and its bytes.</summary>
+/// <summary>Encodes the body of one group commit of the journal: each record is a four-byte little-endian length, then its bytes.</summary>
 internal static class GroupBody
 {
-    /// <summary>Bytes that a record takes besides its own.</summary>
+    /// <summary>The size of a record's length prefix.</summary>
     public const int RecordOverhead = 4;
 
     /// <summary>Bytes of a body with these records.</summary>
@@ -20,7 +20,7 @@ internal static class GroupBody
         return length;
     }
 
-    /// <summary>Writes the records one behind the other.</summary>
+    /// <summary>Writes the records consecutively.</summary>
     public static void Join(IReadOnlyList<ReadOnlyMemory<byte>> records, Span<byte> target)
     {
         for (var index = 0; index < records.Count; index++)

@@ -120,7 +120,7 @@ internal sealed record GroupHeader(
 /// <param name="HighestBallot">The highest ballot in its records; <see cref="Ballot.Zero"/> when there is none.</param>
 internal readonly record struct GroupSummary(SlotRange? Slots, Ballot HighestBallot)
 {
-    /// <summary>Of a group about no slot and no ballot.</summary>
+    /// <summary>The summary of a group without slots or ballots.</summary>
     public static GroupSummary None => default;
 
     /// <summary>Whether the group may be about one of <paramref name="slots"/>.</summary>

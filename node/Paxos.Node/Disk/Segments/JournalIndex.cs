@@ -2,10 +2,10 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Node.Disk.Segments;
 
-/// <summary>Consecutive groups of one segment.</summary>
+/// <summary>Consecutive groups in one segment file of the journal. A group is the batch of records in one group commit.</summary>
 /// <param name="Segment">The segment's file.</param>
 /// <param name="Offset">Where the first group begins.</param>
-/// <param name="Bytes">What the groups take; 0 for a single group that the start found damaged, which is not read again.</param>
+/// <param name="Bytes">Their size; 0 for a single group that was found damaged at startup, which is not read again.</param>
 /// <param name="Summary">Every slot and the highest ballot in them.</param>
 internal readonly record struct JournalExtent(string Segment, int Offset, int Bytes, ulong FirstSequence, GroupSummary Summary)
 {
@@ -24,7 +24,7 @@ internal sealed class JournalIndex(int extentBytes)
     private readonly Lock gate = new();
     private readonly List<JournalExtent> extents = [];
 
-    /// <summary>Records an intact group behind all others.</summary>
+    /// <summary>Appends an intact group.</summary>
     public void Add(string segment, long offset, GroupHeader header)
     {
         lock (gate)
@@ -40,7 +40,7 @@ internal sealed class JournalIndex(int extentBytes)
         }
     }
 
-    /// <summary>Records a damaged group behind all others.</summary>
+    /// <summary>Appends a damaged group.</summary>
     public void AddFaulty(ulong sequence, GroupSummary summary)
     {
         lock (gate)

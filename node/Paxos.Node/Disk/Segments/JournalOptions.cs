@@ -1,6 +1,8 @@
 namespace Paxos.Node.Disk.Segments;
 
-/// <summary>The sizes of a journal, and whether it is synced.</summary>
+/// <summary>
+/// The sizes of a journal (write-ahead log), and whether it is synced. A group is the batch of records in one group commit.
+/// </summary>
 internal sealed record JournalOptions
 {
     /// <summary>
@@ -26,7 +28,7 @@ internal sealed record JournalOptions
     /// </summary>
     public bool SyncEachGroup { get; init; } = true;
 
-    /// <summary>The salt of the folder, from its superblock.</summary>
+    /// <summary>The data folder's random id, from its superblock. It identifies segments that belong to another folder.</summary>
     public ulong FolderSalt { get; init; }
 
     /// <summary>
@@ -49,9 +51,7 @@ internal sealed record JournalOptions
     /// <summary>64 random bits at a time, for the segments' salts.</summary>
     public required Func<ulong> NextRandom { get; init; }
 
-    /// <summary>
-    /// Prepared segments that only essential groups may use, so that an acceptor can still promise when it can no longer vote.
-    /// </summary>
+    /// <summary>Preallocated segments that votes may not use, so that an acceptor with a full disk can still promise.</summary>
     public int SpareSegments => SyncEachGroup ? 1 : 0;
 
     /// <summary>Checks the rules between the options.</summary>

@@ -2,9 +2,12 @@ using System.IO.Hashing;
 
 namespace Paxos.Node.Disk.Segments;
 
-/// <summary>The end of a journal, where groups are added: the last segment, and the last group in it.</summary>
-/// <param name="preparer">Has the next segment.</param>
-/// <param name="segments">Learns what each segment holds.</param>
+/// <summary>
+/// Appends groups to the journal's last segment file, and rolls over to the next segment. A group is the batch of records in one group
+/// commit; a seal is an empty group which proves that the previous one was written completely.
+/// </summary>
+/// <param name="preparer">Provides preallocated segments.</param>
+/// <param name="segments">Tracks what each segment holds.</param>
 internal sealed class JournalTail(IDisk disk, JournalOptions options, SegmentPreparer preparer, SegmentList segments) : IDisposable
 {
     private const int KeptBufferBytes = 4 * 1024 * 1024;

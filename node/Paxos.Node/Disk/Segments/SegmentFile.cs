@@ -3,7 +3,10 @@ using System.IO.Hashing;
 
 namespace Paxos.Node.Disk.Segments;
 
-/// <summary>A segment, opened for reading. Blocks that the disk cannot read count as damaged.</summary>
+/// <summary>
+/// A segment file of the journal, opened for reading. Unreadable blocks count as damaged. A group is the batch of records in one group
+/// commit.
+/// </summary>
 internal sealed class SegmentFile : IDisposable
 {
     private const string Prefix = "segment-";
@@ -83,10 +86,7 @@ internal sealed class SegmentFile : IDisposable
         return null;
     }
 
-    /// <summary>
-    /// The end of the last byte from <paramref name="offset"/> on that is not zero; <paramref name="offset"/> for
-    /// none.
-    /// </summary>
+    /// <summary>The position after the last non-zero byte from <paramref name="offset"/> on; that offset itself if all are zero.</summary>
     public long EndOfData(long offset)
     {
         var end = offset;

@@ -4,12 +4,13 @@ using Paxos.Protocol.Encoding;
 namespace Paxos.Node.Disk.Segments;
 
 /// <summary>
-/// The header of a segment, which is written twice, in a block each. Like a group's header it repeats what the group before it holds, so
-/// that a group is as safe at the end of a segment as in its middle.
+/// The header of a journal segment file, stored in two copies of one block each. A group is the batch of records in one group commit. Like
+/// a group's header, this one repeats the previous group's hash and summary, so that damage to a segment's last group is detected like any
+/// other.
 /// </summary>
 /// <param name="FormatVersion">The layout of this segment.</param>
-/// <param name="FolderSalt">The salt of the folder that the segment was written in.</param>
-/// <param name="Salt">The salt of this segment's groups.</param>
+/// <param name="FolderSalt">The random id of the data folder that the segment was written in.</param>
+/// <param name="Salt">A random number that each group of this segment repeats.</param>
 /// <param name="FirstSequence">The number of the segment's first group.</param>
 /// <param name="PreviousHash">The hash of the group before; 0 when there was none.</param>
 internal sealed record SegmentHeader(

@@ -2,15 +2,17 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Node.Disk.Segments;
 
-/// <summary>The segments in use, the oldest first, and which of them may be deleted.</summary>
+/// <summary>
+/// Tracks the journal's segment files, oldest first, and which of them may be deleted. A group is the batch of records in one group commit.
+/// </summary>
 internal sealed class SegmentList(IDisk disk, JournalIndex index)
 {
     private readonly List<SegmentContent> segments = [];
 
-    /// <summary>Bytes of all together.</summary>
+    /// <summary>Their total size.</summary>
     public long Bytes => segments.Sum(segment => segment.Bytes);
 
-    /// <summary>Adds a segment behind the newest one.</summary>
+    /// <summary>Appends a segment.</summary>
     public void Add(SegmentContent segment) => segments.Add(segment);
 
     /// <summary>Records a group that was written into the newest one.</summary>

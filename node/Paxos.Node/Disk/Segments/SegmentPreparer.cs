@@ -1,8 +1,8 @@
 namespace Paxos.Node.Disk.Segments;
 
 /// <summary>
-/// Prepares segments for later use: allocated, zero-written and synced, so that a later fdatasync writes nothing but a group's blocks. It
-/// works in bounded steps, because groups wait for the same thread.
+/// Preallocates the journal's segment files: allocated, zero-filled and synced, so that the fdatasync of a group commit ("group") writes
+/// only data blocks. It works in bounded steps, because commits run on the same thread.
 /// </summary>
 internal sealed class SegmentPreparer : IDisposable
 {

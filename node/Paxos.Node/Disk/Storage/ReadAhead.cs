@@ -15,7 +15,7 @@ internal static class ReadAhead
         {
             while (next is not null)
             {
-                // A start is synchronous, and its thread has nothing else to do.
+                // Startup is synchronous, so blocking is harmless.
                 var result = next.GetAwaiter().GetResult();
                 next = BeginNext();
                 yield return result;

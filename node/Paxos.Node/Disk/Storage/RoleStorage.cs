@@ -8,7 +8,8 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Node.Disk.Storage;
 
 /// <summary>
-/// A role's durable state: its superblock and its journal, opened in the order that makes a crash at any point harmless.
+/// A role's durable state: its superblock (metadata file) and its journal, opened in a crash-safe order. A group is the batch of records in
+/// one group commit. Storage that cannot be trusted is quarantined: the acceptor never votes with it again.
 /// </summary>
 internal sealed class RoleStorage
 {
@@ -98,7 +99,7 @@ internal sealed class RoleStorage
                 WriteSuperblock(Superblock with { QuarantineReason = reason[..Math.Min(reason.Length, Superblock.QuarantineLengthMax)] });
                 break;
             default:
-                throw new System.Diagnostics.UnreachableException($"A {record.GetType().Name} belongs into the journal.");
+                throw new System.Diagnostics.UnreachableException($"A {record.GetType().Name} belongs in the journal.");
         }
     }
 
@@ -115,7 +116,7 @@ internal sealed class RoleStorage
 
     /// <summary>
     /// Makes durable that nothing about slots up to <paramref name="trimmedTo"/> is needed any more, and only then deletes the segments
-    /// that hold nothing else (rule T2).
+    /// that hold nothing else (rule T2 in protocol.md).
     /// </summary>
     /// <exception cref="DiskException">The disk fails: the process must exit, unless the call can be tried again.</exception>
     public void Trim(Slot trimmedTo)

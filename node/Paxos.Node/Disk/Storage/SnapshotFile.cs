@@ -7,7 +7,10 @@ using Paxos.Protocol.Snapshots;
 
 namespace Paxos.Node.Disk.Storage;
 
-/// <summary>A finished snapshot on disk: its chunks, the addresses of its separated values, its manifest, and a trailer.</summary>
+/// <summary>
+/// A finished snapshot on disk: its chunks, the addresses of its separated values, its manifest, and a trailer. Separated values are stored
+/// in value files, outside the snapshot (key-value separation).
+/// </summary>
 internal sealed class SnapshotFile : IDisposable
 {
     /// <summary>Bytes of the trailer: magic 8, length of the manifest 8, length of the file 8.</summary>

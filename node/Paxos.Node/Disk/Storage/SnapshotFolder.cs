@@ -43,7 +43,7 @@ internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
         }
     }
 
-    /// <summary>Starts a new file in place of one that was started and not sealed.</summary>
+    /// <summary>Starts a new snapshot file, discarding any unfinished one.</summary>
     /// <exception cref="DiskException">The disk fails, or is full.</exception>
     public void Begin(int bytesOfChunk)
     {
@@ -158,7 +158,7 @@ internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
         }
     }
 
-    /// <summary>Passes on a file up to its first damage, and returns what that is; null when the file is intact.</summary>
+    /// <summary>Replays a snapshot up to the first damage. Returns a description of the damage; null if the file is intact.</summary>
     private string? Replay(string name, Action<DurableRecord> recover)
     {
         try

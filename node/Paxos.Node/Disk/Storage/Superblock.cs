@@ -26,13 +26,13 @@ internal sealed record Superblock
     /// <summary>The identity that the disk got when it was first opened; it never changes.</summary>
     public required DiskId DiskId { get; init; }
 
-    /// <summary>The forming state and the configuration, in the core's own encoding.</summary>
+    /// <summary>The encoded identity record: the progress of the cluster's bootstrap, and the acceptor configuration.</summary>
     public ReadOnlyMemory<byte> Identity { get; init; }
 
     /// <summary>Whether <see cref="Identity"/> has two configurations, which programs that know only format 2 cannot read.</summary>
     public bool IsReconfigured { get; init; }
 
-    /// <summary>A lower bound of the promised ballot, in the core's own encoding; empty for none.</summary>
+    /// <summary>A lower bound of the promised ballot, as an encoded record; empty for none.</summary>
     public ReadOnlyMemory<byte> PromisedFloor { get; init; }
 
     /// <summary>Slots up to this one may be missing from the journal without having been lost; 0 for none.</summary>
@@ -43,7 +43,7 @@ internal sealed record Superblock
     /// </summary>
     public required ulong Salt { get; init; }
 
-    /// <summary>The known journal positions of the other acceptors, in the core's own encoding; empty for none.</summary>
+    /// <summary>The known journal positions of the other acceptors, as an encoded record; empty for none.</summary>
     public ReadOnlyMemory<byte> JournalPositions { get; init; }
 
     /// <summary>Why the acceptor must never vote with this disk again; empty while it may.</summary>
@@ -53,8 +53,8 @@ internal sealed record Superblock
     public ulong OpenCount { get; init; }
 
     /// <summary>
-    /// The number of the oldest segment's first group; older groups were trimmed. 0 until the journal was opened for the first time, and
-    /// only until then may there be no segment.
+    /// The sequence number of the first group commit in the oldest segment; older ones were trimmed. 0 until the journal is first opened;
+    /// after that, at least one segment must exist.
     /// </summary>
     public ulong OldestSequence { get; init; }
 }

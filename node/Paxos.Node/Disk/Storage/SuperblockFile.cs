@@ -6,8 +6,8 @@ using Paxos.Protocol.Log;
 namespace Paxos.Node.Disk.Storage;
 
 /// <summary>
-/// The file <c>superblock</c>: four checksummed copies, of which a crash or damage may destroy two. A write goes to two of
-/// them, and after an fdatasync to the other two, so that one intact pair exists at every moment. The layout is in
+/// Reads and writes <c>superblock</c>, a data folder's metadata file: four checksummed copies, of which a crash or damage may destroy two.
+/// A write goes to two of them, and after an fdatasync to the other two, so that one intact pair always exists. The layout is in
 /// docs/internals/disk-format.md.
 /// </summary>
 internal sealed class SuperblockFile(IDisk disk)

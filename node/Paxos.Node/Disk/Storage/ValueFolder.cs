@@ -5,8 +5,9 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Node.Disk.Storage;
 
 /// <summary>
-/// The value files in a learner's data folder. Each stays open, so that a read is one system call, and a failed write is reported to the
-/// sync. A call throws <see cref="DiskException"/> when the disk fails, but a read returns false.
+/// A learner's value files, which store large values outside the index (key-value separation). Each stays open, so that a read is one
+/// system call and the next sync reports a failed write. On a disk failure, reads return false and other calls throw
+/// <see cref="DiskException"/>.
 /// </summary>
 internal sealed class ValueFolder : IValueFiles, IDisposable
 {

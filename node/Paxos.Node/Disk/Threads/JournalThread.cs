@@ -27,8 +27,8 @@ internal sealed class JournalThread : IDisposable
     public void Start() => thread.Start();
 
     /// <summary>
-    /// Flushes the queue, seals the journal and joins the thread. Records that do not fit on a full disk are dropped; they were never
-    /// acknowledged.
+    /// Flushes the queue, writes the journal's end marker and joins the thread. Records that do not fit on a full disk are dropped; they
+    /// were never acknowledged.
     /// </summary>
     public void Dispose()
     {

@@ -52,13 +52,13 @@ internal sealed class RoleDisk : IDisposable
     /// <summary>The identity that the disk got when it was first opened.</summary>
     public DiskId Id => storage.Superblock.DiskId;
 
-    /// <summary>What the role's records and messages go through.</summary>
+    /// <summary>Holds back the role's messages until the records that they depend on are durable.</summary>
     public IDurabilityBarrier Barrier => writer;
 
     /// <summary>What the journal held at the start; see <see cref="RecoveredRole.JournalRecords"/>.</summary>
     public IEnumerable<DurableRecord> JournalRecords { get; }
 
-    /// <summary>Where the journal's groups are.</summary>
+    /// <summary>Maps slots to locations in the journal.</summary>
     public JournalIndex Index => storage.Journal.Index;
 
     /// <summary>The folder's files, for the thread that writes snapshots or reads votes.</summary>
@@ -154,7 +154,7 @@ internal sealed class RoleDisk : IDisposable
         }
     }
 
-    /// <summary>Writes what waits, seals the journal and closes the folder.</summary>
+    /// <summary>Flushes queued records, writes the journal's end marker and closes the folder.</summary>
     public void Dispose()
     {
         Snapshots?.Dispose();

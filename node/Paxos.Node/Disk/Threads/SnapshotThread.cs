@@ -42,7 +42,7 @@ internal sealed class SnapshotThread : IDisposable
         }
     }
 
-    /// <summary>Stops after the request in flight. The next start ignores a snapshot that is not sealed by then.</summary>
+    /// <summary>Stops after the request in flight. The next start ignores a snapshot that is not finalized (sealed) by then.</summary>
     public void Dispose()
     {
         lock (gate)
@@ -113,7 +113,7 @@ internal sealed class SnapshotThread : IDisposable
                 Write(seal.Attempt, () => folder.Seal(seal.Manifest, seal.Addresses), new SnapshotWritten(seal.Attempt));
                 break;
             default:
-                throw new System.Diagnostics.UnreachableException($"A learner sent the disk a {request.GetType().Name}.");
+                throw new System.Diagnostics.UnreachableException($"Unexpected snapshot request: {request.GetType().Name}.");
         }
     }
 

@@ -5,8 +5,8 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Node.Disk.Threads;
 
 /// <summary>
-/// Does a learner's work on its value files: reads on several threads, and the depend on one, in order. The learner bounds its requests.
-/// The threads start with the first work, so a store without such files has none.
+/// Runs a learner's I/O on its value files (key-value separation): reads on several threads, and all other work in order on one. The
+/// learner bounds its requests. Threads start on demand, so a store without value files has none.
 /// </summary>
 /// <param name="report">Takes the results for the learner; called on these threads.</param>
 /// <param name="onFailure">Called when the disk fails; terminates the process.</param>

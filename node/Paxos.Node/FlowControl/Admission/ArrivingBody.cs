@@ -21,7 +21,7 @@ internal sealed class ArrivingBody(PipeReader body)
 
     /// <summary>
     /// Reserves memory for a small gRPC message, and waits for it. Many clients send headers, message and end in a packet each, and a
-    /// <see cref="ReceiveDeadline"/> for every such call would cost a thirtieth of a put.
+    /// <see cref="ReceiveDeadline"/> for every such call would add about 3% to the cost of a put.
     /// </summary>
     /// <param name="tick">Ends the wait.</param>
     /// <returns>False if the message is not small, or has not arrived yet.</returns>

@@ -31,8 +31,8 @@ internal sealed class RequestBudget(long bytesMax, TimeProvider timeProvider)
     public static readonly Status TooManyRequests = new(StatusCode.ResourceExhausted, "etcdserver: too many requests");
 
     /// <summary>
-    /// The most queued large requests per connection. The web server reopens a connection's HTTP/2 window when half of it is read, so more
-    /// unread bytes would block the requests that have a reservation.
+    /// The maximum number of queued large requests per connection. The web server reopens a connection's HTTP/2 window when half of it is
+    /// read, so more unread bytes would block the requests that have a reservation.
     /// </summary>
     public const int UnreadMax = (NodePorts.ConnectionWindowBytes / 2 / NodePorts.CallWindowBytes) - 2;
 

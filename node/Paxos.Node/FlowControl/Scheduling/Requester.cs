@@ -29,7 +29,8 @@ internal readonly record struct Requester(CallerConnection? Connection, string U
         {
             Growth = WriteGrowth.Estimate(operation),
 
-            // Slices are read ahead and a view is closed afterwards, so these may even outlast their call.
+            // The chunks (slices) of a large read are prefetched, and its snapshot (view) is closed afterwards, so both may outlast the
+            // call.
             Trace = operation is ReadSliceOperation or CloseViewOperation ? null : trace,
         };
     }

@@ -12,7 +12,7 @@ internal sealed class CallerConnection
     /// <summary>Its requests that are queued or in flight. Guarded by the scheduler's lock.</summary>
     public int Requests { get; set; }
 
-    /// <summary>Its calls that count against the budget of requests, whose lock guards this and the next two.</summary>
+    /// <summary>Its calls that count against the request memory budget, whose lock guards this and the next two properties.</summary>
     public int Calls { get; set; }
 
     public int UnreadCalls { get; set; }
@@ -22,13 +22,13 @@ internal sealed class CallerConnection
     /// <summary>The size of the response to its last read, which is the best guess for the next one.</summary>
     public int LastReadBytes { get; set; }
 
-    /// <summary>Connection middleware that gives each connection one.</summary>
+    /// <summary>Connection middleware that attaches an instance to each connection.</summary>
     public static ConnectionDelegate Wrap(ConnectionDelegate next) => connection =>
     {
         connection.Features.Set(new CallerConnection());
         return next(connection);
     };
 
-    /// <summary>A request to a server without the middleware is a caller of its own.</summary>
+    /// <summary>The counters of the request's connection; a new instance if the server lacks the middleware.</summary>
     public static CallerConnection Of(HttpContext http) => http.Features.Get<CallerConnection>() ?? new();
 }

@@ -8,8 +8,8 @@ using Paxos.Protocol.FlowControl;
 namespace Paxos.Node.Network.Connections;
 
 /// <summary>
-/// Charges connections, streams and watches to the node's <see cref="CallerBudget"/>. The costs are those of the native program while it
-/// sends to a caller that does not read. Thread-safe.
+/// Charges connections, streams and watches to the node's memory budget for callers (<see cref="CallerBudget"/>). The constants are their
+/// memory use in the native build while it sends to a caller that does not read. Thread-safe.
 /// </summary>
 internal sealed partial class CallerLimits(MemoryShares shares, NodeMeters meters, LogThrottle throttle, ILogger<CallerLimits> logger)
 {
@@ -66,7 +66,7 @@ internal sealed partial class CallerLimits(MemoryShares shares, NodeMeters meter
     };
 
     /// <param name="account">A feature of the connection; null on a port that is not counted.</param>
-    /// <param name="what">In the plural, for the refusal.</param>
+    /// <param name="what">A plural noun for the error message, such as "watches".</param>
     /// <returns>Why it is refused; null if it is charged.</returns>
     public string? Charge(CallerAccount? account, long bytes, string what) =>
         TryCharge(account, bytes) ? null : Refuse(what, account!.Address);

@@ -50,7 +50,7 @@ internal sealed class ClientConnections(TimeProvider timeProvider)
         }
     }
 
-    /// <summary>Closes the ports, and asks every caller to leave.</summary>
+    /// <summary>Stops listening, and sends GOAWAY on every connection.</summary>
     public async Task BeginCloseAsync(CancellationToken cancellationToken)
     {
         await Task.WhenAll(listeners.Select(listener => listener.UnbindAsync(cancellationToken).AsTask()));
@@ -65,7 +65,7 @@ internal sealed class ClientConnections(TimeProvider timeProvider)
         Array.ForEach(closing, RequestClose);
     }
 
-    /// <summary>Waits until all callers have left, or their time is over.</summary>
+    /// <summary>Waits until all connections are closed, or the timeout expires.</summary>
     public Task WaitForCloseAsync(CancellationToken cancellationToken) =>
         Task.WhenAny(closed.Task, Task.Delay(CloseTimeout, timeProvider, cancellationToken));
 

@@ -11,7 +11,7 @@ internal sealed class GrowingWriter(PipeWriter writer) : PipeWriter
     /// <summary>The size of a large buffer. It comes from the runtime's shared pool, and goes back when it is sent.</summary>
     public const int LargeBytes = 32 << 10;
 
-    // The pieces in which thousands of watchers get a large event stay below this.
+    // Large buffers are used from this many unflushed bytes on. Events fanned out to thousands of watchers come in smaller pieces.
     private const int SmallBytes = 8 << 10;
 
     private long unflushed;

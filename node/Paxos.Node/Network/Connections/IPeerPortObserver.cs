@@ -1,6 +1,6 @@
 namespace Paxos.Node.Network.Connections;
 
-/// <summary>Learns of each connection to the peer port, before its handshake.</summary>
+/// <summary>Is notified of each connection to the peer port, before its handshake.</summary>
 internal interface IPeerPortObserver
 {
     public void OnConnection();

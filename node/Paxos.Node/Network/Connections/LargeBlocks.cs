@@ -10,14 +10,14 @@ namespace Paxos.Node.Network.Connections;
 /// and as many hand-offs between pipes. Once the large blocks are used up it falls back to those, so memory does not grow faster with
 /// many callers.
 /// </summary>
-/// <param name="bytesMax">Of all large blocks.</param>
+/// <param name="bytesMax">The maximum total size of the large blocks.</param>
 internal sealed class LargeBlocks(IMemoryPoolFactory<byte> small, long bytesMax) : IMemoryPoolFactory<byte>
 {
     public const int BlockBytes = 64 << 10;
 
     // The last one that was given back is still in the processor's cache.
     private readonly ConcurrentStack<Block> free = new();
-    private long madeBytes;
+    private long allocatedBytes;
 
     /// <summary>Replaces the web server's factory, which is registered.</summary>
     public static void Register(IServiceCollection services, Func<IServiceProvider, long> findBytesMax)
@@ -36,7 +36,7 @@ internal sealed class LargeBlocks(IMemoryPoolFactory<byte> small, long bytesMax)
             return block;
         }
 
-        if (Volatile.Read(ref madeBytes) < bytesMax && Interlocked.Add(ref madeBytes, BlockBytes) <= bytesMax)
+        if (Volatile.Read(ref allocatedBytes) < bytesMax && Interlocked.Add(ref allocatedBytes, BlockBytes) <= bytesMax)
         {
             return new Block(free);
         }

@@ -28,14 +28,14 @@ internal static class NodePorts
     public const int StreamsMax = 10_000;
 
     /// <summary>
-    /// Bytes that an application may send ahead in one call: what a large request holds while it waits, and sends in each round trip.
+    /// The HTTP/2 flow-control window of one client call: what a large request holds while it waits, and sends per round trip.
     /// </summary>
     public const int CallWindowBytes = 128 << 10;
 
-    /// <summary>The same for all streams of a connection, on every port.</summary>
+    /// <summary>The HTTP/2 window of a whole connection, on every port.</summary>
     public const int ConnectionWindowBytes = 8 << 20;
 
-    /// <summary>Bytes that another node may send ahead on its stream; a frame has about 1 MiB.</summary>
+    /// <summary>The HTTP/2 window of a peer's stream; a frame of messages has about 1 MiB.</summary>
     public const int PeerWindowBytes = 4 << 20;
 
     /// <summary>Bytes of a gRPC message. As in etcd it may exceed the limit of writes, so that callers get etcd's error.</summary>
@@ -59,7 +59,7 @@ internal static class NodePorts
         }
     }
 
-    /// <summary>Sets what the node's settings say about every port.</summary>
+    /// <summary>Applies the fixed options and the node's settings that are common to all ports.</summary>
     public static void ConfigureCommon(KestrelServerOptions kestrel, NodeOptions options)
     {
         ConfigureAll(kestrel);
@@ -75,7 +75,7 @@ internal static class NodePorts
         }
     }
 
-    /// <summary>Sets what holds for every port.</summary>
+    /// <summary>Applies the fixed options that are common to all ports.</summary>
     public static void ConfigureAll(KestrelServerOptions kestrel)
     {
         kestrel.AddServerHeader = false;

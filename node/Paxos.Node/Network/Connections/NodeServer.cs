@@ -9,8 +9,8 @@ using Paxos.Protocol;
 namespace Paxos.Node.Network.Connections;
 
 /// <summary>
-/// The web server. Kestrel has one HTTP/2 window size for all its ports: applications need small ones, or their requests could not wait
-/// unread, and other nodes need large ones. So the peer port of a client node hands its connections to a second server.
+/// The web server. Kestrel has one HTTP/2 window size for all its ports. Clients need small windows, which bound the memory of queued
+/// requests, and peers need large ones. So the peer port of a client node hands its connections to a second Kestrel server.
 /// </summary>
 internal sealed class NodeServer : IServer
 {

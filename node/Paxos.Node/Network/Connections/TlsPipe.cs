@@ -9,7 +9,7 @@ namespace Paxos.Node.Network.Connections;
 /// </summary>
 internal sealed class TlsPipe : IDuplexPipe
 {
-    /// <summary>The most plaintext in one record (RFC 8446, section 5.1).</summary>
+    /// <summary>The maximum plaintext size of one record (RFC 8446, section 5.1).</summary>
     private const int RecordBytes = 16 << 10;
 
     // An idle connection holds no buffer.

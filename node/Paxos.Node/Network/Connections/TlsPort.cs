@@ -29,14 +29,14 @@ internal sealed partial class TlsPort(
     /// <summary>The handshake timeout while the limit is reached, so that stalled handshakes do not block the queue.</summary>
     private static readonly TimeSpan SaturatedTimeout = TimeSpan.FromSeconds(3);
 
-    /// <summary>How long a connection that is to end has for its calls, or for its last bytes. A watch would never end by itself.</summary>
+    /// <summary>The grace period for a closing connection's calls or last bytes. A watch would never end by itself.</summary>
     private static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(5);
 
     private readonly SemaphoreSlim handshakes = new(HandshakesMax);
     private readonly string port = NodeListener.NameOf(listener.Kind);
     private readonly TimeProvider timeProvider = certificates.TimeProvider;
 
-    /// <summary>Whether the other end, or the way to it, caused an exception.</summary>
+    /// <summary>Whether an exception was caused by the remote side or the network.</summary>
     public static bool IsBroken(Exception failure) => failure is IOException or SocketException or OperationCanceledException
         or AuthenticationException or CryptographicException or InvalidOperationException;
 

@@ -7,7 +7,7 @@ namespace Paxos.Node.Network.Connections;
 /// <summary>A connection's pipes as the stream that TLS runs on. Disposing it leaves them open.</summary>
 internal sealed class TransportStream(IDuplexPipe transport) : Stream
 {
-    /// <summary>While this is set, what is written leaves only with the next write after it.</summary>
+    /// <summary>While set, writes are buffered, as with TCP_CORK. The first write after it is cleared flushes them.</summary>
     public bool IsCorked { get; set; }
 
     public override bool CanRead => true;

@@ -4,7 +4,7 @@ using Paxos.Node.Settings;
 namespace Paxos.Node.Network.Peers;
 
 /// <summary>This process, as its peers know it.</summary>
-/// <param name="PeerAddress">The address where it receives frames, as host:port.</param>
+/// <param name="PeerAddress">The address where it receives frames (batches of peer messages), as host:port.</param>
 internal sealed record NodeIdentity(string Name, string PeerAddress, ClusterToken? Token = null)
 {
     /// <summary>The cluster that certificates must name.</summary>
@@ -27,7 +27,7 @@ internal enum AddressSource
 /// </summary>
 internal sealed class AddressBook(IEnumerable<NamedEndpoint> settings)
 {
-    /// <summary>The number of names: as many as gossip knows members. Further processes get no responses.</summary>
+    /// <summary>The maximum number of entries, equal to gossip's member limit. Further processes get no responses.</summary>
     public const int NamesMax = 1_024;
 
     private readonly ConcurrentDictionary<string, string> addresses = new(

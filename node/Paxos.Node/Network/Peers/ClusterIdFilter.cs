@@ -6,8 +6,8 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Node.Network.Peers;
 
 /// <summary>
-/// Rejects frames of other clusters. The roles would drop their messages anyway; this filter lets the sender know why. Only the messages by
-/// which nodes find their cluster pass between clusters, so that a node with the wrong cluster id can notice it.
+/// Rejects frames (batches of peer messages) from other clusters. The roles would drop them anyway; this filter gives the sender the
+/// reason. Only identity requests and responses pass between clusters, so that a node can detect that it has the wrong cluster id.
 /// </summary>
 internal sealed class ClusterIdFilter
 {

@@ -8,8 +8,8 @@ internal sealed class FormerCluster(TimeProvider timeProvider) : IPeerPortObserv
 {
     private const int CallersMax = 64;
 
-    /// <summary>Several times the longest pause between two attempts of a link.</summary>
-    private static readonly TimeSpan Memory = TimeSpan.FromSeconds(10);
+    /// <summary>How long a member is remembered: several times a peer link's maximum reconnect delay.</summary>
+    private static readonly TimeSpan Retention = TimeSpan.FromSeconds(10);
 
     private readonly Dictionary<string, (FormerMember Member, long At)> callers = new(StringComparer.Ordinal);
     private volatile bool isRestoring;
@@ -20,7 +20,7 @@ internal sealed class FormerCluster(TimeProvider timeProvider) : IPeerPortObserv
     /// <summary>Whether the node has a restored folder to load, and so must not join a cluster that has data.</summary>
     public bool IsRestoring { get => isRestoring; set => isRestoring = value; }
 
-    /// <summary>Why the node does not serve yet, for the status; null if nothing of this kind is in the way.</summary>
+    /// <summary>Why the previous cluster keeps this node unavailable, for the status; null if it does not.</summary>
     public string? Obstacle { get => obstacle; set => obstacle = value; }
 
     /// <summary>Whether anybody has connected to the peer port. Only a frame identifies the sender, some round trips later.</summary>
@@ -39,7 +39,10 @@ internal sealed class FormerCluster(TimeProvider timeProvider) : IPeerPortObserv
 
     public void OnConnection() => hasHadConnection = true;
 
-    /// <summary>Sets the cluster that this node's acceptor has recorded. No node belongs to a new one before that (rule F2).</summary>
+    /// <summary>
+    /// Sets the cluster id that this node's acceptor has recorded. No node can belong to the new cluster before that (rule F2 in
+    /// protocol.md).
+    /// </summary>
     public void SetRecorded(ulong clusterId) => Volatile.Write(ref recorded, clusterId);
 
     /// <summary>Whether a frame is dropped, because it would lead a restored node to the data from before the restore.</summary>
@@ -68,7 +71,7 @@ internal sealed class FormerCluster(TimeProvider timeProvider) : IPeerPortObserv
     }
 
     private bool IsCurrent((FormerMember Member, long At) call) =>
-        timeProvider.GetElapsedTime(call.At) < Memory && call.Member.ClusterId != Volatile.Read(ref recorded);
+        timeProvider.GetElapsedTime(call.At) < Retention && call.Member.ClusterId != Volatile.Read(ref recorded);
 }
 
 internal sealed record FormerMember(string Name, string Address, ulong ClusterId);

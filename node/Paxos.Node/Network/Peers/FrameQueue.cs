@@ -5,9 +5,9 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Node.Network.Peers;
 
 /// <summary>
-/// The send queue to one peer. Bulk transfers have their own lane, so that they neither delay votes, heartbeats and small responses nor
-/// use up their capacity; order is kept within a lane. Bounded by count, and by bytes across all links; a message that does not fit is
-/// dropped and counted. Thread-safe.
+/// The send queue to one peer. Bulk transfers have their own lane, so that they neither delay votes, heartbeats and small responses nor use
+/// up their capacity; order is kept within a lane. Bounded by count, and by bytes across all links; a message that does not fit is dropped
+/// and counted. Thread-safe. A frame is a batch of messages that is sent as one gRPC message.
 /// </summary>
 internal sealed class FrameQueue(NodeIdentity self, LinkBudget budget)
 {

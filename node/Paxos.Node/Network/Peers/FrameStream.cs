@@ -4,8 +4,8 @@ using Paxos.Node.Protos;
 namespace Paxos.Node.Network.Peers;
 
 /// <summary>
-/// An open stream to another process. The thread that queued a message also writes the frame, because waking another thread would cost more
-/// than the frame. While one frame is being written, further messages gather in the next one.
+/// An open gRPC stream that sends frames (batches of messages) to a peer. The thread that queued a message also writes the frame, because
+/// waking another thread would cost more. While one frame is being written, further messages accumulate for the next.
 /// </summary>
 internal sealed class FrameStream(AsyncClientStreamingCall<Frame, FramesEnd> call, FrameQueue queue)
 {

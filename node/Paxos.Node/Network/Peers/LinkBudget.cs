@@ -7,7 +7,7 @@ namespace Paxos.Node.Network.Peers;
 /// </summary>
 internal sealed class LinkBudget
 {
-    /// <summary>The least that a node gives its links: one queue gets half, and must hold the batches that are in flight.</summary>
+    /// <summary>The minimum budget: one queue gets half, and must hold the batches that are in flight.</summary>
     public const long BytesMin = 32L << 20;
 
     private long used;

@@ -4,9 +4,9 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Node.Network.Peers;
 
 /// <summary>
-/// A leader sends a batch once to a process that both votes and learns: its <see cref="Learn"/> follows the <see cref="Accept"/> without
-/// the batches. This puts them back, so that vote, log and store also share their bytes. A ballot proposes one batch in a slot (rule P1),
-/// so they are the right ones. If the <see cref="Accept"/> was lost, the learner fetches the slots like any that it lacks. For one stream.
+/// Restores the batches that a leader omits from a <see cref="Learn"/> to a process that just received them in an <see cref="Accept"/>.
+/// Vote, log and store then share the same bytes. This is safe because a ballot proposes only one batch per slot (rule P1 in protocol.md).
+/// If the <see cref="Accept"/> was lost, the learner fetches the missing slots as usual. One instance per stream.
 /// </summary>
 internal sealed class OmittedBatches
 {

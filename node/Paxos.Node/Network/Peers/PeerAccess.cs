@@ -11,7 +11,8 @@ internal sealed class PeerAccess(NodeOptions options, AuditLog audit) : IStartup
     private static readonly string[] Nodes = ["proposer", "acceptor", "learner", "client"];
     private static readonly string[] Admins = [NodeUri.OperatorRole, "client"];
 
-    // Any node passes an admin's call on with its own certificate. Each can read the log anyway, but a learner must not choose the voters.
+    // Nodes forward admin calls with their own certificate. All may read, as they can read the log anyway, but a learner must not change
+    // the acceptors.
     private static readonly string[] Readers = [NodeUri.OperatorRole, .. Nodes];
     private static readonly string[] Changers = [.. Admins, "proposer", "acceptor"];
 

@@ -6,7 +6,7 @@ namespace Paxos.Node.Network.Peers;
 /// <summary>One connection to another node's peer port. It is never opened again: the next one may have another address or CA.</summary>
 internal sealed class PeerConnection : IDisposable
 {
-    /// <summary>A part of a snapshot holds a page of the store, and the first one all leases, too.</summary>
+    /// <summary>Large, because one snapshot message holds a page of the store, and the first one also holds all leases.</summary>
     private const int PeerResponseBytesMax = 256 << 20;
 
     private readonly Stream stream;

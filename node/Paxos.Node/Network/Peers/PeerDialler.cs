@@ -24,7 +24,7 @@ internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections
     /// <summary>The certificate for the next connection; another object after each renewal, and null without TLS.</summary>
     public SslStreamCertificateContext? Certificate => certificates.Dialling?.Current.Context;
 
-    /// <summary>Connects to a peer port: with TLS if this node has a peer pair, and then only to the node of that name.</summary>
+    /// <summary>Connects to a peer port: with TLS if this node has a peer certificate, and then verifies the remote name.</summary>
     /// <param name="connectTimeout">For TCP; the name's lookup and the handshake have their own, in <see cref="PeerTimes"/>.</param>
     /// <exception cref="RpcException">Nobody responds in time, or it is a <see cref="PeerRefusedException"/>.</exception>
     public async Task<PeerConnection> ConnectAsync(
@@ -100,8 +100,8 @@ internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections
         {
             await stream.DisposeAsync();
 
-            // Only bytes that are no TLS record fail without an error of OpenSSL. A busy node that is silent or closes the connection must
-            // not get a plaintext link, which would then stay.
+            // A plaintext response is the only failure without an inner OpenSSL error. A busy node that times out or closes the connection
+            // must not cause a fallback to plaintext, which would persist.
             if (failure is AuthenticationException { InnerException: null } && handshake is { Fault: null, Identity: null })
             {
                 return null;

@@ -16,7 +16,7 @@ internal sealed partial class PeerEvents(
     TimeProvider timeProvider,
     ILogger<PeerEvents> logger) : IRoleEventObserver
 {
-    /// <summary>A second process of this name without a sign of life for so long counts as gone: a minute, as in gossip.</summary>
+    /// <summary>A duplicate of this node's name is forgotten after this long without contact; gossip uses the same timeout.</summary>
     private static readonly TimeSpan DuplicateNameTimeout = TimeSpan.FromMinutes(1);
 
     private DuplicateName? duplicateName;
@@ -47,7 +47,7 @@ internal sealed partial class PeerEvents(
     }
 
     /// <summary>Another process at <paramref name="address"/> has this one's name.</summary>
-    /// <param name="clusterId">Its cluster, or 0. A node that has none yet may find out later that it is another one.</param>
+    /// <param name="clusterId">Its cluster, or 0. The conflict is ignored if that turns out to be a different cluster.</param>
     public void OnDuplicateName(string address, ulong clusterId = 0)
     {
         Volatile.Write(ref duplicateName, new DuplicateName(address, clusterId, timeProvider.GetTimestamp()));

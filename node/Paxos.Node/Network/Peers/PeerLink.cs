@@ -19,10 +19,10 @@ internal sealed partial class PeerLink : IAsyncDisposable
     /// <summary>The header with the hash of the sender's cluster token, if it has one.</summary>
     public const string TokenHeader = "paxos-cluster-token";
 
-    /// <summary>The status by which a receiver asks for a new connection, with the sender's present certificate.</summary>
+    /// <summary>The status by which a receiver asks for a new connection, with the sender's current certificate.</summary>
     public const StatusCode ReconnectCode = StatusCode.Aborted;
 
-    /// <summary>Connections in a row that are closed without a response before that counts as a refusal, and not as a stop.</summary>
+    /// <summary>After this many consecutive connections close without a response, the peer counts as refusing, not as stopping.</summary>
     private const int ClosesMax = 3;
 
     private readonly string name;
@@ -150,11 +150,11 @@ internal sealed partial class PeerLink : IAsyncDisposable
 
     private async Task<Dialled> DialAsync(string address, CancellationToken cancellationToken)
     {
-        var shown = context.Dialler.Certificate;
+        var certificate = context.Dialler.Certificate;
         var connection = await context.Dialler.ConnectAsync(name, address, PeerTimes.ConnectTimeout, cancellationToken);
         var headers = context.Self.Token is { } token ? new Metadata { { TokenHeader, token.Hash } } : null;
         var call = new Peer.PeerClient(connection.Channel).Frames(headers, cancellationToken: cancellationToken);
-        return new Dialled(connection, call, shown);
+        return new Dialled(connection, call, certificate);
     }
 
     /// <summary>Keeps the stream open until it breaks or is replaced.</summary>
@@ -212,7 +212,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
             while (dialled.Connection.Identity is not null
                 && await Task.WhenAny(ended, Task.Delay(PeerTimes.RenewalInterval, context.TimeProvider, CancellationToken.None)) != ended)
             {
-                if (!dialled.IsDistrusted && dialled.Shown == context.Dialler.Certificate)
+                if (!dialled.IsDistrusted && dialled.Certificate == context.Dialler.Certificate)
                 {
                     continue;
                 }
@@ -334,9 +334,9 @@ internal sealed partial class PeerLink : IAsyncDisposable
         2004, LogLevel.Warning, "{Peer} at {Address} rejects this node's messages with {Status}: {Detail} ({Suppressed} more not logged.)")]
     private partial void LogRejected(string peer, string address, StatusCode status, string detail, long suppressed);
 
-    /// <param name="Shown">This node's certificate at that time.</param>
+    /// <param name="Certificate">This node's certificate at that time.</param>
     private sealed record Dialled(
-        PeerConnection Connection, AsyncClientStreamingCall<Frame, FramesEnd> Call, SslStreamCertificateContext? Shown) : IDisposable
+        PeerConnection Connection, AsyncClientStreamingCall<Frame, FramesEnd> Call, SslStreamCertificateContext? Certificate) : IDisposable
     {
         public bool IsDistrusted => Connection.Identity is { Distrusted.IsCancellationRequested: true };
 

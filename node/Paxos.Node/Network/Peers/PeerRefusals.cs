@@ -5,12 +5,12 @@ namespace Paxos.Node.Network.Peers;
 /// <summary>Records why peer links were refused, by either end, with at most one entry per link. Thread-safe.</summary>
 internal sealed class PeerRefusals(TimeProvider timeProvider)
 {
-    /// <summary>A refusal that is not repeated for so long is of a node that this one no longer calls.</summary>
+    /// <summary>An entry expires unless the refusal recurs within this time, because this node then no longer dials that peer.</summary>
     private static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(1);
 
     private readonly ConcurrentDictionary<string, (string Sentence, long At)> refusals = new(StringComparer.Ordinal);
 
-    /// <summary>In the order of the nodes' names.</summary>
+    /// <summary>The reasons, sorted by node name.</summary>
     public IReadOnlyList<string> Sentences =>
     [
         .. refusals.ToArray().Where(entry => timeProvider.GetElapsedTime(entry.Value.At) < Lifetime)

@@ -10,8 +10,8 @@ using Paxos.Protocol;
 namespace Paxos.Node.Network.Peers;
 
 /// <summary>
-/// Receives the frames of other processes, checks them, and puts their messages into the inbox. When the inbox is full the messages are
-/// lost, as in a network.
+/// Receives frames (batches of messages) from peers, validates them, and queues their messages in the event loop's inbox. If that is full,
+/// the messages are dropped.
 /// </summary>
 internal sealed partial class PeerService(
     NodeIdentity self,
@@ -139,7 +139,7 @@ internal sealed partial class PeerService(
         }
     }
 
-    // Once this node has a cluster, the cluster's id keeps others away.
+    // Returns whether the sender has a different cluster token. It is only enforced at bootstrap; afterwards the cluster id is checked.
     private bool CheckToken(ServerCallContext context)
     {
         var differs = self.Token is { } own && context.RequestHeaders.GetValue(PeerLink.TokenHeader) is { } other && other != own.Hash;
@@ -175,7 +175,7 @@ internal sealed partial class PeerService(
                 $"Another node's address points to '{self.Name}' itself, at {self.PeerAddress}.");
         }
 
-        // Its cluster looks for another node at this address, which that node had before.
+        // The sender belongs to another cluster, one of whose nodes used to have this address.
         if (clusterIdFilter.IsForeign(frame.ClusterId))
         {
             throw clusterIdFilter.Rejection(frame);

@@ -7,7 +7,10 @@ using Paxos.Protocol;
 
 namespace Paxos.Node.Network.Peers;
 
-/// <summary>Checks the sender name and roles in a stream's frames against the certificate of its connection.</summary>
+/// <summary>
+/// Checks the sender name and roles in a stream's frames against the certificate of its connection. A frame is a batch of peer messages
+/// (parcels).
+/// </summary>
 internal sealed class SenderCheck(RemoteIdentity caller, string cluster, string from, AuditLog audit)
 {
     // What the certificate grants to the last frame's sender, so that a frame costs one comparison of names.
@@ -30,7 +33,7 @@ internal sealed class SenderCheck(RemoteIdentity caller, string cluster, string 
 
         for (var index = 0; index < frame.Parcels.Count; index++)
         {
-            // WireMapping refuses other numbers, except none for gossip.
+            // WireMapping rejects other role numbers, except 0 (no role) in gossip.
             if ((Role)frame.Parcels[index].FromRole is >= Role.Proposer and <= Role.Client and var claimed && !granted.Has(claimed))
             {
                 throw Refuse($"{sender} as {NodeOptions.NameOf(claimed)}");

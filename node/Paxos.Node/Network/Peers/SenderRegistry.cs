@@ -14,7 +14,7 @@ internal sealed class SenderRegistry(TimeProvider timeProvider)
     /// </summary>
     public static readonly TimeSpan SilenceTimeout = TimeSpan.FromSeconds(2);
 
-    /// <summary>The number of names: as many as gossip knows members. Conflicts of further senders are not detected.</summary>
+    /// <summary>The maximum number of entries, equal to gossip's member limit. Conflicts of further senders are not detected.</summary>
     public const int NamesMax = 1_024;
 
     private readonly ConcurrentDictionary<string, Sender> senders = new(StringComparer.Ordinal);

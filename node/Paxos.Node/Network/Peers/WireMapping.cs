@@ -22,7 +22,10 @@ internal sealed class FrameException(StatusCode status, string message) : Except
     public string? DuplicateNameAddress { get; init; }
 }
 
-/// <summary>Converts between frames of peer.proto and envelopes. Every field of a frame is checked here and nowhere else.</summary>
+/// <summary>
+/// Converts between frames of peer.proto and envelopes. Every field of a frame is checked here and nowhere else. A frame is a batch of
+/// parcels, each of which is one encoded message.
+/// </summary>
 internal static class WireMapping
 {
     /// <summary>Bytes of one message: ten times the largest value, and far more than the 1 MiB chunks of promises and responses.</summary>
@@ -102,7 +105,7 @@ internal static class WireMapping
     private static Role ToRole(uint number, bool allowNone) =>
         number is >= (uint)Role.Proposer and <= (uint)Role.Client || (number == 0 && allowNone)
             ? (Role)number
-            : throw Malformed($"A role must be 1 to 4, and 0 in gossip alone. It is {number}.");
+            : throw Malformed($"A role must be 1 to 4, or 0 in a gossip message. It is {number}.");
 
     private static FrameException Malformed(string message) => new(StatusCode.InvalidArgument, message);
 }

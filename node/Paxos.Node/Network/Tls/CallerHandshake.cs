@@ -18,7 +18,7 @@ internal sealed class CallerHandshake(NodeCertificates certificates, NodeListene
 
     private readonly TlsOptions tls = certificates.Options.Tls;
     private readonly PairOptions rules = certificates.Options.Tls.PairOf(listener.Kind)!;
-    private X509Certificate2? shown;
+    private X509Certificate2? presented;
 
     private bool IsPeer => listener.Kind == PortKind.Peer;
 
@@ -51,22 +51,22 @@ internal sealed class CallerHandshake(NodeCertificates certificates, NodeListene
         AllowRenegotiation = false,
     };
 
-    /// <summary>etcd's rule after the handshake: a member's certificate that names hosts names the one that it calls from.</summary>
+    /// <summary>As in etcd: if a peer's certificate lists hosts, one of them must match the connection's source address.</summary>
     public async Task<TlsRefusal?> CheckAddressAsync(IPAddress? address, CancellationToken cancellationToken)
     {
         var from = AuditLog.From(address);
-        if (!rules.ChecksCallerAddress || Identity is not { IsEtcdMember: true } || shown?.Hosts() is not [_, ..] hosts
-            || shown.IsValidFor(from))
+        if (!rules.ChecksCallerAddress || Identity is not { IsEtcdMember: true } || presented?.Hosts() is not [_, ..] hosts
+            || presented.IsValidFor(from))
         {
             return null;
         }
 
-        // At the same time, so that a name without a response does not use up the time of the others.
+        // The lookups run in parallel, so that one that hangs does not use up the timeout.
         var names = hosts.Where(host => Uri.CheckHostName(host) == UriHostNameType.Dns);
         var lookups = names.Select(async name =>
             (await Resolver.ResolveAsync(name, cancellationToken)).Any(found => AuditLog.From(found) == from));
         async Task<bool> ReverseAsync() => !hosts.All(host => IPAddress.IsValid(host)) && IPAddress.TryParse(from, out var caller)
-            && (await new AddressNames().FindAsync(caller, cancellationToken)).Any(shown.IsValidFor);
+            && (await new AddressNames().FindAsync(caller, cancellationToken)).Any(presented.IsValidFor);
         await foreach (var lookup in Task.WhenEach(lookups.Append(ReverseAsync())).WithCancellation(cancellationToken))
         {
             if (lookup.Exception?.InnerException is not (SocketException or ArgumentException) && await lookup)
@@ -75,7 +75,7 @@ internal sealed class CallerHandshake(NodeCertificates certificates, NodeListene
             }
         }
 
-        return WrongHost(shown, $"{from}, which it calls from, unless --peer-skip-client-san-verification is set");
+        return WrongHost(presented, $"{from}, which it calls from, unless --peer-skip-client-san-verification is set");
     }
 
     protected override TlsRefusal? CheckCertificate(
@@ -95,7 +95,7 @@ internal sealed class CallerHandshake(NodeCertificates certificates, NodeListene
         var isOperator = OperatorCas is not null && uris.Any(uri => uri.Cluster == tls.ClusterName && uri.Role == NodeUri.OperatorRole);
         var refusal = (isOperator ? OperatorCas! : cas).Verify(
             leaf, intermediates, CertificateChain.ClientUsage, certificates.TimeProvider.GetUtcNow(), out var chain);
-        shown = leaf;
+        presented = leaf;
         Identity = new RemoteIdentity
         {
             Subject = leaf.Subject,

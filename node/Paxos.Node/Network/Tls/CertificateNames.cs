@@ -12,7 +12,7 @@ internal static class CertificateNames
     public static string Fingerprint(this X509Certificate2 certificate) =>
         Convert.ToHexStringLower(certificate.GetCertHash(HashAlgorithmName.SHA256));
 
-    /// <summary>The last of several, as in Go. The runtime's "simple name" would fall back to other fields.</summary>
+    /// <summary>The subject's last CN, as in Go. The runtime's "simple name" would fall back to other fields.</summary>
     public static string? CommonName(this X509Certificate2 certificate) => certificate.SubjectName.EnumerateRelativeDistinguishedNames()
         .FirstOrDefault(name => !name.HasMultipleElements && name.GetSingleElementType().Value == CommonNameOid)
         ?.GetSingleElementValue() is { Length: > 0 } value ? value : null;

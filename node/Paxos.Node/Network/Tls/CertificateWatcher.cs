@@ -6,7 +6,7 @@ namespace Paxos.Node.Network.Tls;
 internal sealed partial class CertificateWatcher(
     NodeCertificates certificates, OpenConnections connections, AuditLog audit, ILogger<CertificateWatcher> logger)
 {
-    /// <summary>A round reads a few kilobytes from the page cache, and whoever renews certificates waits for it at each node.</summary>
+    /// <summary>Short, because a poll only reads a few cached kilobytes, and a certificate rotation waits for it at each node.</summary>
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     private static readonly TimeSpan WarningInterval = TimeSpan.FromDays(1);

@@ -9,7 +9,7 @@ namespace Paxos.Node.Network.Tls;
 /// </summary>
 internal sealed class FileContent(SettingFile file, byte[] bytes, string? failure)
 {
-    /// <summary>Four times a bundle of all public CAs.</summary>
+    /// <summary>The file size limit: four times the size of a bundle of all public CAs.</summary>
     private const int BytesMax = 1 << 20;
 
     private readonly byte[] bytes = bytes;
@@ -47,7 +47,7 @@ internal sealed class FileContent(SettingFile file, byte[] bytes, string? failur
         ? text
         : throw new TlsFileException($"{file} must have {expected}. Line {fault.Line} has bytes that are not text.");
 
-    /// <summary>At least one, in the file's order.</summary>
+    /// <summary>Parses the PEM certificates, in file order. There must be at least one.</summary>
     public X509Certificate2Collection ToCertificates()
     {
         const string Expected = "certificates in PEM (-----BEGIN CERTIFICATE-----)";

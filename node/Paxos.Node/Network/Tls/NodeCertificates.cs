@@ -45,7 +45,7 @@ internal sealed class NodeCertificates
 
     public CertificatePair? Peer { get; }
 
-    /// <summary>The pair that this node shows when it dials another.</summary>
+    /// <summary>The certificate and key for outgoing peer connections.</summary>
     public CertificatePair? Dialling { get; }
 
     public TrustedCas? ClientCas { get; }
@@ -78,12 +78,12 @@ internal sealed class NodeCertificates
     public string? FindRefused(PortKind port) => watched.Where(entry => entry.Port == port)
         .Select(entry => entry.Files.Refused).FirstOrDefault(refused => refused is not null);
 
-    /// <summary>The handshake of one connection to another node; null without a peer pair.</summary>
+    /// <summary>The handshake of one connection to another node; null without a peer certificate.</summary>
     /// <param name="node">Whom the other end's certificate must name.</param>
     /// <param name="host">The host that is dialled. It only counts for a certificate that comes from etcd.</param>
     public PeerHandshake? Dial(string node, string host) => Dialling is null ? null : new PeerHandshake(this, node, host.Trim('[', ']'));
 
-    // etcd starts with such a certificate, and clients that verify nothing work with it.
+    // A missing serverAuth usage is tolerated with etcd's flags: etcd starts without it, and clients that skip verification work.
     private string? FindServerFault(X509Certificate2 leaf) => !Options.IsEtcd && leaf.Extensions.OfType<X509EnhancedKeyUsageExtension>()
         .Any(usages => usages.EnhancedKeyUsages.Cast<Oid>().All(usage => usage.Value != CertificateChain.ServerUsage.Value))
         ? $"The certificate '{leaf.Subject}' lacks the extended key usage serverAuth. Give the server's certificate, not a client's."

@@ -3,10 +3,12 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Paxos.Node.Network.Tls;
 
-/// <summary>An alternative name <c>paxos://CLUSTER/ROLE/NAME</c> of a certificate. The name <c>*</c> is every node of the role.</summary>
+/// <summary>
+/// A certificate's URI SAN of the form <c>paxos://CLUSTER/ROLE/NAME</c>. The name <c>*</c> matches every node of the role.
+/// </summary>
 internal sealed record NodeUri(string Cluster, string Role, string Name)
 {
-    /// <summary>May call the admin service and read pages, and is no node.</summary>
+    /// <summary>The role that may call the admin service and read the web UI, but cannot act as a node.</summary>
     public const string OperatorRole = "operator";
 
     private const string Scheme = "paxos:";
@@ -14,7 +16,10 @@ internal sealed record NodeUri(string Cluster, string Role, string Name)
     // uniformResourceIdentifier of GeneralName (RFC 5280, section 4.2.1.6), which the runtime does not read.
     private static readonly Asn1Tag UriTag = new(TagClass.ContextSpecific, 6);
 
-    /// <summary>All with our scheme. A malformed one names nobody, and still keeps its certificate from being a user.</summary>
+    /// <summary>
+    /// Reads all paxos:// URIs. A malformed one is returned with empty fields: it matches no node, but still prevents the certificate from
+    /// authenticating a user.
+    /// </summary>
     /// <exception cref="AsnContentException">The extension is malformed.</exception>
     public static IReadOnlyList<NodeUri> ReadAll(X509Certificate2 certificate)
     {

@@ -32,7 +32,7 @@ internal sealed class PeerHandshake : Handshake
             AllowTlsResume = false,
         };
 
-        // Only etcd's flags can leave out the CAs, and there that means the system's.
+        // The CA file is optional only with etcd's flags, where the system's CAs are the default.
         if (certificates.PeerCas is null)
         {
             Options.CertificateChainPolicy = CertificateChain.CreateSystemPolicy();

@@ -16,12 +16,16 @@ internal sealed class RemoteIdentity
     /// <summary>Null without a certificate, or if its subject has none.</summary>
     public string? CommonName { get; init; }
 
-    /// <summary>The common name, with <c>client-cert-auth</c> and in a certificate without our URIs; else null.</summary>
+    /// <summary>
+    /// The authenticated user: the common name, if <c>client-cert-auth</c> is on and there is no paxos:// URI; else null.
+    /// </summary>
     public string? User { get; init; }
 
     public IReadOnlyList<NodeUri> Uris { get; init; } = [];
 
-    /// <summary>A peer without our URIs that etcd's rules accept. These do not say which member it is, so it may speak as any.</summary>
+    /// <summary>
+    /// Whether it is a peer without paxos:// URIs, accepted by etcd's rules. It is not tied to a name, so it may act as any member.
+    /// </summary>
     public bool IsEtcdMember { get; init; }
 
     /// <summary>Why its certificate is trusted; null if none was verified.</summary>

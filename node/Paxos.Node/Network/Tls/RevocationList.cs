@@ -5,13 +5,13 @@ using Paxos.Node.Settings;
 
 namespace Paxos.Node.Network.Tls;
 
-/// <summary>What names a certificate in a CRL. A serial number alone does not: each CA counts by itself, many from 1000.</summary>
+/// <summary>Identifies a certificate in a CRL. Serial numbers are only unique per issuer; many CAs start at 1000.</summary>
 internal sealed record CertificateId(string Issuer, string Serial)
 {
     public static CertificateId Of(X509Certificate2 certificate) => new(certificate.IssuerName.Name, certificate.SerialNumber);
 }
 
-/// <summary>The certificates of a CRL. As in etcd, the file is trusted as any setting is: signature and dates do not count.</summary>
+/// <summary>The revoked certificates of a CRL file. As in etcd, the file's signature and dates are not verified.</summary>
 internal sealed class RevocationList(SettingFile file) : WatchedFiles([file])
 {
     private const byte DerSequence = 0x30;

@@ -4,7 +4,7 @@ namespace Paxos.Node.Network.Tls;
 /// <param name="Text">Sentences: what was shown, what was expected, and what to do.</param>
 internal sealed record TlsRefusal(RefusalReason Reason, string Text)
 {
-    /// <summary>Null if <paramref name="now"/> is within the life of what <paramref name="name"/> describes.</summary>
+    /// <summary>The refusal for a certificate that has expired or is not yet valid; null within its validity period.</summary>
     public static TlsRefusal? ForTime(string name, DateTimeOffset notBefore, DateTimeOffset notAfter, DateTimeOffset now)
     {
         if (now > notAfter)

@@ -16,7 +16,7 @@ internal sealed class WebPassword(string path) : WatchedFiles([new SettingFile(S
 
     public override string Summary => "a password";
 
-    /// <summary>The header Authorization that shows it (RFC 7617).</summary>
+    /// <summary>The value of the Authorization header for HTTP Basic authentication (RFC 7617).</summary>
     public string Header => Scheme + credentials;
 
     public bool Accepts(string header) => header.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase)

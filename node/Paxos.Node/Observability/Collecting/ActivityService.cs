@@ -44,7 +44,7 @@ internal sealed class ActivityService(INodeStatusSource status, MemberCalls memb
         return OwnReports.AddNewest(log, [.. logs.SelectMany(one => one.Lines).OrderBy(line => line.Time)], request);
     }
 
-    // However many pages are open, the other nodes are asked once in a period.
+    // Cached per sampling period, so that more browsers do not cause more requests to the other nodes.
     private Task<Collected> CollectOnceAsync()
     {
         lock (gate)

@@ -4,10 +4,10 @@ using Paxos.Node.Telemetry.Events;
 
 namespace Paxos.Node.Observability.Collecting;
 
-/// <summary>Makes one overview of the reports of all nodes.</summary>
+/// <summary>Merges the activity reports of all nodes into the cluster overview: recent events, and traffic per sampling period.</summary>
 internal static class OverviewBuilder
 {
-    /// <summary>Longer than gossip takes to reach every node, with some difference between their clocks.</summary>
+    /// <summary>Reports within this window describe the same event. It covers gossip's propagation time and some clock skew.</summary>
     private const long SameEventMilliseconds = 15_000;
 
     public static Overview Build(IReadOnlyList<NodeActivity> reports, DateTimeOffset now)
@@ -54,7 +54,7 @@ internal static class OverviewBuilder
         return 0;
     }
 
-    // A node that reports the same again has seen it happen again.
+    // Deduplicates events that several nodes report. A repeat from the same node is a new occurrence, unless the event is unique.
     private static List<ClusterEvent> Merge(IEnumerable<ClusterEvent> reports)
     {
         var merged = new List<ClusterEvent>();

@@ -15,7 +15,7 @@ internal sealed class OwnReports(
 
     private const int DefaultLines = 200;
 
-    /// <summary>With a reserve below the 4 MiB that clients of gRPC take by default.</summary>
+    /// <summary>Safely below the 4 MiB that gRPC clients accept by default.</summary>
     private const int LogBytesMax = 3 << 20;
 
     /// <exception cref="RpcException">The request breaks a rule.</exception>

@@ -25,9 +25,10 @@ internal sealed class AuditGuard(
     private static readonly TimeSpan LookupTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>Filters lines for the caller. Checked each time, because authentication may be enabled while a stream is open.</summary>
-    public static IEnumerable<LogLine> Filter(HttpContext http, IEnumerable<LogLine> lines) => http.Features.Get<Outsider>() is { } outsider
-        ? lines.Where(line => line.Category != AuditLog.Category || !outsider.Access.IsEnabled).Select(LogRedaction.Redact)
-        : lines;
+    public static IEnumerable<LogLine> Filter(HttpContext http, IEnumerable<LogLine> lines) =>
+        http.Features.Get<UnprivilegedCaller>() is { } caller
+            ? lines.Where(line => line.Category != AuditLog.Category || !caller.Access.IsEnabled).Select(LogRedaction.Redact)
+            : lines;
 
     public void Guard(EndpointBuilder endpoint)
     {
@@ -52,7 +53,7 @@ internal sealed class AuditGuard(
                 return;
             }
 
-            http.Features.Set(new Outsider(access));
+            http.Features.Set(new UnprivilegedCaller(access));
         }
 
         await page(http);
@@ -60,17 +61,17 @@ internal sealed class AuditGuard(
 
     private async Task<bool> IsPrivilegedAsync(HttpContext http)
     {
-        var shown = PageGuard.AuthorizationOf(http);
+        var header = PageGuard.AuthorizationOf(http);
         var identity = http.Features.Get<RemoteIdentity>();
-        if (certificates.Password?.Accepts(shown) == true || identity?.Uris.Any(uri => uri.Role == NodeUri.OperatorRole) == true)
+        if (certificates.Password?.Accepts(header) == true || identity?.Uris.Any(uri => uri.Role == NodeUri.OperatorRole) == true)
         {
             return true;
         }
 
         try
         {
-            return access.IsEnabled && (shown.StartsWith(Basic, StringComparison.OrdinalIgnoreCase)
-                ? await IsRootsLoginAsync(http, Encoding.UTF8.GetString(Convert.FromBase64String(shown[Basic.Length..])).Split(':', 2))
+            return access.IsEnabled && (header.StartsWith(Basic, StringComparison.OrdinalIgnoreCase)
+                ? await IsRootsLoginAsync(http, Encoding.UTF8.GetString(Convert.FromBase64String(header[Basic.Length..])).Split(':', 2))
                 : Credentials.Of(http).Identify(access) is not null && await calls.IsRootAsync(http));
         }
         catch (Exception failure) when (failure is RpcException or FormatException)
@@ -93,5 +94,5 @@ internal sealed class AuditGuard(
         return false;
     }
 
-    private sealed record Outsider(KnownAccess Access);
+    private sealed record UnprivilegedCaller(KnownAccess Access);
 }

@@ -30,7 +30,7 @@ internal sealed class ClusterEndpoints(
 
     private const int QueryBytesMax = 16 << 10;
 
-    /// <summary>Enough for the usage of a store of many gigabytes.</summary>
+    /// <summary>Long enough to compute the usage by key prefix in a store of many gigabytes.</summary>
     private static readonly TimeSpan QueryTimeout = TimeSpan.FromSeconds(30);
 
     private readonly PageResponses responses = new();

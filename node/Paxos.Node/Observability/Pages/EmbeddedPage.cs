@@ -4,8 +4,8 @@ using System.Text;
 namespace Paxos.Node.Observability.Pages;
 
 /// <summary>
-/// One document without external assets, composed of files in <c>Assets/</c>, which are embedded in the program. Its policy allows exactly
-/// its own script and styles, by their hashes, so that a log line or a value that got past the escaping would still not run.
+/// A self-contained HTML page of the web UI, built from the embedded files in <c>Assets/</c>. Its Content-Security-Policy allows only its
+/// own script and styles, by hash, so that a log line or a value that got past the escaping would still not run.
 /// </summary>
 internal sealed class EmbeddedPage
 {

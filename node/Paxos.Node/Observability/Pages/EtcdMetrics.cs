@@ -5,10 +5,10 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Observability.Pages;
 
-/// <summary>The part of <c>/metrics</c> that has etcd's names, for its dashboards and alerts. A process has those of its roles.</summary>
+/// <summary>Writes the etcd-compatible metrics of this process's roles, so that etcd's dashboards and alerts work.</summary>
 internal static class EtcdMetrics
 {
-    // These series begin at 0, because a rate does not see the first failure of a series that begins with it.
+    // These series are exported even at 0, because rate() misses the first failure of a series that only appears with it.
     private static readonly StatusCode[] AlwaysListed =
     [
         StatusCode.OK, StatusCode.Unknown, StatusCode.DeadlineExceeded, StatusCode.ResourceExhausted, StatusCode.FailedPrecondition,

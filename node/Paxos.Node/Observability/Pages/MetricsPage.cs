@@ -11,7 +11,7 @@ internal static class MetricsPage
 {
     private static readonly string[] ProposerStates = ["Standby", "Preparing", "Leading"];
 
-    /// <param name="hidesPrefixes">Whether the reader may not know which prefixes have quotas.</param>
+    /// <param name="hidesPrefixes">Whether the per-prefix quota series are omitted, because the caller may not see key prefixes.</param>
     public static string Write(NodeStatus status, LogRing logs, EventCounters events, bool hidesPrefixes = false)
     {
         var text = new PrometheusText();
@@ -95,12 +95,12 @@ internal static class MetricsPage
             .StateSet("state", ProposerStates, proposer.State);
         text.Gauge("paxos_proposer_in_flight_slots", "Slots proposed and not yet known to be chosen.", proposer.InFlightSlots);
         text.Gauge("paxos_proposer_queued_commands", "Commands that wait for a slot.", proposer.QueuedCommands);
-        text.Gauge("paxos_proposer_next_slot", "The slot of the next batch; 0 unless it leads.", proposer.NextSlot);
-        text.Gauge("paxos_proposer_last_election_seconds", "How long its last election took.", Seconds(proposer.LastElectionMs));
+        text.Gauge("paxos_proposer_next_slot", "The slot of the next batch; 0 unless this node leads.", proposer.NextSlot);
+        text.Gauge("paxos_proposer_last_election_seconds", "Duration of this node's last election.", Seconds(proposer.LastElectionMs));
         text.Gauge("paxos_proposer_trim_slot", "The last slot whose votes acceptors may delete; 0 unless it leads.", proposer.TrimTo);
         text.Gauge(
             "paxos_proposer_trim_blocked",
-            "1 while it leads and waits for learners' snapshots, so that the acceptors' disks fill.",
+            "1 while this leader cannot trim the log until learners take snapshots; the acceptors' disks fill meanwhile.",
             Flag(proposer.TrimBlockedBy.Length > 0));
     }
 
@@ -113,11 +113,11 @@ internal static class MetricsPage
 
         var round = NodeStatus.RoundOf(acceptor.PromisedBallot);
         text.Gauge("paxos_acceptor_promised_ballot_round", "The round of the promised ballot.", round);
-        text.Gauge("paxos_acceptor_votes", "Slots that it holds a vote for.", acceptor.Votes);
-        text.Gauge("paxos_acceptor_chosen_slot", "The last slot that it knows to be chosen.", acceptor.ChosenTo);
+        text.Gauge("paxos_acceptor_votes", "Slots that this acceptor holds a vote for.", acceptor.Votes);
+        text.Gauge("paxos_acceptor_chosen_slot", "The last slot that this acceptor knows to be chosen.", acceptor.ChosenTo);
         text.Gauge("paxos_acceptor_trimmed_slot", "The last slot whose votes were trimmed.", acceptor.TrimmedTo);
-        text.Gauge("paxos_acceptor_active", "1 when its disk is in the configuration.", Flag(acceptor.DiskState == "Active"));
-        text.Gauge("paxos_acceptor_no_space", "1 while it cannot vote because its disk is full.", Flag(acceptor.SpaceState != "Ok"));
+        text.Gauge("paxos_acceptor_active", "1 when this acceptor's disk is in the configuration.", Flag(acceptor.DiskState == "Active"));
+        text.Gauge("paxos_acceptor_no_space", "1 while a full disk stops this acceptor voting.", Flag(acceptor.SpaceState != "Ok"));
         text.Gauge("paxos_acceptor_faulty_slots", "Damaged slots not yet repaired.", acceptor.FaultySlots);
         text.Gauge("paxos_acceptor_journal_bytes", "Bytes of the journal on disk.", acceptor.JournalBytes);
         if (acceptor.DiskFullInSeconds is { } left)
@@ -143,12 +143,13 @@ internal static class MetricsPage
 
         text.Gauge("paxos_archive_healthy",
             "1 while the recovery point (RPO) is within twice the archive interval.", Flag(archive.Healthy));
-        text.Gauge("paxos_archive_uploads", "1 on the learner that uploads.", Flag(archive.Uploads));
+        text.Gauge("paxos_archive_uploads", "1 on the learner that uploads to the archive.", Flag(archive.Uploads));
         text.Gauge("paxos_archive_slot", "The slot up to which the archive has every write.", archive.ArchivedSlot);
         text.Gauge("paxos_archive_lag_seconds", "The age of the oldest unarchived write.", Seconds(archive.LagMilliseconds));
-        text.Gauge("paxos_archive_backup_time_seconds", "The date of the newest backup; 0 without one.", UnixTime(archive.BackupAt));
-        text.Gauge("paxos_archive_verified_time_seconds", "The last verification's time; 0 if never.", UnixTime(archive.VerifiedAt));
-        text.Gauge("paxos_archive_damaged", "1 while the newest state needs an object that is damaged or missing.", Flag(archive.Damaged));
+        text.Gauge("paxos_archive_backup_time_seconds", "Unix time of the latest backup; 0 if there is none.", UnixTime(archive.BackupAt));
+        text.Gauge("paxos_archive_verified_time_seconds", "Unix time of the last verification; 0 if never.", UnixTime(archive.VerifiedAt));
+        text.Gauge("paxos_archive_damaged",
+            "1 while an object needed to restore the latest state is damaged or missing.", Flag(archive.Damaged));
         text.Gauge("paxos_archive_unverified", "1 if a verification is overdue or did not complete.", Flag(archive.IsVerificationMissing));
         text.Counter("paxos_archive_uploaded_bytes_total", "Bytes that this learner has uploaded.", archive.UploadedBytes);
         text.Counter("paxos_archive_gaps_total", "Gaps, damage and new timelines that this learner has encountered.", archive.Gaps);
@@ -163,8 +164,8 @@ internal static class MetricsPage
             return;
         }
 
-        text.Gauge("paxos_learner_applied_slot", "The last slot that it applied.", learner.AppliedTo);
-        text.Gauge("paxos_learner_chosen_slot", "The last slot that it knows to be chosen.", learner.ChosenTo);
+        text.Gauge("paxos_learner_applied_slot", "The last slot that this learner applied.", learner.AppliedTo);
+        text.Gauge("paxos_learner_chosen_slot", "The last slot that this learner knows to be chosen.", learner.ChosenTo);
         text.Gauge("paxos_learner_revision", "The store's revision.", learner.Revision);
         text.Gauge("paxos_learner_compact_revision", "The revision of the last compaction.", learner.CompactRevision);
         text.Gauge("paxos_learner_keys", "Keys at the newest revision.", learner.Keys);
@@ -174,8 +175,8 @@ internal static class MetricsPage
             "How long a lease's expiry is overdue by the learner's clock while cluster time is stalled.",
             learner.LeaseOverdueMilliseconds / 1_000.0);
         text.Gauge("paxos_learner_store_bytes", "Bytes of keys and values, old revisions included.", learner.StoreBytes);
-        text.Gauge("paxos_learner_snapshot_slot", "The last slot in its newest durable snapshot.", learner.SnapshotSlot);
-        text.Gauge("paxos_learner_snapshot_bytes", "Bytes of its newest durable snapshot.", learner.SnapshotBytes);
+        text.Gauge("paxos_learner_snapshot_slot", "The last slot in the latest durable snapshot.", learner.SnapshotSlot);
+        text.Gauge("paxos_learner_snapshot_bytes", "Bytes of the latest durable snapshot.", learner.SnapshotBytes);
         text.Gauge(
             "paxos_learner_snapshot_failed",
             "1 while there is no disk space for a new snapshot.",
@@ -296,8 +297,9 @@ internal static class MetricsPage
         if (memory.Callers is { } callers)
         {
             text.Gauge("paxos_memory_caller_bytes", "Memory charged to client connections, streams and watches.", callers.Bytes);
-            text.Gauge("paxos_memory_caller_limit_bytes", "The limit on that memory at the store's current size.", callers.LimitBytes);
-            text.Counter("paxos_memory_caller_refusals_total", "Connections, streams and watches that did not fit.", callers.Refusals);
+            text.Gauge("paxos_memory_caller_limit_bytes", "Current memory limit for connections, streams and watches.", callers.LimitBytes);
+            text.Counter("paxos_memory_caller_refusals_total",
+                "Connections, streams and watches refused by the memory limit.", callers.Refusals);
         }
 
         if (status.Learner is not null)
@@ -317,10 +319,10 @@ internal static class MetricsPage
     {
         text.Counter("process_cpu_seconds_total", "CPU time, user and system.", Environment.CpuUsage.TotalTime.TotalSeconds);
         text.Gauge("process_resident_memory_bytes", "Memory that the process occupies.", status.ResidentBytes);
-        text.Gauge("process_start_time_seconds", "When the process started, since 1970.").Sample(
+        text.Gauge("process_start_time_seconds", "Unix time at which the process started.").Sample(
             Seconds(status.StartedAt.ToUnixTimeMilliseconds()));
         text.Gauge("dotnet_gc_heap_bytes", "Bytes that the garbage collector's heap holds.", GC.GetTotalMemory(false));
-        text.Counter("dotnet_gc_allocated_bytes_total", "Bytes allocated on that heap.", GC.GetTotalAllocatedBytes());
+        text.Counter("dotnet_gc_allocated_bytes_total", "Bytes allocated on the managed heap.", GC.GetTotalAllocatedBytes());
         text.Counter(
             "dotnet_gc_pause_seconds_total",
             "Time for which the collector stopped the process.",

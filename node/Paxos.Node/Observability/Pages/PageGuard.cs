@@ -12,7 +12,7 @@ internal sealed class PageGuard(NodeCertificates certificates, AuditLog audit)
 
     public const string Challenge = "Basic realm=\"paxos\", charset=\"UTF-8\"";
 
-    /// <summary>How the paths of probes begin. A page that is not named here is guarded.</summary>
+    /// <summary>The first path segments of health probes. Every other path requires authentication.</summary>
     private static readonly string[] Probes = ["healthz", "readyz", "health", "livez", "version"];
 
     /// <summary>Whether a probe's caller is unauthenticated, and so gets no details.</summary>

@@ -7,14 +7,14 @@ namespace Paxos.Node.Observability.Reporting;
 /// <param name="write">Logs a summary, given the one that was logged before.</param>
 internal sealed class HealthLog(Action<ClusterHealth, ClusterHealth> write)
 {
-    /// <summary>The timings of a slow cluster may change all the time.</summary>
+    /// <summary>Rate limit for a cluster that stays slow, whose reported latencies may change constantly.</summary>
     private const int StillSlowIntervalMilliseconds = 60_000;
 
     private ClusterHealth last = ClusterHealth.Starting;
     private ClusterHealth logged = ClusterHealth.Starting;
     private Instant loggedAt;
 
-    /// <summary>Called once a second. A state that lasts for less, as an election does, gets no line.</summary>
+    /// <summary>Called once a second. A state is logged only if it is seen twice in a row, so a brief election is not.</summary>
     public void Observe(ClusterHealth health, Instant now)
     {
         var isStillSlow = health.IsSlow && logged.IsSlow && (health.State, health.MayFail) == (logged.State, logged.MayFail);

@@ -11,7 +11,7 @@ namespace Paxos.Node.Observability.Reporting;
 /// <summary>Why a role cannot do its work.</summary>
 /// <param name="Condition">The reason in one word.</param>
 /// <param name="Reason">The reason in a sentence, for a person.</param>
-/// <param name="Detail">What gossip spreads beside the word; mostly nothing.</param>
+/// <param name="Detail">Extra text that is gossiped with the condition; usually empty.</param>
 internal sealed record NotReadyReason(NodeCondition Condition, string Reason, string Detail = "")
 {
     /// <summary>The reason that a role or its disk gives; null when the role is ready.</summary>

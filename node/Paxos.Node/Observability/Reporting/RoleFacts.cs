@@ -14,7 +14,7 @@ namespace Paxos.Node.Observability.Reporting;
 /// <param name="Ballot">The highest ballot that any of them knows.</param>
 /// <param name="ChosenTo">Slots up to it are chosen.</param>
 /// <param name="AppliedTo">The last slot that the learner applied; null without a learner.</param>
-/// <param name="Progress">What gossip spreads: applied by the learner, else voted in by the acceptor, else chosen.</param>
+/// <param name="Progress">The slot to gossip: the last applied, else the last voted in, else the last chosen.</param>
 /// <param name="Condition">The condition of the role that is least ready.</param>
 /// <param name="Reason">Why a role is not ready; if all are, a notice for a person, or empty.</param>
 /// <param name="ReportedConditions">What gossip spreads about the process; the condition comes first.</param>

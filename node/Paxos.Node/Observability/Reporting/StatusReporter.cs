@@ -20,8 +20,8 @@ using Paxos.Protocol.Store;
 namespace Paxos.Node.Observability.Reporting;
 
 /// <summary>
-/// Reads the roles and publishes the node's status: four times a second while somebody reads it, otherwise once. Once a second it also
-/// gives gossip this node's condition, and the links the other nodes' addresses.
+/// Reads the roles and publishes the node's status: four times a second while it is being read, otherwise once a second. Each second it
+/// also gossips this node's condition, and updates the peer links' address book.
 /// </summary>
 internal sealed class StatusReporter : INodeStatusSource, ITickObserver
 {

@@ -32,7 +32,7 @@ internal sealed class DiscoveryOptions(GivenFlags flags)
 
     public TimeSpan RequestTimeout => ReadTimeout("discovery-request-timeout");
 
-    /// <summary>Null if the flags name no service. Errors are added to them.</summary>
+    /// <summary>Null if no discovery service is configured. Errors are added to <paramref name="flags"/>.</summary>
     public static DiscoveryOptions? Read(GivenFlags flags)
     {
         foreach (var (given, needed) in Dependencies.Where(pair => flags.Has(pair.Given) && flags.Items(pair.Needed).Length == 0))

@@ -7,7 +7,7 @@ namespace Paxos.Node.Settings.Etcd;
 /// <param name="Name">Without hyphens in front.</param>
 /// <param name="Type">What its value is.</param>
 /// <param name="Default">
-/// Of an honoured flag, its value when it is not given. Of a refused one, the value that asks for nothing and is accepted.
+/// For a supported flag, its default. For a refused flag, the value that turns the feature off and is therefore accepted.
 /// </param>
 internal sealed record EtcdFlag(string Name, EtcdFlagType Type, string Default = "")
 {
@@ -28,7 +28,7 @@ internal sealed record EtcdFlag(string Name, EtcdFlagType Type, string Default =
 
     public static string VariableOf(string name) => EnvironmentPrefix + name.ToUpperInvariant().Replace('-', '_');
 
-    /// <summary>The value in the one spelling that the node's settings have for it; null if Go would not read it.</summary>
+    /// <summary>The value in canonical form; null if Go's flag parser would reject it.</summary>
     public string? Normalize(string text) => Type switch
     {
         EtcdFlagType.Switch => text switch
@@ -83,9 +83,11 @@ internal enum EtcdFlagSupport
 {
     Honoured,
 
-    /// <summary>Accepted and logged, because clients get what they would get from etcd, or it only tunes something of etcd's own.</summary>
+    /// <summary>Accepted with a warning, because clients see no difference, or it only tunes etcd's internals.</summary>
     NoEffect,
 
-    /// <summary>The node does not start, because it would be less safe than asked for, or another cluster.</summary>
+    /// <summary>
+    /// The node does not start, because ignoring the flag would be less safe than requested, or form a different cluster.
+    /// </summary>
     Refused,
 }

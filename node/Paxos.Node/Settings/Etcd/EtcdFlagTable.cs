@@ -40,7 +40,7 @@ internal static class EtcdFlagTable
         .. Honoured("The login at the discovery service", Of(Text, "discovery-user discovery-password")),
         .. Honoured("The CAs of the discovery service, and the client certificate and key for "
             + "it", Of(Text, "discovery-cacert discovery-cert discovery-key")),
-        Honoured("discovery-insecure-transport", Switch, "true", "If false, or with those files, endpoints without a scheme have TLS"),
+        Honoured("discovery-insecure-transport", Switch, "true", "If false, or with TLS files, endpoints without a scheme use TLS"),
         Honoured("discovery-insecure-skip-tls-verify", Switch, "false", "Accepts any certificate of the discovery service"),
         Honoured("discovery-dial-timeout", Duration, "2s", "How long connecting to the discovery service may take, 1s to 1h"),
         Honoured("discovery-request-timeout", Duration, "5s", "How long the discovery service may take to respond, 1s to 1h"),
@@ -53,8 +53,8 @@ internal static class EtcdFlagTable
         Honoured("auto-compaction-retention", Text, "0", "How much history is kept; 0: all"),
         Honoured("watch-progress-notify-interval", Duration, "10m",
             "How often an idle watch receives a progress notification, if it requested them"),
-        Honoured("max-txn-ops", Number, "128", "The most operations in a transaction"),
-        Honoured("max-request-bytes", Number, "1572864", "The largest request that writes"),
+        Honoured("max-txn-ops", Number, "128", "The maximum number of operations in a transaction"),
+        Honoured("max-request-bytes", Number, "1572864", "The maximum size of a write request"),
         Honoured("grpc-keepalive-interval", Duration, "2h", "How long a connection may be silent before it is pinged; 0: no pings"),
         Honoured("grpc-keepalive-timeout", Duration, "20s",
             "How long the response to a ping may take before the connection is closed; 0: no pings"),
@@ -83,9 +83,10 @@ internal static class EtcdFlagTable
         Honoured("peer-skip-client-san-verification", Switch, "false", "A member's certificate need not name the address it calls from"),
         .. Honoured("A self-signed certificate in fixtures/ of the data folder; "
             + "it does not authenticate", Of(Switch, "auto-tls peer-auto-tls", "false")),
-        Honoured("self-signed-cert-validity", Number, "1", "Years for which that certificate is valid"),
+        Honoured("self-signed-cert-validity", Number, "1", "Years for which a self-signed certificate is valid"),
         .. Honoured("For clients; members always speak TLS 1.3", Of(Text, "tls-min-version tls-max-version cipher-suites")),
-        Honoured("auth-token", Text, "simple", "With simple, use extends a token. Of jwt only ttl is used; the cluster signs all tokens"),
+        Honoured("auth-token", Text, "simple",
+            "Either simple (each use extends a token) or jwt (only ttl is used; the cluster signs all tokens)"),
         Honoured("auth-token-ttl", Number, "0", "Seconds after which an unused simple token expires; 0: a day"),
         Honoured("bcrypt-cost", Number, "10", "The cost of new password hashes, 4 to 31"),
         .. NoEffect("The JSON gateway needs no connection of its own", Of(Text, "client-cert-file client-key-file")),
@@ -109,7 +110,7 @@ internal static class EtcdFlagTable
             Of(Switch, "initial-corrupt-check compact-hash-check-enabled"),
             Of(Duration, "corrupt-check-time compact-hash-check-time")),
         .. NoEffect(
-            "The time of leases always goes through the log", Of(Switch, "enable-lease-checkpoint enable-lease-checkpoint-persist")),
+            "Remaining lease time is always replicated", Of(Switch, "enable-lease-checkpoint enable-lease-checkpoint-persist")),
     ];
 
     private static EtcdFlag[] Others() =>

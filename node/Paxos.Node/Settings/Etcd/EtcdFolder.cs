@@ -7,12 +7,12 @@ internal static class EtcdFolder
 {
     public const string Name = "member";
 
-    /// <summary>The name of the snapshot of Raft that only a restore writes, in term 1; null if there is none.</summary>
+    /// <summary>The path of the term-1 Raft snapshot, which only etcd's snapshot restore writes; null if there is none.</summary>
     public static string? FindRestoreMark(string data) =>
         Directory.Exists($"{data}/{Name}/snap") && Directory.GetFiles($"{data}/{Name}/snap", $"{1:x16}-*.snap") is [var raft] ? raft : null;
 
-    /// <summary>The members that were named to a restore, each with its first peer URL; null if the folder is not from one.</summary>
-    /// <remarks>A restore has at least one member, so none means that they cannot be read.</remarks>
+    /// <summary>The members of a restored folder, each with its first peer URL; null if the folder was not restored.</summary>
+    /// <remarks>A restore has at least one member, so an empty list means that they cannot be read.</remarks>
     public static List<(string Name, string Url)>? ReadMembers(string data)
     {
         try

@@ -27,7 +27,7 @@ internal sealed class EtcdListeners
     /// <summary>Where HTTP is served apart from gRPC.</summary>
     public IReadOnlyList<EtcdUrl> Http { get; }
 
-    // The node must know its addresses before it opens its ports.
+    // Resolves port 0 in advance, because the node must know its addresses before it opens its ports.
     private static int FindFreePort()
     {
         using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);

@@ -47,7 +47,7 @@ internal sealed class EtcdMembers
             CheckFirstStart(listed);
         }
 
-        // One that joins is not an acceptor yet. Listed as one, it would keep a single member from being a majority of the list.
+        // A joining member is not an acceptor yet. If it were listed, the only member of a one-node cluster would not be a majority.
         var known = saved.Count > 0 ? saved : listed.Append(Self).Where(node => !IsJoining || node.Name != name);
         var names = known.Select(node => node.Name).Distinct();
 
@@ -68,7 +68,7 @@ internal sealed class EtcdMembers
     /// <summary>The members to form or find the cluster with.</summary>
     public IReadOnlyList<NamedEndpoint> All { get; }
 
-    /// <summary>The names that etcd's flags give the members, by the names of their nodes.</summary>
+    /// <summary>Maps node names to the member names in etcd's flags.</summary>
     public Dictionary<string, string> Names { get; } = new(StringComparer.Ordinal);
 
     /// <summary>
@@ -135,7 +135,7 @@ internal sealed class EtcdMembers
             else if (IsJoining && !isAlone)
             {
                 flags.Errors.Add($"{folder} is restored and forms a new cluster, but it names no members, "
-                    + $"and --initial-cluster-state is existing. {Step}; or give all the state new and a complete --initial-cluster.");
+                    + $"and --initial-cluster-state is existing. {Step}; or start all with state new and a complete --initial-cluster.");
             }
 
             return listed;

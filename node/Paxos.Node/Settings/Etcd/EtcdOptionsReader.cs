@@ -131,7 +131,7 @@ internal sealed class EtcdOptionsReader
         var election = SetNearest("election-timeout", SettingTable.ElectionMinimum);
         Set("election-timeout", SettingTable.ElectionMaximum, $"{2 * election}");
 
-        // As in etcd, 0 is the default, and a shorter interval than the shortest is that one.
+        // As in etcd, 0 selects the default, and an interval below the minimum is raised to it.
         const string Progress = "watch-progress-notify-interval";
         if (DurationText.Parse(flags.Text(Progress)) is { Ticks: > 0 } interval)
         {
@@ -171,7 +171,7 @@ internal sealed class EtcdOptionsReader
             Set(setting.Name, setting, string.Join(',', flags.Items(setting.Name)));
         }
 
-        // As in etcd, and not the nearest value: at the highest cost a login takes days.
+        // An invalid cost is ignored, as in etcd, and not clamped: at the highest cost a login takes days.
         var cost = SecuritySettings.BcryptCost;
         if (cost.Rule.IsValid(flags.Text(cost.Name)))
         {
@@ -217,7 +217,7 @@ internal sealed class EtcdOptionsReader
         return choices[Math.Max(0, index)].Meaning;
     }
 
-    // etcd's ranges are wider. A unit that starts etcd should start this node too, so it gets the nearest value and a warning.
+    // etcd's ranges are wider. A command line that starts etcd should start this node too, so the value is clamped with a warning.
     private long SetNearest(string flag, Setting setting)
     {
         var (low, high) = setting.Rule.Range;

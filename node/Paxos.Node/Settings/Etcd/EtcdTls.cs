@@ -1,6 +1,8 @@
 namespace Paxos.Node.Settings.Etcd;
 
-/// <summary>etcd's flags for certificates, by etcd's rules: a URL's scheme decides on TLS, and a CA file demands certificates.</summary>
+/// <summary>
+/// Reads etcd's TLS flags by etcd's rules: a URL's scheme enables TLS, and a CA file makes client certificates mandatory.
+/// </summary>
 /// <param name="data">The data folder.</param>
 internal sealed class EtcdTls(GivenFlags flags, EtcdListeners listeners, string data)
 {
@@ -11,7 +13,7 @@ internal sealed class EtcdTls(GivenFlags flags, EtcdListeners listeners, string 
     private static readonly string[] ClientUrlFlags = ["listen-client-urls", "listen-client-http-urls", "listen-metrics-urls"];
     private static readonly string[] PeerUrlFlags = ["listen-peer-urls", "initial-advertise-peer-urls", "initial-cluster"];
 
-    /// <summary>Adds the pairs to the settings that etcd and the node share. Errors are in the flags' errors afterwards.</summary>
+    /// <summary>Adds the server and peer certificate/key pairs to the TLS options. Errors are added to the flags.</summary>
     public TlsOptions AddTo(TlsOptions shared)
     {
         var server = ReadPair("", ClientUrlFlags, [.. listeners.Clients, .. listeners.Http]);
@@ -26,7 +28,7 @@ internal sealed class EtcdTls(GivenFlags flags, EtcdListeners listeners, string 
             },
             ClientCertAuth = server?.CaFile is not null && flags.IsOn("client-cert-auth"),
 
-            // Members know each other's addresses without a scheme. One that accepts plaintext itself expects that of others too.
+            // Peer addresses carry no scheme, so a member that listens in plaintext also allows plaintext when it dials.
             AllowPlain = peer is not null && listeners.Peers.Any(url => !url.IsTls)
                 ? [.. shared.AllowPlain.Union([PortKind.Peer]).Order()]
                 : shared.AllowPlain,
@@ -65,7 +67,7 @@ internal sealed class EtcdTls(GivenFlags flags, EtcdListeners listeners, string 
             return CreateSelfSigned(auto, side, listenUrls);
         }
 
-        // Tools look for etcd's words.
+        // Tools match etcd's wording of this error.
         var use = secured == "listen-metrics-urls" ? "metrics secure url" : $"{side} url";
         flags.Errors.Add($"{side} TLS key/cert (--{prefix}cert-file, --{prefix}key-file) must be provided for {use}: --{secured} is "
             + $"\"{flags.Text(secured)}\" ({flags.Source(secured)}).");

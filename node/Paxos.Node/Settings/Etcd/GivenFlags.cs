@@ -3,12 +3,14 @@ using Paxos.Api.Text;
 
 namespace Paxos.Node.Settings.Etcd;
 
-/// <summary>etcd's flags as they were given: in a configuration file, or else on the command line and in the environment.</summary>
+/// <summary>
+/// Parses the etcd flags that the user provided: from a configuration file, or else the command line and the environment.
+/// </summary>
 internal sealed class GivenFlags
 {
     private const string ConfigFile = "config-file";
 
-    /// <summary>Variables that are no flags, and control checks of etcd's own program.</summary>
+    /// <summary>Variables that are not flags, but control etcd's self-checks. They are ignored.</summary>
     private static readonly string[] SelfCheckVariables = ["ETCD_UNSUPPORTED_ARCH", "ETCD_VERIFY"];
 
     private readonly Dictionary<EtcdFlag, (string Text, string Source)> values = [];
@@ -38,7 +40,7 @@ internal sealed class GivenFlags
 
     public SettingErrors Errors { get; } = new();
 
-    /// <summary>What was accepted and is not used as it was given.</summary>
+    /// <summary>Warnings about flags that are ignored or adjusted.</summary>
     public List<string> Warnings { get; } = [];
 
     public bool Has(string name) => values.ContainsKey(Flag(name));

@@ -10,7 +10,7 @@ internal static class MembersFile
 {
     public const string Name = "members.txt";
 
-    /// <summary>The most members with the longest names and hosts take a third of it.</summary>
+    /// <summary>The file size limit: three times the largest possible member list.</summary>
     private const int BytesMax = 64 << 10;
 
     /// <summary>The members; none before the first start, or if the file is unusable.</summary>
@@ -42,7 +42,7 @@ internal static class MembersFile
     public static void Write(string data, IEnumerable<string> members) =>
         Replace(Path.Combine(data, Name), string.Concat(members.Select(member => $"{member}\n")));
 
-    /// <summary>A crash leaves the old or the new file.</summary>
+    /// <summary>Replaces a file atomically.</summary>
     public static void Replace(string path, string text)
     {
         using (var file = File.Create($"{path}.new"))

@@ -5,8 +5,8 @@ using Google.Protobuf;
 namespace Paxos.Node.Settings.Etcd;
 
 /// <summary>
-/// The WAL that a restore of etcd writes, which begins with a change of Raft's configuration for each member. It is the one place where all
-/// versions put them: the database of 3.4 keeps those from before the restore.
+/// Reads the member list from the WAL that etcd's snapshot restore writes, which starts with one Raft ConfChange entry per member. Only the
+/// WAL is reliable in all versions: in 3.4 the database still lists the members from before the restore.
 /// </summary>
 internal static class RestoreWal
 {

@@ -9,8 +9,8 @@ internal sealed record MemoryLimit(long Bytes, MemorySource Source)
     private const long ProgramBytes = 48 << 20;
 
     /// <summary>
-    /// The part for the collected heap. The runtime's own rule, three quarters, leaves a small container too little for the program, and a
-    /// fifth of a large one unused. The sixteenth is for the collector's tables, sockets, and written pages on their way to the disk.
+    /// The limit for the managed heap. The runtime's default of 75% leaves a small container too little native memory, and wastes a fifth
+    /// of a large one. One sixteenth is reserved for GC tables, sockets and dirty pages.
     /// </summary>
     public long HeapBytes => Source == MemorySource.HeapLimit ? Bytes : Math.Max(Bytes / 2, Bytes - ProgramBytes - (Bytes / 16));
 
@@ -46,7 +46,7 @@ internal sealed record MemoryLimit(long Bytes, MemorySource Source)
     public override string ToString() => $"{Bytes >> 20} MiB ({SettingName})";
 }
 
-/// <summary>Where a <see cref="MemoryLimit"/> comes from. The names travel between nodes.</summary>
+/// <summary>Where a <see cref="MemoryLimit"/> comes from. The names are sent to other nodes.</summary>
 internal enum MemorySource
 {
     Machine = 0,

@@ -12,7 +12,7 @@ internal sealed record MemoryShares
     /// <summary>No share of requests or responses is smaller: the largest request must fit twice.</summary>
     public const long ShareBytesMin = 8 << 20;
 
-    /// <summary>The heap of a node without load: the youngest generation, the web server, the log's ring.</summary>
+    /// <summary>The heap of a node without load: GC generation 0, the web server and the log's ring buffer.</summary>
     public const long IdleBytes = 16 << 20;
 
     /// <summary>The heap that a learner needs for each byte of its store.</summary>
@@ -41,13 +41,13 @@ internal sealed record MemoryShares
     /// <summary>Requests of applications that a client node has read and not yet served.</summary>
     public required long RequestBytes { get; init; }
 
-    /// <summary>Slices of large responses on their way from a learner to the caller.</summary>
+    /// <summary>Chunks of large responses on their way from a learner to the caller.</summary>
     public required long ResponseBytes { get; init; }
 
     /// <summary>Events that wait for their watchers.</summary>
     public required long WatchBytes { get; init; }
 
-    /// <summary>Old versions that only the frozen views of a learner keep alive.</summary>
+    /// <summary>Old versions that are retained only for a learner's views (point-in-time reads of the store).</summary>
     public required long ViewBytes { get; init; }
 
     /// <summary>Commands that wait at a leader.</summary>
@@ -59,7 +59,7 @@ internal sealed record MemoryShares
     /// <summary>The tail of a learner's log that it keeps in memory.</summary>
     public required long LogBytes { get; init; }
 
-    /// <summary>Messages from other nodes; as much again for those to them.</summary>
+    /// <summary>Incoming peer messages. Outgoing ones get the same amount.</summary>
     public required long MessageBytes { get; init; }
 
     /// <summary>The heap that the process's roles need with all their shares in use, apart from the store.</summary>
@@ -72,7 +72,7 @@ internal sealed record MemoryShares
     /// <param name="storedBytes">Bytes of the index and the cached values of the process's learner.</param>
     public long CallerBytes(long storedBytes) => Math.Max(LimitBytes / 4, Limit.HeapBytes - WorkingBytes - (storedBytes * 3 / 2));
 
-    /// <summary>The bounds of the roles, within these shares.</summary>
+    /// <summary>Caps the roles' limits at these shares.</summary>
     public ProtocolOptions ApplyTo(ProtocolOptions options) => options with
     {
         QueuedBytesMax = (int)Math.Min(options.QueuedBytesMax, QueueBytes),
@@ -81,12 +81,12 @@ internal sealed record MemoryShares
         Views = new(ViewBytes, StoreBytes) { RetainedMilliseconds = ViewLimits.UsualRetainedMilliseconds },
         Values = options.Values with
         {
-            // Early enough that the store does not outgrow the memory while the command is on its way.
+            // The threshold for moving values to value files: low enough that the store still fits in memory until that takes effect.
             ApartBytes = Math.Min(options.Values.ApartBytes, Math.Min(options.Values.CacheBytes, StoreBytes / 4)),
             QueueBytes = Math.Min(options.Values.QueueBytes, QueueBytes),
         },
 
-        // What waits there has left the inbox, and becomes a part of the store.
+        // Batches in the learner's window have left the inbox and will become part of the store.
         LearnWindowBytesMax = Math.Min(options.LearnWindowBytesMax, MessageBytes),
     };
 

@@ -68,7 +68,7 @@ internal sealed class EventHistory(string node, TimeProvider timeProvider)
         }
     }
 
-    /// <summary>Records that the cluster serves better or worse. What a node sees at its own start is no event.</summary>
+    /// <summary>Records a change of the cluster's health state. The first change after this node's startup is ignored.</summary>
     public void Add(ClusterHealth health, ClusterHealth before)
     {
         if (health.State != before.State && before != ClusterHealth.Starting)
@@ -77,7 +77,7 @@ internal sealed class EventHistory(string node, TimeProvider timeProvider)
         }
     }
 
-    /// <summary>Follows how much of its quota the fullest prefix uses. Only one thread calls it.</summary>
+    /// <summary>Records when the fullest key prefix reaches its quota or drops below it. Only one thread calls it.</summary>
     public void FollowQuotas(double share)
     {
         if (isPrefixFull ? share < FreeShare : share >= FullShare)

@@ -5,7 +5,7 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Node.Telemetry.Events;
 
 /// <summary>
-/// Writes the core's events to the log and counts them, also those whose level is not logged. The core itself has no log.
+/// Logs and counts the events of the protocol core, which has no logger of its own. Events below the log level are counted too.
 /// </summary>
 internal sealed partial class EventLog(EventCounters counters, EventHistory history, LogThrottle throttle, ILogger<EventLog> logger)
 {
@@ -25,8 +25,7 @@ internal sealed partial class EventLog(EventCounters counters, EventHistory hist
 
         var values = message.Values;
 
-        // Unknown nodes can send frames at will; and without a leader no learner responds, so a client node tries another one each
-        // second.
+        // These events can flood the log: any node can send bad frames, and without a leader a client node switches learners every second.
         if (roleEvent is ForeignFrameDropped or ForbiddenMessageDropped or LearnerChosen)
         {
             if (!throttle.TryEnter(name, out var suppressed))
@@ -43,10 +42,10 @@ internal sealed partial class EventLog(EventCounters counters, EventHistory hist
 #pragma warning restore CA2254, CA1848
     }
 
-    /// <summary>Logs that the cluster serves better or worse than before, or for another reason.</summary>
+    /// <summary>Logs a change of the cluster's health state or of its reason.</summary>
     public void Write(ClusterHealth health, ClusterHealth before)
     {
-        // An improvement is no warning, even where something is still missing.
+        // An improvement is logged as information, even if the cluster is still degraded.
         var isGood = !health.IsSlow && (health.State == ClusterHealthState.Serves || health.State < before.State);
         LogClusterHealth(isGood ? LogLevel.Information : LogLevel.Warning, health.Sentence);
         history.Add(health, before);

@@ -30,9 +30,9 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
             role, blank.Disk, blank.Configuration),
         Quarantined disk => new(
             Critical, 1005, "{Role}: the disk cannot be trusted and never votes again; replace it. {Reason}", role, disk.Reason),
-        ConfigurationAdopted adopted => new(Information, 1006, "{Role}: belongs to {Configuration}.", role, adopted.Configuration),
+        ConfigurationAdopted adopted => new(Information, 1006, "{Role}: joined the cluster {Configuration}.", role, adopted.Configuration),
         WrongCluster wrong => new(
-            Critical, 1007, "{Role}: belongs to cluster {Expected:x16}, and {From} belongs to cluster {Found:x16}. It is refused.",
+            Critical, 1007, "{Role}: belongs to cluster {Expected:x16}, and {From} belongs to cluster {Found:x16}. Refusing to join.",
             role, wrong.Expected, wrong.From, wrong.Found),
         ForeignFrameDropped frame => new(
             Warning, 1008, "{Role}: dropped data from {From} of cluster {ClusterId:x16}, epoch {Epoch}. ({Suppressed} more not logged.)",
@@ -58,7 +58,7 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
                 "{Role}: {Count} values are damaged, the last in value file {File}. Repairing them from other learners; check the disk.",
             role, damaged.Count, damaged.File),
         ValuesComplete complete => new(
-            Information, 1603, "{Role}: has all values; {Count} came from other learners.", role, complete.Count),
+            Information, 1603, "{Role}: has all values again; {Count} were fetched from other learners.", role, complete.Count),
         ValuesLost lost => new(
             Critical, 1604, "{Role}: no running learner has {Count} of its values. The audit log names their keys. Start the other "
                 + "learners, or write the keys again and compact, or restore a backup.",
@@ -140,7 +140,7 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
             Debug, 1309, "This node was reported as {Claimed} by {Accuser}, and refuted that at incarnation {Incarnation}.",
             refuted.ClaimedState, refuted.Accuser, refuted.IncarnationNumber),
         NameConflict conflict => new(
-            Critical, 1310, "Two nodes are named {Name}: at {Elder} and, younger, at {Younger}. Stop or rename one of them.",
+            Critical, 1310, "Two nodes are named {Name}: at {Elder} and, started later, at {Younger}. Stop or rename one of them.",
             conflict.Name, conflict.Older.PeerAddress, conflict.Newer.PeerAddress),
         _ => null,
     };
@@ -153,7 +153,7 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
             role, trim.From, trim.TrimTo, trim.ChosenTo),
         TrimBlocked { WaitsFor.Length: > 0 } blocked => new(
             Warning, 1403, "{Role}: trim blocked by {WaitsFor}: acceptors keep every vote after slot {TrimTo}, and their disks fill until "
-                + "its snapshot is there.",
+                + "that learner has a snapshot.",
             role, blocked.WaitsFor, blocked.TrimTo),
         TrimBlocked => new(Information, 1404, "{Role}: trimming is no longer blocked.", role),
         TrimmedWithFewerCopies trim => new(
@@ -164,13 +164,13 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
             Information, 1405, "{Role}: saved the snapshot {Snapshot}, {Chunks} chunks, {How}.",
             role, ready.Snapshot, ready.Chunks, ready.IsFetched ? "fetched" : "made"),
         SnapshotFailed failed => new(
-            Warning, 1406, "{Role}: could not write a snapshot of slot {Slot} and keeps the last good one: {Reason} It tries again.",
+            Warning, 1406, "{Role}: could not write a snapshot of slot {Slot} and keeps the last good one: {Reason} Retrying.",
             role, failed.Slot, failed.Reason),
         SnapshotFetchStarted fetch => new(
             Information, 1407, "{Role}: fetching the snapshot {Snapshot}, {Chunks} chunks, from {Source}.",
             role, fetch.Snapshot, fetch.Chunks, fetch.Source),
         SnapshotRefused refused => new(
-            Warning, 1408, "{Role}: refused a snapshot of {Source}: {Reason} It looks for another.", role, refused.Source, refused.Reason),
+            Warning, 1408, "{Role}: refused a snapshot of {Source}: {Reason} Trying another source.", role, refused.Source, refused.Reason),
         SnapshotInstalled installed => new(Information, 1409, "{Role}: continues from the snapshot {Snapshot}.", role, installed.Snapshot),
         StoreBegun begun => new(Information, 1412,
             "{Role}: restored the store from {Origin}, with {Keys} keys.", role, begun.Origin, begun.Keys),

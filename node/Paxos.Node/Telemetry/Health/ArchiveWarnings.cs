@@ -3,7 +3,7 @@ namespace Paxos.Node.Telemetry.Health;
 /// <summary>Adds warnings about the archive and about clock skew to the health summary. Members report them by gossip.</summary>
 internal static class ArchiveWarnings
 {
-    /// <summary>A clock that differs more from the median is wrong.</summary>
+    /// <summary>The maximum tolerated offset of a node's clock from the median of all nodes' clocks.</summary>
     public const long ClockOffsetMillisecondsMax = 1_000;
 
     private const string Unhealthy = "NoArchive";
@@ -25,7 +25,7 @@ internal static class ArchiveWarnings
         }
     }
 
-    /// <summary>The summary with what the members report.</summary>
+    /// <summary>Appends the warnings that members report to the health summary.</summary>
     public static ClusterHealth AddTo(ClusterHealth health, ClusterFacts facts)
     {
         string?[] parts =

@@ -19,7 +19,7 @@ internal sealed record ClusterFacts(
     bool HasLeader,
     IReadOnlyList<AlarmKind> Alarms)
 {
-    /// <summary>The verdict of the observer's flow control.</summary>
+    /// <summary>Whether the store has capacity for writes, according to the observer.</summary>
     public WriteVerdict Writes { get; init; } = WriteVerdict.Taken;
 
     /// <summary>Whether an alarm is raised, according to the observer's store or to any running learner.</summary>
@@ -31,8 +31,8 @@ internal sealed record ClusterFacts(
 }
 
 /// <summary>
-/// Computes the one-line health summary, which says whether the cluster serves. It is for people and for tools that wait; no quorum
-/// depends on it (rule G1).
+/// Computes the one-line health summary, which says whether the cluster is available ("serves"). It is only for users and for tools that
+/// wait for readiness; quorums never depend on gossip (rule G1 in protocol.md).
 /// </summary>
 internal static class HealthEvaluator
 {
@@ -45,7 +45,7 @@ internal static class HealthEvaluator
     {
         var roles = RoleAvailability.ForAllRoles(facts).ToList();
 
-        // A leader steps down at once without a quorum, so it shows that one has started, however old gossip's news of it is.
+        // A leader steps down without a quorum. So if there is a leader, a quorum has started, even if gossip still says "Starting".
         roles[0] = facts.HasLeader ? roles[0].CountAsWorkingIfNeeded(nameof(NodeCondition.Starting)) : roles[0];
         var acceptors = roles[0];
 
@@ -70,7 +70,7 @@ internal static class HealthEvaluator
             return WithSlowness(Down("no leader; an election is in progress"), facts);
         }
 
-        // Where acceptors are also stopped or stalled, there are more remedies than the verdict knows.
+        // facts.Writes only covers full disks. If acceptors are also stopped or stalled, list the remedies for those too.
         if (acceptors.Spare < 0 && (facts.Writes.Limit != LimitKind.AcceptorDisk
             || acceptors.Missing.Any(node => node.Condition.Name != nameof(NodeCondition.NoSpace))))
         {

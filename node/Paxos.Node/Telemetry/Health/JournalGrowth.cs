@@ -1,6 +1,6 @@
 namespace Paxos.Node.Telemetry.Health;
 
-/// <summary>How fast an acceptor's journal grows, and so when its disk is full if nothing is trimmed.</summary>
+/// <summary>Measures how fast an acceptor's journal grows, to predict when its disk is full if nothing is trimmed.</summary>
 internal sealed class JournalGrowth
 {
     private const long WindowMilliseconds = 5 * 60_000;

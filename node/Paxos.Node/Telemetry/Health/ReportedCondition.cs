@@ -79,7 +79,9 @@ internal readonly record struct ReportedCondition(string Name, string Detail = "
         return text.Length <= GossipLimits.ConditionMax ? text : Format(conditions, [.. statistics.SkipLast(1)]);
     }
 
-    /// <summary>The same with timings at the end, unless they would displace anything: the rest says whether the cluster serves.</summary>
+    /// <summary>
+    /// Also appends the timings, but only if they fit: the other entries matter more, because cluster health is derived from them.
+    /// </summary>
     public static string Format(
         IReadOnlyList<ReportedCondition> conditions, IReadOnlyList<ReportedCondition> statistics, ReportedTimings timings)
     {

@@ -7,15 +7,15 @@ namespace Paxos.Node.Telemetry.Health;
 /// A member's timings in gossip, in milliseconds, such as <c>Timings 2.5 0.4 500</c>. Each is null where the member reports none, as all do
 /// before 0.6.0.
 /// </summary>
-/// <param name="Sync">How long its acceptor takes at present to write and sync a group of votes.</param>
-/// <param name="RoundTrip">To the leader and back, at present. The leader has none.</param>
+/// <param name="Sync">Its acceptor's current latency for one journal write with fsync.</param>
+/// <param name="RoundTrip">Its current round-trip time to the leader; null on the leader.</param>
 /// <param name="ElectionTimeout">Its setting <c>election-minimum-milliseconds</c>.</param>
 internal readonly record struct ReportedTimings(double? Sync, double? RoundTrip, double? ElectionTimeout)
 {
     private const double MillisecondsMin = 0.01;
     private const double MillisecondsMax = 3_600_000;
 
-    /// <summary>What a member reports. One that does not run has no present timings.</summary>
+    /// <summary>Parses a member's timings. All are null for a member that is not running.</summary>
     public static ReportedTimings Of(Member member) =>
         ClusterFacts.IsRunning(member)
         && ReportedCondition.Find(member, ReportedCondition.Timings)?.Split(' ') is [var sync, var trip, var election, ..]
@@ -23,8 +23,8 @@ internal readonly record struct ReportedTimings(double? Sync, double? RoundTrip,
             : default;
 
     /// <summary>
-    /// The timings after new measurements. Each has two digits and stays until it is off by a quarter, because every node logs each change
-    /// of a health summary that names it.
+    /// Applies new measurements. Each value is rounded to two significant digits and changes only when it is off by more than 25%, because
+    /// it appears in the health summary, whose changes every node logs.
     /// </summary>
     public ReportedTimings Follow(TimeSpan? sync, TimeSpan? roundTrip) =>
         this with { Sync = Follow(Sync, sync?.TotalMilliseconds), RoundTrip = Follow(RoundTrip, roundTrip?.TotalMilliseconds) };

@@ -4,7 +4,7 @@ using Paxos.Protocol.Gossip;
 
 namespace Paxos.Node.Telemetry.Health;
 
-/// <summary>A node that does not do a role's work.</summary>
+/// <summary>A node that is unavailable for a role.</summary>
 /// <param name="Condition">The condition that it reports; with an empty name when it does not respond.</param>
 internal readonly record struct MissingNode(string Name, ReportedCondition Condition);
 
@@ -20,21 +20,21 @@ internal sealed record RoleAvailability(Role Role, int Needed, int Working, IRea
     public string Summary => Missing.Count == 0 && Working == 1 ? $"only one {DisplayName}"
         : $"{Working} of {Working + Missing.Count} {DisplayName}s{(Needed > 1 ? $", {Needed} needed" : "")}";
 
-    /// <summary>All four roles, the acceptors first. Only the configuration's acceptors count (rule G1).</summary>
+    /// <summary>All four roles, the acceptors first. Only the configuration's acceptors count (rule G1 in protocol.md).</summary>
     public static IReadOnlyList<RoleAvailability> ForAllRoles(ClusterFacts facts) =>
     [
         ForRole(facts, Role.Acceptor, facts.Quorum, facts.Acceptors),
         .. new[] { Role.Proposer, Role.Learner, Role.Client }.Select(role => ForRole(facts, role, needed: 1, NamesOf(facts, role))),
     ];
 
-    /// <summary>The same, with the nodes in <paramref name="condition"/> counted as working.</summary>
+    /// <summary>A copy in which the nodes in <paramref name="condition"/> count as working.</summary>
     public RoleAvailability CountAsWorking(string condition)
     {
         var others = Missing.Where(node => node.Condition.Name != condition).ToList();
         return this with { Working = Working + Missing.Count - others.Count, Missing = others };
     }
 
-    /// <summary>The same, with only as many of those nodes as are lacking.</summary>
+    /// <summary>Like <see cref="CountAsWorking"/>, but counts only as many nodes as it takes to reach <see cref="Needed"/>.</summary>
     public RoleAvailability CountAsWorkingIfNeeded(string condition)
     {
         var counted = Missing.Where(node => node.Condition.Name == condition).Take(-Spare).ToList();

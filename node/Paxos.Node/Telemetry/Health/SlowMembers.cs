@@ -5,13 +5,16 @@ namespace Paxos.Node.Telemetry.Health;
 /// <summary>Names the slow disks and links for the health summary; a pure function.</summary>
 internal static class SlowMembers
 {
-    /// <summary>A default heartbeat, and ten times what etcd advises for a sync. Callers notice that much in every write.</summary>
+    /// <summary>
+    /// The threshold for "slow": one default heartbeat interval, and ten times the fsync latency that etcd recommends. Callers notice such
+    /// a delay in every write.
+    /// </summary>
     private const double SlowMilliseconds = 100;
 
-    /// <summary>The summary is one line, and <c>paxosctl nodes</c> has the others.</summary>
+    /// <summary>Keeps the summary to one line. <c>paxosctl nodes</c> lists all members.</summary>
     private const int NamesMax = 3;
 
-    /// <summary>Parts of a sentence; none while all is fast.</summary>
+    /// <summary>The clauses to append to the summary; empty if nothing is slow.</summary>
     public static IEnumerable<string> Describe(ClusterFacts facts)
     {
         if (FindSlow(facts, timings => timings.Sync) is [_, ..] disks)

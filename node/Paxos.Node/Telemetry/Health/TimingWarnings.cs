@@ -5,24 +5,26 @@ using Paxos.Protocol.Gossip;
 namespace Paxos.Node.Telemetry.Health;
 
 /// <summary>
-/// Finds timeouts that do not fit the measured syncs and round trips; a pure function. What a member does not report counts as no time,
-/// so every warning depends on measurements.
+/// Warns of timeouts that are too short for the measured fsync and round-trip times; a pure function. An unreported time counts as 0, so
+/// every warning is based on measurements.
 /// </summary>
 internal static class TimingWarnings
 {
     /// <summary>The round trips of an election: the pre-vote, the promises, the first batch, and one to spare.</summary>
     private const int ElectionRoundTrips = 4;
 
-    /// <summary>An advised value has this reserve, because reported timings may be off by a quarter.</summary>
+    /// <summary>The safety factor for a recommended timeout, because reported timings may be off by 25%.</summary>
     private const double Reserve = 1.25;
 
-    /// <summary>Request timeouts grow by whole seconds, each with half a second of the election timeout.</summary>
+    /// <summary>
+    /// Recommendations are rounded up to this step: the request timeout grows by one second per 500 ms of election timeout.
+    /// </summary>
     private const double AdviceStepMilliseconds = 500;
 
-    /// <summary>As in etcd, a request has this time and two election timeouts.</summary>
+    /// <summary>As in etcd, the request timeout is this time plus two election timeouts.</summary>
     private const double RequestMilliseconds = 5_000;
 
-    /// <summary>Parts of a sentence, the last of which is the remedy; none while the timeouts fit.</summary>
+    /// <summary>The clauses to append to the health summary, ending with the remedy; empty if the timeouts are long enough.</summary>
     public static IReadOnlyList<string> Describe(ClusterFacts facts)
     {
         var findings = new[] { CheckRequests(facts), CheckElections(facts) }.OfType<Finding>().ToList();
@@ -64,7 +66,7 @@ internal static class TimingWarnings
         return findings.MaxBy(finding => finding.AdvisedElectionMilliseconds);
     }
 
-    // The leader has no round trip of its own, and needs that to its quorum.
+    // The leader reports no round trip, so the round trip to its quorum is used as a lower bound.
     private static Finding? CheckElections(ClusterFacts facts)
     {
         var toQuorum = FindForQuorum(facts, timings => timings.RoundTrip ?? 0);

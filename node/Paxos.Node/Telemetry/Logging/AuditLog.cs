@@ -10,7 +10,10 @@ internal sealed partial class AuditLog(ILoggerFactory loggers, TimeProvider time
 {
     public const string Category = "audit";
 
-    /// <summary>Distinct kinds of refusal that are tracked. Callers choose the names, so all further ones count as one kind.</summary>
+    /// <summary>
+    /// The maximum number of (caller, call) pairs whose refusals are rate-limited separately. Callers control the names, so all further
+    /// pairs share one entry.
+    /// </summary>
     public const int KindsMax = 1_000;
 
     public static readonly TimeSpan RefusalInterval = TimeSpan.FromMinutes(1);
@@ -31,7 +34,7 @@ internal sealed partial class AuditLog(ILoggerFactory loggers, TimeProvider time
     public static string From(IPAddress? address) =>
         (address is { IsIPv4MappedToIPv6: true } ? address.MapToIPv4() : address)?.ToString() ?? "unix";
 
-    /// <summary>A caller's text, shortened, without a character that could end its line or its quotes, or steer a terminal.</summary>
+    /// <summary>Truncates caller-supplied text, and escapes line breaks, quotes and control characters to prevent log injection.</summary>
     public static string Escape(string text)
     {
         var escaped = new StringBuilder();

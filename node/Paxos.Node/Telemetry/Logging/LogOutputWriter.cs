@@ -14,7 +14,7 @@ internal sealed class LogOutputWriter(IReadOnlyList<string> outputs) : TextWrite
     public override Encoding Encoding => Encoding.UTF8;
 
     /// <summary>Sends the log to <paramref name="outputs"/>, if there are any. Must be called before logging is set up.</summary>
-    /// <returns>Why some cannot be written.</returns>
+    /// <returns>An error message for each output that cannot be written.</returns>
     public static IReadOnlyList<string> Redirect(IReadOnlyList<string> outputs)
     {
         if (outputs.Count == 0)
@@ -33,7 +33,7 @@ internal sealed class LogOutputWriter(IReadOnlyList<string> outputs) : TextWrite
     {
         foreach (var output in outputs)
         {
-            // A full disk must not end the log for good; the ring behind the web UI still has the line.
+            // Ignore errors, so that logging resumes after a full disk. The web UI's in-memory buffer still has the line.
             _ = Append(output, Encoding.GetBytes(value ?? ""));
         }
     }

@@ -169,7 +169,7 @@ internal sealed class LogRing : ILoggerProvider
 
             var first = last - lines.Count + 1;
 
-            // Only a mistaken caller names a sequence that was never given out; it gets what is new from now on.
+            // A sequence beyond the newest line is a caller's error. That caller gets only new lines.
             var expected = Math.Min(after + 1 ?? first, last + 1);
             var backlog = lines.Where(line => line.Sequence >= expected).ToList();
             var subscription = new LogSubscription(this, backlog, expected, options.SubscriptionLinesMax);

@@ -3,7 +3,7 @@ using Paxos.Node.Settings;
 
 namespace Paxos.Node.Telemetry.Logging;
 
-/// <summary>Sends the process's log lines to the console, in the chosen format, and into the ring behind the web UI.</summary>
+/// <summary>Configures logging to the console, in the chosen format, and to the in-memory ring buffer that the web UI shows.</summary>
 internal static class LoggingSetup
 {
     /// <summary>RFC 3339 in UTC, to the millisecond: the same in text, in JSON and on the web UI.</summary>
@@ -19,10 +19,10 @@ internal static class LoggingSetup
         logging.AddFilter("Microsoft.AspNetCore", Higher(minimum, LogLevel.Warning));
         logging.AddFilter("Microsoft.Extensions", Higher(minimum, LogLevel.Warning));
 
-        // The host names every port as http://, because TLS ends before it, and names ports that are only inside the process.
+        // The host's "listening on" lines mislead: they show http:// because TLS is terminated earlier, and they list internal ports.
         logging.AddFilter("Microsoft.Hosting.Lifetime", Higher(minimum, LogLevel.Warning));
 
-        // The host logs an exception that ends the start with its stack trace, before the node's own line that says what to do.
+        // The host would log a startup failure with a stack trace, ahead of the node's own message that says what to do.
         logging.AddFilter("Microsoft.Extensions.Hosting.Internal.Host", LogLevel.Critical);
         logging.AddFilter("Grpc", Higher(minimum, LogLevel.Warning));
         logging.AddFilter("System.Net.Http", Higher(minimum, LogLevel.Warning));

@@ -5,8 +5,8 @@ using System.Text;
 namespace Paxos.Node.Telemetry.Logging;
 
 /// <summary>
-/// Writes to standard error without any queue or buffer: the reader has the text when the call returns, and the process may exit. The
-/// call waits for a reader that takes nothing for at most <see cref="Timeout"/>.
+/// Writes to standard error without any queue or buffer, so the process may exit as soon as the call returns. If the pipe is full, the call
+/// blocks for at most <see cref="Timeout"/>.
 /// </summary>
 internal static partial class StandardError
 {

@@ -22,8 +22,8 @@ internal enum CallWait
 }
 
 /// <summary>
-/// Who makes a call and where its time goes, for the <see cref="SlowCallLog"/>. Only what the call itself waits for is added, one wait
-/// after the other, so it needs no lock. The web server reuses it with the state of a stream, so a call allocates none.
+/// Records a call's user and where its time goes, for the <see cref="SlowCallLog"/>. A call's waits are sequential, so no lock is needed.
+/// The object is pooled with the web server's stream state, so tracing allocates nothing per call.
 /// </summary>
 internal sealed class CallTrace(TimeProvider timeProvider)
 {
@@ -34,16 +34,16 @@ internal sealed class CallTrace(TimeProvider timeProvider)
     private long startedAt;
     private bool isActive;
 
-    /// <summary>Empty without users.</summary>
+    /// <summary>The caller's user name; empty if authentication is disabled.</summary>
     public string User { get; set; } = string.Empty;
 
-    /// <summary>The beginning of the call's first key, as in <c>paxosctl top</c>.</summary>
+    /// <summary>The prefix of the call's first key, by which <c>paxosctl top</c> groups traffic.</summary>
     public ReadOnlyMemory<byte> Prefix { get; private set; }
 
-    /// <summary>Of keys and values.</summary>
+    /// <summary>The size of the keys and values in the request.</summary>
     public long RequestBytes { get; private set; }
 
-    /// <summary>Of keys and values.</summary>
+    /// <summary>The size of the keys and values in the response.</summary>
     public long ResponseBytes { get; private set; }
 
     public TimeSpan Elapsed => timeProvider.GetElapsedTime(startedAt);
@@ -99,7 +99,7 @@ internal sealed class CallTrace(TimeProvider timeProvider)
         ResponseBytes += responseBytes;
     }
 
-    /// <summary>Forgets the call, whose prefix would keep its whole request in memory.</summary>
+    /// <summary>Resets the trace for reuse. Otherwise <see cref="Prefix"/> would keep the whole request in memory.</summary>
     public void End()
     {
         isActive = false;

@@ -5,28 +5,28 @@ using Paxos.Node.Settings.Memory;
 namespace Paxos.Node.Telemetry.Metering;
 
 /// <summary>
-/// What the process counts outside its roles. Histograms have etcd's buckets, so that rules which name one keep working. Thread-safe.
+/// The process-wide metrics. Histograms use etcd's buckets, so that alerting rules written for etcd keep working. Thread-safe.
 /// </summary>
 internal sealed class NodeMeters
 {
-    /// <summary>As many as gossip knows members. Traffic with further processes is not counted.</summary>
+    /// <summary>Equal to gossip's member limit. Traffic with further processes is not counted.</summary>
     private const int PeersMax = 1_024;
 
     private readonly ConcurrentDictionary<string, CallMeter> calls = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, PeerMeter> peers = new(StringComparer.Ordinal);
 
-    /// <summary>Writing and syncing a group of the acceptor's journal.</summary>
+    /// <summary>The duration of each group commit (write and fsync) of the acceptor's journal.</summary>
     public DurationHistogram AcceptorWrites { get; } = DurationHistogram.Doubling(firstSeconds: 0.001, count: 14);
 
-    /// <summary>The recent median of those. An idle acceptor syncs nothing, and has none.</summary>
+    /// <summary>The recent median of <see cref="AcceptorWrites"/>. It has no value while the acceptor is idle.</summary>
     public RecentMedian MedianSync { get; } = new(ageMax: TimeSpan.FromMinutes(1), TimeProvider.System);
 
-    /// <summary>Writing a group of the learner's log.</summary>
+    /// <summary>The duration of each batched write to the learner's log.</summary>
     public DurationHistogram LearnerWrites { get; } = DurationHistogram.Doubling(firstSeconds: 0.001, count: 14);
 
     public WallClock Clock { get; } = new(TimeProvider.System);
 
-    /// <summary>Null without the client role.</summary>
+    /// <summary>The memory budget for client connections; null without the client role.</summary>
     public CallerMemory? Callers { get; set; }
 
     public Counter ClientSentBytes { get; } = new();

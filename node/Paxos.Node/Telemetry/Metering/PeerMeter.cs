@@ -6,7 +6,9 @@ namespace Paxos.Node.Telemetry.Metering;
 /// <summary>Counts the traffic with one other process, and times gossip's probes of it. Thread-safe.</summary>
 internal sealed class PeerMeter(TimeProvider timeProvider)
 {
-    /// <summary>Probes whose responses still count. Gossip sends a peer a few a second at most, so this outlasts any round trip.</summary>
+    /// <summary>
+    /// The maximum number of unacknowledged pings tracked. Gossip sends a peer a few per second at most, so this covers any round trip.
+    /// </summary>
     public const int ProbesMax = 32;
 
     /// <summary>Gossip probes one member after the other, so among a hundred each is probed about once a minute.</summary>
@@ -26,7 +28,7 @@ internal sealed class PeerMeter(TimeProvider timeProvider)
 
     public RecentMedian MedianRoundTrip { get; } = new(RoundTripAgeMax, timeProvider);
 
-    /// <summary>The round trip that timeouts follow.</summary>
+    /// <summary>The round-trip time on which adaptive timeouts are based.</summary>
     public RecentMinimum RecentRoundTrip { get; } = new();
 
     public void OnSent(Message message, int bytes)

@@ -1,10 +1,10 @@
 namespace Paxos.Node.Telemetry.Metering;
 
 /// <summary>
-/// Tracks a current latency: the median of the means of the last five seconds in which it happened. So one outlier does not count, and a
-/// lasting change shows after three of them. Thread-safe.
+/// Tracks a current latency. Measurements are averaged per second, and the result is the median of the last five such averages. So a single
+/// outlier is ignored, and a lasting change shows after three samples. Thread-safe.
 /// </summary>
-/// <param name="ageMax">Older measurements say nothing about the present.</param>
+/// <param name="ageMax">Older samples are ignored.</param>
 internal sealed class RecentMedian(TimeSpan ageMax, TimeProvider timeProvider)
 {
     private const int SamplesMax = 5;
@@ -12,7 +12,10 @@ internal sealed class RecentMedian(TimeSpan ageMax, TimeProvider timeProvider)
 
     private static readonly TimeSpan SampleTime = TimeSpan.FromSeconds(1);
 
-    /// <summary>Without a median, a longer duration may be an outlier, such as a first probe that waited for its connection.</summary>
+    /// <summary>
+    /// With too few samples for a median, only a duration up to this is reported. A longer one may be an outlier, such as a first ping that
+    /// waited for its connection.
+    /// </summary>
     private static readonly TimeSpan UnconfirmedMax = TimeSpan.FromMilliseconds(50);
 
     private readonly Lock gate = new();

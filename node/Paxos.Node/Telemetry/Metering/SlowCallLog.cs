@@ -5,7 +5,9 @@ using Paxos.Node.Telemetry.Logging;
 
 namespace Paxos.Node.Telemetry.Metering;
 
-/// <summary>Warns of slow calls, with the words that people search etcd's log for. Thread-safe.</summary>
+/// <summary>
+/// Logs a warning for each slow call. It starts with "request stats", as in etcd, so existing log searches work. Thread-safe.
+/// </summary>
 internal sealed partial class SlowCallLog(NodeOptions options, LogThrottle throttle, TimeProvider timeProvider, ILogger<SlowCallLog> logger)
 {
     // W3C Trace Context, section 3.2. Later versions may append fields.

@@ -4,14 +4,14 @@ using Paxos.Protocol.Timing;
 
 namespace Paxos.Node.Telemetry.Metering;
 
-/// <summary>The cluster's wall-clock time: a thread-safe wrapper of <see cref="MedianClock"/>.</summary>
+/// <summary>The cluster's wall-clock time: the median of the nodes' clocks. A thread-safe wrapper of <see cref="MedianClock"/>.</summary>
 internal sealed class WallClock(TimeProvider time)
 {
     private readonly Lock gate = new();
     private readonly MedianClock median = new();
     private readonly long startedAt = time.GetTimestamp();
 
-    /// <summary>How far this machine's clock is ahead of the median; 0 within the precision of that.</summary>
+    /// <summary>How far this machine's clock is ahead of the median; 0 if the difference is within the measurement error.</summary>
     public long OffsetMilliseconds
     {
         get
@@ -23,7 +23,7 @@ internal sealed class WallClock(TimeProvider time)
 
     private Instant Now => new((long)time.GetElapsedTime(startedAt).TotalMilliseconds);
 
-    /// <param name="date">That of a frame with the response to a probe; 0 from a node before 0.6.0.</param>
+    /// <param name="date">The peer's Unix time in milliseconds, from its response to a ping; 0 from a node before 0.6.0.</param>
     public void Observe(string name, long date, TimeSpan roundTrip)
     {
         if (date > 0)

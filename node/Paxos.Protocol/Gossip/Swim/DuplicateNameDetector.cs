@@ -1,8 +1,8 @@
 namespace Paxos.Protocol.Gossip.Swim;
 
 /// <summary>
-/// Detects that two running processes have the same name. After a restart, messages have a new incarnation id and then no other; if two
-/// ids keep alternating, both processes run.
+/// Detects that two running processes have the same name. Each process start has a random incarnation id. After a restart the id changes
+/// once; if two ids keep alternating, both processes are running.
 /// </summary>
 public sealed class DuplicateNameDetector
 {

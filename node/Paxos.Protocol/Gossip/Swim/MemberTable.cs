@@ -8,7 +8,7 @@ internal sealed class MemberTable(Peer self, SortedSet<string> seeds)
 
     public Peer Self { get; } = self;
 
-    /// <summary>The number of living members, including this process: the n of every formula.</summary>
+    /// <summary>The number of living members, including this process: the n in SWIM's formulas.</summary>
     public int LivingCount { get; private set; } = 1;
 
     /// <summary>All members, ordered by name.</summary>

@@ -1,8 +1,8 @@
 namespace Paxos.Protocol.Gossip.Swim;
 
 /// <summary>
-/// Applies received claims to the table of members, creates rumours and events of what changed, and refutes claims about this process
-/// itself.
+/// Applies received claims (SWIM's statements that a member is alive, suspect, dead or gone) to the member table. It queues each change as
+/// a rumour to gossip and as an event, and refutes false claims about this process.
 /// </summary>
 internal sealed class MemberUpdates
 {

@@ -8,8 +8,8 @@ namespace Paxos.Protocol.Gossip.Swim;
 /// </summary>
 /// <remarks>
 /// <para>
-/// No quorum is ever computed from it (rule G1). It only decides which node to ask first, which proposer campaigns first, and what users
-/// see. It may be wrong or old at any moment, so no safety may rest on it.
+/// No quorum is ever computed from it (rule G1 in protocol.md). It only decides which node to ask first, which proposer campaigns first,
+/// and what users see. It may be wrong or old at any moment, so no safety may rest on it.
 /// </para>
 /// <para>
 /// A member that was declared dead and responds again becomes alive everywhere without a restart: some member probes a random missing one
@@ -41,7 +41,7 @@ public sealed class Membership
     /// <param name="name">Its name, from 1 to 63 characters, unique in the cluster.</param>
     /// <param name="self">What it reports of itself.</param>
     /// <param name="seeds">
-    /// Names to join through, which the shell can resolve. Its own name among them is ignored.
+    /// The names of the members to join through, which the host (the I/O layer) resolves to addresses. This process's own name is ignored.
     /// </param>
     /// <param name="prng">A source of randomness of its own.</param>
     /// <exception cref="ArgumentException">A name, a text or a setting is outside its range.</exception>

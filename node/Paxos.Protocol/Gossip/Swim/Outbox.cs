@@ -1,6 +1,6 @@
 namespace Paxos.Protocol.Gossip.Swim;
 
-/// <summary>Adds rumours to messages, and keeps the messages until they are taken.</summary>
+/// <summary>Builds outgoing SWIM messages, piggybacks rumours (membership updates) on them, and queues them for sending.</summary>
 /// <param name="table">The known members.</param>
 /// <param name="rumours">The members whose changes are still being spread.</param>
 /// <param name="options">The retransmit multiplier.</param>

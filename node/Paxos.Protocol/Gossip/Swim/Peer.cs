@@ -3,7 +3,8 @@ using Paxos.Protocol.Timing;
 namespace Paxos.Protocol.Gossip.Swim;
 
 /// <summary>
-/// This process's view of one member, itself included. Only <see cref="MemberTable"/> and its users change it.
+/// This process's view of one member, itself included. Only <see cref="MemberTable"/> and its users change it. A claim is a gossiped
+/// statement of the member's state; hints are the status that the member reports about itself.
 /// </summary>
 internal sealed class Peer
 {

@@ -6,7 +6,10 @@ using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Learning.Values;
 
-/// <summary>Delays a batch until the values that it reads are cached and the value write queue has capacity.</summary>
+/// <summary>
+/// Delays applying a batch until the large values that it reads are loaded from value files, and the value write queue has capacity. A
+/// "cold" value is one that is not cached in memory.
+/// </summary>
 internal sealed class BatchGate(BaseNode node, AppliedState state, ValueStorage values)
 {
     private PrefetchRequest? prefetch;

@@ -3,7 +3,7 @@ using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Learning.Values;
 
-/// <summary>Delays a read or a watch until the values for its response are cached.</summary>
+/// <summary>Delays a read or a watch until the "cold" values that it needs (those only on disk) are loaded into the cache.</summary>
 /// <param name="mayServe">Whether the learner still serves reads; checked again after the values are loaded.</param>
 internal sealed class ReadGate(AppliedState state, ValueStorage values, Func<bool> mayServe)
 {

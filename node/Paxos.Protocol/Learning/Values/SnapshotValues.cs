@@ -3,7 +3,10 @@ using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Learning.Values;
 
-/// <summary>Tracks the separated values that one snapshot references, and pins their files until it is disposed.</summary>
+/// <summary>
+/// Tracks the large values that one snapshot references in value files instead of storing them inline, and pins those files until it is
+/// disposed. A value's "place" is its location in the files.
+/// </summary>
 internal sealed class SnapshotValues(AppliedState state, ValueStorage values) : IDisposable
 {
     private readonly ValuePin pin = values.Log.Pin();
@@ -15,7 +18,10 @@ internal sealed class SnapshotValues(AppliedState state, ValueStorage values) : 
     /// <summary>Null until <see cref="Finish"/>, and for a snapshot that stores its values inline.</summary>
     public SnapshotAddresses? Addresses { get; private set; }
 
-    /// <summary>Whether no value of the snapshot is known to be missing here. Only then does it count as a copy (rule W1).</summary>
+    /// <summary>
+    /// Whether no value of the snapshot is known to be missing here. Only then may acceptors trim their logs based on it (rule W1 in
+    /// protocol.md).
+    /// </summary>
     public bool IsIntact => Addresses is null || (!lacksValues && damagedCount == values.Reads.DamagedCount);
 
     /// <summary>Records whether the current store, from which the snapshot is taken, is missing values.</summary>

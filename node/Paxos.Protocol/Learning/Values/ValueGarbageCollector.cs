@@ -7,7 +7,8 @@ namespace Paxos.Protocol.Learning.Values;
 
 /// <summary>
 /// Garbage-collects value files in small steps. It appends the live values of the files that <see cref="GarbageCollectionRule"/> selects to
-/// the value log, along with values that have no file yet. The replicated state does not change.
+/// the value log, along with values that have no file yet. The replicated state does not change. To "place" a value is to append it to that
+/// log; a "cold" value is not cached and must be read first.
 /// </summary>
 internal sealed class ValueGarbageCollector(BaseNode node, AppliedState state, ValueWriter writer, ValueReads reads)
 {

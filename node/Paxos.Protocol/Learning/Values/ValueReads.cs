@@ -5,7 +5,8 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Learning.Values;
 
 /// <summary>
-/// Reads values from disk asynchronously through the host, and records damaged ones. Callers limit how much they request.
+/// Reads values from disk asynchronously through the host (the I/O layer), and records damaged ones. Callers limit how much they request. A
+/// value's "name" is its key and revision; its "place" is its location in a value file.
 /// </summary>
 internal sealed class ValueReads(BaseNode node, AppliedState state)
 {

@@ -7,8 +7,9 @@ using Paxos.Protocol.Store.Versions;
 namespace Paxos.Protocol.Learning.Values;
 
 /// <summary>
-/// Fetches missing values from other learners, by key and revision: damaged values, and the separated values of a fetched snapshot. The
-/// learner keeps applying the log, so a value that the others have compacted soon becomes unnecessary here too.
+/// Fetches missing large values from other learners, by key and revision, and writes them to local value files: damaged values, and those
+/// that a fetched snapshot only references. The learner keeps applying the log, so a value that the others have compacted soon becomes
+/// unnecessary here too.
 /// </summary>
 internal sealed class ValueRepair(BaseNode node, AppliedState state, ValueWriter writer)
 {
@@ -18,7 +19,7 @@ internal sealed class ValueRepair(BaseNode node, AppliedState state, ValueWriter
 
     private readonly SortedDictionary<ulong, ValuesAttempt> requested = [];
 
-    // Requests that timed out. Their responses are still accepted (rule Q1).
+    // Requests that timed out. Their responses are still accepted (rule Q1 in protocol.md).
     private readonly List<ValuesAttempt> late = [];
     private readonly SourceTimeouts timeouts = new(node);
     private readonly List<ColdValue> urgent = [];

@@ -5,13 +5,16 @@ using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Learning.Values;
 
-/// <summary>Deletes a value file once neither the store, nor a snapshot on this disk, nor an open view needs it (rule W2).</summary>
+/// <summary>
+/// Deletes a value file (a file of large values) once nothing references it: not the store, a snapshot on this disk, or an open view, which
+/// is a point-in-time read (rule W2 in protocol.md).
+/// </summary>
 internal sealed class ValueRetention(BaseNode node, ValueLog log)
 {
     // The files of each snapshot that is or may soon be on this disk, oldest first.
     private readonly List<(ulong Attempt, IReadOnlySet<long> Files)> snapshots = [];
 
-    // For each file without live values, the generation in which that was first seen.
+    // For each file without live values, the generation (a count of DeleteUnused calls) in which that was first seen.
     private readonly Dictionary<long, long> unusedSince = [];
 
     // The attempt number of the newest durable snapshot; 0 for the one found at startup.
@@ -38,7 +41,7 @@ internal sealed class ValueRetention(BaseNode node, ValueLog log)
 
     public void OnFailed(ulong attempt) => snapshots.RemoveAll(snapshot => snapshot.Attempt == attempt);
 
-    /// <summary>A snapshot is durable, and the host has deleted those that it does not keep.</summary>
+    /// <summary>A snapshot is durable, and the host (the I/O layer) has deleted those that it does not keep.</summary>
     public void OnWritten(ulong attempt)
     {
         var kept = node.Options.SnapshotsKept;

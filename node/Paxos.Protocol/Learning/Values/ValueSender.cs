@@ -4,7 +4,10 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Protocol.Learning.Values;
 
-/// <summary>Sends values to a learner that is missing them. They bypass the cache, which is kept for this learner's own reads.</summary>
+/// <summary>
+/// Sends large values to a learner that is missing them. Uncached ("cold") values are read from disk and bypass the cache, which is kept
+/// for this learner's own reads.
+/// </summary>
 internal sealed class ValueSender(BaseNode node, AppliedState state, ValueReads reads)
 {
     private int running;

@@ -8,7 +8,8 @@ namespace Paxos.Protocol.Learning.Values;
 
 /// <summary>
 /// A learner's storage for separated values (key-value separation, as in RocksDB's BlobDB). It owns the components that write, read, cache,
-/// garbage-collect, scrub, repair and delete value files. It is idle until separation is enabled.
+/// garbage-collect, scrub, repair and delete value files. It is idle until separation is enabled. In names, "apart" means separated, and to
+/// "place" a value is to give it a location in a file. A view is an open point-in-time read.
 /// </summary>
 internal sealed class ValueStorage
 {
@@ -54,7 +55,7 @@ internal sealed class ValueStorage
 
     public ValueRetention Retention { get; }
 
-    /// <summary>Whether the host forces low-disk mode, regardless of the measured free space.</summary>
+    /// <summary>Whether the host (the I/O layer) forces low-disk mode, regardless of the measured free space.</summary>
     public bool ForcesLowDiskMode { get; set; }
 
     /// <summary>The last measurement of disk space.</summary>
@@ -103,7 +104,7 @@ internal sealed class ValueStorage
         }
     }
 
-    /// <summary>Creates the spill for a restore source that the host loads on another thread.</summary>
+    /// <summary>Creates the writer that spills large values to disk while the host loads a restore source on another thread.</summary>
     public ValueSpill CreateSpill() => new(Log.Branch(), CacheBytes / 3);
 
     /// <summary>The error for a read that needs a value which no running learner has.</summary>

@@ -4,7 +4,10 @@ using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Learning.Values;
 
-/// <summary>Writes queued values through the host, one contiguous run at a time, and syncs them when a snapshot requires it.</summary>
+/// <summary>
+/// Writes queued large values to value files through the host (the I/O layer), one contiguous run at a time, and syncs them when a snapshot
+/// requires it.
+/// </summary>
 internal sealed class ValueWriter(BaseNode node, ValueLog log)
 {
     // A smaller run waits for the next tick, so that a single put does not wake another thread.

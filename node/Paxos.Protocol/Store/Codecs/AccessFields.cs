@@ -67,7 +67,7 @@ internal static class AccessFields
         SecretsOperation it => writer.Byte(16).Text(it.Name),
         AuthorizeOperation it => writer.Byte(17).Byte((byte)it.Right).Keys(it.Range),
         ExportAccessOperation it => writer.Byte(18).Varint((ulong)it.Skip),
-        _ => throw new UnreachableException($"An operation of an unknown type: {operation.GetType().Name}."),
+        _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
     };
 
     public static AccessOperation AccessOperation(this ref ByteReader reader) => reader.Byte() switch

@@ -8,7 +8,7 @@ namespace Paxos.Protocol.Store.Codecs;
 /// <summary>
 /// The binary encoding of an <see cref="Operation"/> in the log and in frames: one byte for the kind, then the fields in their order. A
 /// put, a deletion or a range without options has a shorter form. Only the form is checked here; <see cref="OperationRules"/> holds the
-/// rules on sizes.
+/// rules on sizes. Error texts become part of replicated results, so their wording must not change.
 /// </summary>
 public static class OperationCodec
 {
@@ -52,7 +52,7 @@ public static class OperationCodec
         LoadBackupOperation it => EncodeBackup(it, writer.Byte(21)),
         SetQuotaOperation it => writer.Byte(29).Quota(it.Quota),
         QuotasOperation => writer.Byte(30),
-        _ => throw new UnreachableException($"An operation of an unknown type: {operation.GetType().Name}."),
+        _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
     };
 
     /// <summary>

@@ -6,7 +6,9 @@ namespace Paxos.Protocol.Store.Codecs;
 
 /// <summary>
 /// The binary encoding of an <see cref="OperationResult"/> in frames and in the responses that sessions keep: one byte for the kind, then
-/// the fields in their order.
+/// the fields in their order. A view is an immutable copy of the store, from which a large response is streamed in chunks called slices. A
+/// slice's overhang is the number of bytes of its last entry that follow in later slices. A survey is a key listing, search or usage
+/// report.
 /// </summary>
 public static class OperationResultCodec
 {
@@ -49,7 +51,7 @@ public static class OperationResultCodec
         QuotasResult it => writer.Byte(22).QuotasResult(it),
         SurveyResult it => writer.Byte(23).SurveyResult(it),
         VersionsResult it => writer.Byte(24).VersionsResult(it),
-        _ => throw new UnreachableException($"A result of an unknown type: {result.GetType().Name}."),
+        _ => throw new UnreachableException($"Unknown result type: {result.GetType().Name}."),
     };
 
     /// <summary>

@@ -6,8 +6,8 @@ namespace Paxos.Protocol.Store.Codecs;
 internal static class StoreFields
 {
     /// <summary>
-    /// Writes a key, without its order. Where a lease follows, the version is written as a negative number: most keys have no lease, and
-    /// then need no byte to say so.
+    /// Writes a key, without its position within its revision. Where a lease follows, the version is written as a negative number: most
+    /// keys have no lease, and then need no byte to say so.
     /// </summary>
     public static ByteWriter KeyValue(this ByteWriter writer, KeyValue keyValue)
     {

@@ -2,7 +2,10 @@ using Paxos.Protocol.Encoding;
 
 namespace Paxos.Protocol.Store.Codecs;
 
-/// <summary>Encodes and decodes quotas and the results of surveys.</summary>
+/// <summary>
+/// Encodes and decodes prefix quotas, the results of surveys (key listings, searches and usage reports under a prefix), and a key's version
+/// history.
+/// </summary>
 internal static class UsageFields
 {
     public static ByteWriter Quota(this ByteWriter writer, PrefixQuota quota) =>

@@ -4,13 +4,19 @@ using Paxos.Protocol.Encoding;
 
 namespace Paxos.Protocol.Store.Codecs;
 
-/// <summary>Encodes and decodes the operations of views and their results.</summary>
+/// <summary>
+/// Encodes and decodes the operations on views, and their results. A view is an immutable copy of the store, from which a large response is
+/// streamed in chunks called slices. A survey is a key listing, search or usage report.
+/// </summary>
 internal static class ViewFields
 {
     /// <summary>The kind of a <see cref="SliceResult"/>.</summary>
     public const byte SliceKind = 21;
 
-    /// <summary>What precedes the bytes of a slice: the kind and the overhang. Its size is fixed, so a slice is written in place.</summary>
+    /// <summary>
+    /// The size of a slice's header: the kind, and the overhang (how many bytes of its last entry follow in later slices). It is fixed, so
+    /// a slice is written in place.
+    /// </summary>
     public const int SliceHeadBytes = 1 + sizeof(int);
 
     public static void WriteSliceHead(Span<byte> target, int overhang)
@@ -31,7 +37,7 @@ internal static class ViewFields
             .Varint((ulong)it.Depth).Bytes(it.Text.Span),
         VersionsOperation it => writer.Byte(7).Bytes(it.Key.Span).Boolean(it.IsCut).SignedVarint(it.After).SignedVarint(it.Before),
         RetainedChangesOperation it => OperationCodec.Encode(it.Changes, writer.Byte(8)),
-        _ => throw new UnreachableException($"An operation of an unknown type: {operation.GetType().Name}."),
+        _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
     };
 
     /// <param name="readInner">Reads a nested operation, which must not be a view operation.</param>

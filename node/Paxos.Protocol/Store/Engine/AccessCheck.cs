@@ -1,12 +1,12 @@
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// Decides whether a caller may run an operation, in the state that it would run in (rules U1 and U2). An operation that is not named here
-/// needs the role root.
+/// Decides whether a caller may run an operation, in the state that it would run in (rules U1 and U2 in protocol.md). An operation that is
+/// not named here needs the role root.
 /// </summary>
 internal sealed class AccessCheck(AccessTable table, LeaseTable leases)
 {
-    // Some tens of megabytes. Each user of a role has a copy of its ranges, so the table's limits do not bound them.
+    // Limits the cache to some tens of megabytes. Each user has a copy of its roles' ranges, so the table's limits do not bound it.
     private const int MergedRangesMax = 500_000;
 
     private static readonly KeyRange AppendedKeys = new("values/"u8.ToArray(), "values0"u8.ToArray());

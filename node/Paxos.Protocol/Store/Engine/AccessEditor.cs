@@ -4,7 +4,8 @@ using static Paxos.Protocol.Store.AccessTable;
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// Executes one <see cref="AccessOperation"/> with etcd's rules. It copies bytes, so that the table does not retain their batch.
+/// Executes one operation on users and roles with etcd's rules. It copies bytes, so that the table does not retain their batch. The error
+/// texts are replicated state, so their wording must not change.
 /// </summary>
 internal sealed class AccessEditor(AccessTable table, long revision, long clusterTime)
 {
@@ -63,7 +64,7 @@ internal sealed class AccessEditor(AccessTable table, long revision, long cluste
         SecretsOperation it => Done with { State = Table.State, Users = Table.Users.TryGetValue(it.Name, out var named) ? [named] : [] },
         AuthorizeOperation => Done,
         ExportAccessOperation it => Export(it.Skip),
-        _ => throw new UnreachableException($"An operation of an unknown type: {operation.GetType().Name}."),
+        _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
     };
 
     private static FailedResult? CheckName(string name) =>

@@ -14,7 +14,7 @@ internal sealed class AlarmTable
     /// </summary>
     public bool SuspendsLeaseExpiry => IsActive(AlarmKind.Corrupt);
 
-    /// <summary>Sets the alarms of an export.</summary>
+    /// <summary>Restores the alarms from a snapshot.</summary>
     public void Restore(IReadOnlyList<Alarm> alarms) => Active = alarms;
 
     /// <summary>Raises or clears alarms.</summary>

@@ -3,8 +3,8 @@ using Paxos.Protocol.Store.Versions;
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// Executes <see cref="LoadBackupOperation"/>. Until the last part, the alarm <see cref="AlarmKind.Corrupt"/> marks the store as
-/// incomplete: it blocks reads, writes and lease expiry, and is saved in snapshots.
+/// Loads a backup into an empty store, one part (<see cref="LoadBackupOperation"/>) at a time. Until the last part, the alarm
+/// <see cref="AlarmKind.Corrupt"/> marks the store as incomplete: it blocks reads, writes and lease expiry, and is saved in snapshots.
 /// </summary>
 internal sealed class BackupLoader(KeySpace keys, LeaseTable leases, AlarmTable alarms)
 {

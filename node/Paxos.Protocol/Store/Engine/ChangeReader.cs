@@ -4,8 +4,8 @@ using Paxos.Protocol.Store.Versions;
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// Reads the changes to a range from a revision on: as many whole revisions as fit into a result (rule M4). Only a revision that does not
-/// fit into one result is returned in parts.
+/// Reads the changes to a range from a revision on: as many whole revisions as fit into a result (rule M4 in protocol.md). Only a revision
+/// that does not fit into one result is returned in parts.
 /// </summary>
 /// <param name="until">The last revision to read, so that a watch whose values were prefetched does not need newer ones.</param>
 internal sealed class ChangeReader(ChangeHistory keys, ChangesOperation request, long until)
@@ -98,7 +98,7 @@ internal sealed class ChangeReader(ChangeHistory keys, ChangesOperation request,
     }
 }
 
-/// <summary>The source of changes: the current store or a view.</summary>
+/// <summary>The source of changes: the current store or an immutable copy of it (a view).</summary>
 internal readonly record struct ChangeHistory(KeyTree Keys, ChangeLog Changes, long CompactRevision, long Revision);
 
 /// <summary>Selects the events that a watch receives, and finds their previous versions (etcd's <c>prev_kv</c>).</summary>

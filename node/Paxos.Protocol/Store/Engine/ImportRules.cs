@@ -5,7 +5,7 @@ using Paxos.Protocol.Store.Versions;
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// Checks an export before a store is built from it, because it comes from a disk or another node.
+/// Validates exported state, such as a snapshot, before a store is built from it, because it comes from a disk or another node.
 /// </summary>
 internal sealed class ImportRules
 {
@@ -64,7 +64,7 @@ internal sealed class ImportRules
     /// <exception cref="EncodingException">It is invalid, or out of order.</exception>
     public bool Check(KeyValue entry)
     {
-        CheckAlone(entry);
+        CheckFields(entry);
         var order = last is null ? 1 : entry.Key.Span.SequenceCompareTo(last.Key.Span);
         Require(order >= 0, $"An exported key of {entry.Key.Length} bytes is below the key before it.");
         Require(
@@ -83,7 +83,7 @@ internal sealed class ImportRules
         }
     }
 
-    private void CheckAlone(KeyValue entry)
+    private void CheckFields(KeyValue entry)
     {
         Require(
             entry.Key.Length is > 0 and <= StoreLimits.EntryBytesMax,

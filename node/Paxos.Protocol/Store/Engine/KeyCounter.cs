@@ -9,13 +9,13 @@ namespace Paxos.Protocol.Store.Engine;
 internal readonly struct KeyCounter(KeyTree keys, ChangeLog changes)
 {
     /// <summary>The count at a readable revision.</summary>
-    public long Count(KeyRange range, long at) => IsPresent(at) ? keys.CountLive(range) : ListTerms(range, at).Sum();
+    public long Count(KeyRange range, long at) => IsCurrent(at) ? keys.CountLive(range) : ListTerms(range, at).Sum();
 
     /// <summary>About how many keys or changes a count visits.</summary>
-    public long CountVisits(KeyRange range, long at) => IsPresent(at) ? 0 : Math.Min(CountChangesAfter(at), keys.CountLive(range));
+    public long CountVisits(KeyRange range, long at) => IsCurrent(at) ? 0 : Math.Min(CountChangesAfter(at), keys.CountLive(range));
 
     /// <summary>An upper bound on the count.</summary>
-    public long CountMax(KeyRange range, long at) => keys.CountLive(range) + (IsPresent(at) ? 0 : CountChangesAfter(at));
+    public long CountMax(KeyRange range, long at) => keys.CountLive(range) + (IsCurrent(at) ? 0 : CountChangesAfter(at));
 
     /// <summary>Numbers whose sum is the count: one for each key or change visited, so that counting can pause.</summary>
     public IEnumerable<long> ListTerms(KeyRange range, long at)
@@ -41,7 +41,7 @@ internal readonly struct KeyCounter(KeyTree keys, ChangeLog changes)
         }
     }
 
-    private bool IsPresent(long at) => changes.Count == 0 || changes.RevisionAt(changes.Count - 1) <= at;
+    private bool IsCurrent(long at) => changes.Count == 0 || changes.RevisionAt(changes.Count - 1) <= at;
 
     private int CountChangesAfter(long at) => changes.Count - changes.IndexOf(at + 1);
 }

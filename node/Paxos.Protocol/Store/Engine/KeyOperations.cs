@@ -51,7 +51,7 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
     public FailedResult? FindQuotaRefusal(ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> value) =>
         keys.Quotas.IsEmpty ? null : quotas.FindRefusal([new PutOperation(key, value)]);
 
-    /// <summary>About how many keys and changes a range visits, or the longer list of a transaction of ranges.</summary>
+    /// <summary>Estimates how many keys and changes a range visits; for a transaction of ranges, its more expensive branch.</summary>
     public long CountVisits(Operation read) => read is TransactionOperation transaction
         ? Math.Max(transaction.Then.Sum(CountVisits), transaction.Else.Sum(CountVisits))
         : new RangeReader(keys.Keys, keys.Changes, keys.Revision).CountVisits((RangeOperation)read);
@@ -143,7 +143,7 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
         DeleteRangeOperation delete => Delete(delete),
         RangeOperation range => Read(range),
         TransactionOperation transaction => Execute(transaction),
-        _ => throw new UnreachableException($"{operation.GetType().Name} cannot stand in a transaction."),
+        _ => throw new UnreachableException($"{operation.GetType().Name} is not allowed in a transaction."),
     };
 
     private TransactionResult Execute(TransactionOperation transaction)

@@ -4,8 +4,9 @@ using Paxos.Protocol.Store.Versions;
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// The keys with all their versions, for the single writer. All changes between two calls of <see cref="EndRevision"/> share a revision,
-/// in which each key changes at most once.
+/// The keys with all their versions, for the single writer. All changes between two calls of <see cref="EndRevision"/> share a revision, in
+/// which each key changes at most once. A view is an immutable copy of the store. The sweep frees compacted versions incrementally, one
+/// slice of the keys per batch.
 /// </summary>
 internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
 {
@@ -83,7 +84,7 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
         (TreeNode.Bytes * Math.Min(tree.CopiedNodes - view.Mark.CopiedNodes, (view.Mark.Keys / (TreeNode.Capacity / 2)) + 1))
         + (view.Mark.DroppedPages == arena.DroppedPages ? 0 : arena.MeasureDropped(view.Keys.Pages, counted));
 
-    /// <summary>Sets the metadata of an export.</summary>
+    /// <summary>Restores the revisions and the sweep's position from a snapshot.</summary>
     public void Restore(StoreMetadata metadata)
     {
         Revision = metadata.Revision;
@@ -102,7 +103,7 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
         return KeyHistory.Append(arena, history, key, version);
     }
 
-    /// <summary>Adds one key of an export with all its versions.</summary>
+    /// <summary>Restores one key with all its versions from a snapshot.</summary>
     public void Restore(KeyHistory history)
     {
         tree.Set(history);
@@ -147,8 +148,8 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     public void EndRevision() => order = 0;
 
     /// <summary>
-    /// Compacts everything below <paramref name="revision"/>. Readers no longer see it (rule M2), and <see cref="SweepSlice"/> frees the
-    /// memory.
+    /// Compacts everything below <paramref name="revision"/>. Readers no longer see it (rule M2 in protocol.md), and
+    /// <see cref="SweepSlice"/> frees the memory.
     /// </summary>
     public void Compact(long revision)
     {

@@ -41,7 +41,7 @@ public sealed class KeyValueStore
     /// <summary>The oldest readable revision; 0 before the first compaction.</summary>
     public long CompactRevision => keys.CompactRevision;
 
-    /// <summary>Cluster time, in milliseconds.</summary>
+    /// <summary>Cluster time: the replicated clock that leaders write on batches, in milliseconds.</summary>
     public long ClusterTime { get; private set; }
 
     /// <summary>The cluster time at which the first lease expires, in milliseconds; null if none does.</summary>
@@ -53,13 +53,16 @@ public sealed class KeyValueStore
     /// <summary>The quotas of prefixes, with what each uses.</summary>
     public IEnumerable<QuotaUse> Quotas => keys.Quotas.Uses;
 
-    /// <summary>As <see cref="ChangesResult.AccessVersion"/>.</summary>
+    /// <summary>A number that rises with every change of users or roles; 0 while authentication is disabled.</summary>
     internal long AccessVersion => Access.State.IsEnabled ? Access.State.Version : 0;
 
     /// <summary>The key space, for importing a snapshot.</summary>
     internal KeySpace KeySpace => keys;
 
-    /// <summary>Receives a view after a write whose response was truncated, so that the rest stays readable despite compactions.</summary>
+    /// <summary>
+    /// Receives a view (an immutable copy of the store) after a write whose response was truncated, so that the rest stays readable despite
+    /// compactions.
+    /// </summary>
     internal Action<StoreView>? OnResponseTruncated { get; set; }
 
     /// <summary>Receives a view before each compaction, for watches that have not read that history yet.</summary>
@@ -103,7 +106,7 @@ public sealed class KeyValueStore
         2 * (1 + (int)Math.Min(StoreLimits.CompactionSlices, bytes / KeySpace.StoredKeyOverheadBytes / StoreLimits.CompactionSliceKeys));
 
     /// <summary>
-    /// Moves cluster time forward, never back. Leases that are due expire, each at a revision of its own (rule M3).
+    /// Moves cluster time forward, never back. Leases that are due expire, each at a revision of its own (rule M3 in protocol.md).
     /// </summary>
     /// <param name="to">The new cluster time, in milliseconds.</param>
     /// <param name="untilRevision">No lease expires beyond it.</param>
@@ -153,7 +156,7 @@ public sealed class KeyValueStore
                 ReadStatistics() with { Bytes = Bytes - keys.Bytes + keys.LiveBytes, ApartBytes = 0 },
             StatisticsOperation => ReadStatistics(),
             ViewOperation => new FailedResult(StoreError.Malformed, "A view is read outside the log."),
-            _ => throw new UnreachableException($"An operation of an unknown type: {operation.GetType().Name}."),
+            _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
         };
         keys.EndRevision();
         return result;
@@ -248,7 +251,7 @@ public sealed class KeyValueStore
     /// <inheritdoc cref="KeySpace.MeasureKeptAlive"/>
     internal long MeasureKeptAlive(StoreView view, HashSet<VersionPage> counted) => keys.MeasureKeptAlive(view, counted);
 
-    /// <summary>Sets the metadata of an export, apart from its quotas.</summary>
+    /// <summary>Restores the metadata from a snapshot, except the quotas.</summary>
     internal void Restore(StoreMetadata metadata)
     {
         ClusterTime = metadata.ClusterTime;
@@ -260,7 +263,7 @@ public sealed class KeyValueStore
     /// <summary>Sets users and roles.</summary>
     internal void Restore(AccessTable table) => access = ReferenceEquals(table, Access) ? access : new AccessCheck(table, leases);
 
-    /// <summary>Adds a lease of an export.</summary>
+    /// <summary>Restores a lease from a snapshot.</summary>
     internal void Restore(Lease lease) => leases.Set(lease);
 
     private StoreMetadata ToMetadata() => new(Revision, CompactRevision)

@@ -3,7 +3,8 @@ using System.Collections.Immutable;
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// The leases, their order of expiry, and the keys of each. Exports omit the keys of a lease, because the keys' versions name their lease.
+/// The leases, their order of expiry, and the keys of each. Snapshots omit the keys of a lease, because the keys' versions name their
+/// lease.
 /// </summary>
 internal sealed class LeaseTable
 {
@@ -19,7 +20,7 @@ internal sealed class LeaseTable
     /// <summary>The lease that expires first; there must be one.</summary>
     public long First => byEnd.Min.Id;
 
-    /// <summary>Their ids, those that expire first in front, as many as fit into a result.</summary>
+    /// <summary>The lease ids in order of expiry, as many as fit into a result.</summary>
     public IReadOnlyList<long> Ids => [.. byEnd.Take(StoreLimits.LeasesListedMax).Select(lease => lease.Id)];
 
     public bool Contains(long id) => Leases.ContainsKey(id);

@@ -4,7 +4,9 @@ namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
 /// Validates operations, independently of the store's state. The client API validates before it sends an operation. The store validates
-/// again, because the log may contain operations from a client node with fewer checks.
+/// again, because the log may contain operations from a client node with fewer checks. The error texts are replicated state, so their
+/// wording must not change. A view is an immutable copy of the store, from which a large response is streamed in chunks called slices. A
+/// survey is a key listing, search or usage report.
 /// </summary>
 public static class OperationRules
 {
@@ -37,7 +39,7 @@ public static class OperationRules
             : new FailedResult(StoreError.Malformed, "A backup has a key or a lease that no store can have had."),
         CompactOperation or RenewLeaseOperation or RevokeLeaseOperation or TimeToLiveOperation or LeasesOperation or AlarmOperation
             or HashOperation or StatisticsOperation or QuotasOperation or ViewStep => null,
-        _ => throw new UnreachableException($"An operation of an unknown type: {operation.GetType().Name}."),
+        _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
     };
 
     /// <summary>Whether <paramref name="operation"/> can never change anything, so that a learner may serve it without the log.</summary>

@@ -1,6 +1,9 @@
 namespace Paxos.Protocol.Store.Engine;
 
-/// <summary>Turns a state loaded from a restore source into the initial state of a new cluster, identically on every learner.</summary>
+/// <summary>
+/// Turns a state loaded from a restore source (the origin, such as a backup) into the initial state of a new cluster, identically on every
+/// learner. Cluster time is the replicated clock by which leases expire.
+/// </summary>
 public static class OriginStep
 {
     // Leases cannot be renewed until a learner's first snapshot is durable, so they are extended by one second per 10 MB.
@@ -33,7 +36,8 @@ public static class OriginStep
             store.Sweep();
         }
 
-        // Decided from the content alone, because learners may have reached this state from different backups.
+        // Whether large values go to value files is decided from the content alone, because learners may have reached this state from
+        // different backups.
         store.KeepsValuesApart = store.Values.Bytes > ValueLimits.ApartBytesDefault;
     }
 

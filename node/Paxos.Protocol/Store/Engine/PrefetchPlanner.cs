@@ -4,7 +4,7 @@ namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
 /// Predicts which values operations will read, by a dry run that changes nothing. A value that it misses is read on demand, so no result
-/// depends on the prediction (rule W4).
+/// depends on the prediction (rule W4 in protocol.md).
 /// </summary>
 /// <param name="wanted">The values that were touched and are not cached.</param>
 internal sealed class PrefetchPlanner(KeySpace keys, List<ColdValue> wanted)
@@ -15,7 +15,7 @@ internal sealed class PrefetchPlanner(KeySpace keys, List<ColdValue> wanted)
     private long bytesLeft;
 
     /// <summary>Adds an operation that is well-formed and allowed.</summary>
-    /// <param name="changesUntil">See <see cref="ChangeReader"/>.</param>
+    /// <param name="changesUntil">The last revision that a watch will read.</param>
     public void Add(Operation operation, long changesUntil)
     {
         bytesLeft = operation switch

@@ -1,8 +1,8 @@
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// Refuses an operation that would grow a prefix beyond its quota (rule M5). The puts and deletions of a transaction count together, so one
-/// that frees as much as it writes always passes.
+/// Refuses an operation that would grow a prefix beyond its quota (rule M5 in protocol.md). The puts and deletions of a transaction count
+/// together, so one that frees as much as it writes always passes.
 /// </summary>
 internal sealed class QuotaCheck(KeySpace keys)
 {

@@ -43,7 +43,7 @@ internal sealed class QuotaTable
     /// <summary>The index of the innermost quota that holds for a key; -1 if none does.</summary>
     public int FindInnermost(ReadOnlySpan<byte> key)
     {
-        // Every prefix of the key is also one of the last entry that is not above the key.
+        // Any quota that covers the key also covers the last entry at or below the key, so walk up from that entry.
         var index = FindFloor(key);
         while (index >= 0 && !key.StartsWith(quotas[index].Prefix.Span))
         {

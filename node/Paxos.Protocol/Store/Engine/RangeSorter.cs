@@ -10,7 +10,7 @@ namespace Paxos.Protocol.Store.Engine;
 /// </summary>
 internal sealed class RangeSorter(RangeOperation range, VersionPages pages, int capacity) : IComparer<RangeSorter.Item>
 {
-    /// <summary>The memory of a key: its place in the heap, and then its id in the result.</summary>
+    /// <summary>The bytes needed per key: its heap entry, and then its id in the result.</summary>
     public const int KeyBytes = 32;
 
     private PriorityQueue<byte, Item>? heap;

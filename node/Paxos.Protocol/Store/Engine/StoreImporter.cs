@@ -5,8 +5,8 @@ using Paxos.Protocol.Store.Versions;
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// Builds a store from an export, one version at a time, so that a large one need not be in memory at once. The entries come from a disk or
-/// another node; they are checked.
+/// Builds a store from exported state, such as a snapshot, one version at a time, so that a large one need not be in memory at once. The
+/// entries come from a disk or another node; they are checked.
 /// </summary>
 public sealed class StoreImporter
 {
@@ -42,10 +42,10 @@ public sealed class StoreImporter
         var before = table.Quotas.Count;
         ImportRules.Require(
             (QuotaTable.Check(quota) ?? table.Set(quota, store.KeySpace.Keys)) is null && table.Quotas.Count > before,
-            $"Quota {before + 1} is invalid, repeated, or one too many.");
+            $"Quota {before + 1} is invalid, a duplicate, or exceeds the maximum number of quotas.");
     }
 
-    /// <summary>Starts the users and roles.</summary>
+    /// <summary>Sets the authentication state. It must come before the roles and users.</summary>
     /// <exception cref="Encoding.EncodingException">It is invalid or repeated.</exception>
     public void Add(AccessState state)
     {
@@ -62,7 +62,8 @@ public sealed class StoreImporter
     {
         var table = store.Access;
         ImportRules.Require(
-            !table.State.IsInitial && !table.Roles.ContainsKey(role.Name), $"Role {table.Roles.Count + 1} is too early or repeated.");
+            !table.State.IsInitial && !table.Roles.ContainsKey(role.Name),
+            $"Role {table.Roles.Count + 1} is a duplicate, or precedes the auth state.");
         store.Restore(table.With(role));
     }
 
@@ -74,7 +75,7 @@ public sealed class StoreImporter
         ImportRules.Require(
             user.Stamp > 1 && user.Stamp <= table.State.Revision && !table.Users.ContainsKey(user.Name)
                 && user.Roles.All(role => role == AccessTable.Root || table.Roles.ContainsKey(role)),
-            $"User {table.Users.Count + 1} is repeated, has an unknown role, or the impossible stamp {user.Stamp}.");
+            $"User {table.Users.Count + 1} is repeated, has an unknown role, or has the invalid password revision {user.Stamp}.");
         store.Restore(table.With(user));
     }
 
@@ -86,7 +87,7 @@ public sealed class StoreImporter
         spill?.Settle(store);
     }
 
-    /// <summary>The same for a version that lacks its large value.</summary>
+    /// <summary>Adds a version whose large value is not inline, but at the given location in a value file.</summary>
     internal void Add(KeyValue entry, ValuePlace place, bool isMissing)
     {
         ImportRules.Require(

@@ -5,7 +5,8 @@ namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
 /// Tracks where a store's large values are: in memory, in value files, or missing. This is local state, not replicated. Use it only on the
-/// store's thread. Calls about a value that the store no longer has are ignored.
+/// store's thread. Calls about a value that the store no longer has are ignored. To place a value is to append it to the value log, which
+/// gives it a file address. A cold value is one that is not in memory.
 /// </summary>
 public sealed class StoreValues
 {

@@ -6,8 +6,8 @@ using Paxos.Protocol.Store.Versions;
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// The store after some batch. It never changes, so any thread may read it while the writer continues, and later compactions do not affect
-/// it.
+/// An immutable copy of the store as of one applied batch. Any thread may read it while the writer continues, and later compactions do not
+/// affect it.
 /// </summary>
 public sealed class StoreView
 {
@@ -43,7 +43,9 @@ public sealed class StoreView
 
     internal FreezeMark Mark { get; init; }
 
-    /// <summary>The <see cref="ValueLog.Generation"/> in which it was frozen.</summary>
+    /// <summary>
+    /// The value log's generation counter when the view was taken. It determines which value files must be kept for the view.
+    /// </summary>
     internal long Generation { get; init; }
 
     /// <summary>Builds a view from another store's response at one revision: the keys of a range, or the revision's changes.</summary>

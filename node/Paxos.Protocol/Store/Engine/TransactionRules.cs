@@ -1,12 +1,12 @@
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// The rules on the form of a transaction. No list may write a key twice: if one of its operations puts a key, no other may put or delete
-/// it. Only one list of a nested transaction is executed, so both may write the same keys.
+/// Validates the structure of a transaction. No list (its Then or Else branch) may write a key twice: if one of its operations puts a key,
+/// no other may put or delete it. Only one list of a nested transaction is executed, so both may write the same keys.
 /// </summary>
 /// <remarks>
-/// etcd has the same rule, but overlooks two cases: a deletion without an upper bound, and one that is nested and follows the put of a
-/// key in its range. They are rejected here, so that a key changes at most once in a revision.
+/// etcd has the same rule, but overlooks two cases: a deletion without an upper bound, and one that is nested and follows the put of a key
+/// in its range. They are rejected here, so that a key changes at most once in a revision.
 /// </remarks>
 internal static class TransactionRules
 {

@@ -3,8 +3,8 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// Spills large values to value files while a store is being loaded, to bound its memory. It blocks on the disk, and no view of the store
-/// may be open. A store that fits into the cache touches no file.
+/// Moves (spills) large values from memory to value files while a store is being loaded, to bound its memory. It blocks on the disk, and no
+/// view (immutable copy) of the store may be open. A store that fits into the cache touches no file.
 /// </summary>
 /// <param name="log">A value log that only this store uses.</param>
 /// <param name="cacheBytes">The memory for large values.</param>
@@ -29,7 +29,7 @@ public sealed class ValueSpill(ValueLog log, long cacheBytes)
         {
             values.Attach(log);
             values.StartPlacing();
-            Place(values, address => address == 0);
+            MoveToLog(values, address => address == 0);
         }
 
         if (log.WaitingBytes >= StepBytes)
@@ -41,7 +41,7 @@ public sealed class ValueSpill(ValueLog log, long cacheBytes)
         {
             var space = new DiskSpace(log.Files.MeasureFreeBytes() ?? DiskSpace.UnlimitedBytes, 0, SnapshotBytes: 0, CollectionBytes);
             var chosen = GarbageCollectionRule.Plan(values.ListFiles(), space, isDiskShort: false).Files;
-            Place(values, address => chosen.Contains(ValuePlace.FileOf(address)));
+            MoveToLog(values, address => chosen.Contains(ValuePlace.FileOf(address)));
             foreach (var (file, _, _) in values.ListFiles().Where(file => file.Live == 0))
             {
                 log.Remove(file);
@@ -62,7 +62,7 @@ public sealed class ValueSpill(ValueLog log, long cacheBytes)
         }
     }
 
-    private void Place(StoreValues values, Func<long, bool> isWanted)
+    private void MoveToLog(StoreValues values, Func<long, bool> isWanted)
     {
         for (var scan = values.Scan((address, _, _) => isWanted(address)); !scan.IsOver; Flush(values))
         {

@@ -4,7 +4,8 @@ using Paxos.Protocol.Store.Versions;
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// A handle to one version in a <see cref="StoreView"/>. It holds no key or value bytes, so a list of all versions is cheap.
+/// A handle to one version of a key in an immutable copy of the store (<see cref="StoreView"/>). It holds no key or value bytes, so a list
+/// of all versions is cheap.
 /// </summary>
 public readonly record struct ViewedVersion
 {

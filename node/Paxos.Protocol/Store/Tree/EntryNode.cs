@@ -2,7 +2,10 @@ using Paxos.Protocol.Store.Versions;
 
 namespace Paxos.Protocol.Store.Tree;
 
-/// <summary>The common part of leaves and inner nodes: items in the order of their keys.</summary>
+/// <summary>
+/// The base class of the B+tree's leaves and inner nodes: items sorted by key. Each entry also has a head: eight bytes of its key, cached
+/// to speed up searches.
+/// </summary>
 internal abstract class EntryNode<TItem>(object owner) : TreeNode(owner)
     where TItem : struct
 {
@@ -63,7 +66,7 @@ internal sealed class InnerNode(object owner) : EntryNode<(byte[] Key, TreeNode 
         return found >= 0 ? found : Math.Max(~found - 1, 0);
     }
 
-    /// <summary>Changes the lower bound of a child. It is copied, because it may outlive the key that it was.</summary>
+    /// <summary>Changes the lower bound of a child. It is copied, because it may outlive the key that it was taken from.</summary>
     public void SetKey(int index, ReadOnlySpan<byte> key, VersionPages pages)
     {
         Items[index].Key = key.ToArray();

@@ -3,7 +3,8 @@ using Paxos.Protocol.Store.Versions;
 namespace Paxos.Protocol.Store.Tree;
 
 /// <summary>
-/// The versions of one key, oldest first. It is immutable: a change gives a new history, which readers of the old one do not see.
+/// The versions of one key, oldest first. It is immutable: a change gives a new history, which readers of the old one do not see. Revisions
+/// strictly ascend, because a key changes at most once per revision (rule M1 in protocol.md).
 /// </summary>
 internal readonly record struct KeyHistory(VersionPages Pages, VersionIds Ids)
 {

@@ -3,9 +3,9 @@ using Paxos.Protocol.Store.Versions;
 namespace Paxos.Protocol.Store.Tree;
 
 /// <summary>
-/// The single writer of the index. After a <see cref="Freeze"/>, a node is copied at its first change and then changed in place (path
-/// copying; Driscoll, Sarnak, Sleator and Tarjan, "Making Data Structures Persistent", 1989), so a batch of writes copies each node at
-/// most once.
+/// The single writer of the key index, a B+tree. After a <see cref="Freeze"/>, a node is copied at its first change and then changed in
+/// place (path copying; Driscoll, Sarnak, Sleator and Tarjan, "Making Data Structures Persistent", 1989), so a batch of writes copies each
+/// node at most once.
 /// </summary>
 internal sealed class KeyTreeEditor
 {

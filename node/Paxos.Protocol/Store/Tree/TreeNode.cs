@@ -3,7 +3,7 @@ using Paxos.Protocol.Store.Versions;
 
 namespace Paxos.Protocol.Store.Tree;
 
-/// <summary>A node of the index. Only the edit that created it, its owner, may change it in place.</summary>
+/// <summary>A node of the key index, a B+tree. Only the edit that created it, its owner, may change it in place.</summary>
 /// <remarks>
 /// Each key lies elsewhere in memory, so comparing with one misses the processor's cache. A node therefore has the prefix that all its keys
 /// share, and of each key the next eight bytes as a number, its head. A search reads a key only where the heads are equal (Graefe and

@@ -10,7 +10,8 @@ internal readonly record struct DiskSpace(long FreeBytes, long CopiedBytes, long
     /// <summary>Stands for free space that is not known. Sums with it do not overflow.</summary>
     public const long UnlimitedBytes = 1L << 60;
 
-    // One for garbage collection, one for the next segment of each of two journals, and one for writes that are in flight.
+    // The reserve, in files: one for garbage collection, one for the next segment of each of two journals, and one for writes that are in
+    // flight.
     private const int ReserveFiles = 4;
 
     public long ReserveBytes => (ReserveFiles * FileBytes) + (2 * SnapshotBytes);

@@ -1,6 +1,8 @@
 namespace Paxos.Protocol.Store.Values;
 
-/// <summary>The value of a version: its bytes, or where they are. Its length is always known.</summary>
+/// <summary>
+/// The value of one version of a key: its bytes if they are in memory, otherwise its location in a value file. Its length is always known.
+/// </summary>
 internal readonly struct StoredValue
 {
     private readonly ReadOnlyMemory<byte> bytes;
@@ -22,7 +24,9 @@ internal readonly struct StoredValue
     public ReadOnlyMemory<byte> Read() => Cold is null ? bytes : Cold.Reader.Read(Cold);
 }
 
-/// <summary>Identifies a value on all learners. It is unique, because a key changes at most once per revision (rule M1).</summary>
+/// <summary>
+/// Identifies a value on all learners. It is unique, because a key changes at most once per revision (rule M1 in protocol.md).
+/// </summary>
 public readonly record struct ValueName(ReadOnlyMemory<byte> Key, long Revision);
 
 /// <summary>A large value that is not in memory.</summary>

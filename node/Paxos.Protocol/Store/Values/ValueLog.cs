@@ -1,15 +1,15 @@
 namespace Paxos.Protocol.Store.Values;
 
 /// <summary>
-/// The append-only log of separated values: its files and its write queue. A value gets its address as soon as it is queued. File numbers
-/// are never reused. Not thread-safe.
+/// The append-only log of large values, which are stored separately from their keys: its files and its write queue. A value gets its
+/// address as soon as it is queued. File numbers are never reused. Not thread-safe.
 /// </summary>
 public sealed class ValueLog
 {
-    // The file numbers reserved for a branch: a terabyte at the default file size.
+    // The file numbers reserved for a branch (a log for another thread): a terabyte at the default file size.
     private const int BranchFiles = 1 << 14;
 
-    // One write is a few milliseconds.
+    // Limits one disk write to a few milliseconds.
     private const int RunBytesMax = 4 << 20;
 
     private readonly int fileBytes;
@@ -44,7 +44,10 @@ public sealed class ValueLog
     /// <summary>All values below this address can be read from their files.</summary>
     internal long WrittenTo => waiting.TryPeek(out var first) ? first.Address : End;
 
-    /// <summary>A counter that orders views and unused files: a view needs no file that became unused in an earlier generation.</summary>
+    /// <summary>
+    /// A counter that orders views (immutable copies of the store) and unused files: a view needs no file that became unused in an earlier
+    /// generation.
+    /// </summary>
     internal long Generation { get; set; }
 
     /// <summary>The generation of the oldest pin.</summary>

@@ -3,7 +3,7 @@ namespace Paxos.Protocol.Store.Values;
 /// <summary>Reads an uncached value from disk, or during a dry run only records that it is needed.</summary>
 internal sealed class ValueReader
 {
-    // The last two values of this size are cached: one may span several slices of a response, and a watch event has two values.
+    // The last two values of at least this size are cached: one may span several chunks of a response, and a watch event has two values.
     private const int RememberedBytesMin = 32 << 10;
 
     private Remembered? last;
@@ -48,7 +48,7 @@ internal sealed class ValueReader
         return bytes;
     }
 
-    // One object, so that threads which share a reader never see the place of one value with the bytes of another.
+    // One object, so that threads which share a reader never see the location of one value with the bytes of another.
     private sealed record Remembered(ValuePlace Place, byte[] Bytes)
     {
         public byte[]? BytesOf(ValuePlace wanted) => wanted == Place ? Bytes : null;

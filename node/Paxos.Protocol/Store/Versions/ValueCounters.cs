@@ -2,7 +2,10 @@ using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Store.Versions;
 
-/// <summary>Counts a store's large values, in total and per file. Every change of a <see cref="ValueSlot"/> goes through it.</summary>
+/// <summary>
+/// Counts a store's large values, in total and per file. Every change of a <see cref="ValueSlot"/> (the entry that tracks one large value,
+/// not a Paxos slot) goes through it. An unplaced value is only in memory, and has no file address yet.
+/// </summary>
 internal sealed class ValueCounters
 {
     private readonly Dictionary<long, long> liveBytes = [];
@@ -45,7 +48,7 @@ internal sealed class ValueCounters
     public void Set(ValueSlots page, ref ValueSlot slot, byte[]? array, long address, bool isMissing = false)
     {
         Sum(page, slot, -1);
-        // Set the array first: a view that sees the new address may not be able to read from it yet.
+        // Set the array first: a reader on another thread that sees the new address may not be able to read from it yet.
         slot.Array = array;
         slot.Address = address;
         slot.IsMissing = isMissing;

@@ -2,11 +2,14 @@ using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Store.Versions;
 
-/// <summary>An incremental scan over the store's large values. The store may change between steps.</summary>
+/// <summary>
+/// An incremental scan over the store's large values. The store may change between steps. It walks the memory pages of key versions, in
+/// which each large value has one entry (slot).
+/// </summary>
 /// <param name="isWanted">The filter. It receives the address, whether the value is cached, and whether it is missing.</param>
 internal sealed class ValueScan(VersionPages pages, Func<long, bool, bool, bool> isWanted)
 {
-    // A few tenths of a millisecond.
+    // Limits one step to a few tenths of a millisecond.
     private const int VisitsMax = 32_768;
 
     private const int FoundMax = 1_024;

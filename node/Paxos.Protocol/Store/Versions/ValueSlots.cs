@@ -3,8 +3,9 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Store.Versions;
 
 /// <summary>
-/// The large values of one page: where each is on disk, and its bytes while they are cached. Unlike the rest of a page this changes, but a
-/// slot always stands for the same bytes, so views on other threads may read it at any time.
+/// The large values of one memory page of key versions. Each has an entry (a slot, unrelated to Paxos slots) with its disk address, and its
+/// bytes while they are cached. Unlike the rest of a page, slots are mutable. But a slot always refers to the same bytes, so views
+/// (immutable copies of the store) may read it on other threads at any time.
 /// </summary>
 internal sealed class ValueSlots
 {

@@ -4,8 +4,9 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Store.Versions;
 
 /// <summary>
-/// The memory of all versions, for the single writer. New versions fill one page at a time. A page is dropped when its last version is
-/// released, and replaced by a packed copy when few are left, as in a log-structured store (Rumble et al., FAST 2014).
+/// Allocates the memory of all key versions, for the single writer. New versions fill one page at a time. A page is dropped when its last
+/// version is released, and replaced by a packed copy when few are left, as in a log-structured store (Rumble et al., FAST 2014). A view is
+/// an immutable copy of the store. A slot is a page's entry for one large value, and a place is its location in a value file.
 /// </summary>
 internal sealed class VersionArena
 {
@@ -173,7 +174,7 @@ internal sealed class VersionArena
             return;
         }
 
-        // An eighth at once, because each of their pages must be counted again.
+        // Evict an eighth at once, because the memory of each affected page must be recounted.
         var touched = new SortedSet<int>();
         while (8 * replacedBytes > 7 * keptBytes && replaced.TryPeek(out var first) && first.Place.Address < writtenTo)
         {

@@ -7,18 +7,19 @@ namespace Paxos.Protocol.Store.Versions;
 /// <summary>
 /// Stores consecutive versions in encoded form, so that the .NET garbage collector has no object per version. Keys and values are not
 /// copied: they stay in their source, the batch or snapshot chunk in which they arrived, which an acceptor in the same process retains
-/// anyway. A page is append-only, so other threads may read what it held when a view was taken.
+/// anyway. A page is append-only, so other threads may read what it held when a view (an immutable copy of the store) was taken.
 /// </summary>
 /// <remarks>
 /// A record is the key, the five numbers of <see cref="KeyVersion"/>, and the value. Key and value each begin with the number of their
-/// source, followed by offset and length; or with 0, followed by the bytes themselves. A large value is 1 and the position of its slot.
+/// source, followed by offset and length; or with 0, followed by the bytes themselves. A large value is 1 and the position of its slot,
+/// which is its entry in <see cref="Slots"/>.
 /// </remarks>
 internal sealed class VersionPage
 {
     /// <summary>A longer key is an array of its own, which all its versions share. The store's quota counts a key only once.</summary>
     public const int RepeatedKeyBytesMax = 128;
 
-    // A batch with shorter values consists mostly of other bytes.
+    // Shorter values are copied, because sharing would retain a batch that consists mostly of other bytes.
     private const int SharedValueBytesMin = 64;
 
     // Small enough that repacking one page delays nothing.

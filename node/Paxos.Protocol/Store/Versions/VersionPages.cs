@@ -2,7 +2,7 @@ using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Store.Versions;
 
-/// <summary>The versions of all keys by their ids, for readers.</summary>
+/// <summary>Looks up key versions by id in the memory pages that hold them.</summary>
 internal sealed class VersionPages(List<VersionPage?> pages, ValueReader values)
 {
     public int Count => pages.Count;
@@ -15,7 +15,7 @@ internal sealed class VersionPages(List<VersionPage?> pages, ValueReader values)
 
     public KeyVersion Read(VersionId id, out ReadOnlyMemory<byte> key) => pages[id.Page]!.Read(id.Index, values, out key);
 
-    /// <summary>The slot of a version with a large value.</summary>
+    /// <summary>The entry with the file address and cached bytes of a version's large value.</summary>
     public ref ValueSlot SlotOf(VersionId id)
     {
         var slots = pages[id.Page]!.Slots!;
@@ -24,7 +24,8 @@ internal sealed class VersionPages(List<VersionPage?> pages, ValueReader values)
 }
 
 /// <summary>
-/// Where a version is. It stays the same when the page is repacked. It is not a part of the replicated state: learners differ in it.
+/// The location of a version: its page and its index there. It stays the same when the page is defragmented. It is local to each learner,
+/// not replicated.
 /// </summary>
 /// <param name="Bits">The page, the index in it, and in the lowest bit <see cref="IsTombstone"/>; never 0.</param>
 internal readonly record struct VersionId(long Bits)

@@ -1,8 +1,8 @@
 namespace Paxos.Protocol.Store.Views;
 
 /// <summary>
-/// A truncated result of a range, deletion or transaction, with the scans that read the omitted keys from the store's history. A key
-/// changes at most once per revision (rule M1), so each operation saw it as it was either before or after the transaction.
+/// A truncated (cut) result of a range, deletion or transaction, with the scans that read the omitted keys from the store's history. A key
+/// changes at most once per revision (rule M1 in protocol.md), so each operation saw it as it was either before or after the transaction.
 /// </summary>
 public sealed class CutAnswer
 {

@@ -4,7 +4,7 @@ using Paxos.Protocol.Store.Versions;
 
 namespace Paxos.Protocol.Store.Views;
 
-/// <summary>A key or an event of a scan. The default value stands for a step that found none.</summary>
+/// <summary>A key or an event that a scan of the store yields. The default value means that this step of the scan found none.</summary>
 /// <param name="Cursor">The position from which the scan can resume at this entry.</param>
 /// <param name="Previous">For an event, the previous version; a tombstone if there is none.</param>
 internal readonly record struct ScanEntry(long Cursor, ReadOnlyMemory<byte> Key, KeyVersion Version, KeyVersion Previous = default)
@@ -13,8 +13,8 @@ internal readonly record struct ScanEntry(long Cursor, ReadOnlyMemory<byte> Key,
 }
 
 /// <summary>
-/// Entries in the bytes that etcd's clients read: the protocol buffers <c>mvccpb.KeyValue</c> and <c>mvccpb.Event</c>, each as an element
-/// of a repeated field. A client node passes them on as they are.
+/// Encodes entries in etcd's wire format: the protocol buffers <c>mvccpb.KeyValue</c> and <c>mvccpb.Event</c>, each as an element of a
+/// repeated field. A client node passes them on as they are.
 /// </summary>
 internal static class EtcdEntries
 {
@@ -66,7 +66,7 @@ internal static class EtcdEntries
     private static int NumberSize(long number) => number == 0 ? 0 : 2 + (BitOperations.Log2((ulong)number) / 7);
 }
 
-/// <summary>A writer that keeps only the bytes that fall into one slice.</summary>
+/// <summary>A writer that keeps only the bytes that fall into one slice (a fixed-size chunk of a streamed response).</summary>
 /// <param name="position">Where the first byte written belongs; negative if its entry started in an earlier slice.</param>
 internal ref struct SliceWriter(Span<byte> slice, int position)
 {

@@ -3,7 +3,7 @@ using Paxos.Protocol.Store.Versions;
 
 namespace Paxos.Protocol.Store.Views;
 
-/// <summary>A frozen store that a learner holds for one call.</summary>
+/// <summary>A view (an immutable copy of the store) that a learner holds to stream the response of one call.</summary>
 /// <param name="Reader">Null while no call has asked for it yet.</param>
 internal sealed record HeldView(ulong Id, NodeId Client, StoreView View, ViewReader? Reader)
 {
@@ -32,7 +32,7 @@ internal sealed class HeldViews(ViewLimits limits)
 
     public IEnumerable<StoreView> Views => views.Select(held => held.View);
 
-    /// <summary>The least <see cref="StoreView.Generation"/> of the views.</summary>
+    /// <summary>The value log generation of the oldest view, which determines the value files that must be kept.</summary>
     public long OldestGeneration => views.Count == 0 ? long.MaxValue : views.Min(held => held.View.Generation);
 
     /// <summary>The memory that is left for sorting.</summary>

@@ -4,7 +4,7 @@ using Paxos.Protocol.Store.Tree;
 namespace Paxos.Protocol.Store.Views;
 
 /// <summary>
-/// Computes one page of a key listing, search or usage report (<see cref="SurveyOperation"/>) from a frozen view, on any thread.
+/// Computes one page of a key listing, search or usage report (a survey) from an immutable copy of the store, on any thread.
 /// </summary>
 /// <param name="readable">The keys that the caller may read; all others are skipped.</param>
 internal sealed class KeySurvey(StoreView view, RangeSet readable, SurveyOperation survey)
@@ -12,7 +12,7 @@ internal sealed class KeySurvey(StoreView view, RangeSet readable, SurveyOperati
     private const byte Separator = (byte)'/';
 
     private readonly KeyRange all = KeyRange.OfPrefix(survey.Prefix);
-    private readonly SurveyRow nothing = new(survey.Prefix, RowKind.Prefix, 0);
+    private readonly SurveyRow emptyTotal = new(survey.Prefix, RowKind.Prefix, 0);
     private int visits;
 
     public SurveyResult Run() => survey.Kind == SurveyKind.Usage ? Measure() : List();
@@ -29,12 +29,12 @@ internal sealed class KeySurvey(StoreView view, RangeSet readable, SurveyOperati
         {
             if (visits > SurveyOperation.VisitsMax)
             {
-                return new(view.Revision, rows, nothing, found.Key);
+                return new(view.Revision, rows, emptyTotal, found.Key);
             }
 
             if (rows.Count == survey.Limit)
             {
-                return new(view.Revision, rows, nothing, from);
+                return new(view.Revision, rows, emptyTotal, from);
             }
 
             var (name, kind) = NameOf(found.Key, survey.Kind == SurveyKind.Level ? 1 : int.MaxValue);
@@ -45,10 +45,10 @@ internal sealed class KeySurvey(StoreView view, RangeSet readable, SurveyOperati
             }
         }
 
-        return new(view.Revision, rows, nothing, default);
+        return new(view.Revision, rows, emptyTotal, default);
     }
 
-    // The next key for a row, or the one at which the step has no visits left.
+    // Returns the next matching key, or the key at which this page's budget of visits ran out.
     private KeyHistory? FindWanted(ReadOnlyMemory<byte> from)
     {
         foreach (var history in From(from))
@@ -94,7 +94,7 @@ internal sealed class KeySurvey(StoreView view, RangeSet readable, SurveyOperati
             }
         }
 
-        return new(view.Revision, UsageTally.KeepLargest(rows, survey.Limit), UsageTally.Sum(nothing, rows), next);
+        return new(view.Revision, UsageTally.KeepLargest(rows, survey.Limit), UsageTally.Sum(emptyTotal, rows), next);
     }
 
     private (ReadOnlyMemory<byte> Name, RowKind Kind) NameOf(ReadOnlyMemory<byte> key, int depth)

@@ -3,16 +3,19 @@ using Paxos.Protocol.Store.Versions;
 
 namespace Paxos.Protocol.Store.Views;
 
-/// <summary>Walks one <see cref="Scan"/> in a view. Each step of a walk is short, and may give an empty entry.</summary>
+/// <summary>
+/// Enumerates the keys of a range or the events of a revision (a <see cref="Scan"/>) in an immutable copy of the store. Each step is short,
+/// so that the caller can pause; a step that finds nothing yields an empty entry.
+/// </summary>
 internal abstract class ScanReader
 {
-    /// <summary>As in a <see cref="RangeResult"/>, once <see cref="Walk"/> has ended.</summary>
+    /// <summary>Whether keys were omitted because of the range's limit. Valid once <see cref="Walk"/> has ended.</summary>
     public bool More { get; protected set; }
 
-    /// <summary>As in a <see cref="RangeResult"/>, once <see cref="Walk"/> has ended.</summary>
+    /// <summary>The number of keys in the range, regardless of limit and filters. Valid once <see cref="Walk"/> has ended.</summary>
     public long Count { get; protected set; }
 
-    /// <summary>The most memory that it takes.</summary>
+    /// <summary>The maximum memory that it needs, in bytes.</summary>
     public virtual long Bytes => 0;
 
     public static ScanReader Create(StoreView view, Scan scan) =>

@@ -1,6 +1,6 @@
 namespace Paxos.Protocol.Store.Views;
 
-/// <summary>Merges the pages of a usage report (<see cref="SurveyKind.Usage"/>), and keeps only the largest rows.</summary>
+/// <summary>Merges the pages of a usage survey (a scan that sums keys and bytes by prefix), and keeps only the largest rows.</summary>
 public sealed class UsageTally(ReadOnlyMemory<byte> prefix, int limit)
 {
     private List<SurveyRow> rows = [];
@@ -11,7 +11,7 @@ public sealed class UsageTally(ReadOnlyMemory<byte> prefix, int limit)
     /// <summary>The largest first.</summary>
     public IEnumerable<SurveyRow> Largest => rows.OrderByDescending(row => row.AllBytes).Take(limit);
 
-    /// <summary>Adds the next step. Its first row may continue the last one of the step before.</summary>
+    /// <summary>Adds the next page. Its first row may continue the last row of the previous page.</summary>
     public void Add(SurveyResult step)
     {
         Total = Total.Plus(step.Total);
@@ -23,7 +23,7 @@ public sealed class UsageTally(ReadOnlyMemory<byte> prefix, int limit)
             }
             else
             {
-                // A name would keep the whole result in memory.
+                // Copy the name, or it would keep the whole page in memory.
                 rows.Add(row with { Name = row.Name.ToArray() });
             }
         }

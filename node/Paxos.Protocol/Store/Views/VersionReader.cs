@@ -3,7 +3,10 @@ using Paxos.Protocol.Store.Tree;
 
 namespace Paxos.Protocol.Store.Views;
 
-/// <summary>Runs a <see cref="VersionsOperation"/> on a frozen view, on any thread.</summary>
+/// <summary>
+/// Reads the version history of one key, newest first, from an immutable copy of the store. It may run on any thread. If the requested key
+/// is truncated (<c>IsCut</c>), the first longer live key with that prefix is read.
+/// </summary>
 internal static class VersionReader
 {
     public static VersionsResult Read(StoreView view, RangeSet readable, VersionsOperation request)

@@ -5,8 +5,9 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Store.Views;
 
 /// <summary>
-/// Encodes the entries of several scans as one byte stream, in slices of equal size. A first pass measures the stream and records where
-/// each slice starts, so slices can be read in any order and repeatedly. It may run on any thread, but is not thread-safe.
+/// Encodes a large response from views (immutable copies of the store): the entries of several range or event scans form one byte stream,
+/// split into slices of equal size. A first pass measures the stream and records where each slice starts, so slices can be read in any
+/// order and repeatedly. It may run on any thread, but is not thread-safe.
 /// </summary>
 public sealed class ViewReader
 {
@@ -30,7 +31,7 @@ public sealed class ViewReader
         measuring = WalkAll().GetEnumerator();
     }
 
-    /// <summary>The most memory that sorting takes.</summary>
+    /// <summary>The maximum memory that sorting needs, in bytes.</summary>
     public long SortBytes { get; }
 
     /// <summary>Continues measuring.</summary>

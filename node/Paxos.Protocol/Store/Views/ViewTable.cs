@@ -4,8 +4,9 @@ using Paxos.Protocol.Store.Engine;
 namespace Paxos.Protocol.Store.Views;
 
 /// <summary>
-/// Serves each <see cref="ViewOperation"/> on the store's thread. It only checks and freezes there; walking and encoding are
-/// <see cref="ViewWork"/> for another thread.
+/// Serves large reads, and surveys (key listings, searches and usage reports). A view is an immutable copy of the store, from which a large
+/// response is streamed in chunks called slices. On the store's thread this class only validates requests and takes views; scanning and
+/// encoding are returned as <see cref="ViewWork"/> for another thread.
 /// </summary>
 /// <param name="random">Generates view ids, which must be unique across learners and restarts.</param>
 public sealed class ViewTable(ViewLimits limits, Prng random)
@@ -51,7 +52,7 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
             RetainedChangesOperation retained => ReadRetained(store, query, caller, retained.Changes),
             ViewStep step => Step(query, step, now),
             SurveyOperation or VersionsOperation => Browse(store, query, caller, operation),
-            _ => throw new UnreachableException($"An operation of an unknown type: {operation.GetType().Name}."),
+            _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
         };
         if (work is not null)
         {
@@ -151,7 +152,7 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
             return (result, null);
         }
 
-        // The list that the comparisons chose may have no range at all.
+        // The transaction's chosen branch may contain no range at all.
         var outline = Cut(result);
         var scans = new CutAnswer(read.Read, outline, store.Revision).Scans;
         return scans.Count == 0

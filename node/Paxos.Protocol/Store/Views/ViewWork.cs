@@ -4,8 +4,9 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Store.Views;
 
 /// <summary>
-/// A job on a frozen view that a learner hands to its host. It takes a few milliseconds, except for a hash. The host runs one job at a time
-/// outside the event loop, and passes the result back to the learner.
+/// A job on a view (an immutable copy of the store), such as encoding one slice of a large response, that a learner hands to its host
+/// process. It takes a few milliseconds, except for a hash. The host runs one job at a time outside the event loop, and passes the result
+/// back to the learner.
 /// </summary>
 public sealed record ViewWork : Message
 {
@@ -24,7 +25,7 @@ public sealed record ViewWork : Message
     internal ulong View { get; init; }
 
     /// <summary>Does the work.</summary>
-    /// <param name="allocate">As for <see cref="ViewReader.ReadSlice"/>.</param>
+    /// <param name="allocate">Allocates a slice's buffer of the given length; null to use a new array.</param>
     public ViewWorkDone Run(Func<int, Memory<byte>>? allocate = null)
     {
         try

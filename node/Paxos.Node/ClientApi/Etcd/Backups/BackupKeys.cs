@@ -8,8 +8,8 @@ using Event = Paxos.Node.Protos.Etcd.Event;
 namespace Paxos.Node.ClientApi.Etcd.Backups;
 
 /// <summary>
-/// Encodes the keys of one revision as etcd's bbolt bucket <c>key</c>, which is ordered by revision. The file's layout precedes the
-/// values, so the keys are streamed twice from one view: first to record each key's revision and size, then to send the bytes.
+/// Encodes the keys of one revision as etcd's bbolt bucket <c>key</c>, which is ordered by revision. The file's layout precedes the values,
+/// so the keys are streamed twice from one read snapshot: first to record each key's revision and size, then to send the bytes.
 /// </summary>
 /// <param name="stream">The results of <see cref="ListScans"/>.</param>
 internal sealed class BackupKeys(long revision, StreamedResponse stream)
@@ -45,17 +45,17 @@ internal sealed class BackupKeys(long revision, StreamedResponse stream)
 
         // etcdutl reads the store's revision from the last entry. If that revision changed no key, an entry with the empty key is added,
         // which no client can see.
-        ReadOnlyMemory<byte>[] standIn = revision > 1 && (count == 0 || At(count - 1).Revision < revision)
+        ReadOnlyMemory<byte>[] placeholder = revision > 1 && (count == 0 || At(count - 1).Revision < revision)
             ? [new Protos.Etcd.KeyValue { ModRevision = revision }.ToByteArray()]
             : [];
-        Array.ForEach(standIn, Add);
+        Array.ForEach(placeholder, Add);
         stream.Rewind();
         return new BoltBucket(
             EtcdSchema.KeyBucket,
             count,
             index => EtcdSchema.EncodeRevision(At(index).Revision, order: index, At(index).IsTombstone),
             index => At(index).Size,
-            ReadAsync().Concat(standIn.ToAsyncEnumerable()));
+            ReadAsync().Concat(placeholder.ToAsyncEnumerable()));
     }
 
     private Entry At(int index) => entries[index / PartLength][index % PartLength];

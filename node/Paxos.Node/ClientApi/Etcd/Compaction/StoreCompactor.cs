@@ -14,9 +14,10 @@ using Paxos.Protocol.Store.Engine;
 namespace Paxos.Node.ClientApi.Etcd.Compaction;
 
 /// <summary>
-/// Compacts history that is past its retention, or that would make the store exceed its quota or a learner's memory. If that is not
-/// enough, it raises the NOSPACE alarm, and the store refuses writes that enlarge it until the alarm is disarmed. Every client node
-/// checks the store, and the leading one compacts it.
+/// Compacts history that is past its retention, or that would make the store exceed its quota or a learner's memory. If that is not enough,
+/// it raises the NOSPACE alarm, and the store refuses writes that enlarge it until the alarm is disarmed. Every client node checks the
+/// store, and the leading one compacts it. Each check renews this node's credit: the bytes it may write before it must read the store's
+/// size again.
 /// </summary>
 internal sealed partial class StoreCompactor(
     EtcdStore store,
@@ -274,7 +275,7 @@ internal sealed partial class StoreCompactor(
         var batchesMax = KeyValueStore.SweepBatchesMax(statistics.Bytes);
         for (var batch = 1; batch <= batchesMax && (quota.IsNear(statistics.Bytes) || NeedsAlarm); batch++)
         {
-            // Each batch of the log frees a slice. This operation changes nothing, and each one that is awaited makes a batch.
+            // Each log batch frees part of the compacted history. This no-op write forces one more batch.
             await store.RunAsync<TimeToLiveResult>(
                 Credentials.Node, new TimeToLiveOperation(0, HasKeys: false), RequestKind.Write, cancellationToken);
             if (batch % BatchesBetweenChecks == 0 || batch == batchesMax)

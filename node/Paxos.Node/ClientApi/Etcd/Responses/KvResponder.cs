@@ -11,8 +11,9 @@ using Paxos.Protocol.Store.Views;
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 
 /// <summary>
-/// Runs the operations of etcd's KV service whose responses can have any size. A small response is returned. A large one is streamed from
-/// a learner to the caller.
+/// Runs the operations of etcd's KV service whose responses can have any size. A small response is returned. A large one is streamed from a
+/// learner to the caller. A view is a read snapshot of the store that a learner holds open; a slice is one chunk read from it. A
+/// <see cref="CutAnswer"/> describes a truncated result, and the scans that read its keys from a view.
 /// </summary>
 internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBudget budget, SlowCallers callers)
 {
@@ -23,7 +24,7 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
 
     /// <summary>Serves a call.</summary>
     /// <param name="toResponse">Makes the response of a result.</param>
-    /// <returns>The response, or as <see cref="ResponseWriter.EndCall"/>.</returns>
+    /// <returns>The response; null if it was already written (see <see cref="ResponseWriter.EndCall"/>).</returns>
     /// <exception cref="RpcException">The call fails.</exception>
     public async Task<TResponse> RespondAsync<TResult, TResponse>(
         Operation operation,

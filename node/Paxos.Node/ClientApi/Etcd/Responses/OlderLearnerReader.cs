@@ -8,8 +8,8 @@ using Paxos.Protocol.Store.Views;
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 
 /// <summary>
-/// Emulates a view for learners before 0.5.0, which have none: reads all pages of a response and buffers them in this process. Used only
-/// during an upgrade.
+/// Emulates a view (a read snapshot from which a large response is streamed) for learners before 0.5.0, which have none: reads all pages of
+/// a response and buffers them in this process. Used only during an upgrade.
 /// </summary>
 internal sealed class OlderLearnerReader(EtcdStore store, ByteBudget budget, Credentials credentials, CancellationToken cancellationToken)
 {

@@ -15,11 +15,14 @@ namespace Paxos.Node.ClientApi.Etcd.Responses;
 /// <summary>The memory budget for large responses in flight through this node. Thread-safe.</summary>
 internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvider)
 {
-    /// <summary>The size of a slice. It stays below the 85,000 bytes of the large object heap, which only full collections free.</summary>
+    /// <summary>
+    /// The size of a slice, one chunk of a streamed response. It stays below the 85,000 bytes of the large object heap, which only full
+    /// collections free.
+    /// </summary>
     public const int SliceBytes = 80 << 10;
 
     /// <summary>
-    /// The most bytes of keys and values in a response that needs no reservation; about the web server's cost of any call.
+    /// The maximum size of keys and values in a response that needs no reservation; about the web server's cost of any call.
     /// </summary>
     public const int SmallResponseBytesMax = 32 << 10;
 
@@ -39,7 +42,7 @@ internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvi
     private readonly ResponsePool streamed = new(shares.ResponseBytes / 2, timeProvider);
     private readonly ResponsePool buffered = new(shares.ResponseBytes / 2, timeProvider);
 
-    /// <summary>The budget for responses from older learners, which have no views, so their responses are buffered here.</summary>
+    /// <summary>The budget for responses from older learners, which cannot stream, so their responses are buffered here.</summary>
     public ByteBudget Gathered { get; } = new(Math.Min(shares.Limit.HeapBytes / 4, 512L << 20));
 
     public bool IsShort => streamed.IsShort;

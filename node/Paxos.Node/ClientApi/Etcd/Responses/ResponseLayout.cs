@@ -8,7 +8,8 @@ namespace Paxos.Node.ClientApi.Etcd.Responses;
 
 /// <summary>
 /// The fixed bytes of a response, between which entries are streamed. The response is serialized like a small one, with a marker in place
-/// of each scan's entries, and then split at the markers. So small and large responses share one encoder, for gRPC and for JSON.
+/// of each range scan's entries (keys or events), and then split at the markers. So small and large responses share one encoder, for gRPC
+/// and for JSON.
 /// </summary>
 /// <param name="Pieces">One more than there are markers: the entries of a scan come between two pieces.</param>
 internal sealed record ResponseLayout(IReadOnlyList<ReadOnlyMemory<byte>> Pieces)

@@ -32,7 +32,7 @@ internal static class ResponseSizes
         var reads = new TransactionOperation([], [.. ReadsOf(operation)], []);
         var bounded = new BoundedReadOperation(reads, ResponseBudget.SmallResponseBytesMax, ResponseBudget.SliceBytes);
 
-        // A cancelled read would leave its view open.
+        // A cancelled read would leave its view (a read snapshot on the learner) open.
         var result = await store.TryRunAsync(caller, bounded, RequestKind.SerializableRead, deadline, CancellationToken.None);
         if (result is ViewResult opened)
         {

@@ -10,8 +10,8 @@ using Paxos.Protocol.Encoding;
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 
 /// <summary>
-/// Writes a call's large responses to the web server's pipe as fast as the caller reads them. gRPC's own writer needs the whole message
-/// in memory.
+/// Writes a call's large responses to the web server's pipe as fast as the caller reads them. gRPC's own writer needs the whole message in
+/// memory. The entries of each range scan arrive from a learner in chunks called slices.
 /// </summary>
 internal sealed class ResponseWriter(ServerCallContext context, SlowCallers callers, CancellationToken cancellationToken)
 {

@@ -6,8 +6,8 @@ using Paxos.Node.Telemetry.Metering;
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 
 /// <summary>
-/// Cancels a call whose caller reads a large response too slowly, so that it holds its memory and its view for a bounded time. The caller
-/// starts with <see cref="StallTimeout"/>, and every byte that it reads earns some of that time back.
+/// Cancels a call whose caller reads a large response too slowly, so that it holds its memory and its read snapshot on the learner (view)
+/// for a bounded time. The caller starts with <see cref="StallTimeout"/>, and every byte that it reads earns some of that time back.
 /// </summary>
 internal sealed class SendDeadline(HttpContext http, SlowCallers callers)
 {

@@ -8,8 +8,9 @@ using Paxos.Protocol.Store;
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 
 /// <summary>
-/// Streams the encoded entries of a large response from a view, a few slices at a time, as fast as they are consumed. If the view is
-/// lost, as when a learner fails, it opens another one and resumes at the same byte.
+/// Streams the encoded entries of a large response from a view, a few slices at a time, as fast as they are consumed. If the view is lost,
+/// as when a learner fails, it opens another one and resumes at the same byte. A view is a read snapshot of the store that a learner holds
+/// open; a slice is one chunk read from it.
 /// </summary>
 /// <param name="reopen">Opens the same scans again.</param>
 internal sealed class StreamedResponse(
@@ -26,7 +27,7 @@ internal sealed class StreamedResponse(
 
     public IReadOnlyList<ScanSize> Sizes { get; } = source.Sizes;
 
-    /// <summary>Gets the time for which the call waits for slices.</summary>
+    /// <summary>The trace that records how long the call waits for slices.</summary>
     public CallTrace? Trace { get; init; }
 
     /// <summary>The next bytes: at least one, and at most <paramref name="bytesMax"/>. They are valid until the next call.</summary>
@@ -39,7 +40,7 @@ internal sealed class StreamedResponse(
         return taken;
     }
 
-    /// <summary>Between two entries: the length of the next whole entries that come with one slice.</summary>
+    /// <summary>The total length of the remaining entries that start in the current slice. Call it only between two entries.</summary>
     /// <exception cref="RpcException">They cannot be read.</exception>
     public async ValueTask<int> PeekEntriesAsync()
     {

@@ -8,13 +8,15 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 
-/// <summary>Opens views on learners to stream large responses, within the memory budget. Thread-safe.</summary>
+/// <summary>
+/// Opens views (read snapshots of the store) on learners to stream large responses, within the memory budget. Thread-safe.
+/// </summary>
 internal sealed class ViewOpener(EtcdStore store, ResponseBudget budget, INodeStatusSource status, NodeMeters meters)
 {
-    /// <summary>How often in a row a view may be gone before the call fails. Each learner that fails closes it once.</summary>
+    /// <summary>How many times in a row a view may be lost before the call fails. Each learner failure loses it once.</summary>
     public const int AttemptsMax = 4;
 
-    /// <summary>Whether somebody waits for the memory of streamed responses, or was lately refused it.</summary>
+    /// <summary>Whether a call is waiting for streaming memory, or was recently denied it.</summary>
     public bool IsMemoryShort => budget.IsShort;
 
     public static RpcException KeepsClosing() => ResponseBudget.RefuseRead(

@@ -30,7 +30,7 @@ internal sealed class AuthService(
 
     public override async Task<AuthenticateResponse> Authenticate(AuthenticateRequest request, ServerCallContext context)
     {
-        // A token from an old state is harmless: wherever the password has changed, its stamp is refused.
+        // A token issued from stale state is harmless: a learner that has applied a password change rejects it.
         var kind = leaders.WithoutLeader < LeaderTimeout ? RequestKind.LinearizableRead : RequestKind.SerializableRead;
         var now = await ReadSecretsAsync(request.Name.Length <= AccessTable.NameBytesMax ? request.Name : string.Empty, kind, context);
         if (!now.State.IsEnabled)
@@ -182,7 +182,8 @@ internal sealed class AuthService(
         }
     }
 
-    // Older versions cannot read these operations, so nothing but the first user or role may bring one into the log (rule U3).
+    // Older versions cannot read these operations, so nothing but the first user or role may bring one into the log (rule U3 in
+    // protocol.md).
     private async Task<AccessResult> RunAsync(AccessOperation operation, ServerCallContext context)
     {
         if (await ReadSecretsAsync(string.Empty, RequestKind.LinearizableRead, context) is { State.IsInitial: true } initial)

@@ -15,7 +15,7 @@ namespace Paxos.Node.ClientApi.Etcd.Services;
 /// <summary>Registers etcd's API and maps it to the client ports.</summary>
 internal static class EtcdApi
 {
-    /// <summary>A node at which so many writes wait has no CPU time to spare.</summary>
+    /// <summary>With this many pending writes, the node counts as busy and may throttle password hashing.</summary>
     private const int BusyWrites = 8;
 
     /// <summary>Registers the services as singletons, because gRPC would create one per call.</summary>
@@ -52,7 +52,7 @@ internal static class EtcdApi
         return services.AddUsers(options);
     }
 
-    /// <summary>Maps the services, and puts the guard and the admission before all gRPC services of the client ports.</summary>
+    /// <summary>Maps the services, and puts access checks and admission control before all gRPC services of the client ports.</summary>
     public static void MapEtcd(this WebApplication endpoints, ServedPorts clientPorts)
     {
         var services = endpoints.Services;

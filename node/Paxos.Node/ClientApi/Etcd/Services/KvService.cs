@@ -15,7 +15,8 @@ internal sealed class KvService(EtcdStore store, KvResponder responder, NodeOpti
         responder.RespondAsync<RangeResult, RangeResponse>(
             EtcdOperations.ToOperation(request), KindOf(request), new("read", request.Key.Memory), context, EtcdResponses.ToResponse);
 
-    // What etcd's streams lack is refused here too, so that a program that works with one store works with the other.
+    // Options that etcd's RangeStream does not support are rejected here too, so that a program that works with one store works with the
+    // other.
     public override Task RangeStream(
         RangeRequest request, IServerStreamWriter<RangeStreamResponse> responseStream, ServerCallContext context)
     {

@@ -27,7 +27,7 @@ internal sealed class MemberAttributes(AdminRelay relay, AddressBook addresses, 
 
     private readonly ConcurrentDictionary<string, KnownMember> known = new(Load(options.Data), StringComparer.Ordinal);
 
-    // The members of a cluster are started alike, so a node without attributes of its own asks nobody.
+    // Members are assumed to have similar flags, so a node without a member name or advertised URLs does not query the others.
     private bool QueriesMembers => options is not { MemberName: null, AdvertiseClientUrls: [] };
 
     public async Task<IReadOnlyList<Member>> DescribeAsync(IReadOnlyList<Member> members)

@@ -16,7 +16,7 @@ internal sealed class MemberChanges(
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>etcd's own limit for a request, and what a slow cluster adds.</summary>
+    /// <summary>etcd's request timeout, extended on a slow cluster.</summary>
     private TimeSpan Timeout => StoreGateway.DeadlineMaximum + Allowance;
 
     /// <summary>
@@ -31,8 +31,10 @@ internal sealed class MemberChanges(
     /// <summary>Waits until this node's status has what the leader knows of the members.</summary>
     public Task RefreshAsync(ServerCallContext context) => RepeatAsync((state, _) => Task.FromResult(IsKnownHere(state)), context);
 
-    /// <summary>Takes steps until none is left, the epoch has started, and this node's status shows it.</summary>
-    /// <param name="step">Makes the call that the state asks for; returns null if the state is as wanted.</param>
+    /// <summary>
+    /// Repeats a step until nothing is left to do, the new configuration (epoch) is active, and this node's status shows it.
+    /// </summary>
+    /// <param name="step">Makes the next call needed to reach the desired state; returns null once it is reached.</param>
     public Task RunAsync(Func<AcceptorsState, Task?> step, ServerCallContext context) => RepeatAsync(
         async (state, elapsed) =>
         {

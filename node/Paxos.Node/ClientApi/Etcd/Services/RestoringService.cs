@@ -7,7 +7,9 @@ using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
-/// <summary>The service Restoring of snapshot.proto: what restoring a snapshot needs beside etcd's own calls.</summary>
+/// <summary>
+/// The service Restoring of snapshot.proto: what restoring a snapshot needs beside etcd's own calls. It advances the store's revision.
+/// </summary>
 internal sealed class RestoringService(EtcdStore store) : Restoring.RestoringBase
 {
     public override async Task<AdvanceResponse> Advance(AdvanceRequest request, ServerCallContext context)

@@ -24,7 +24,7 @@ internal sealed class SnapshotSender(EtcdStore store, ViewOpener views, SlowCall
 
     private readonly Credentials credentials = Credentials.Of(context);
 
-    /// <summary>Sends a snapshot from a frozen view, so that a compaction meanwhile does not abort it.</summary>
+    /// <summary>Sends a snapshot from a view (a frozen revision of the store), so that a compaction meanwhile does not abort it.</summary>
     /// <exception cref="RpcException">The store could not be read, or the caller is too slow.</exception>
     public async Task SendAsync(IServerStreamWriter<SnapshotResponse> target)
     {

@@ -24,7 +24,7 @@ internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches, Creden
     // How long a failure may be delayed so that the caller's key is deleted first. If the store does not respond, the lease deletes it.
     private static readonly TimeSpan LeaveTimeout = TimeSpan.FromSeconds(1);
 
-    /// <summary>The <see cref="WatchStream.Evicted"/> of the last watch, for a call that waits for its caller between changes.</summary>
+    /// <summary>Completes if the last watch is evicted because its caller stopped reading events.</summary>
     public Task Evicted { get; private set; } = Task.CompletedTask;
 
     /// <summary>The key of a lease in the queue <paramref name="name"/>.</summary>

@@ -9,7 +9,7 @@ using Filter = Paxos.Node.Protos.Etcd.WatchCreateRequest.Types.FilterType;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 
-/// <summary>Turns the requests of one stream into commands, and charges its connection for each watch.</summary>
+/// <summary>Converts the requests of one etcd Watch stream to commands, and charges each watch to the connection's memory budget.</summary>
 internal sealed class WatchReceiver(WatchStream stream, Credentials credentials, CallerLimits limits, CallerAccount? account)
 {
     private static readonly ReadOnlyMemory<byte> SmallestKey = new byte[1];

@@ -12,10 +12,13 @@ using Paxos.Protocol.Watching;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 
-/// <summary>The <see cref="CreateWatch.Caller"/> of a watch, with what its connection was charged for it.</summary>
+/// <summary>The creator of a watch (<see cref="CreateWatch.Caller"/>), and the memory charged to its connection for the watch.</summary>
 internal sealed record WatchOwner(Credentials Credentials, CallerAccount? Account = null, long Bytes = 0);
 
-/// <summary>A thread-safe wrapper of the node's <see cref="WatchHub"/>, which runs its timers and its store queries.</summary>
+/// <summary>
+/// A thread-safe wrapper of the node's <see cref="WatchHub"/>, which runs its timers and its store queries. The hub is the single-threaded
+/// state machine that serves all watches.
+/// </summary>
 internal sealed class WatchRegistry : IWatchHost, IDisposable
 {
     private readonly Lock gate = new();

@@ -6,7 +6,9 @@ using Paxos.Protocol.Watching;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 
-/// <summary>Sends the replies of one stream to its caller.</summary>
+/// <summary>
+/// Sends the responses of one etcd Watch stream. A revision too large to buffer is streamed from a view (a read snapshot on a learner).
+/// </summary>
 internal sealed class WatchSender(WatchStream stream, PieceWriter writer, ServerCallContext context, EtcdStore store, ViewOpener views)
 {
     private readonly WatchFraming framing = new(context.GetHttpContext(), writer);
@@ -104,14 +106,14 @@ internal sealed class WatchSender(WatchStream stream, PieceWriter writer, Server
         var hasBegun = false;
         try
         {
-            using var flow = await views.OpenAsync(context, credentials, [new(reply.Source, Scan.EventsField)], opened: null, ended);
+            using var source = await views.OpenAsync(context, credentials, [new(reply.Source, Scan.EventsField)], opened: null, ended);
             hasBegun = true;
-            for (var left = flow.Sizes[0].Bytes; left > 0;)
+            for (var left = source.Sizes[0].Bytes; left > 0;)
             {
-                var length = reply.Request.AllowsFragments ? await flow.PeekEntriesAsync() : left;
+                var length = reply.Request.AllowsFragments ? await source.PeekEntriesAsync() : left;
                 left -= length;
                 head.Fragment = left > 0;
-                await (framing.IsJson ? ConvertAsync(head, flow, length) : CopyAsync(head, flow, length));
+                await (framing.IsJson ? ConvertAsync(head, source, length) : CopyAsync(head, source, length));
             }
         }
         catch (RpcException) when (!hasBegun)
@@ -127,12 +129,12 @@ internal sealed class WatchSender(WatchStream stream, PieceWriter writer, Server
         return true;
     }
 
-    private async Task CopyAsync(WatchResponse head, StreamedResponse flow, long length)
+    private async Task CopyAsync(WatchResponse head, StreamedResponse source, long length)
     {
         await framing.BeginAsync(head, length);
         while (length > 0)
         {
-            var piece = await flow.ReadAsync(length);
+            var piece = await source.ReadAsync(length);
             length -= piece.Length;
             await writer.WriteAsync(new(piece));
         }
@@ -140,9 +142,9 @@ internal sealed class WatchSender(WatchStream stream, PieceWriter writer, Server
         await framing.EndAsync();
     }
 
-    private async Task ConvertAsync(WatchResponse head, StreamedResponse flow, long length)
+    private async Task ConvertAsync(WatchResponse head, StreamedResponse source, long length)
     {
-        if (length < flow.Sizes[0].Bytes)
+        if (length < source.Sizes[0].Bytes)
         {
             var fragment = await Read().ToListAsync();
             await SendEachAsync(head, fragment.ToAsyncEnumerable);
@@ -151,10 +153,10 @@ internal sealed class WatchSender(WatchStream stream, PieceWriter writer, Server
 
         await SendEachAsync(head, () =>
         {
-            flow.Rewind();
+            source.Rewind();
             return Read();
         });
 
-        IAsyncEnumerable<Change> Read() => flow.ReadEntriesAsync(length).Select(entry => ProtobufEvents.Parse(entry.Span));
+        IAsyncEnumerable<Change> Read() => source.ReadEntriesAsync(length).Select(entry => ProtobufEvents.Parse(entry.Span));
     }
 }

@@ -5,7 +5,10 @@ using Paxos.Protocol.Watching;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 
-/// <summary>Shares a <see cref="WatchSession"/> between a receiving and a sending task. Dispose it after both have finished.</summary>
+/// <summary>
+/// Shares a <see cref="WatchSession"/>, the state of one etcd Watch stream, between a receiving and a sending task. Dispose it after both
+/// have finished.
+/// </summary>
 internal sealed class WatchStream : IDisposable
 {
     private readonly WatchRegistry registry;
@@ -29,7 +32,7 @@ internal sealed class WatchStream : IDisposable
         });
     }
 
-    /// <summary>Completes on <see cref="SessionSignal.Evicted"/>.</summary>
+    /// <summary>Completes when the stream is evicted because its caller stopped reading while watch memory was exhausted.</summary>
     public Task Evicted => evicted.Task;
 
     /// <summary>Submits a command, and waits until another one may follow or the stream has ended.</summary>

@@ -7,7 +7,7 @@ namespace Paxos.Swarm;
 /// Assigns consecutive published web UI ports. Running nodes keep theirs and a new node gets the next free one, so that scaling one role
 /// does not restart the others.
 /// </summary>
-internal static class PagePorts
+internal static class WebUiPorts
 {
     /// <summary>Returns each node's port; empty if the web UI is not published.</summary>
     /// <param name="nodes">The names of all nodes, in their order.</param>
@@ -24,7 +24,7 @@ internal static class PagePorts
         var clients = NodeNames.CountOf(spec, NodeNames.Client);
         HashSet<int> taken = spec.Publish.ClientFrom is { } from ? [.. Enumerable.Range(from, clients)] : [];
 
-        // The first node always has the first port, which shows whether the range still begins where it did.
+        // Keep existing ports only if spec.publish.webFrom is unchanged, that is, if the first node still has that port.
         if (running.GetValueOrDefault(nodes[0]) == first)
         {
             foreach (var node in nodes)

@@ -10,9 +10,10 @@ using Paxos.Operator.Runtime;
 namespace Paxos.Operator.Clusters;
 
 /// <summary>
-/// Reads and changes users and roles at a client node. The operator authenticates as root with a certificate, and needs no password.
+/// Reads and changes the store's users and roles through a client node (a node that serves the etcd API). The operator authenticates as
+/// root with a certificate, and needs no password.
 /// </summary>
-internal sealed class AccessProbe(ClusterHistory history)
+internal sealed class AccessAdmin(ClusterHistory history)
 {
     /// <exception cref="ActionFailedException">A call fails. The next plan starts from what the earlier ones have done.</exception>
     public async Task ApplyAsync(
@@ -77,6 +78,6 @@ internal sealed class AccessProbe(ClusterHistory history)
 /// <summary>A cached read of a cluster's users and roles, with the inputs that invalidate it.</summary>
 internal sealed record AccessReading(string Version, IReadOnlyDictionary<string, string> Passwords, AccessState State)
 {
-    /// <summary>The users whose passwords were set after it.</summary>
+    /// <summary>The users whose passwords were set after this read.</summary>
     public IReadOnlyList<string> JustSet { get; init; } = [];
 }

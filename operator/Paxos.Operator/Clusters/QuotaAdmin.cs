@@ -6,8 +6,8 @@ using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Clusters;
 
-/// <summary>Reads and changes the quotas of prefixes at a client node.</summary>
-internal static class QuotaProbe
+/// <summary>Reads and changes the store's key-prefix quotas through a client node (a node that serves the etcd API).</summary>
+internal static class QuotaAdmin
 {
     /// <summary>Returns null if the operator manages no quotas, or no node can be queried yet.</summary>
     public static async Task<QuotaReport?> ReadAsync(ClusterView view, ObservedSecrets secrets, CancellationToken cancellationToken)

@@ -11,7 +11,7 @@ namespace Paxos.Operator.Planning.Issuing;
 /// <param name="Name">A node's name, or <see cref="PodTls.ServerPair"/>.</param>
 /// <param name="Source">The Secret from which it is copied; null if the operator issues it.</param>
 /// <param name="SourcePair">The pair's name in the source Secret.</param>
-internal sealed record WantedPair(string Name, CertificateProfile Profile, string? Source, string SourcePair = StoredSecret.MainPair)
+internal sealed record DesiredPair(string Name, CertificateProfile Profile, string? Source, string SourcePair = StoredSecret.MainPair)
 {
     public bool IsForPeers => Name != PodTls.ServerPair;
 
@@ -19,11 +19,11 @@ internal sealed record WantedPair(string Name, CertificateProfile Profile, strin
     public bool IsRequested { get; private init; }
 
     /// <summary>Returns the pairs for the nodes of one workload.</summary>
-    public static IReadOnlyList<WantedPair> For(PaxosCluster cluster, IReadOnlyList<PodIdentity> nodes) =>
+    public static IReadOnlyList<DesiredPair> For(PaxosCluster cluster, IReadOnlyList<PodIdentity> nodes) =>
         [.. nodes.Select(node => ForNode(cluster, node)), ForServer(cluster, nodes[0].Has(NodeNames.Client))];
 
     /// <summary>Returns the pair in <see cref="Source"/>, or the reason why it is unusable.</summary>
-    public (StoredPair? Pair, string? Fault) FindGiven(ObservedSecrets secrets, DateTimeOffset now)
+    public (StoredPair? Pair, string? Fault) FindProvided(ObservedSecrets secrets, DateTimeOffset now)
     {
         if (Source is null)
         {
@@ -54,7 +54,7 @@ internal sealed record WantedPair(string Name, CertificateProfile Profile, strin
     // A wildcard URI matches every node of a role.
     private bool Covers(IReadOnlyList<string> uris, string needed) => uris.Contains(needed) || uris.Contains($"{needed[..^Name.Length]}*");
 
-    private static WantedPair ForNode(PaxosCluster cluster, PodIdentity node)
+    private static DesiredPair ForNode(PaxosCluster cluster, PodIdentity node)
     {
         var profile = CertificateProfile.Node(cluster.Metadata.Name, node.Name, node.Roles);
         return cluster.Spec.Tls.Source == TlsSource.CertManager
@@ -63,7 +63,7 @@ internal sealed record WantedPair(string Name, CertificateProfile Profile, strin
     }
 
     // Only client nodes get the names that applications connect to, so that no other node can collect their passwords.
-    private static WantedPair ForServer(PaxosCluster cluster, bool isClient)
+    private static DesiredPair ForServer(PaxosCluster cluster, bool isClient)
     {
         var tls = cluster.Spec.Tls;
         var peers = ObjectNames.PeerService(cluster);
