@@ -182,7 +182,7 @@ internal sealed class Paxosctl
     {
         var commands = new Argument<string[]>("COMMAND")
         {
-            Description = "Such as put or lease grant; without it all commands are listed.",
+            Description = "The command to describe, such as put; without one, all are listed.",
         };
         var command = new Command("help", "Shows the arguments and options of a command.") { commands };
         command.SetAction((parsed, cancellationToken) =>

@@ -54,7 +54,7 @@ internal sealed partial class OperatorCommand
         ownNamespace = Names(
             "--namespace", "a namespace", "The operator's own namespace, which holds its Lease. Defaults to 'default'.", "POD_NAMESPACE");
         lease = Names("--lease", "a name", "The name of the Lease for leader election. Defaults to paxos-operator.", "LEASE_NAME");
-        podUser = Choice("--pod-user", "What assigns the user ID of the clusters' pods.", "POD_USER", "Image", "Platform");
+        podUser = Choice("--pod-user", "Whether the image or the platform assigns the pods' user ID.", "POD_USER", "Image", "Platform");
         identity = Text("--identity", "NAME", "This instance's identity in leader election. Defaults to the host name.", "POD_NAME");
         level = Choice("--log-level", "The lowest level that is logged.", "LOG_LEVEL", "information", "debug", "warning", "error");
         format = Choice("--log-format", "The log format.", "LOG_FORMAT", "json", "text");

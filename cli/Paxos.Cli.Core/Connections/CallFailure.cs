@@ -23,7 +23,7 @@ internal sealed record CallFailure(string Reason, int ExitCode, bool MayHaveHapp
             "Free some space first: delete keys or compact old revisions ('paxosctl compaction REVISION'). Then clear the alarm: "
             + "'paxosctl alarm disarm'."),
         ("request is too large", "Key and value are limited to just under 1.5 MiB together."),
-        ("unknown service", "It is not a Paxos node: etcd supports only etcdctl's commands, such as get and put."),
+        ("unknown service", "The endpoint is not a Paxos node: etcd supports only etcdctl's commands, such as get and put."),
         ("user name is empty", "The cluster has users: give --user NAME, or a user's certificate with --cert and --key."),
         ("etcdserver: permission denied", "'paxosctl user get NAME --detail' shows what a user may do."),
         ("root user does not exist", "Add it first: 'paxosctl user add root'."),

@@ -19,7 +19,7 @@ namespace Paxos.Cli.Reconfiguring;
 internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnvironment environment)
 {
     private const string RuleTrailer = "paxos-rule";
-    private const string Uncertain = "The change may or may not be decided; 'paxosctl acceptors' shows the current state.";
+    private const string Uncertain = "The membership change may or may not be committed; 'paxosctl acceptors' shows the current state.";
     private const string Unchanged = "The acceptors were not changed.";
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);

@@ -46,7 +46,8 @@ internal static class BackupCommand
             {
                 context.Printer.Print(
                     new JsonObject { ["slot"] = state.WantedSlot },
-                    output => output.WriteLine($"{state.Learner} is making a backup. 'paxosctl backup list' shows it when it is done."));
+                    output =>
+                        output.WriteLine($"{state.Learner} is making a backup. 'paxosctl backup list' lists it once it is complete."));
                 return;
             }
 

@@ -17,21 +17,23 @@ internal sealed class PointArguments
         HelpName = "MOMENT",
     };
 
-    private readonly Option<long> revision = TypedOptions.Number("--revision", "The revision, instead of a time.", 0, long.MaxValue);
-    private readonly Option<string?> backup = new("--backup") { Description = "A backup's name, instead of a time.", HelpName = "NAME" };
+    private readonly Option<long> revision = TypedOptions.Number(
+        "--revision", "The revision to restore, as an alternative to a point in time.", 0, long.MaxValue);
+    private readonly Option<string?> backup = new(
+        "--backup") { Description = "The backup to restore, as an alternative to a point in time.", HelpName = "NAME" };
     private readonly Option<string?> cluster = CreateCluster();
     private readonly Option<string?> timeline = CreateTimeline();
 
     public PointArguments(Command command) => Array.ForEach<Option>([at, revision, backup, cluster, timeline], command.Add);
 
     public static Option<string?> CreateCluster() =>
-        new("--cluster-id") { Description = "The cluster, if the archive has several.", HelpName = "ID" };
+        new("--cluster-id") { Description = "The ID of the cluster to read, if the archive contains several.", HelpName = "ID" };
 
     public static ulong? ParseCluster(string? text) => text is null ? null : Archive.ParseClusterId(text) ?? throw CommandFailure.Usage(
         $"--cluster-id must be 16 hexadecimal digits, as 'paxosctl backup list' shows them. It is '{PrintableText.FromText(text)}'.");
 
     public static Option<string?> CreateTimeline() =>
-        new("--timeline") { Description = "The timeline, if the cluster has several.", HelpName = "ID" };
+        new("--timeline") { Description = "The timeline (history branch) to read, if the cluster has several.", HelpName = "ID" };
 
     public static uint? ParseTimeline(string? text) => text is null ? null : HistoryId.ParseTimeline(text) ?? throw CommandFailure.Usage(
         $"--timeline must be 8 hexadecimal digits, as 'paxosctl backup list' shows them. It is '{PrintableText.FromText(text)}'.");

@@ -141,12 +141,13 @@ internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
     {
         var advice = refusal.StatusCode switch
         {
-            StatusCode.PermissionDenied => "Undo as a user who may write it and the other keys of its lease, or undo fewer keys.",
+            StatusCode.PermissionDenied =>
+                "Run undo as a user who may write this key and all others attached to its lease, or undo fewer keys.",
             _ when refusal.StatusCode == StatusCode.DataLoss || Says("space exceeded") =>
-                "'paxosctl status' names the cause. Remove it, and clear any alarm with 'paxosctl alarm disarm'.",
+                "'paxosctl status' names the cause. Fix the cause, and clear any alarm with 'paxosctl alarm disarm'.",
             _ when Says("too many requests") => "Try again when the cluster has less load.",
             _ when Says("too many operations") => "Raise max-txn-ops.",
-            _ => $"Its value has {step.Value?.Length ?? 0} bytes, and the request has the key three times. Raise max-request-bytes.",
+            _ => $"The transaction that restores this value of {step.Value?.Length ?? 0} bytes is too large. Raise max-request-bytes.",
         };
         var key = PrintableText.FromBytes(step.Key.Span[..Math.Min(ShownKeyBytes, step.Key.Length)]);
         return $"The cluster would refuse to write {key} ({refusal.Detail.TrimEnd('.')}). {advice}";

@@ -20,9 +20,12 @@ internal static class UndoCommand
 
     public static Command Create(CommandBinder binder)
     {
-        var to = new Option<string?>("--to") { Description = $"The time, {Moment.Forms}. Needs the archive.", HelpName = "MOMENT" };
-        var toRevision = TypedOptions.Number("--to-revision", "The revision, instead of a point in time.", 0, long.MaxValue, 0);
-        var seen = TypedOptions.Number("--seen-revision", "The plan's revision; keys changed since then are skipped.", 0, long.MaxValue, 0);
+        var to = new Option<string?>(
+            "--to") { Description = $"The time to revert to, {Moment.Forms}. Requires a backup archive.", HelpName = "MOMENT" };
+        var toRevision = TypedOptions.Number(
+            "--to-revision", "The revision to revert to, instead of a point in time.", 0, long.MaxValue, 0);
+        var seen = TypedOptions.Number(
+            "--seen-revision", "The revision that the dry run printed; keys changed since then are skipped.", 0, long.MaxValue, 0);
         var unleased = new Option<bool>("--without-leases")
         {
             Description = "Also restores keys whose lease has expired, without a lease.",

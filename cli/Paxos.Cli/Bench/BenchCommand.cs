@@ -27,7 +27,7 @@ internal static class BenchCommand
             Description = "Measures these endpoints instead, by etcd's API: put, get, txn and watch, each with 1, 64 and 256 workers.",
         };
         var command = new Command(
-            "bench", "Measures throughput and latency with closed loops. Its keys bench/… are deleted when it ends.")
+            "bench", "Measures throughput and latency under load. The keys that it writes under bench/ are deleted afterwards.")
         {
             operation, workers, size, keys, duration, warmup, etcd,
         };

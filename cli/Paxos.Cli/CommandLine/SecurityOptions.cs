@@ -22,7 +22,8 @@ internal sealed class SecurityOptions
         key.HelpName = "FILE";
         user = new($"{prefix}user") { Description = $"Logs in to {server}; asks for a missing password.", HelpName = "NAME[:PASSWORD]" };
         password = new($"{prefix}password") { Description = $"The password of {prefix}user.", HelpName = "PASSWORD" };
-        token = new($"{prefix}auth-jwt-token") { Description = $"A token of {server}, in place of a login.", HelpName = "TOKEN" };
+        token = new(
+            $"{prefix}auth-jwt-token") { Description = $"An auth token for {server}, instead of user and password.", HelpName = "TOKEN" };
         skipVerification = new($"{prefix}insecure-skip-tls-verify") { Description = $"Uses TLS without verifying {server}." };
         plaintext = new($"{prefix}insecure-transport") { Hidden = true, DefaultValueFactory = _ => true };
     }
@@ -97,7 +98,8 @@ internal sealed class SecurityOptions
         {
             return given.All(letter => letter is >= ' ' and <= '~')
                 ? new("", "") { Token = given }
-                : throw CommandFailure.Usage($"{values.SourceOf(token)} must be one line of ASCII, as a login returns it.");
+                : throw CommandFailure.Usage(
+                    $"{values.SourceOf(token)} must be one line of ASCII, like the token that authentication returns.");
         }
 
         if (values.Text(user) is not { } text)

@@ -105,7 +105,7 @@ internal sealed class EndpointResolver(CommandEnvironment environment, GlobalOpt
     private static string AdviseSaved(SavedConnection saved) =>
         $"No node responds at {saved.Endpoints}, the saved connection '{saved.Name}'. "
         + (saved.ForwardCommand is { } forward ? $"It needs '{forward}' to run. " : "")
-        + $"'kubectl paxos disconnect {saved.Name}' forgets it.";
+        + $"'kubectl paxos disconnect {saved.Name}' deletes the saved connection.";
 
     private string AdviseDefault()
     {

@@ -16,7 +16,7 @@ internal static class ReadCommand
     {
         var key = StoreKey.Option("Reads only this key.");
         var prefix = new Option<bool>("--prefix") { Description = "Reads the values of all keys that start with the key." };
-        var limit = TypedOptions.Number("--limit", "Prints only the N oldest; 0: all.", 0, int.MaxValue, fallback: 0);
+        var limit = TypedOptions.Number("--limit", "Prints only the N oldest values; 0 for all.", 0, int.MaxValue, fallback: 0);
         var from = TypedOptions.Number(
             "--from", "Prints only values written at this revision or later.", 0, long.MaxValue, fallback: 0);
         var consistency = TypedOptions.Choice<Consistency>(

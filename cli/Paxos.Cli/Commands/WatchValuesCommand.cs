@@ -16,7 +16,7 @@ internal static class WatchValuesCommand
     public static Command Create(CommandBinder binder)
     {
         var from = TypedOptions.Number(
-            "--from", "Starts with values written at this revision; 0: with those written from now on.",
+            "--from", "Starts with values written at this revision; 0 for only future values.",
             0, long.MaxValue, fallback: 0);
         var interval = TypedOptions.Duration("--interval", "The polling interval, at least 20ms. [default: 250ms]");
         var command = new Command(

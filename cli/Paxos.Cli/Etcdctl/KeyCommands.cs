@@ -16,7 +16,7 @@ internal static class KeyCommands
     private static Command Get(CommandBinder binder)
     {
         var grammar = new GetGrammar();
-        var stream = new Option<bool>("--stream") { Description = "Gets the keys in chunks, with the timeout for each." };
+        var stream = new Option<bool>("--stream") { Description = "Gets the keys in chunks, applying the timeout to each chunk." };
         grammar.Command.Add(stream);
         return binder.Bind(grammar.Command, async (parsed, context, printer, cancellationToken) =>
         {
@@ -56,7 +56,7 @@ internal static class KeyCommands
     private static Command Compaction(CommandBinder binder)
     {
         var revision = Operand.Create("REVISION", "The oldest revision that can still be read.");
-        var physical = new Option<bool>("--physical") { Description = "Waits until the memory is free, too." };
+        var physical = new Option<bool>("--physical") { Description = "Waits until the compacted revisions are physically removed." };
         var command = new EtcdctlCommand("compaction", "Compacts the history before a revision.") { revision, physical };
         command.Aliases.Add("compact");
         return binder.Bind(command, async (parsed, context, printer, cancellationToken) =>

@@ -100,9 +100,9 @@ internal sealed class PutGrammar
         Description = "The lease to attach the key to, in hexadecimal.",
     };
 
-    private readonly Option<bool> previous = new("--prev-kv") { Description = "Prints the key as it was before." };
-    private readonly Option<bool> ignoreValue = new("--ignore-value") { Description = "Keeps the value that the key has." };
-    private readonly Option<bool> ignoreLease = new("--ignore-lease") { Description = "Keeps the lease that the key has." };
+    private readonly Option<bool> previous = new("--prev-kv") { Description = "Prints the previous key-value pair." };
+    private readonly Option<bool> ignoreValue = new("--ignore-value") { Description = "Updates the key, keeping its current value." };
+    private readonly Option<bool> ignoreLease = new("--ignore-lease") { Description = "Updates the key, keeping its current lease." };
 
     public PutGrammar() => Command = new EtcdctlCommand("put", "Puts a value under a key.", showsKeys: true)
     {

@@ -40,7 +40,7 @@ internal sealed class KeyRangeArguments(string commandName, string what)
 
     private readonly Option<bool> prefix = new("--prefix")
     {
-        Description = $"{what} all keys that start with KEY; with an empty one: all.",
+        Description = $"{what} all keys that start with KEY; an empty KEY matches every key.",
     };
 
     private readonly Option<bool> fromKey = new("--from-key") { Description = $"{what} KEY and all keys after it." };

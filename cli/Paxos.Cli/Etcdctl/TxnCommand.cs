@@ -23,7 +23,7 @@ internal static class TxnCommand
 
     public static Command Create(CommandBinder binder)
     {
-        var interactive = new Option<bool>("--interactive", "-i") { Description = "Prompts for each of the three parts." };
+        var interactive = new Option<bool>("--interactive", "-i") { Description = "Prompts for the comparisons and both branches." };
         var command = new EtcdctlCommand("txn", Description, showsKeys: true) { interactive };
         return binder.Bind(command, async (parsed, context, printer, cancellationToken) =>
         {

@@ -80,7 +80,8 @@ internal static class ActivityCommands
         }
     }
 
-    private static Option<TimeSpan?> CreateSince() => TypedOptions.Duration("--since", "Only what is newer than this, such as 10m.");
+    private static Option<TimeSpan?> CreateSince() =>
+        TypedOptions.Duration("--since", "Shows only entries of this last period, such as 10m.");
 
     private static long StartOf(TimeSpan? since, CommandContext context) =>
         (context.Environment.Time.GetUtcNow() - since)?.ToUnixTimeMilliseconds() ?? 0;

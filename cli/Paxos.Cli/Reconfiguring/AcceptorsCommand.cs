@@ -37,7 +37,7 @@ internal sealed class AcceptorsCommand(CommandBinder binder)
             CreateChange("replace", "Replaces members' disks with blank ones running under the same names.", ChangeRequests.Replace),
             CreateChange("add", "Adds acceptors that run with an empty data folder and --join-only.", ChangeRequests.Add),
             CreateChange("remove", "Removes acceptors, whether they run or not.", ChangeRequests.Remove),
-            CreateChange("set", "Makes these the acceptors: adds and removes in one change.", ChangeRequests.Set),
+            CreateChange("set", "Sets the complete list of acceptors, adding and removing in one change.", ChangeRequests.Set),
         };
         return binder.Bind(command, ShowAsync);
     }

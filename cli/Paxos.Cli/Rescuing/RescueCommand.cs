@@ -17,18 +17,20 @@ internal static class RescueCommand
     public static Command Create(CommandBinder binder) => new("rescue", "Disaster recovery when most acceptors are permanently lost.")
     {
         binder.Bind(
-            new Command("plan", "Shows which disks are lost, what is left, and the command that rescues it. Changes nothing."),
+            new Command("plan", "Shows which disks are lost, which data survives, and the command to recover it. Changes nothing."),
             async (_, context, cancellationToken) => RescueOutput.PrintPlan(context, await ReadPlanAsync(context, cancellationToken))),
         CreateBegin(binder),
     };
 
     private static Command CreateBegin(CommandBinder binder)
     {
-        var cluster = new Option<string>("--cluster") { Description = "The cluster's id, from the plan.", HelpName = "ID" };
-        var lost = new Option<string[]>("--lost") { Description = "A permanently lost disk; repeat for each.", HelpName = "NAME=DISK" };
+        var cluster = new Option<string>("--cluster") { Description = "The cluster's id, as 'rescue plan' prints it.", HelpName = "ID" };
+        var lost = new Option<string[]>(
+            "--lost") { Description = "The ID of a permanently lost disk; repeat the option for each.", HelpName = "NAME=DISK" };
         var from = new Option<string>("--from") { Description = "The most advanced learner.", HelpName = "NAME" };
         var file = new Option<string>("--file") { Description = "The snapshot to write; default: rescue-ID.snapshot.", HelpName = "FILE" };
-        var to = new Option<string>("--to") { Description = "A new, empty cluster to restore it into.", HelpName = "HOST:PORT,…" };
+        var to = new Option<string>(
+            "--to") { Description = "The endpoints of a new, empty cluster to restore the snapshot into.", HelpName = "HOST:PORT,…" };
         var command = new Command("begin", "Saves the newest surviving state as a snapshot for a new cluster. Writes may be lost.")
         {
             cluster, lost, from, file, to,

@@ -24,7 +24,7 @@ internal sealed class TlsCommand(IReadOnlyList<string> defaultNodes)
 
     public Command Create(CommandBinder binder)
     {
-        var shown = new Argument<string>("PATH") { Description = "A folder of 'tls create', or any PEM file." };
+        var shown = new Argument<string>("PATH") { Description = "A folder written by 'tls create', or any PEM file." };
         return new("tls", "Creates, shows and renews a cluster's CAs and certificates.")
         {
             CreateCreate(binder),
@@ -91,7 +91,7 @@ internal sealed class TlsCommand(IReadOnlyList<string> defaultNodes)
             + "and any other name gets all four. [default: the ten nodes of 'local up']");
         var hosts = Repeated("--host", "HOST,…", "Names and addresses by which applications reach the nodes, besides localhost.");
         var users = Repeated("--user", "NAME,…", "Users who get a client certificate, besides root.");
-        var command = new Command("create", "Creates two CAs and the certificates, or adds what a folder lacks.")
+        var command = new Command("create", "Creates two CAs and the certificates, or only those missing from the folder.")
         {
             path, cluster, nodes, hosts, users, days,
         };
@@ -122,10 +122,11 @@ internal sealed class TlsCommand(IReadOnlyList<string> defaultNodes)
 
     private Command CreateRenew(CommandBinder binder)
     {
-        var nodes = Repeated("--node", "NAME,…", "Only the certificates of these nodes.");
-        var users = Repeated("--user", "NAME,…", "Only the certificates of these users.");
-        var due = new Option<bool>("--due") { Description = "Only certificates with less than a third of their life left." };
-        var name = TypedOptions.OptionalChoice<AuthorityName>("--ca", [], "nodes|clients", "Replaces this CA, by one --step at a time.");
+        var nodes = Repeated("--node", "NAME,…", "Renews only the certificates of these nodes.");
+        var users = Repeated("--user", "NAME,…", "Renews only the certificates of these users.");
+        var due = new Option<bool>("--due") { Description = "Renews only certificates in the last third of their validity." };
+        var name = TypedOptions.OptionalChoice<AuthorityName>(
+            "--ca", [], "nodes|clients", "Rotates this CA in three runs; --step selects which.");
         var step = TypedOptions.OptionalChoice<ReplacementStep>(
             "--step", [], "trust|issue|drop", "trust adds a new CA; issue reissues the certificates from it; drop removes the old CA.");
         var command = new Command("renew", "Issues certificates again with new keys, or replaces a CA. Nodes need no restart.")

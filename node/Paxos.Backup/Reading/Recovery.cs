@@ -67,7 +67,7 @@ internal sealed class Recovery(RestorePlan plan, WorkProgress progress, Action<s
 
         if (replay.Gap is not null)
         {
-            warn($"{gapText} The new chain has no backup yet, so later writes are missing.");
+            warn($"{gapText} There is no base backup after that gap yet, so later writes are missing.");
         }
         else if (target.At > replay.Date)
         {

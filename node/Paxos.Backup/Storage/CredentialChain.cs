@@ -82,7 +82,7 @@ internal sealed class CredentialChain(AwsSettings settings, TokenService tokens)
     {
         if (referrers.Contains(profile.Name))
         {
-            throw new BackupException($"{profile} leads back to itself by source_profile. Name a profile that has credentials.");
+            throw new BackupException($"{profile} has a circular chain of source_profile. Name a profile that has credentials.");
         }
 
         RejectInteractiveLogin(profile, ["mfa_serial"]);

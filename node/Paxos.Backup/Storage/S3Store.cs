@@ -26,7 +26,8 @@ public sealed class S3Store : IObjectStore
     {
         if (location.Bucket!.EndsWith(DirectoryBucketSuffix, StringComparison.Ordinal))
         {
-            throw new BackupException($"{location.Bucket} is a directory bucket, which lists in no order. Use a general purpose bucket.");
+            throw new BackupException(
+                $"{location.Bucket} is a directory bucket, whose listings are not sorted. Use a general purpose bucket.");
         }
 
         this.location = location;

@@ -94,7 +94,7 @@ public sealed record ArchiveRecord
         new Slot(reader.Varint()),
         new Slot(reader.Varint()),
         new ChainHash(reader.Fixed64()),
-        NameFields.ToDate(reader.Varint()) ?? throw new EncodingException("The date of an archive's end is out of range."),
+        NameFields.ToDate(reader.Varint()) ?? throw new EncodingException("The timestamp of the last archived log entry is out of range."),
         reader.SignedVarint())
     {
         ClusterTime = reader.SignedVarint(),

@@ -130,7 +130,7 @@ internal sealed class BaseBackups(ArchiveContext context) : IDisposable
         }
         else if (hasMissedSnapshot)
         {
-            BackOff(slot, $"Its snapshot of slot {slot} is damaged or missing.");
+            BackOff(slot, $"The learner's snapshot of slot {slot} is damaged or missing.");
         }
 
         // One miss does not mean damage: a newer snapshot may have replaced this one during a slow upload.

@@ -19,9 +19,9 @@ internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider
     private volatile ArchiveRecord current = new();
     private ArchiveRecord? proposed;
     private ulong lastBarrier;
-    private (ulong Number, Slot AppliedTo) passed;
+    private (ulong Number, Slot AppliedTo) appliedBarrier;
     private bool mustRepeat;
-    private bool confirms;
+    private bool hasVerifiedTail;
     private volatile bool isConfirmed;
     private long? sentAt;
 
@@ -49,8 +49,8 @@ internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider
     {
         lock (gate)
         {
-            mustRepeat |= isProven && !confirms;
-            confirms = isProven;
+            mustRepeat |= isProven && !hasVerifiedTail;
+            hasVerifiedTail = isProven;
         }
     }
 
@@ -81,7 +81,7 @@ internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider
     {
         lock (gate)
         {
-            if (passed.Number == lastBarrier)
+            if (appliedBarrier.Number == lastBarrier)
             {
                 SendBarrier();
             }
@@ -92,7 +92,7 @@ internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider
     {
         lock (gate)
         {
-            return passed.Number >= barrier && position.AppliedTo >= passed.AppliedTo;
+            return appliedBarrier.Number >= barrier && position.AppliedTo >= appliedBarrier.AppliedTo;
         }
     }
 
@@ -124,7 +124,7 @@ internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider
     {
         lock (gate)
         {
-            var repetition = confirms ? NoteKind.Confirmation : NoteKind.Repetition;
+            var repetition = hasVerifiedTail ? NoteKind.Confirmation : NoteKind.Repetition;
             List<ArchiveNote> notes = mustRepeat && current.Version > 0 ? [new(current.Write(Begin(repetition)).Finish())] : [];
             mustRepeat = false;
             if (!time.HasPassed(sentAt, ResendInterval))
@@ -138,7 +138,7 @@ internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider
                 notes.Add(new(proposed.Write(Begin(NoteKind.Change)).Finish()));
             }
 
-            if (lastBarrier > passed.Number)
+            if (lastBarrier > appliedBarrier.Number)
             {
                 notes.Add(new(Begin(NoteKind.Barrier).Fixed64(author).Varint(lastBarrier).Finish()));
             }
@@ -155,7 +155,7 @@ internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider
         {
             var sender = reader.Fixed64();
             var number = reader.Varint();
-            passed = sender == author && number > passed.Number ? (number, appliedTo) : passed;
+            appliedBarrier = sender == author && number > appliedBarrier.Number ? (number, appliedTo) : appliedBarrier;
             mustRepeat |= sender != author;
         }
         else if (kind is NoteKind.Change or NoteKind.Repetition or NoteKind.Confirmation)
@@ -163,7 +163,7 @@ internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider
             var record = ArchiveRecord.Read(ref reader);
             mustRepeat |= kind == NoteKind.Change && record.Version < current.Version;
             var hasUploaded = kind == NoteKind.Change && record.Version == current.Version + 1 && record.Tail.End > current.Tail.End;
-            isConfirmed |= passed.Number > 0 && record.Version >= current.Version
+            isConfirmed |= appliedBarrier.Number > 0 && record.Version >= current.Version
                 && (kind == NoteKind.Confirmation || hasUploaded);
             current = record.Version > current.Version || current.Version == 0 ? record : current;
         }

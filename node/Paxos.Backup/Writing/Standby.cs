@@ -4,7 +4,8 @@ namespace Paxos.Backup.Writing;
 
 /// <summary>
 /// Continuous archiving on a learner that is not the elected uploader. It follows the archiving state replicated through the log (the
-/// record). If the uploader is gone or stalls, it checks the archive's end against its own log (<see cref="TailProof"/>), and claims the
+/// record). If the uploader is gone, stalls, or records why it cannot continue (its obstacle),
+/// it checks the archive's end against its own log (<see cref="TailProof"/>), and claims the
 /// role by proposing a record that names itself.
 /// </summary>
 internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups backups)
@@ -23,7 +24,7 @@ internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups
     private bool isAppending;
     private bool hasReachedArchive;
     private long? checkedAt;
-    private long? auditedAt;
+    private long? tailVerifiedAt;
     private long? absentSince;
     private long? stalledSince;
     private (ulong? Version, long? At, int Doublings) claimed;
@@ -36,7 +37,7 @@ internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups
 
     private bool IsUploaderAbsent => Lasts(absentSince, Delay + (logged.Version == 0 ? TimeSpan.Zero : AbsenceMax));
 
-    private bool IsAsked => logged.Obstacle.Length > 0 && !backups.IsBackingOff;
+    private bool IsTakeoverRequested => logged.Obstacle.Length > 0 && !backups.IsBackingOff;
 
     /// <summary>Called when the log has delivered a new record and the context has adopted it.</summary>
     public void Follow(ArchiveRecord record)
@@ -48,12 +49,13 @@ internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups
         }
 
         // A claim that lost the race with the uploader's periodic update is retried at once. An interval later it would race with the next.
-        auditedAt = claimed.Version == logged.Version ? null : auditedAt;
+        tailVerifiedAt = claimed.Version == logged.Version ? null : tailVerifiedAt;
         logged = record;
         isAppending = false;
     }
 
     /// <inheritdoc cref="Archiver.Step"/>
+    /// <param name="isLast">Whether the process is shutting down.</param>
     public bool Step(bool isLast)
     {
         var position = context.Position;
@@ -61,7 +63,7 @@ internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups
         var isPending = position.StoreBytes > 0 && position.ChangedAt > context.Tail.End;
         stalledSince = isPending || logged.Failure.Length > 0 ? stalledSince ?? now : null;
         absentSince = position.Learners.Contains(logged.Uploader) ? null : absentSince ?? now;
-        if (isLast ? !isPending : !(IsUploaderAbsent || IsAsked || Lasts(stalledSince, StallMax)))
+        if (isLast ? !isPending : !(IsUploaderAbsent || IsTakeoverRequested || Lasts(stalledSince, StallMax)))
         {
             proof = null;
             CheckArchiveReachable();
@@ -73,9 +75,9 @@ internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups
             return isAppending = log.Step(urgentTo: position.ChangedAt) == LogUpload.Outcome.Uploaded;
         }
 
-        if (proof is null && (isLast || context.Time.HasPassed(auditedAt, context.Options.Interval)))
+        if (proof is null && (isLast || context.Time.HasPassed(tailVerifiedAt, context.Options.Interval)))
         {
-            auditedAt = now;
+            tailVerifiedAt = now;
             proof = new TailProof(context, isTailProven: false);
             context.Progress = context.Progress with { Failure = null };
         }
@@ -86,7 +88,7 @@ internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups
     public void OnFailure()
     {
         proof = null;
-        auditedAt = logged.Version == 0 ? null : auditedAt;
+        tailVerifiedAt = logged.Version == 0 ? null : tailVerifiedAt;
         isAppending = false;
         hasReachedArchive = false;
     }
@@ -118,7 +120,7 @@ internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups
         var continues = relation == TailRelation.Continues && pending.Timeline == context.Record.Timeline;
         if (continues)
         {
-            // An uploader of a version before 0.6.0 or without a quorum logs nothing, but the archive shows its work.
+            // An uploader of a version before 0.6.0 or without a quorum commits no record, but the archive shows its work.
             stalledSince = pending.Tail.End > context.Tail.End ? null : stalledSince;
             context.Tail = pending.Tail;
             context.Progress = context.Progress with { IsKnown = true };
@@ -144,7 +146,7 @@ internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups
         }
 
         // An uploader that waits for a learner with the log is not replaced by another one without it.
-        return IsUploaderAbsent || (IsAsked && continues)
+        return IsUploaderAbsent || (IsTakeoverRequested && continues)
             || Lasts(stalledSince, StallMax + (continues || logged.Failure.Length > 0 ? TimeSpan.Zero : 2 * context.Options.GapDelay));
     }
 

@@ -134,7 +134,7 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
         TailRelation.Ahead => "the archive has slots that the cluster has not chosen, as after disks were rolled back",
         TailRelation.Diverged => "the archive's log differs from the cluster's, as after disks were rolled back or cloned",
         TailRelation.Unproven => "no learner has the log needed to verify the archive's end",
-        _ => throw new UnreachableException($"{relation} is not a reason to start a timeline."),
+        _ => throw new UnreachableException($"{relation} is an unexpected archive state for starting a timeline."),
     };
 
     private void Accept(TailProof proven)

@@ -43,7 +43,7 @@ internal sealed class HttpCallContext(HttpContext http, DateTime deadline) : Ser
     public static HttpContext RequestOf(ServerCallContext context) => (context as HttpCallContext)?.Http ?? context.GetHttpContext();
 
     protected override ContextPropagationToken CreatePropagationTokenCore(ContextPropagationOptions? options) =>
-        throw new NotSupportedException("No service of this node calls others on behalf of its caller.");
+        throw new NotSupportedException("Propagating the gRPC call context is not supported.");
 
     protected override Task WriteResponseHeadersAsyncCore(Metadata responseHeaders) => Task.CompletedTask;
 }

@@ -40,7 +40,7 @@ internal static class StartChecks
                 $"The data folder {data} has this node's data, "
                 + $"and beside it member/ from {(restored is null ? "an etcd that was started there" : "a restore")}. "
                 + "Nothing was changed. To continue with the node's data, move member/ away. " + (restored is null
-                    ? "Whatever applications wrote to that etcd is only in member/."
+                    ? "Data that applications wrote to that etcd exists only in member/."
                     : "To restore, stop all members, and give each a folder that has only member/."));
         }
 

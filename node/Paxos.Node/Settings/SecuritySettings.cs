@@ -159,7 +159,7 @@ internal static class SecuritySettings
             .ToLowerInvariant() switch
         {
             "autotls" or "peerautotls" => "A self-signed certificate does not authenticate. Make certificates with 'paxosctl tls create'.",
-            "peerclientcertauth" => "With peer-cert-file, nodes always demand each other's certificates. Remove it.",
+            "peerclientcertauth" => "With peer-cert-file, nodes always require each other's certificates. Remove this setting.",
             "peercertallowedcn" or "peercertallowedhostname" =>
                 "A node's certificate names it in the URI paxos://CLUSTER/ROLE/NODE. Set cluster-name to keep clusters of one CA apart.",
             _ => null,

@@ -221,7 +221,7 @@ internal sealed class RollbackDetection(BaseNode node, ClusterFormation formatio
 
         return $"This disk was restored to an older state: {from.Name} saw its journal at commit {position.NewestGroup}, but "
             + (isOwn ? $"it ends at commit {NewestGroup}. " : $"it ended at commit {groupAtStart} at startup. ")
-            + "What it promised and voted for in between is lost. If its newest data folder "
+            + "The acceptor's promises and votes since that older state are lost. If its newest data folder "
             + "still exists, restore that; else start the acceptor with an empty data folder, and it will be replaced.";
     }
 }

@@ -41,7 +41,7 @@ public sealed record SizeLimit(LimitKind Kind, string Node, long Bytes, string S
         LimitKind.LearnerDisk => $"the disk of {Node} is nearly full; delete keys and compact old revisions, or enlarge it",
         LimitKind.PrefixQuota => $"a prefix refuses writes at its quota of {Bytes} bytes (see paxosctl quota list); "
             + "delete keys under it, or raise the quota with paxosctl quota set",
-        _ => throw new System.Diagnostics.UnreachableException($"A size limit of kind {Kind}."),
+        _ => throw new System.Diagnostics.UnreachableException($"Unexpected kind of size limit: {Kind}."),
     };
 }
 

@@ -161,7 +161,7 @@ internal sealed class SnapshotTransfer(
     {
         if (response.Chunk.IsEmpty)
         {
-            return $"It no longer holds chunk {response.Index} of the snapshot {response.Snapshot}.";
+            return $"The source no longer holds chunk {response.Index} of the snapshot {response.Snapshot}.";
         }
 
         try

@@ -52,7 +52,7 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
 
     /// <summary>Restores one record of an earlier incarnation. All of them come first, in order.</summary>
     public virtual void Recover(DurableRecord record) =>
-        throw new System.Diagnostics.UnreachableException($"{Id} keeps no records and was given {record.GetType().Name}.");
+        throw new System.Diagnostics.UnreachableException($"{Id} has no disk, so it cannot recover a {record.GetType().Name}.");
 
     /// <summary>Handles one message. One of another cluster is dropped, and so is one that its sender's role never sends.</summary>
     public void Receive(Envelope envelope)

@@ -72,7 +72,7 @@ internal sealed class ChangeGuards(BaseNode node, Configuration own, AcceptorPro
     {
         if (own.Find(name) is { } member && probes.CanVote(member.Disk))
         {
-            return $"{name} still votes with its disk {member.Disk}. Stop it, and start it with an empty data folder.";
+            return $"{name} still votes with its disk {member.Disk}. To replace the disk: stop it, and start it with an empty data folder.";
         }
 
         if (probes.Find(name) is not { } identity)

@@ -106,7 +106,7 @@ internal sealed class SnapshotDecoder
                 TakeHeader(ref reader);
                 break;
             case SnapshotItemKind.Session:
-                Require(leases + versions == 0, $"A session of a snapshot follows {leases} leases and {versions} versions of keys.");
+                Require(leases + versions == 0, $"Invalid snapshot: a session follows {leases} leases and {versions} versions of keys.");
                 TakeSession(ref reader);
                 break;
             case SnapshotItemKind.Response:
@@ -116,7 +116,7 @@ internal sealed class SnapshotDecoder
                 AddSessionIfComplete();
                 break;
             case SnapshotItemKind.Lease:
-                Require(versions == 0, $"A lease of a snapshot follows {versions} versions of keys.");
+                Require(versions == 0, $"Invalid order in a snapshot: a lease follows {versions} versions of keys.");
                 store!.Add(new Lease(reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint()));
                 leases++;
                 break;
@@ -130,7 +130,7 @@ internal sealed class SnapshotDecoder
                 store!.Add(reader.User());
                 break;
             case SnapshotItemKind.Quota:
-                Require(versions == 0, $"A quota of a snapshot follows {versions} versions of keys.");
+                Require(versions == 0, $"Invalid order in a snapshot: a quota follows {versions} versions of keys.");
                 store!.Add(reader.Quota());
                 break;
             case SnapshotItemKind.KeyVersion or SnapshotItemKind.LargeVersion:
@@ -153,7 +153,7 @@ internal sealed class SnapshotDecoder
         Require(
             configuration.ClusterId == manifest.ClusterId && configuration.Epoch == manifest.Epoch && slot == manifest.Slot
                 && hash == manifest.ChainHash && reconfiguration.Epoch == manifest.Epoch,
-            $"The snapshot {manifest} holds the state of {configuration} at slot {slot} with the chain hash {hash}.");
+            $"The snapshot {manifest} contradicts its manifest: it has {configuration} at slot {slot} with the chain hash {hash}.");
     }
 
     private void TakeVersion(SnapshotItemKind kind, ref ByteReader reader)

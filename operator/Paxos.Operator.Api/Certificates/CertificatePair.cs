@@ -19,7 +19,7 @@ public sealed record CertificatePair(string Certificate, string Key)
         }
         catch (ArgumentException mismatch)
         {
-            throw new CryptographicException("The key does not match the certificate.", mismatch);
+            throw new CryptographicException("The private key does not match the certificate.", mismatch);
         }
     }
 

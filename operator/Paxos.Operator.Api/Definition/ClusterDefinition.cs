@@ -57,7 +57,7 @@ public static class ClusterDefinition
             Column("Leader", ".status.leader.name", "string", "The leading proposer."),
             Column("Acceptors", ".status.acceptors.summary", "string", "Ready and desired acceptors."),
             Column("Learners", ".status.learners.summary", "string", "Ready and desired learners."),
-            Column("Version", ".status.version.current", "string", "The version that all nodes have."),
+            Column("Version", ".status.version.current", "string", "The version that all nodes run."),
             Column("Phase", ".status.phase", "string", "A summary for people. Programs should read the conditions."),
             Column("Age", ".metadata.creationTimestamp", "date", "The time since the resource was created."),
             Column("Backup", ".status.backup.lastBackup", "date", "The age of the newest base backup."),

@@ -85,7 +85,7 @@ public sealed record AuthUser
     [Field("Whether the user gets a client certificate, which needs no password.")]
     public bool Certificate { get; init; }
 
-    [Field("Absent deletes the user and its Secret; only removing the entry keeps both. Defaults to Present.")]
+    [Field("Absent deletes the user and its Secret; merely removing the entry from the list deletes nothing. Defaults to Present.")]
     public UserPresence? Ensure { get; init; }
 
     /// <summary>Whether the user logs in with a given or a generated password.</summary>

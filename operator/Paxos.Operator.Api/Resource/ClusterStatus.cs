@@ -50,7 +50,7 @@ public sealed record ClusterStatus
     [Field("The proposers.")]
     public RoleStatus? Proposers { get; init; }
 
-    [Field("The learners; the scale subresource reads them.")]
+    [Field("The learners' status, which the scale subresource also uses.")]
     public LearnersStatus? Learners { get; init; }
 
     [Field("The client nodes.")]
@@ -68,7 +68,8 @@ public sealed record ClusterStatus
     [Field("The endpoints for applications.")]
     public EndpointsStatus? Endpoints { get; init; }
 
-    [Field("Ready, QuorumAvailable and Degraded always; CertificatesValid with TLS; BackupHealthy and BackupVerified with an archive; "
+    [Field("The conditions. Always present: Ready, QuorumAvailable and Degraded; CertificatesValid with TLS; "
+        + "BackupHealthy and BackupVerified with an archive; "
         + "BackupNotRestored, BootstrapIgnored, Reconciling, Stalled, Paused and Advice only while true.", Key = "type", ItemsMax = 16)]
     public IReadOnlyList<StatusCondition> Conditions { get; init; } = [];
 }
@@ -105,7 +106,7 @@ public record RoleStatus
     [Field("The number of nodes with the current pod template.")]
     public int Updated { get; init; }
 
-    [Field("Ready and desired, such as 3/3.")]
+    [Field("Ready and desired replicas, such as 3/3.")]
     public string Summary { get; init; } = "";
 }
 
@@ -130,7 +131,7 @@ public sealed record AcceptorsStatus : RoleStatus
 /// <summary>The progress of a membership change.</summary>
 public sealed record AcceptorChangeStatus
 {
-    [Field("Preparing until the change is sent to the leader; then Proposed, Decided, Switched, Started and Complete.")]
+    [Field("The change's phase: Preparing until it is sent to the leader; then Proposed, Decided, Switched, Started and Complete.")]
     public string Phase { get; init; } = "";
 
     [Field("The acceptors after the change.", ItemsMax = 64)]

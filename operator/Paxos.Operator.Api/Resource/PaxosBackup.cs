@@ -67,6 +67,6 @@ public sealed record PaxosBackupStatus
     [Field("When the backup last passed verification.")]
     public DateTimeOffset? Verified { get; init; }
 
-    [Field("Complete and Failed, as in a Job, and Progressing until one of them is true.", Key = "type", ItemsMax = 8)]
+    [Field("The conditions Complete and Failed, as in a Job, and Progressing until one of them is true.", Key = "type", ItemsMax = 8)]
     public IReadOnlyList<StatusCondition>? Conditions { get; init; }
 }

@@ -70,6 +70,6 @@ public sealed record IssuerReference
     [Field("The issuer's kind.", Pattern = "^[A-Z][A-Za-z0-9]{0,62}$", PatternText = "a kind such as Issuer or ClusterIssuer")]
     public string Kind { get; init; } = "Issuer";
 
-    [Field("The API group of that kind.", Pattern = TextPatterns.ObjectPattern, PatternText = TextPatterns.ObjectText)]
+    [Field("The API group of the cert-manager issuer.", Pattern = TextPatterns.ObjectPattern, PatternText = TextPatterns.ObjectText)]
     public string Group { get; init; } = "cert-manager.io";
 }

@@ -33,7 +33,7 @@ internal sealed class StoreCopies(ObservedState observed, DateTimeOffset? waitin
 
         if (observed.Find<V1PersistentVolumeClaim>(learner.Claim!) is not { Metadata.DeletionTimestamp: null, Status.Phase: not "Lost" })
         {
-            return $"The remaining learner {learner.Name} is losing its claim.";
+            return $"The remaining learner {learner.Name} has a PVC that is being deleted.";
         }
 
         var readySince = observed.FindPod(learner.Pod)?.Status?.Conditions?.FirstOrDefault(it => it.Type == "Ready")?.LastTransitionTime;

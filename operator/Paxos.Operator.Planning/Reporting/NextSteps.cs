@@ -20,7 +20,8 @@ public static class NextSteps
     {
         [Reasons.ClusterIdMismatch] = $"Find the disks of the other cluster: kubectl get pvc {Selector} -L paxos.dev/cluster-id. They may "
             + "be its last copies, so retain their volumes before you delete those claims. Nothing is changed until then.",
-        [Reasons.LayoutMismatch] = "Create the PaxosCluster again with the layout of its claims, or under another name.",
+        [Reasons.LayoutMismatch] =
+            "Create the PaxosCluster again with the spec.layout that its existing PVCs were made for, or under another name.",
         [Reasons.HostShared] = $"See where the pods run: kubectl get pods {Selector} -o wide. Add hosts, or change spec.placement.",
         [Reasons.ArchiveFailing] = "Correct spec.backup, or the Secret, bucket or volume that it names. The learners retry automatically.",
         [Reasons.ArchiveSuspended] = "Repair the archive's volume, then: kubectl paxos restart {cluster} -n {namespace} --role learners.",

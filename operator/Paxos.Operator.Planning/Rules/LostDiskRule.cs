@@ -65,7 +65,8 @@ internal static class LostDiskRule
             { CanChange: false } => $"{Restore}, or upgrade: versions since {NodeVersion.Reconfiguration} replace a lost disk.",
             _ when others < view.Majority => $"It cannot be replaced unless the other acceptors form a quorum. {Restore}.",
             { ReplacesLosses: false } => $"{Restore}, or set spec.acceptors.onDataLoss.policy to Replace.",
-            _ when node.IsVoting => $"The acceptor still votes. After kubectl delete pod {node.Identity.Pod} the operator replaces it.",
+            _ when node.IsVoting =>
+                $"The acceptor's pod is still running and voting. After kubectl delete pod {node.Identity.Pod} the operator replaces it.",
             _ => "The operator replaces it as soon as the leader accepts a membership change.",
         };
     }

@@ -32,7 +32,7 @@ internal static class NodeWaitRule
         var deadline = view.UnreadySince + PlannedWait.ProgressDeadline;
         if (view.Leader is null && view.Nodes.All(node => node is { IsReady: true, IsResponding: true }))
         {
-            plan.AddWait(new PlannedWait("leader", Reasons.NoLeader, "No proposer reports that it leads.", deadline));
+            plan.AddWait(new PlannedWait("leader", Reasons.NoLeader, "No proposer reports itself as the leader.", deadline));
         }
 
         if (view.Learners.Obstacle is { Length: > 0 } obstacle)

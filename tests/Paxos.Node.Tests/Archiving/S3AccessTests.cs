@@ -76,7 +76,7 @@ public sealed class S3AccessTests : IAsyncLifetime, IDisposable
     [Theory]
     [InlineData($"[a]\n{Keys}a\n[b]\n{Keys}b", "no profile 'default' .* AWS_PROFILE.*: a, b.")]
     [InlineData("AWS_ACCESS_KEY_ID=a", "given must have AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY")]
-    [InlineData($"[default]\n{Role}a\nsource_profile = b\n[b]\n{Role}b\nsource_profile = default", "leads back to itself")]
+    [InlineData($"[default]\n{Role}a\nsource_profile = b\n[b]\n{Role}b\nsource_profile = default", "a circular chain")]
     [InlineData($"[default]\n{Role}a", "Give it one of web_identity_token_file")]
     [InlineData($"[default]\n{Role}a\nweb_identity_token_file = /nonexistent", "/nonexistent cannot be read")]
     [InlineData("[default]\nsso_session = work", "sso_session, .* not supported. .*export-credentials")]

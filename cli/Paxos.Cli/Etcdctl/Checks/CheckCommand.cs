@@ -17,7 +17,8 @@ internal static class CheckCommand
     private const string MemoryMetric = "process_resident_memory_bytes";
     private const int MetricsBytesMax = 32 << 20;
 
-    public static Command Create(CommandBinder binder) => new("check", "Checks a cluster's speed and memory with etcdctl's loads.")
+    public static Command Create(CommandBinder binder) =>
+        new("check", "Checks a cluster's speed and memory with the same workloads as etcdctl check.")
     {
         Perf(binder), Datascale(binder),
     };

@@ -22,7 +22,7 @@ internal sealed class CheckGrammar
 
     private readonly Option<string> load;
     private readonly Option<string> prefix;
-    private readonly Option<bool> compact = new("--auto-compact") { Description = "Afterwards compacts the history of all keys." };
+    private readonly Option<bool> compact = new("--auto-compact") { Description = "Compacts the whole store after the check." };
     private readonly Option<bool> defragment = new("--auto-defrag") { Description = "Afterwards defragments each endpoint." };
 
     public CheckGrammar(string name, string description, string loads)
@@ -31,7 +31,7 @@ internal sealed class CheckGrammar
         load.CompletionSources.Add("s", "m", "l", "xl");
         prefix = new("--prefix")
         {
-            Description = "Where the check writes. It must have no keys, and is emptied at the end.",
+            Description = "The key prefix for the test data. It must be unused, and is deleted afterwards.",
             HelpName = "PREFIX",
             DefaultValueFactory = _ => $"/etcdctl-check-{name}/",
         };

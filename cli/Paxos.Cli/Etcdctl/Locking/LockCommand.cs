@@ -15,7 +15,7 @@ internal static class LockCommand
         var name = Operand.Create("NAME", "The lock.");
         var words = new Argument<string[]>("COMMAND")
         {
-            Description = "Runs while the lock is held, with ETCD_LOCK_KEY and ETCD_LOCK_REV. One with options goes after '--'.",
+            Description = "A command to run under the lock; gets ETCD_LOCK_KEY and ETCD_LOCK_REV. Put '--' before it if it has options.",
         };
         var ttl = TypedOptions.Number(
             "--ttl", "Seconds until a dead holder's lock is released; 0 means 60.", 0, int.MaxValue, fallback: 10);

@@ -55,7 +55,7 @@ internal sealed class Mirror(
             var last = await source.RetryAsync(
                 () => watch.FollowAsync(source, response => ApplyAsync(response, cancellationToken), cancellationToken), cancellationToken);
             throw new EtcdctlFailure(
-                EtcdctlExitCode.Error, $"{ResumingWatch.CancelReason(last)}. Delete the copies, and start again without --rev.");
+                EtcdctlExitCode.Error, $"{ResumingWatch.CancelReason(last)}. Delete the mirrored keys, and start again without --rev.");
         }
         catch (OperationCanceledException)
         {

@@ -30,7 +30,7 @@ internal static class SnapshotRestore
         };
         var marksCompacted = new Option<bool>("--mark-compacted")
         {
-            Description = "Compacts all earlier revisions; always on.",
+            Description = "Accepted as in etcdutl; earlier revisions are always marked as compacted.",
             DefaultValueFactory = _ => true,
         };
         var skipsHash = new Option<bool>("--skip-hash-check")
@@ -40,7 +40,7 @@ internal static class SnapshotRestore
         var continues = new Option<bool>("--continue") { Description = "Resumes an interrupted restore of this file." };
         var skipsUsers = new Option<bool>("--without-users") { Description = "Leaves out users and roles, and enables no authentication." };
         var command = new EtcdctlCommand(
-            "restore", "Writes a snapshot into a running, empty cluster; earlier watches fail as compacted.")
+            "restore", "Restores a snapshot into a running, empty cluster. Watches on earlier revisions get a compaction error.")
         {
             file, bump, marksCompacted, skipsHash, continues, skipsUsers,
         };

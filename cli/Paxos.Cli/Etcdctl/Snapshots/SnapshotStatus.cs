@@ -14,7 +14,7 @@ internal static class SnapshotStatus
     public static Command Create(CommandBinder binder)
     {
         var file = Operand.Create("FILE", "A snapshot of this store or of etcd.");
-        var skipsHash = new Option<bool>("--skip-hash-check") { Description = "Reads a file whose hash is wrong." };
+        var skipsHash = new Option<bool>("--skip-hash-check") { Description = "Skips the snapshot's hash check." };
         var command = new EtcdctlCommand("status", "Checks a snapshot, and shows its hash, revision, keys and size.") { file, skipsHash };
         return binder.Bind(command, async (parsed, context, printer, cancellationToken) =>
         {

@@ -12,7 +12,7 @@ internal static class AuthCommand
 {
     public static Command Create(CommandBinder binder) => new("auth", "Switches authentication on or off.")
     {
-        AuthCalls.Bind(binder, new("enable", "Requires a user with permission for every request. The user root must exist."), EnableAsync),
+        AuthCalls.Bind(binder, new("enable", "Enables authentication. The user root must exist first."), EnableAsync),
         AuthCalls.Bind(binder, new("disable", "Turns off all access checks. Users and roles are kept."), DisableAsync),
         AuthCalls.Bind(binder, new("status", "Shows whether authentication is on."), StatusAsync),
     };

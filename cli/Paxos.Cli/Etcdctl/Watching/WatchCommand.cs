@@ -52,7 +52,7 @@ internal sealed class WatchGrammar
     private const string Separator = "--";
 
     private readonly KeyRangeArguments span = new("watch", "Watches");
-    private readonly Option<bool> previous = new("--prev-kv") { Description = "Prints each key as it was before, too." };
+    private readonly Option<bool> previous = new("--prev-kv") { Description = "Also prints the previous key-value pair." };
     private readonly Option<bool> progress = new("--progress-notify") { Description = "Requests periodic progress notifications." };
 
     private readonly Option<long> revision = TypedOptions.Number(
@@ -60,7 +60,7 @@ internal sealed class WatchGrammar
 
     private readonly Argument<string[]> rest = new("COMMAND")
     {
-        Description = "After '--': runs for each change, with ETCD_WATCH_REVISION, _EVENT_TYPE, _KEY and _VALUE.",
+        Description = "A command after '--' to run for each event; gets ETCD_WATCH_REVISION, _EVENT_TYPE, _KEY and _VALUE.",
     };
 
     public WatchGrammar(bool showsKeys)

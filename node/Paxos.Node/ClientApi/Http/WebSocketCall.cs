@@ -24,7 +24,7 @@ internal sealed class WebSocketCall(HttpContext http, WebSocket socket, Cancella
     public CancellationToken RequestAborted
     {
         get => ended;
-        set => throw new NotSupportedException("The call ends with its socket.");
+        set => throw new NotSupportedException("A WebSocket call is ended only by closing the socket.");
     }
 
     /// <summary>The handler of GET at a call's path.</summary>

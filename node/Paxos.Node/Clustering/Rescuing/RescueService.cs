@@ -138,7 +138,7 @@ internal sealed class RescueService(
                 var node = new Inspection(acceptor.Name, false, await InspectAsync(acceptor.Name, state.AppliedTo.Next, cancellationToken));
                 return node.Votes is { } page && page.Acceptor.ToString() == acceptor.DiskId
                     ? page.Votes
-                    : throw Refusal($"The disk of {acceptor.Name} has changed meanwhile. Start over with paxosctl rescue plan.");
+                    : throw Refusal($"The disk of {acceptor.Name} was replaced during the rescue. Start over with paxosctl rescue plan.");
             }));
         }
         while (state.Apply(pages));
@@ -148,7 +148,8 @@ internal sealed class RescueService(
     {
         if (context.RequestHeaders.Get(AdminRelay.ForwardedHeader) is not null)
         {
-            throw Refusal($"The address of {request.Learner} leads to {status.Current.Name}. Give its peer port as --endpoints.");
+            throw Refusal(
+                $"The address of {request.Learner} points to a different node, {status.Current.Name}. Give its peer port as --endpoints.");
         }
 
         var headers = new Metadata { { AdminRelay.ForwardedHeader, status.Current.Name } };

@@ -105,7 +105,7 @@ internal sealed class Journal : IDisposable
         if (records.Count == 0 || bodyLength > BodyBytesMax)
         {
             throw new ArgumentException(
-                $"A group must have from 1 to {BodyBytesMax} bytes. It has {bodyLength} in {records.Count} records.",
+                $"A journal write must have from 1 to {BodyBytesMax} bytes. It has {bodyLength} in {records.Count} records.",
                 nameof(records));
         }
 

@@ -146,7 +146,7 @@ internal sealed class SnapshotFile : IDisposable
 
         return isRead && hash.GetCurrentHash().AsSpan().SequenceEqual(stated)
             ? new SnapshotAddresses(new ArraySegment<long>(numbers)[1..], NextFile: numbers[0])
-            : throw new EncodingException($"The addresses of the values of the snapshot {Manifest.Id} in {file.Path} are damaged.");
+            : throw new EncodingException($"The value file references of the snapshot {Manifest.Id} in {file.Path} are damaged.");
     }
 
     public void Dispose() => file.Dispose();

@@ -82,7 +82,7 @@ internal sealed partial class TlsPort(
             if (refusal is null)
             {
                 connection.Features.Set(handshake.Identity ?? throw new AuthenticationException(
-                    "The caller's certificate was not validated."));
+                    "The client certificate failed validation."));
                 return true;
             }
         }

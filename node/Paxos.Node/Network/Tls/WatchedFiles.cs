@@ -23,7 +23,7 @@ internal abstract class WatchedFiles(IReadOnlyList<SettingFile> files)
     public abstract string Summary { get; }
 
     /// <summary>What an administrator should act on; null if nothing.</summary>
-    public virtual string? FindWarning() => refused is { } reason ? $"{reason} The former contents stay in use." : null;
+    public virtual string? FindWarning() => refused is { } reason ? $"{reason} The previously loaded version stays in use." : null;
 
     /// <exception cref="TlsFileException">A file cannot be used.</exception>
     public void Load()

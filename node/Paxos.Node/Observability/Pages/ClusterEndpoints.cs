@@ -134,7 +134,7 @@ internal sealed class ClusterEndpoints(
         }
 
         Metadata headers = request.Headers[Credentials.TokenHeader] is [{ } token] ? [new(Credentials.TokenHeader, token)] : [];
-        var failure = new RpcException(new Status(StatusCode.Unavailable, "No client node runs. Start one."));
+        var failure = new RpcException(new Status(StatusCode.Unavailable, "No client node is running. Start one."));
         var clients = status.Last.Members.Where(member => member.Roles.Contains("client") && !MemberCalls.IsAway(member));
         foreach (var client in clients.OrderBy(member => member.State != "Alive"))
         {

@@ -61,7 +61,7 @@ internal static class EtcdMetrics
     private static void WriteStore(PrometheusText text, LearnerStatus learner, OperationCounts operations)
     {
         text.Gauge("etcd_mvcc_db_total_size_in_bytes", "Bytes of the store, as the quota counts them.", learner.StoreBytes);
-        text.Gauge("etcd_mvcc_db_total_size_in_use_in_bytes", "Equals the total size: the store does not fragment.", learner.StoreBytes);
+        text.Gauge("etcd_mvcc_db_total_size_in_use_in_bytes", "Store bytes in use; always equal to the total size.", learner.StoreBytes);
         text.Gauge("etcd_debugging_mvcc_keys_total", "Keys at the newest revision.", learner.Keys);
         text.Gauge("etcd_debugging_mvcc_current_revision", "The store's revision.", learner.Revision);
         text.Gauge("etcd_debugging_mvcc_compact_revision", "The revision of the last compaction.", learner.CompactRevision);

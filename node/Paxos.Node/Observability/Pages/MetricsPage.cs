@@ -61,7 +61,7 @@ internal static class MetricsPage
         text.Gauge("paxos_leader_known", "1 while this node knows a leader.", Flag(status.Leader is not null));
         text.Gauge(
             "paxos_clock_offset_seconds",
-            "How far this node's clock is ahead of the median of all; 0 within half a second.",
+            "How far this node's clock is ahead of the median of all nodes; 0 if within half a second.",
             Seconds(status.ClockOffsetMilliseconds));
         text.Gauge("paxos_epoch", "The version of the set of acceptors.", status.Epoch);
         text.Gauge("paxos_acceptors", "The number of acceptors in the configuration.", status.Acceptors.Count);
@@ -94,7 +94,7 @@ internal static class MetricsPage
         text.Gauge("paxos_proposer_state", "1 for the state that the proposer is in, 0 for the others.")
             .StateSet("state", ProposerStates, proposer.State);
         text.Gauge("paxos_proposer_in_flight_slots", "Slots proposed and not yet known to be chosen.", proposer.InFlightSlots);
-        text.Gauge("paxos_proposer_queued_commands", "Commands that wait for a slot.", proposer.QueuedCommands);
+        text.Gauge("paxos_proposer_queued_commands", "Commands queued at the leader, not yet proposed.", proposer.QueuedCommands);
         text.Gauge("paxos_proposer_next_slot", "The slot of the next batch; 0 unless this node leads.", proposer.NextSlot);
         text.Gauge("paxos_proposer_last_election_seconds", "Duration of this node's last election.", Seconds(proposer.LastElectionMs));
         text.Gauge("paxos_proposer_trim_slot", "The last slot whose votes acceptors may delete; 0 unless it leads.", proposer.TrimTo);
@@ -152,7 +152,7 @@ internal static class MetricsPage
             "1 while an object needed to restore the latest state is damaged or missing.", Flag(archive.Damaged));
         text.Gauge("paxos_archive_unverified", "1 if a verification is overdue or did not complete.", Flag(archive.IsVerificationMissing));
         text.Counter("paxos_archive_uploaded_bytes_total", "Bytes that this learner has uploaded.", archive.UploadedBytes);
-        text.Counter("paxos_archive_gaps_total", "Gaps, damage and new timelines that this learner has encountered.", archive.Gaps);
+        text.Counter("paxos_archive_gaps_total", "Archive incidents on this learner: log gaps, damage, new timelines.", archive.Gaps);
 
         static long UnixTime(DateTimeOffset? date) => date?.ToUnixTimeSeconds() ?? 0;
     }
@@ -188,12 +188,12 @@ internal static class MetricsPage
     {
         text.Gauge("paxos_learner_value_bytes", "Bytes of separated values, which are stored in value files.", values.Bytes);
         text.Gauge("paxos_learner_value_cached_bytes", "Bytes of separated values that are cached in memory.", values.CachedBytes);
-        text.Gauge("paxos_learner_value_file_bytes", "Bytes of its value files, including garbage.", values.Files.FileBytes);
+        text.Gauge("paxos_learner_value_file_bytes", "Bytes of the learner's value files, including garbage.", values.Files.FileBytes);
         text.Gauge("paxos_learner_values_missing", "Values that are damaged, or have not come from another learner yet.", values.Missing);
         text.Gauge(
             "paxos_learner_values_lost", "Missing values that no running learner has.", values.Files.AreMissingLost ? values.Missing : 0);
         text.Counter(
-            "paxos_learner_value_reads_total", "Values that were read from the files, except for large responses.", values.Files.Reads);
+            "paxos_learner_value_reads_total", "Cache misses that read from disk; excludes streamed responses.", values.Files.Reads);
         text.Counter("paxos_learner_value_packed_bytes_total",
             "Bytes of values rewritten by garbage collection.", values.Files.PackedBytes);
         text.Counter("paxos_learner_values_damaged_total", "Values that were found damaged.", values.Files.Damaged);
@@ -310,7 +310,8 @@ internal static class MetricsPage
         if (status.Client is not null)
         {
             var limit = status.EffectiveQuota;
-            text.Gauge("paxos_store_limit_bytes", "The size beyond which writes are refused, or 0; the label says what sets it.")
+            text.Gauge(
+                "paxos_store_limit_bytes", "The size beyond which writes are refused, or 0 for no limit; the label names its source.")
                 .Sample(limit.Bytes, ("source", limit.IsMemory ? "Memory" : "Quota"));
         }
     }

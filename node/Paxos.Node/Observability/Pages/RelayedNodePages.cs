@@ -88,7 +88,8 @@ internal sealed class RelayedNodePages(
         {
             if (Interlocked.Increment(ref streams) > StreamsMax)
             {
-                throw new RpcException(new Status(StatusCode.Unavailable, $"This node relays at most {StreamsMax} logs. Close one."));
+                throw new RpcException(
+                    new Status(StatusCode.Unavailable, $"This node relays at most {StreamsMax} log streams of other nodes. Close one."));
             }
 
             LogStream.SetHeaders(http.Response);

@@ -13,7 +13,7 @@ internal static class EtcdHelpText
         text.WriteLine("Usage: paxos-node etcd [flags], or etcd [flags] through a link of that name");
         text.WriteLine();
         text.WriteLine("Each flag is also a variable (--data-dir: ETCD_DATA_DIR) and a key of the configuration file, with or without");
-        text.WriteLine("'experimental-' in front. Settings that etcd does not have are PAXOS_ variables; see 'paxos-node --help'.");
+        text.WriteLine("'experimental-' as a prefix. Settings that etcd does not have are PAXOS_ variables; see 'paxos-node --help'.");
         WriteSection(text, "Honoured", EtcdFlagSupport.Honoured);
         WriteSection(text, "Accepted without effect", EtcdFlagSupport.NoEffect);
         WriteSection(text, "Refused, unless empty or as shown", EtcdFlagSupport.Refused);

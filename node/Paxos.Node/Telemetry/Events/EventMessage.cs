@@ -51,7 +51,7 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
     private static EventMessage? ForValues(NodeId role, Event roleEvent) => roleEvent switch
     {
         ValuesGoApart apart => new(
-            Information, 1601, "{Role}: moving {Count} large values, {Mebibytes} MiB, into value files, which only 0.5.0 and later read.",
+            Information, 1601, "{Role}: moving {Count} large values, {Mebibytes} MiB, into value files, which need version 0.5.0 or later.",
             role, apart.Count, apart.Bytes >> 20),
         ValuesDamaged damaged => new(
             Warning, 1602,
@@ -60,7 +60,7 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
         ValuesComplete complete => new(
             Information, 1603, "{Role}: has all values again; {Count} were fetched from other learners.", role, complete.Count),
         ValuesLost lost => new(
-            Critical, 1604, "{Role}: no running learner has {Count} of its values. The audit log names their keys. Start the other "
+            Critical, 1604, "{Role}: no running learner can supply {Count} damaged values. The audit log names their keys. Start the other "
                 + "learners, or write the keys again and compact, or restore a backup.",
             role, lost.Count),
         ValueDiskChanged { Failure: "" } => new(Information, 1605, "{Role}: values {Change}", role, "can be written again."),

@@ -67,7 +67,7 @@ internal static class LoggingSetup
                 logging.Services.AddSingleton<ConsoleFormatter>(new ZapFormatter(TimeProvider.System));
                 break;
             default:
-                throw new ArgumentOutOfRangeException(nameof(format), format, "The log format is Text, Json or Zap.");
+                throw new ArgumentOutOfRangeException(nameof(format), format, "The log format must be Text, Json or Zap.");
         }
     }
 

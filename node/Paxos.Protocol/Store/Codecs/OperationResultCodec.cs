@@ -101,7 +101,7 @@ public static class OperationResultCodec
             22 => reader.QuotasResult(),
             23 => reader.SurveyResult(),
             24 => reader.VersionsResult(),
-            _ => throw new EncodingException($"A result's kind must be 1 to 25, and 20 only in the outermost. It is {kind}."),
+            _ => throw new EncodingException($"A result's kind must be 1 to 25, and kind 20 cannot be nested. It is {kind}."),
         };
     }
 
@@ -113,7 +113,7 @@ public static class OperationResultCodec
 
     private static SliceResult DecodeSlice(ref ByteReader reader) => reader.Fixed32() is var overhang && overhang <= int.MaxValue
         ? new SliceResult(reader.Rest(), (int)overhang)
-        : throw new EncodingException($"An overhang must be at most {int.MaxValue}. It is {overhang}.");
+        : throw new EncodingException($"A response chunk's overhang field must be at most {int.MaxValue}. It is {overhang}.");
 
     private static RangeResult DecodeRange(ref ByteReader reader)
     {
@@ -157,6 +157,6 @@ public static class OperationResultCodec
         var changes = reader.List(static (ref reader) => new Change(reader.KeyValue(), reader.OptionalKeyValue()));
         return nextOrder <= int.MaxValue
             ? new ChangesResult(revision, next, changes) { NextOrder = (int)nextOrder }
-            : throw new EncodingException($"An order must be at most {int.MaxValue}. It is {nextOrder}.");
+            : throw new EncodingException($"An event's index within its revision must be at most {int.MaxValue}. It is {nextOrder}.");
     }
 }

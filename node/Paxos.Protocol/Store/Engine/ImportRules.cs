@@ -66,10 +66,10 @@ internal sealed class ImportRules
     {
         CheckFields(entry);
         var order = last is null ? 1 : entry.Key.Span.SequenceCompareTo(last.Key.Span);
-        Require(order >= 0, $"An exported key of {entry.Key.Length} bytes is below the key before it.");
+        Require(order >= 0, $"An exported key of {entry.Key.Length} bytes is out of order: it sorts before the previous key.");
         Require(
             order > 0 || entry.ModRevision > last?.ModRevision,
-            $"A key's version at revision {entry.ModRevision} follows the one at {last?.ModRevision}.");
+            $"A key's version at revision {entry.ModRevision} is out of order: it follows the one at {last?.ModRevision}.");
         last = entry;
         return order == 0;
     }

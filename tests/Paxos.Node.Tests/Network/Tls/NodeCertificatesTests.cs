@@ -62,7 +62,7 @@ public sealed class NodeCertificatesTests : IDisposable
         Assert.Contains($"{files.Folder}/{name}", message, StringComparison.Ordinal);
         Assert.Contains(expected, message, StringComparison.Ordinal);
         Assert.Equal(0, Refresh(running));
-        Assert.Equal([$"{message} The former contents stay in use."], Status(running).Warnings);
+        Assert.Equal([$"{message} The previously loaded version stays in use."], Status(running).Warnings);
     }
 
     [Fact]
