@@ -63,7 +63,7 @@ spec:
     - name: Version
       type: string
       jsonPath: ".status.version.current"
-      description: "The version that all nodes have."
+      description: "The version that all nodes run."
     - name: Phase
       type: string
       jsonPath: ".status.phase"
@@ -238,7 +238,7 @@ spec:
                         type: object
                         properties:
                           cpu:
-                            description: "Processor time. In cores. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The amount of CPU. In cores. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -247,7 +247,7 @@ spec:
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                             default: "100m"
                           memory:
-                            description: "Memory. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The amount of memory. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -261,7 +261,7 @@ spec:
                         type: object
                         properties:
                           cpu:
-                            description: "Processor time. In cores. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The amount of CPU. In cores. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -1286,7 +1286,7 @@ spec:
                         type: object
                         properties:
                           cpu:
-                            description: "Processor time. In cores. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The amount of CPU. In cores. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -1295,7 +1295,7 @@ spec:
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                             default: "100m"
                           memory:
-                            description: "Memory. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The amount of memory. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -1309,7 +1309,7 @@ spec:
                         type: object
                         properties:
                           cpu:
-                            description: "Processor time. In cores. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The amount of CPU. In cores. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -2383,7 +2383,7 @@ spec:
                         type: object
                         properties:
                           cpu:
-                            description: "Processor time. In cores. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The amount of CPU. In cores. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -2392,7 +2392,7 @@ spec:
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                             default: "100m"
                           memory:
-                            description: "Memory. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The amount of memory. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -2406,7 +2406,7 @@ spec:
                         type: object
                         properties:
                           cpu:
-                            description: "Processor time. In cores. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The amount of CPU. In cores. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -3483,7 +3483,7 @@ spec:
                         type: object
                         properties:
                           cpu:
-                            description: "Processor time. In cores. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The amount of CPU. In cores. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -3492,7 +3492,7 @@ spec:
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                             default: "100m"
                           memory:
-                            description: "Memory. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The amount of memory. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -3506,7 +3506,7 @@ spec:
                         type: object
                         properties:
                           cpu:
-                            description: "Processor time. In cores. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The amount of CPU. In cores. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -4548,7 +4548,7 @@ spec:
                         pattern: "^[A-Z][A-Za-z0-9]{0,62}$"
                         default: Issuer
                       group:
-                        description: "The API group of that kind. It must be a name of lower-case letters, digits, hyphens and dots."
+                        description: "The API group of the cert-manager issuer. It must be a name of lower-case letters, digits, hyphens and dots."
                         type: string
                         pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                         default: cert-manager.io
@@ -4674,7 +4674,7 @@ spec:
                           type: boolean
                           default: false
                         ensure:
-                          description: "Absent deletes the user and its Secret; only removing the entry keeps both. Defaults to Present."
+                          description: "Absent deletes the user and its Secret; merely removing the entry from the list deletes nothing. Defaults to Present."
                           type: string
                           enum:
                           - Present
@@ -4760,7 +4760,7 @@ spec:
                         - claimName
                         properties:
                           claimName:
-                            description: "The claim's name. It must be a name of lower-case letters, digits, hyphens and dots."
+                            description: "The PersistentVolumeClaim's name. It must be a name of lower-case letters, digits, hyphens and dots."
                             type: string
                             pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                   keep:
@@ -4845,7 +4845,7 @@ spec:
                             - claimName
                             properties:
                               claimName:
-                                description: "The claim's name. It must be a name of lower-case letters, digits, hyphens and dots."
+                                description: "The PersistentVolumeClaim's name. It must be a name of lower-case letters, digits, hyphens and dots."
                                 type: string
                                 pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                       encryptionSecret:
@@ -4869,7 +4869,7 @@ spec:
                         pattern: "^20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9][Tt ][0-2][0-9]:[0-5][0-9](:[0-5][0-9]([.][0-9]{1,9})?)? ?([Zz]|UTC|[-+][01][0-9](:?[0-5][0-9])?( [A-Z]{3,5})?)$"
                         maxLength: 42
                       revision:
-                        description: "The revision. It must be a whole number in quotes."
+                        description: "The revision to restore. It must be a whole number in quotes."
                         type: string
                         pattern: "^[1-9][0-9]{0,17}$"
                         maxLength: 18
@@ -6449,7 +6449,7 @@ spec:
                 description: "The cluster ID, 16 hexadecimal digits. It is set once, when the cluster forms."
                 type: string
               timeline:
-                description: "The timeline that the cluster writes in its archive: 8 hexadecimal digits. Requires version 0.6.0 or later."
+                description: "The ID of the backup archive's current timeline (history branch): 8 hexadecimal digits. Requires version 0.6.0 or later."
                 type: string
               backup:
                 description: "What can be restored from the archive. Absent without spec.backup."
@@ -6557,7 +6557,7 @@ spec:
                     type: object
                     properties:
                       phase:
-                        description: "Preparing until the change is sent to the leader; then Proposed, Decided, Switched, Started and Complete."
+                        description: "The change's phase: Preparing until it is sent to the leader; then Proposed, Decided, Switched, Started and Complete."
                         type: string
                         default: ""
                       target:
@@ -6567,7 +6567,7 @@ spec:
                         items:
                           type: string
                       waiting:
-                        description: "What the rolling update is waiting for, if anything."
+                        description: "What the membership change is waiting for, if anything."
                         type: string
                   retiredClaims:
                     description: "Unused claims of removed acceptors, which you can delete. At most 32 are listed."
@@ -6596,7 +6596,7 @@ spec:
                     format: int32
                     default: 0
                   summary:
-                    description: "Ready and desired, such as 3/3."
+                    description: "Ready and desired replicas, such as 3/3."
                     type: string
                     default: ""
               proposers:
@@ -6624,11 +6624,11 @@ spec:
                     format: int32
                     default: 0
                   summary:
-                    description: "Ready and desired, such as 3/3."
+                    description: "Ready and desired replicas, such as 3/3."
                     type: string
                     default: ""
               learners:
-                description: "The learners; the scale subresource reads them."
+                description: "The learners' status, which the scale subresource also uses."
                 type: object
                 properties:
                   lagMax:
@@ -6670,7 +6670,7 @@ spec:
                     format: int32
                     default: 0
                   summary:
-                    description: "Ready and desired, such as 3/3."
+                    description: "Ready and desired replicas, such as 3/3."
                     type: string
                     default: ""
               clients:
@@ -6698,7 +6698,7 @@ spec:
                     format: int32
                     default: 0
                   summary:
-                    description: "Ready and desired, such as 3/3."
+                    description: "Ready and desired replicas, such as 3/3."
                     type: string
                     default: ""
               members:
@@ -6742,7 +6742,7 @@ spec:
                       type: string
                       default: ""
                     reason:
-                      description: "What the rolling update is waiting for, if anything."
+                      description: "Why the node is not ready; absent if it is ready or does not respond."
                       type: string
                     ready:
                       description: "Whether the node is ready."
@@ -6802,7 +6802,7 @@ spec:
                     type: string
                     default: ""
               conditions:
-                description: "Ready, QuorumAvailable and Degraded always; CertificatesValid with TLS; BackupHealthy and BackupVerified with an archive; BackupNotRestored, BootstrapIgnored, Reconciling, Stalled, Paused and Advice only while true."
+                description: "The conditions. Always present: Ready, QuorumAvailable and Degraded; CertificatesValid with TLS; BackupHealthy and BackupVerified with an archive; BackupNotRestored, BootstrapIgnored, Reconciling, Stalled, Paused and Advice only while true."
                 type: array
                 maxItems: 16
                 x-kubernetes-list-type: map
@@ -7001,7 +7001,7 @@ spec:
                 type: string
                 format: date-time
               conditions:
-                description: "Complete and Failed, as in a Job, and Progressing until one of them is true."
+                description: "The conditions Complete and Failed, as in a Job, and Progressing until one of them is true."
                 type: array
                 maxItems: 8
                 x-kubernetes-list-type: map

@@ -100,12 +100,12 @@ listenAddress: 127.0.0.1
 # preferredLeaders:
 
 # How much memory the process may take. The store, requests and responses get shares of it. If the container's limit
-# is lower, that counts. Must be a whole number from 128 to 16777216. Default: the container's limit, or the machine's
-# memory.
+# is lower, it applies instead. Must be a whole number from 128 to 16777216. Default: the container's limit, or the
+# machine's memory.
 # memoryMebibytes:
 
-# The most memory in which a learner caches values of more than 256 bytes. The others are read from its disk. Must be
-# a whole number from 0 to 16777216. Default: what the index leaves of the store's share.
+# The maximum size of a learner's cache for values over 256 bytes. Uncached values are read from its disk. Must be a
+# whole number from 0 to 16777216. Default: the store's share of memory, minus the index.
 # valueCacheMebibytes:
 
 # How large the store may be before an alarm stops writes that enlarge it. 0 means no limit. Client nodes read this
@@ -129,16 +129,16 @@ autoCompactionRetention: 1h
 # setting. Must be a duration from 100ms to 24h, such as 5s or 1m30s.
 # watchProgressNotifyInterval: 10m
 
-# The most comparisons, or operations of one branch, in a transaction. Client nodes read this setting. Must be a whole
-# number from 1 to 65536.
+# The maximum number of comparisons, or operations of one branch, in a transaction. Client nodes read this setting.
+# Must be a whole number from 1 to 65536.
 # maxTxnOps: 128
 
-# The largest request that writes through etcd's API. Client nodes read this setting. Must be a whole number from 1 to
-# 4000000.
+# The maximum size of a write request through etcd's API. Client nodes read this setting. Must be a whole number from
+# 1 to 4000000.
 # maxRequestBytes: 1572864
 
-# Calls that take longer are logged with where their time went, one for each method in 10 s. 0 logs none. Client nodes
-# read this setting. Must be a duration from 0s to 24h, such as 5s or 1m30s.
+# Slower calls are logged with a latency breakdown, at most one per method in 10 s. 0 logs none. Client nodes read
+# this setting. Must be a duration from 0s to 24h, such as 5s or 1m30s.
 # warningUnaryRequestDuration: 300ms
 
 # The time between two probes of gossip. A lower value detects failures sooner and costs more messages. Give all nodes
@@ -208,8 +208,8 @@ autoCompactionRetention: 1h
 # The private CA of the archive in restore-from. Must be a text that is not empty. Default: archive-ca-file.
 # beginCaFile:
 
-# How far revisions jump at restore-from, so that none is used twice; 0 keeps the history, and is right only if
-# nothing was written after that state. Must be a whole number from 0 to 2147483647.
+# How much a restore adds to the revision, so that none is reused; 0 keeps the history, and is safe only if nothing
+# was written after the restore point. Must be a whole number from 0 to 2147483647.
 # bumpRevision: 1000000000
 
 # The certificate of the client ports and the web port, which then speak TLS: PEM, with any intermediates after it.
@@ -255,10 +255,10 @@ autoCompactionRetention: 1h
 # digits and hyphens, without a hyphen at either end.
 # clusterName: paxos
 
-# The oldest version on the client ports and the web port. Must be TLS1.2 or TLS1.3.
+# The minimum TLS version on the client ports and the web port. Must be TLS1.2 or TLS1.3.
 # tlsMinVersion: TLS1.2
 
-# The newest version on the client ports and the web port. Must be TLS1.2 or TLS1.3.
+# The maximum TLS version on the client ports and the web port. Must be TLS1.2 or TLS1.3.
 # tlsMaxVersion: TLS1.3
 
 # The cipher suites of TLS 1.2; those of TLS 1.3 are always on. A list; each item must be the IANA name of a suite,

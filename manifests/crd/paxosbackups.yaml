@@ -125,7 +125,7 @@ spec:
                 type: string
                 format: date-time
               conditions:
-                description: "Complete and Failed, as in a Job, and Progressing until one of them is true."
+                description: "The conditions Complete and Failed, as in a Job, and Progressing until one of them is true."
                 type: array
                 maxItems: 8
                 x-kubernetes-list-type: map

@@ -31,8 +31,11 @@ internal sealed class HistoryCommand(KeySelection keys, int limit)
     public static Command Create(CommandBinder binder)
     {
         var limit = TypedOptions.Number("--limit", "The maximum number of changes to show, counted from the newest.", 1, 1_000_000, 1_000);
-        var since = new Option<string?>(
-            "--since") { Description = "Searches the backup archive for changes since about this time.", HelpName = "MOMENT" };
+        var since = new Option<string?>("--since")
+        {
+            Description = "Searches the backup archive for changes since about this time.",
+            HelpName = "MOMENT",
+        };
         var command = new Command("history", "Shows who changed a key, and when.") { limit, since };
         var keys = new KeyArguments(command);
         var arguments = new ArchiveArguments(command);

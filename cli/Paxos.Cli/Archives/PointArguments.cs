@@ -19,8 +19,11 @@ internal sealed class PointArguments
 
     private readonly Option<long> revision = TypedOptions.Number(
         "--revision", "The revision to restore, as an alternative to a point in time.", 0, long.MaxValue);
-    private readonly Option<string?> backup = new(
-        "--backup") { Description = "The backup to restore, as an alternative to a point in time.", HelpName = "NAME" };
+    private readonly Option<string?> backup = new("--backup")
+    {
+        Description = "The backup to restore, as an alternative to a point in time.",
+        HelpName = "NAME",
+    };
     private readonly Option<string?> cluster = CreateCluster();
     private readonly Option<string?> timeline = CreateTimeline();
 

@@ -18,8 +18,11 @@ internal static class RestoreCommands
 {
     public static Command CreateRestore(CommandBinder binder)
     {
-        var target = new Option<string?>(
-            "--target") { Description = "Writes the learners' restore settings to this new file.", HelpName = "FILE" };
+        var target = new Option<string?>("--target")
+        {
+            Description = "Writes the learners' restore settings to this new file.",
+            HelpName = "FILE",
+        };
         var command = new Command("restore", "Tests a restore locally, and prints the settings that restore a new cluster from it.")
         {
             target,

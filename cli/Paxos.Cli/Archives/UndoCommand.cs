@@ -20,8 +20,11 @@ internal static class UndoCommand
 
     public static Command Create(CommandBinder binder)
     {
-        var to = new Option<string?>(
-            "--to") { Description = $"The time to revert to, {Moment.Forms}. Requires a backup archive.", HelpName = "MOMENT" };
+        var to = new Option<string?>("--to")
+        {
+            Description = $"The time to revert to, {Moment.Forms}. Requires a backup archive.",
+            HelpName = "MOMENT",
+        };
         var toRevision = TypedOptions.Number(
             "--to-revision", "The revision to revert to, instead of a point in time.", 0, long.MaxValue, 0);
         var seen = TypedOptions.Number(

@@ -22,8 +22,11 @@ internal sealed class SecurityOptions
         key.HelpName = "FILE";
         user = new($"{prefix}user") { Description = $"Logs in to {server}; asks for a missing password.", HelpName = "NAME[:PASSWORD]" };
         password = new($"{prefix}password") { Description = $"The password of {prefix}user.", HelpName = "PASSWORD" };
-        token = new(
-            $"{prefix}auth-jwt-token") { Description = $"An auth token for {server}, instead of user and password.", HelpName = "TOKEN" };
+        token = new($"{prefix}auth-jwt-token")
+        {
+            Description = $"An auth token for {server}, instead of user and password.",
+            HelpName = "TOKEN",
+        };
         skipVerification = new($"{prefix}insecure-skip-tls-verify") { Description = $"Uses TLS without verifying {server}." };
         plaintext = new($"{prefix}insecure-transport") { Hidden = true, DefaultValueFactory = _ => true };
     }

@@ -19,8 +19,10 @@ internal static class MemberChangeCommands
         var name = Operand.Create("NAME", "The new member's name.");
         var urls = PeerUrls();
         var learner = new Option<bool>("--learner") { Description = "Adds the member as a non-voter, until 'member promote'." };
-        var command = new EtcdctlCommand(
-            "add", "Adds a member; an acceptor started at its address with an empty data folder then joins.") { name, urls, learner };
+        var command = new EtcdctlCommand("add", "Adds a member; an acceptor started at its address with an empty data folder then joins.")
+        {
+            name, urls, learner,
+        };
         return binder.Bind(command, async (parsed, context, printer, cancellationToken) =>
         {
             var added = parsed.GetValue(name) ?? throw EtcdctlFailure.BadArguments("member name not provided");

@@ -25,8 +25,10 @@ internal static class QuotaCommand
     {
         var prefix = CreatePrefix();
         var yes = CreateYes();
-        var size = new Argument<string>(
-            "SIZE") { Description = "The size limit, such as 256MiB. Counts keys, values and 240 bytes per key." };
+        var size = new Argument<string>("SIZE")
+        {
+            Description = "The size limit, such as 256MiB. Counts keys, values and 240 bytes per key.",
+        };
         var command = new Command("set", "Sets or changes a quota. Beyond it, writes that enlarge the prefix are refused.")
         {
             prefix, size, yes,

@@ -55,8 +55,10 @@ internal static class LocalCommand
             HelpName = "FILE",
         };
         var fresh = new Option<bool>("--fresh") { Description = "Stops any running nodes, and deletes their data first." };
-        var combined = new Option<bool>(
-            "--combined") { Description = "Runs three nodes with all four roles, instead of ten single-role nodes." };
+        var combined = new Option<bool>("--combined")
+        {
+            Description = "Runs three nodes with all four roles, instead of ten single-role nodes.",
+        };
         var acceptors = TypedOptions.OptionalNumber(
             "--acceptors",
             "Changes to 3, 4 or 5 acceptors online, and deletes the folders of removed ones.",

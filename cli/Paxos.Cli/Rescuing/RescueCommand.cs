@@ -25,12 +25,18 @@ internal static class RescueCommand
     private static Command CreateBegin(CommandBinder binder)
     {
         var cluster = new Option<string>("--cluster") { Description = "The cluster's id, as 'rescue plan' prints it.", HelpName = "ID" };
-        var lost = new Option<string[]>(
-            "--lost") { Description = "The ID of a permanently lost disk; repeat the option for each.", HelpName = "NAME=DISK" };
+        var lost = new Option<string[]>("--lost")
+        {
+            Description = "The ID of a permanently lost disk; repeat the option for each.",
+            HelpName = "NAME=DISK",
+        };
         var from = new Option<string>("--from") { Description = "The most advanced learner.", HelpName = "NAME" };
         var file = new Option<string>("--file") { Description = "The snapshot to write; default: rescue-ID.snapshot.", HelpName = "FILE" };
-        var to = new Option<string>(
-            "--to") { Description = "The endpoints of a new, empty cluster to restore the snapshot into.", HelpName = "HOST:PORT,…" };
+        var to = new Option<string>("--to")
+        {
+            Description = "The endpoints of a new, empty cluster to restore the snapshot into.",
+            HelpName = "HOST:PORT,…",
+        };
         var command = new Command("begin", "Saves the newest surviving state as a snapshot for a new cluster. Writes may be lost.")
         {
             cluster, lost, from, file, to,

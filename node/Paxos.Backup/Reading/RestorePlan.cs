@@ -97,7 +97,7 @@ public sealed record RestorePlan(RestorePoint Point, History History, IReadOnlyL
 
         var isNamed = point.Timeline is not null || point.Running is not null;
         return plans.Count <= 1 || (isNamed && plans[0].History == lineage[0]) ? plans.FirstOrDefault() : throw new BackupException(
-            $"Several histories may have a state {point}. Name one by its id and its timeline: "
+            $"Several histories may have a state {point}. Choose one by cluster ID and timeline: "
             + $"{string.Join(", or ", plans.Select(plan => plan.History.Describe()))}.");
     }
 }

@@ -66,7 +66,7 @@ internal static class LostDiskRule
             _ when others < view.Majority => $"It cannot be replaced unless the other acceptors form a quorum. {Restore}.",
             { ReplacesLosses: false } => $"{Restore}, or set spec.acceptors.onDataLoss.policy to Replace.",
             _ when node.IsVoting =>
-                $"The acceptor's pod is still running and voting. After kubectl delete pod {node.Identity.Pod} the operator replaces it.",
+                $"The acceptor still votes. After kubectl delete pod {node.Identity.Pod} the operator replaces it.",
             _ => "The operator replaces it as soon as the leader accepts a membership change.",
         };
     }

@@ -114,7 +114,7 @@ public sealed class AcceptorsCommandTests : IAsyncLifetime
         var outcome = await CommandLine.RunAsync(["--endpoints", node.Endpoint, "acceptors", "add", "d"], Stream.Null, [], interrupt.Token);
 
         Assert.Equal(3, outcome.ExitCode);
-        Assert.Contains("may or may not be decided", outcome.Error, StringComparison.Ordinal);
+        Assert.Contains("may or may not be committed", outcome.Error, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -15,7 +15,7 @@ public sealed class TlsOptionsReaderTests
     [InlineData("--cipher-suites=TLS_RSA_WITH_NULL_SHA", "the IANA name")]
     [InlineData("--allow-plain=all", "client, peer or web")]
     [InlineData("--peer-auto-tls", "paxosctl tls create")]
-    [InlineData("--peer-client-cert-auth=false", "always demand")]
+    [InlineData("--peer-client-cert-auth=false", "always require")]
     [InlineData("--peer-cert-allowed-cn a", "paxos://CLUSTER/ROLE/NODE")]
     public void An_error_is_named_with_its_rule(string start, string expected)
     {

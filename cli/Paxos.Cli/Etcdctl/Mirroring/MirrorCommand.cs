@@ -14,8 +14,11 @@ internal static class MirrorCommand
     public static Command Create(CommandBinder binder)
     {
         var destination = Operand.Create("DESTINATION", "The other cluster: HOST:PORT, or several with commas between them.");
-        var prefix = new Option<string?>(
-            "--prefix") { Description = "Mirrors only the keys that start with this prefix.", HelpName = "PREFIX" };
+        var prefix = new Option<string?>("--prefix")
+        {
+            Description = "Mirrors only the keys that start with this prefix.",
+            HelpName = "PREFIX",
+        };
         var replacement = new Option<string?>("--dest-prefix") { Description = "Replaces --prefix in the copies.", HelpName = "PREFIX" };
         var strip = new Option<bool>("--no-dest-prefix") { Description = "Removes --prefix from the copies." };
         var revision = TypedOptions.Number(

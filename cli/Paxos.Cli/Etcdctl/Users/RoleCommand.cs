@@ -75,8 +75,10 @@ internal static class RoleCommand
 
     private static Command CreateRevoke(CommandBinder binder, Argument<string?> role)
     {
-        var command = new EtcdctlCommand(
-            "revoke-permission", "Revokes a role's permission. Give the same key range that was granted.") { role };
+        var command = new EtcdctlCommand("revoke-permission", "Revokes a role's permission. Give the same key range that was granted.")
+        {
+            role,
+        };
         var range = new KeyRangeArguments("role revoke-permission", "Revokes");
         range.AddTo(command);
         return AuthCalls.Bind(binder, command, run =>

@@ -14,8 +14,10 @@ internal sealed class UserCommand
     private readonly Argument<string?> user = Operand.Create("USER", "The user's name.");
     private readonly Argument<string?> role = Operand.Create("ROLE", "The role's name.");
     private readonly Option<bool> detail = new("--detail") { Description = "Shows the permissions of each role." };
-    private readonly Option<bool> noPassword = new(
-        "--no-password") { Description = "Creates a user without a password, who logs in with a certificate." };
+    private readonly Option<bool> noPassword = new("--no-password")
+    {
+        Description = "Creates a user without a password, who logs in with a certificate.",
+    };
     private readonly Option<string?> newPassword = new("--new-user-password") { Description = "The new password.", HelpName = "PASSWORD" };
 
     private readonly Option<bool> interactive = new("--interactive")

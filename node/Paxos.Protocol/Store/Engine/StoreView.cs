@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Paxos.Protocol.Store.Tree;
-using Paxos.Protocol.Store.Values;
 using Paxos.Protocol.Store.Versions;
 
 namespace Paxos.Protocol.Store.Engine;
