@@ -119,10 +119,11 @@ public sealed class NodeSettingTests
         // Who a node is and how it is connected is what a platform decides, not the resource. Logins and ciphers keep their defaults.
         // A node finds its memory in the limit of its container, and volumes grow instead of giving up a copy.
         // The archive's settings are put together of several fields. Slow calls are logged from the default time on.
+        // The preferred leaders have a field, but only proposers get them.
         Assert.Equal(
             ["name", "role", "acceptors", "peers", "data", "listen-address", "advertise-address", "web-port", "client-ports",
                 "advertise-client-urls", "peer-port", "grpc-keepalive-interval", "grpc-keepalive-timeout", "cluster-id", "join-only",
-                "trim-with-fewer-copies", "memory-mebibytes", "value-cache-mebibytes", "warning-unary-request-duration",
+                "trim-with-fewer-copies", "preferred-leaders", "memory-mebibytes", "value-cache-mebibytes", "warning-unary-request-duration",
                 .. ArchiveSettings.All.Select(setting => setting.Name),
                 "cert-file", "key-file", "trusted-ca-file", "client-cert-auth", "client-cert-optional", "client-cert-allowed-hostname",
                 "client-crl-file", "peer-cert-file", "peer-key-file", "peer-trusted-ca-file", "peer-crl-file", "cluster-name",

@@ -255,7 +255,7 @@ public sealed class ReconfigurationScenarios : IDisposable
         cluster.World.Find("acceptor1")!.Start();
 
         cluster.RunUntil(() => cluster.Node<Acceptor>("acceptor1").Disk.QuarantineReason.Length > 0, "acceptor1 is quarantined");
-        Assert.Contains("spare1 knows", cluster.Node<Acceptor>("acceptor1").NotReadyReason, StringComparison.Ordinal);
+        Assert.Contains("spare1 saw", cluster.Node<Acceptor>("acceptor1").NotReadyReason, StringComparison.Ordinal);
     }
 
     [Fact]
