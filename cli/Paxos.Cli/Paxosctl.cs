@@ -108,6 +108,8 @@ internal sealed class Paxosctl
             BenchCommand.Create(binder),
         ];
         Array.ForEach(commands, root.Add);
+
+        // Offline commands do not connect to the endpoints, so they need no credentials.
         var offline = binder.Offline;
         offlineCommands =
         [
@@ -197,7 +199,7 @@ internal sealed class Paxosctl
         return PaxosctlExitCode.Done;
     }
 
-    // Earlier output comes first. When it cannot be written, that is a failure, too.
+    // Flushes pending output before the error message. A failure of that flush is reported too.
     private async Task<int> ReportFailureAsync(string message, int exitCode)
     {
         try
@@ -210,7 +212,7 @@ internal sealed class Paxosctl
         }
         catch (IOException)
         {
-            // This is the failure that is reported now.
+            // The flush failed with the same error that is printed below.
         }
 
         await environment.Error.WriteLineAsync($"{invocation.CommandName}: {message}");
@@ -219,14 +221,14 @@ internal sealed class Paxosctl
 
     private async Task<int> RunParsedAsync(IReadOnlyList<string> arguments, CancellationToken cancellationToken)
     {
-        var words = new ArgumentNormaliser(root);
+        var normaliser = new ArgumentNormaliser(root);
         try
         {
             // '@file' and bundled letters are switched off, so that a value is taken as it was typed.
             var parser = new ParserConfiguration { ResponseFileTokenReplacer = null, EnablePosixBundling = false };
-            return await RunCheckedAsync(root.Parse(words.Normalise(arguments), parser), cancellationToken);
+            return await RunCheckedAsync(root.Parse(normaliser.Normalise(arguments), parser), cancellationToken);
         }
-        catch (CommandFailure failure) when (words.Command is EtcdctlCommand)
+        catch (CommandFailure failure) when (normaliser.Command is EtcdctlCommand)
         {
             throw EtcdctlFailure.FromCommandFailure(failure);
         }

@@ -13,7 +13,7 @@ public static class OpenSsl
 
     public static bool IsAvailable => !OperatingSystem.IsLinux() || Loaded.Value;
 
-    /// <summary>The message for a user who lacks it.</summary>
-    /// <param name="subject">What needs it, as the beginning of a sentence.</param>
+    /// <summary>The error message for a missing OpenSSL.</summary>
+    /// <param name="subject">The feature that needs OpenSSL, as the beginning of a sentence.</param>
     public static string Missing(string subject) => $"{subject} needs OpenSSL 3; install libssl3 (libssl.so.3 cannot be loaded).";
 }

@@ -5,7 +5,8 @@ namespace Paxos.Protocol;
 public readonly record struct NodeId(string Name, Role Role) : IComparable<NodeId>
 {
     /// <summary>
-    /// The process around the roles, which sends them requests and receives their responses. Never used between processes.
+    /// The pseudo-address of the host: the I/O layer that runs the roles, sends them requests and receives their responses. Never used
+    /// between processes.
     /// </summary>
     public static NodeId Host => new(string.Empty, default);
 

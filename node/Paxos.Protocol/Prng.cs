@@ -13,7 +13,9 @@ public sealed class Prng
     private ulong s2;
     private ulong s3;
 
-    /// <summary>Starts from <paramref name="seed"/>: one of the operating system in production, the run's seed in the simulator.</summary>
+    /// <summary>
+    /// Starts from <paramref name="seed"/>: a random seed from the operating system in production, the run's seed in the simulator.
+    /// </summary>
     public Prng(ulong seed)
     {
         s0 = SplitMix(ref seed);

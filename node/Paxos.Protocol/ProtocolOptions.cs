@@ -43,7 +43,7 @@ public sealed record ProtocolOptions
     public int ResendMilliseconds { get; init; } = 100;
 
     /// <summary>
-    /// The interval at which acceptors that form, and roles without a configuration, ask acceptors for their identity. Default 200.
+    /// The interval at which bootstrapping acceptors, and roles without a configuration, ask acceptors for their identity. Default 200.
     /// </summary>
     public int IdentityRequestMilliseconds { get; init; } = 200;
 
@@ -56,7 +56,7 @@ public sealed record ProtocolOptions
     /// <summary>Whether a blank acceptor only joins a formed cluster, and never forms one. Default false.</summary>
     public bool JoinOnly { get; init; }
 
-    /// <summary>Whether the learner's host has a restore source. Such a learner never serves a blank store.</summary>
+    /// <summary>Whether a restore source (origin), such as a backup, is configured. The learner then never serves a blank store.</summary>
     public bool HasOrigin { get; init; }
 
     /// <summary>
@@ -87,7 +87,7 @@ public sealed record ProtocolOptions
     public int InFlightSlotsMax { get; init; } = 4;
 
     /// <summary>
-    /// Where commits are slow, up to this many times as many slots are in flight, within the same bytes and <see cref="FenceSlots"/>.
+    /// Multiplies <see cref="InFlightSlotsMax"/> when commits are slow. The byte limit and <see cref="FenceSlots"/> still apply.
     /// Default 8: a command then waits for its batch about an eighth of a commit at most.
     /// </summary>
     public int PipelineDepthMax { get; init; } = 8;
@@ -136,12 +136,12 @@ public sealed record ProtocolOptions
     public long VoteTailBytesMax { get; init; } = 16 << 20;
 
     /// <summary>
-    /// The maximum number of results that an acceptor keeps of reads of its journal. Each has the votes for one request of a learner,
+    /// The maximum number of journal read results (pages of votes) that an acceptor caches. Each covers one learner's request:
     /// <see cref="FetchResponsesMax"/> times <see cref="ChunkBytesMax"/>. 3: one for each learner that catches up at the same time.
     /// </summary>
     public int VotePagesMax { get; init; } = 3;
 
-    /// <summary>An acceptor keeps such a result for this time. Default 5,000: a learner has asked all its sources by then.</summary>
+    /// <summary>An acceptor caches a page of votes for this time. Default 5,000: a learner has asked all its sources by then.</summary>
     public int VotePageMilliseconds { get; init; } = 5_000;
 
     /// <summary>The maximum number of messages that wait at an acceptor for its journal. More are dropped and repeated. 1,024.</summary>
@@ -150,7 +150,9 @@ public sealed record ProtocolOptions
     /// <summary>The maximum number of slots above the applied ones that a learner keeps; it fetches what it had to drop. 1,024.</summary>
     public int LearnWindowSlotsMax { get; init; } = 1_024;
 
-    /// <summary>The maximum size of their batches, not counting the last. 32 MiB: three times the most that is in flight.</summary>
+    /// <summary>
+    /// The maximum size of the unapplied batches that a learner buffers, not counting the last. 32 MiB: three times the maximum in flight.
+    /// </summary>
     public long LearnWindowBytesMax { get; init; } = 32 << 20;
 
     /// <summary>The maximum number of chosen batches that a learner keeps in memory for other learners. 16,384.</summary>
@@ -224,8 +226,8 @@ public sealed record ProtocolOptions
     public bool TrimsWithFewerCopiesWhenFull { get; init; }
 
     /// <summary>
-    /// Whether only learners beside an acceptor count, and no more copies are awaited than there are acceptors. For clusters whose
-    /// processes hold all roles, and which grow from one process or shrink to one without a change of their settings.
+    /// Whether <see cref="TrimCopies"/> is capped at the number of acceptors, and counts only learners that share a process with an
+    /// acceptor. For clusters whose processes hold all roles, so that they can grow from or shrink to one process with the same settings.
     /// </summary>
     public bool LimitsTrimCopiesToAcceptors { get; init; }
 
@@ -300,7 +302,7 @@ public sealed record ProtocolOptions
     /// </summary>
     public int ChunkReadsMax { get; init; } = 16;
 
-    /// <summary>The memory limits of the frozen views from which a learner streams large responses.</summary>
+    /// <summary>The memory limits of the views (immutable copies of the store) from which a learner streams large responses.</summary>
     public Store.ViewLimits Views { get; init; } = Store.ViewLimits.Default;
 
     /// <summary>The settings for key-value separation.</summary>

@@ -74,7 +74,7 @@ internal sealed class KubernetesApi(k8s.Kubernetes connection, TimeProvider time
         cancellationToken);
 
     /// <summary>Sends a request for plain text, such as a log.</summary>
-    /// <returns>The text, and whether it was cut.</returns>
+    /// <returns>The text, and whether it was truncated.</returns>
     /// <exception cref="ApiServerException">The server rejected the request, or did not respond in time.</exception>
     public Task<(string Text, bool IsCut)> ReadTextAsync(ApiRequest request, int bytesMax, CancellationToken cancellationToken) =>
         SendWithTimeoutAsync(
@@ -105,16 +105,16 @@ internal sealed class KubernetesApi(k8s.Kubernetes connection, TimeProvider time
 
     private async Task<TResult> SendWithTimeoutAsync<TResult>(
         ApiRequest request,
-        string accepted,
+        string acceptType,
         Func<HttpContent, CancellationToken, Task<TResult>> read,
         CancellationToken cancellationToken)
     {
         using var timeout = new CancellationTokenSource(Timeout, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
         try
         {
-            using var response = await SendMessageAsync(request, accepted, either.Token);
-            return await read(response.Content, either.Token);
+            using var response = await SendMessageAsync(request, acceptType, linked.Token);
+            return await read(response.Content, linked.Token);
         }
         catch (OperationCanceledException e) when (!cancellationToken.IsCancellationRequested)
         {
@@ -129,14 +129,14 @@ internal sealed class KubernetesApi(k8s.Kubernetes connection, TimeProvider time
     // Only the inner exception says that a certificate is not trusted.
     private static string Explain(Exception e) => e.InnerException is AuthenticationException tls ? tls.Message : e.Message;
 
-    private async Task<HttpResponseMessage> SendMessageAsync(ApiRequest request, string accepted, CancellationToken cancellationToken)
+    private async Task<HttpResponseMessage> SendMessageAsync(ApiRequest request, string acceptType, CancellationToken cancellationToken)
     {
         using var message = new HttpRequestMessage(request.Method, new Uri(connection.BaseUri, request.PathAndQuery));
         message.Version = HttpVersion.Version20;
 
         // The TLS handshake checks the server's certificate for this name.
         message.Headers.Host = string.IsNullOrEmpty(ServerName) ? null : ServerName;
-        message.Headers.Accept.Add(new MediaTypeWithQualityHeaderValue(accepted));
+        message.Headers.Accept.Add(new MediaTypeWithQualityHeaderValue(acceptType));
         message.Headers.UserAgent.Add(new ProductInfoHeaderValue(UserAgent, null));
         if (request.Header is var (name, value))
         {
@@ -187,10 +187,10 @@ internal sealed record ApiRequest(HttpMethod Method, EntityType Type, string Pat
     {
         get
         {
-            var given = Query.Where(parameter => parameter.Value is not null).ToList();
-            return given.Count == 0
+            var withValue = Query.Where(parameter => parameter.Value is not null).ToList();
+            return withValue.Count == 0
                 ? Path
-                : $"{Path}?{string.Join('&', given.Select(parameter => $"{parameter.Name}={Uri.EscapeDataString(parameter.Value!)}"))}";
+                : $"{Path}?{string.Join('&', withValue.Select(parameter => $"{parameter.Name}={Uri.EscapeDataString(parameter.Value!)}"))}";
         }
     }
 

@@ -20,7 +20,7 @@ public sealed record ClusterSecrets(string Cluster)
     /// <summary>In <see cref="Trust"/>: the CAs that issue users' client certificates.</summary>
     public const string ClientsTrustKey = "clients-ca.crt";
 
-    /// <summary>In <see cref="Trust"/>: the server certificates of other CAs, which the operator accepts as they are.</summary>
+    /// <summary>In <see cref="Trust"/>: the server certificates of other CAs, which the operator trusts by exact match (pinning).</summary>
     public const string ServersKey = "servers.crt";
 
     /// <summary>In a user's Secret: the URL of the client service, as etcd's clients take it.</summary>
@@ -63,7 +63,7 @@ public sealed record ClusterSecrets(string Cluster)
         }
 
         // Users' names may have characters that those of Secrets may not. The hash keeps Billing and BILLING apart.
-        var allowed = string.Concat(user.Select(one => char.IsAsciiLetterOrDigit(one) ? char.ToLowerInvariant(one) : '-'));
-        return $"{Cluster}-user-{allowed}-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(user)))[..8]}";
+        var sanitized = string.Concat(user.Select(one => char.IsAsciiLetterOrDigit(one) ? char.ToLowerInvariant(one) : '-'));
+        return $"{Cluster}-user-{sanitized}-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(user)))[..8]}";
     }
 }

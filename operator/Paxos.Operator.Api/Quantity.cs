@@ -14,7 +14,7 @@ public sealed record Quantity
     /// <summary>The pattern in words, as the end of "it must be …".</summary>
     public const string PatternText = "an amount such as 250m, 2, 512Mi or 10Gi";
 
-    private static readonly Regex Form = TextPatterns.ToRegex(Pattern);
+    private static readonly Regex PatternRegex = TextPatterns.ToRegex(Pattern);
 
     private static readonly Dictionary<string, decimal> Units = new(StringComparer.Ordinal)
     {
@@ -51,7 +51,7 @@ public sealed record Quantity
     public static bool TryParse(string text, [NotNullWhen(true)] out Quantity? quantity)
     {
         quantity = null;
-        if (!Form.IsMatch(text))
+        if (!PatternRegex.IsMatch(text))
         {
             return false;
         }

@@ -22,10 +22,10 @@ public static class BackupPlanner
     private const string Progressing = "Progressing";
 
     /// <summary>A backup fails when the archive cannot be used for so long. A restart of the learners takes less.</summary>
-    private static readonly TimeSpan BlockedMax = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan BlockedTimeout = TimeSpan.FromMinutes(10);
 
     /// <summary>A backup also fails when it is not complete after this time.</summary>
-    private static readonly TimeSpan RunningMax = TimeSpan.FromHours(12);
+    private static readonly TimeSpan RunningTimeout = TimeSpan.FromHours(12);
 
     /// <summary>Returns the log slot that a requested backup must include: 0 for the latest; null if no PaxosBackup is waiting.</summary>
     public static long? FindRequest(IReadOnlyList<PaxosBackup> present, string clusterId)
@@ -46,6 +46,7 @@ public static class BackupPlanner
     /// <summary>Returns the desired PaxosBackups. The caller deletes all others.</summary>
     public static IReadOnlyList<PaxosBackup> Plan(string cluster, IReadOnlyList<PaxosBackup> present, ArchiveListing archive)
     {
+        // Scheduled is the name of an automatic backup; it is null on a PaxosBackup that a user created.
         var requested = present.Where(backup => backup.Scheduled is null)
             .Select(backup => backup with { Status = ComputeStatus(backup, archive) })
             .ToList();
@@ -55,10 +56,10 @@ public static class BackupPlanner
         });
 
         // A learner that has just started, or is not the uploader, may not know the newest backups yet.
-        var unknown = present.Where(backup => backup.Scheduled is not null && !IsOlderThanListed(backup.Status, archive));
-        var others = scheduled.Concat(unknown).DistinctBy(backup => backup.Name)
-            .Where(backup => !requested.Exists(own => own.Status.Backup == backup.Scheduled || own.Name == backup.Name));
-        return [.. requested.Concat(others).Select(backup => WithConditions(backup, present, archive))];
+        var maybeUnlisted = present.Where(backup => backup.Scheduled is not null && !IsOlderThanListed(backup.Status, archive));
+        var automatic = scheduled.Concat(maybeUnlisted).DistinctBy(backup => backup.Name)
+            .Where(backup => !requested.Exists(manual => manual.Status.Backup == backup.Scheduled || manual.Name == backup.Name));
+        return [.. requested.Concat(automatic).Select(backup => WithConditions(backup, present, archive))];
     }
 
     private static PaxosBackup WithConditions(PaxosBackup backup, IReadOnlyList<PaxosBackup> present, ArchiveListing archive)
@@ -69,27 +70,27 @@ public static class BackupPlanner
         var message = status.Message ?? "";
 
         // The spec of a PaxosBackup cannot change, so it has one generation.
-        var found = new ConditionList(previous, generation: 1, archive.ListedAt);
-        found.Add(Complete, status.Phase is Completed or Expired, reason, message);
-        found.Add(Failed, status.Phase == Failed, reason, message);
+        var conditions = new ConditionList(previous, generation: 1, archive.ListedAt);
+        conditions.Add(Complete, status.Phase is Completed or Expired, reason, message);
+        conditions.Add(Failed, status.Phase == Failed, reason, message);
         if (IsWaiting(backup))
         {
-            found.Add(Progressing, archive.Obstacle is null, archive.Obstacle is null ? reason : "ArchiveUnavailable", message);
+            conditions.Add(Progressing, archive.Obstacle is null, archive.Obstacle is null ? reason : "ArchiveUnavailable", message);
         }
 
-        return backup with { Status = status with { Conditions = found.All.SequenceEqual(previous) ? previous : found.All } };
+        return backup with { Status = status with { Conditions = conditions.All.SequenceEqual(previous) ? previous : conditions.All } };
     }
 
     private static string? FindFailure(PaxosBackupStatus status, ArchiveListing archive)
     {
-        if (archive.Obstacle is { } obstacle && FalseFor(Progressing) >= BlockedMax)
+        if (archive.Obstacle is { } obstacle && TimeSpentFalse(Progressing) >= BlockedTimeout)
         {
-            return $"No backup was possible for {BlockedMax.TotalMinutes} minutes: {obstacle.TrimEnd('.')}.";
+            return $"No backup was possible for {BlockedTimeout.TotalMinutes} minutes: {obstacle.TrimEnd('.')}.";
         }
 
-        return FalseFor(Complete) >= RunningMax ? $"The backup did not complete within {RunningMax.TotalHours} hours." : null;
+        return TimeSpentFalse(Complete) >= RunningTimeout ? $"The backup did not complete within {RunningTimeout.TotalHours} hours." : null;
 
-        TimeSpan? FalseFor(string type) =>
+        TimeSpan? TimeSpentFalse(string type) =>
             archive.ListedAt - status.Conditions?.FirstOrDefault(one => one.Type == type && one.Status == "False")?.LastTransitionTime;
     }
 
@@ -114,9 +115,9 @@ public static class BackupPlanner
         }
 
         var slot = SlotOf(backup, archive.ClusterId) ?? (archive is { WantedSlot: > 0, Obstacle: null } ? archive.WantedSlot : null);
-        if (archive.Backups.FirstOrDefault(listed => listed.Slot >= slot) is { } done)
+        if (archive.Backups.FirstOrDefault(listed => listed.Slot >= slot) is { } completed)
         {
-            return done;
+            return completed;
         }
 
         if (FindFailure(backup.Status, archive) is { } failure)

@@ -46,7 +46,7 @@ public static class ManagingOperator
 
     /// <summary>Decides what this operator does.</summary>
     /// <param name="name">The name of this operator, which all pods of an installation share.</param>
-    /// <param name="keptBy">The value in the status.</param>
+    /// <param name="keptBy">The value of <c>status.keptBy</c>: the managing operator's name, plus any confirmation request.</param>
     /// <param name="state">What the last call returned; null at first.</param>
     /// <param name="now">When the status was read.</param>
     public static (ManagementStep Step, ConfirmationState? State) Decide(
@@ -57,6 +57,7 @@ public static class ManagingOperator
             return (ManagementStep.Manage, null);
         }
 
+        // The status still contains an unanswered confirmation request.
         if (manager != keptBy)
         {
             var pending = state is { IsPending: true } ? state : new ConfirmationState(IsPending: true, now);

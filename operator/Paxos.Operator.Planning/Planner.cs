@@ -6,8 +6,8 @@ using Paxos.Operator.Planning.Rules;
 namespace Paxos.Operator.Planning;
 
 /// <summary>
-/// Plans the next steps for a cluster. It is a pure function without memory, so an operator that is killed at any time continues where it
-/// was after its restart.
+/// Plans the next steps for a cluster: actions to run, and waits (what the cluster is waiting for, with a deadline). It is a pure function
+/// of the desired and observed state (the view), so a restarted operator continues where it stopped.
 /// </summary>
 public static class Planner
 {
@@ -24,6 +24,7 @@ public static class Planner
             return new Plan([], []);
         }
 
+        // Change nothing if the existing PVCs and nodes are not safe to manage.
         if (Adoption.Check(view) is { } obstacle)
         {
             return new Plan([], [obstacle]);
@@ -48,6 +49,8 @@ public static class Planner
         CertificateRule.AddMigrationWait(view, plan);
         CapacityRule.Apply(view, plan);
         ServiceRule.Apply(view, plan);
+
+        // A paused cluster only reports its actions as withheld, except repairs of fields that another controller keeps reverting.
         return view.Cluster.Spec.Paused
             ? new Plan([], plan.Waits)
             {

@@ -3,13 +3,13 @@ namespace Paxos.Operator.Runtime;
 /// <summary>Whether this instance may write. The lease election sets it, and every write checks it.</summary>
 internal sealed class Leadership(OperatorSettings settings, TimeProvider time)
 {
-    private long renewed;
+    private long renewedAt;
     private volatile bool isLeading;
 
     public bool IsLeading => isLeading && !IsExpired;
 
     /// <summary>Whether the last renewal is too long ago.</summary>
-    public bool IsExpired => settings.LeaderElection && time.GetElapsedTime(Volatile.Read(ref renewed)) > settings.RenewDeadline;
+    public bool IsExpired => settings.LeaderElection && time.GetElapsedTime(Volatile.Read(ref renewedAt)) > settings.RenewDeadline;
 
     /// <summary>
     /// Throws without leadership. It also checks the clock, because a process that was suspended does not know yet that its lease expired.
@@ -33,7 +33,7 @@ internal sealed class Leadership(OperatorSettings settings, TimeProvider time)
     /// <param name="timestamp">When the request was sent that acquired or renewed the lease.</param>
     public void RecordRenewal(long timestamp)
     {
-        Volatile.Write(ref renewed, timestamp);
+        Volatile.Write(ref renewedAt, timestamp);
         isLeading = true;
     }
 

@@ -20,11 +20,11 @@ internal sealed class OperatorMetrics
     {
         ["paxos_operator_api_requests_total"] = "Requests to the API server, by verb, resource and code.",
         ["paxos_operator_api_writes_total"] = "Requests to the API server that write, by verb and resource.",
-        ["paxos_operator_failing"] = "Objects of a resource whose last reconciliation failed.",
+        ["paxos_operator_failing"] = "The number of objects whose last reconciliation failed, by resource type.",
         ["paxos_operator_leader"] = "1 while this operator is the active one.",
         ["paxos_operator_list_age_seconds"] = "Seconds since the operator last listed a resource type from the API server.",
-        ["paxos_operator_objects"] = "Objects of a resource in the operator's cache.",
-        ["paxos_operator_queue_depth"] = "Objects of a resource that wait for a reconciliation.",
+        ["paxos_operator_objects"] = "The number of objects in the operator's cache, by resource type.",
+        ["paxos_operator_queue_depth"] = "The number of objects waiting to be reconciled, by resource type.",
         ["paxos_operator_reconciliation_seconds_count"] = "The number of timed reconciliations, by resource.",
         ["paxos_operator_reconciliation_seconds_sum"] = "The total duration of reconciliations in seconds, by resource.",
         ["paxos_operator_reconciliations_total"] = "Reconciliations, by resource and result.",
@@ -44,7 +44,7 @@ internal sealed class OperatorMetrics
         }
     }
 
-    /// <summary>Counts a line of a watch.</summary>
+    /// <summary>Counts a watch event.</summary>
     public void RecordWatchEvent(string resource) => Add("paxos_operator_watch_events_total", $"resource=\"{resource}\"");
 
     /// <summary>Counts an end of a watch; <paramref name="reason"/> is ended, expired or failed.</summary>
@@ -52,10 +52,10 @@ internal sealed class OperatorMetrics
         Add("paxos_operator_watch_restarts_total", $"resource=\"{resource}\",reason=\"{reason}\"");
 
     /// <summary>Counts a call of a controller and adds up the durations; <paramref name="result"/> is success or failure.</summary>
-    public void RecordReconciliation(string resource, string result, TimeSpan took)
+    public void RecordReconciliation(string resource, string result, TimeSpan duration)
     {
         Add("paxos_operator_reconciliations_total", $"resource=\"{resource}\",result=\"{result}\"");
-        Add("paxos_operator_reconciliation_seconds_sum", $"resource=\"{resource}\"", took.TotalSeconds);
+        Add("paxos_operator_reconciliation_seconds_sum", $"resource=\"{resource}\"", duration.TotalSeconds);
         Add("paxos_operator_reconciliation_seconds_count", $"resource=\"{resource}\"");
     }
 

@@ -4,8 +4,8 @@ namespace Paxos.Operator.Runtime;
 internal sealed record OperatorSettings
 {
     /// <summary>
-    /// The field manager and the source of events. It is the same for every installation: a field that one manager no longer applies would
-    /// otherwise stay, because it belongs to another.
+    /// The field manager name and the source of events. All installations share it, because server-side apply would not remove an obsolete
+    /// field that is owned under another name.
     /// </summary>
     public string Name { get; init; } = "paxos-operator";
 
@@ -33,10 +33,10 @@ internal sealed record OperatorSettings
     /// <summary>The time between two attempts to acquire or renew the lease.</summary>
     public TimeSpan RetryPeriod { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>Resources that are reconciled at the same time.</summary>
+    /// <summary>The maximum number of concurrent reconciliations.</summary>
     public int MaxParallelReconciliations { get; init; } = 4;
 
-    /// <summary>The longest call of a controller. A call that never returned would block its resource for ever.</summary>
+    /// <summary>The timeout of one reconciliation, so that a hung call cannot block its resource forever.</summary>
     public TimeSpan ReconciliationTimeout { get; init; } = TimeSpan.FromMinutes(2);
 
     /// <summary>The delay after a first failure. It doubles with each further one.</summary>
@@ -45,7 +45,7 @@ internal sealed record OperatorSettings
     /// <summary>The longest delay after failures. The number of retries is not limited.</summary>
     public TimeSpan ErrorBackoffMax { get; init; } = TimeSpan.FromMinutes(5);
 
-    /// <summary>Every resource is reconciled this often, give or take a fifth, even if no watch reports a change.</summary>
+    /// <summary>Every resource is reconciled this often, with 20% jitter, even if no watch reports a change.</summary>
     public TimeSpan ResyncInterval { get; init; } = TimeSpan.FromSeconds(60);
 
     /// <summary>The requested duration of a watch. A new list follows each watch.</summary>
@@ -57,7 +57,7 @@ internal sealed record OperatorSettings
     /// <summary>The timeout of every other request.</summary>
     public TimeSpan RequestTimeout { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>The process reports itself as not live after this time without a list, so that Kubernetes restarts it.</summary>
+    /// <summary>The liveness probe fails if no list request has succeeded for this long, so that Kubernetes restarts the pod.</summary>
     public TimeSpan ListAgeMax { get; init; } = TimeSpan.FromMinutes(10);
 
     /// <summary>The port of <c>/livez</c>, <c>/readyz</c> and <c>/metrics</c>; 0 for any free port, null for none.</summary>

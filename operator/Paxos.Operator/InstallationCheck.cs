@@ -25,18 +25,18 @@ internal sealed class InstallationCheck(KubernetesClient client, HttpClient web,
     public async Task<bool> RunAsync(Uri address, TextWriter output, CancellationToken cancellationToken)
     {
         var lastFindings = "";
-        for (var number = 1; ; number++)
+        for (var attempt = 1; ; attempt++)
         {
-            var (isReady, ready) = await CheckReadyAsync(address, cancellationToken);
+            var (isReady, readiness) = await CheckReadyAsync(address, cancellationToken);
             var (canList, listing) = await CheckResourceAsync(cancellationToken);
-            var findings = $"{ready}\n{listing}";
+            var findings = $"{readiness}\n{listing}";
             if (findings != lastFindings)
             {
                 await output.WriteLineAsync(findings);
                 lastFindings = findings;
             }
 
-            if ((isReady && canList) || number == AttemptsMax)
+            if ((isReady && canList) || attempt == AttemptsMax)
             {
                 return isReady && canList;
             }
@@ -66,7 +66,7 @@ internal sealed class InstallationCheck(KubernetesClient client, HttpClient web,
     private async Task<(bool IsOk, string Finding)> CheckResourceAsync(CancellationToken cancellationToken)
     {
         var namespaces = settings.WatchedNamespaces;
-        var where = namespaces.Count switch
+        var scope = namespaces.Count switch
         {
             0 => "in all namespaces",
             1 => $"in the namespace {namespaces[0]}",
@@ -74,18 +74,18 @@ internal sealed class InstallationCheck(KubernetesClient client, HttpClient web,
         };
         try
         {
-            var found = 0;
+            var count = 0;
             foreach (var @namespace in namespaces.Cast<string?>().DefaultIfEmpty())
             {
-                found += (await client.ListAsync<ClusterResource>(@namespace, null, transform: null, cancellationToken)).Items.Count;
+                count += (await client.ListAsync<ClusterResource>(@namespace, null, transform: null, cancellationToken)).Items.Count;
             }
 
-            return (true, $"Number of PaxosClusters {where}: {found}.");
+            return (true, $"Number of PaxosClusters {scope}: {count}.");
         }
         catch (ApiServerException failure)
         {
             var advice = failure.IsNotFound ? " The CRD is missing; install the chart with crds.enabled=true." : "";
-            return (false, $"Cannot list PaxosClusters {where}: {failure.Message}{advice}");
+            return (false, $"Cannot list PaxosClusters {scope}: {failure.Message}{advice}");
         }
     }
 }

@@ -20,8 +20,8 @@ internal sealed partial class OperatorCommand
     private readonly Option<string?> podUser;
     private readonly Option<string?> ownNamespace;
     private readonly Option<string?> identity;
-    private readonly Option<string?> level;
-    private readonly Option<string?> format;
+    private readonly Option<string?> logLevel;
+    private readonly Option<string?> logFormat;
 
     private readonly Option<int> port = new("--health-port")
     {
@@ -46,18 +46,19 @@ internal sealed partial class OperatorCommand
     public OperatorCommand(Func<string, string?> environment)
     {
         this.environment = environment;
-        kubeconfig = Text(
+        kubeconfig = TextOption(
             "--kubeconfig", "FILE", "The kubeconfig file. Defaults to $KUBECONFIG, ~/.kube/config or the pod's service account.", null);
-        watched = Names(
+        watched = DnsLabelOption(
             "--watch-namespace", "a namespace", "The namespaces to manage, separated by commas. Defaults to all.",
             "WATCH_NAMESPACE");
-        ownNamespace = Names(
+        ownNamespace = DnsLabelOption(
             "--namespace", "a namespace", "The operator's own namespace, which holds its Lease. Defaults to 'default'.", "POD_NAMESPACE");
-        lease = Names("--lease", "a name", "The name of the Lease for leader election. Defaults to paxos-operator.", "LEASE_NAME");
-        podUser = Choice("--pod-user", "Whether the image or the platform assigns the pods' user ID.", "POD_USER", "Image", "Platform");
-        identity = Text("--identity", "NAME", "This instance's identity in leader election. Defaults to the host name.", "POD_NAME");
-        level = Choice("--log-level", "The lowest level that is logged.", "LOG_LEVEL", "information", "debug", "warning", "error");
-        format = Choice("--log-format", "The log format.", "LOG_FORMAT", "json", "text");
+        lease = DnsLabelOption("--lease", "a name", "The name of the Lease for leader election. Defaults to paxos-operator.", "LEASE_NAME");
+        podUser = ChoiceOption(
+            "--pod-user", "Whether the image or the platform assigns the pods' user ID.", "POD_USER", "Image", "Platform");
+        identity = TextOption("--identity", "NAME", "This instance's identity in leader election. Defaults to the host name.", "POD_NAME");
+        logLevel = ChoiceOption("--log-level", "The lowest level that is logged.", "LOG_LEVEL", "information", "debug", "warning", "error");
+        logFormat = ChoiceOption("--log-format", "The log format.", "LOG_FORMAT", "json", "text");
         (kubeconfig.Recursive, watched.Recursive) = (true, true);
     }
 
@@ -66,15 +67,15 @@ internal sealed partial class OperatorCommand
     public RootCommand Create(
         Func<OperatorOptions, CancellationToken, Task<int>> run, Func<OperatorOptions, Uri, CancellationToken, Task<int>> check)
     {
-        var checking = new Command("check", "Checks that an operator is ready and PaxosClusters can be listed. Waits up to 30 seconds.")
+        var checkCommand = new Command("check", "Checks that an operator is ready and PaxosClusters can be listed. Waits up to 30 seconds.")
         {
             address,
         };
-        checking.SetAction((parsed, cancellationToken) =>
+        checkCommand.SetAction((parsed, cancellationToken) =>
             check(ReadConnection(parsed), parsed.GetValue(address)!, cancellationToken));
         var command = new RootCommand("Runs the operator, which reconciles PaxosCluster resources.")
         {
-            kubeconfig, watched, ownNamespace, lease, identity, port, withoutLeaderElection, podUser, level, format, checking,
+            kubeconfig, watched, ownNamespace, lease, identity, port, withoutLeaderElection, podUser, logLevel, logFormat, checkCommand,
         };
         command.SetAction((parsed, cancellationToken) => run(Read(parsed), cancellationToken));
         return command;
@@ -92,8 +93,8 @@ internal sealed partial class OperatorCommand
         },
         new PlatformDefaults { PodUser = Enum.Parse<PodUser>(parsed.GetValue(podUser)!) },
         parsed.GetValue(kubeconfig),
-        Enum.Parse<LogLevel>(parsed.GetValue(level)!, ignoreCase: true),
-        parsed.GetValue(format) == "json");
+        Enum.Parse<LogLevel>(parsed.GetValue(logLevel)!, ignoreCase: true),
+        parsed.GetValue(logFormat) == "json");
 
     // The check command has only the connection options.
     private OperatorOptions ReadConnection(ParseResult parsed) => new(
@@ -103,42 +104,42 @@ internal sealed partial class OperatorCommand
         LogLevel.Warning,
         IsJson: false);
 
-    private static void CheckPort(OptionResult given)
+    private static void CheckPort(OptionResult result)
     {
-        var port = given.GetValueOrDefault<int>();
+        var port = result.GetValueOrDefault<int>();
         if (port is < 0 or > PortMax)
         {
-            given.AddError($"--health-port must be 0 to {PortMax}. It is {port}.");
+            result.AddError($"--health-port must be 0 to {PortMax}. It is {port}.");
         }
     }
 
-    private static Uri? ParseAddress(ArgumentResult given)
+    private static Uri? ParseAddress(ArgumentResult result)
     {
-        var text = given.Tokens[0].Value;
+        var text = result.Tokens[0].Value;
         if (Uri.TryCreate(text, UriKind.Absolute, out var address) && address.Scheme == Uri.UriSchemeHttp)
         {
             return address;
         }
 
-        given.AddError($"URL must be an address that begins with http://. It is '{text}'.");
+        result.AddError($"URL must be an address that begins with http://. It is '{text}'.");
         return null;
     }
 
-    private Option<string?> Text(string name, string what, string description, string? variable) => new(name)
+    private Option<string?> TextOption(string name, string what, string description, string? variable) => new(name)
     {
         HelpName = what,
         Description = variable is null ? description : $"{description} Also ${variable}.",
         DefaultValueFactory = _ => FromEnvironment(variable),
     };
 
-    private Option<string?> Names(string name, string what, string description, string variable)
+    private Option<string?> DnsLabelOption(string name, string what, string description, string variable)
     {
-        var option = Text(name, "NAME", description, variable);
-        option.Validators.Add(given =>
+        var option = TextOption(name, "NAME", description, variable);
+        option.Validators.Add(result =>
         {
-            foreach (var wrong in SplitNamespaces(given.GetValueOrDefault<string?>()).Where(value => !NameForm().IsMatch(value)))
+            foreach (var invalid in SplitNamespaces(result.GetValueOrDefault<string?>()).Where(value => !DnsLabelPattern().IsMatch(value)))
             {
-                given.AddError($"{name} must be {what}: 1 to 63 lower-case letters, digits and hyphens. It is '{wrong}'.");
+                result.AddError($"{name} must be {what}: 1 to 63 lower-case letters, digits and hyphens. It is '{invalid}'.");
             }
         });
         return option;
@@ -147,7 +148,7 @@ internal sealed partial class OperatorCommand
     private static string[] SplitNamespaces(string? text) =>
         (text ?? "").Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
-    private Option<string?> Choice(string name, string what, string variable, params string[] values)
+    private Option<string?> ChoiceOption(string name, string what, string variable, params string[] values)
     {
         var rule = $"must be {string.Join(", ", values.SkipLast(1))} or {values[^1]}";
         var option = new Option<string?>(name)
@@ -156,11 +157,11 @@ internal sealed partial class OperatorCommand
             Description = $"{what} It {rule}; {values[0]} by default. Also ${variable}.",
             DefaultValueFactory = _ => FromEnvironment(variable) ?? values[0],
         };
-        option.Validators.Add(given =>
+        option.Validators.Add(result =>
         {
-            if (given.GetValueOrDefault<string?>() is { } value && !values.Contains(value, StringComparer.Ordinal))
+            if (result.GetValueOrDefault<string?>() is { } value && !values.Contains(value, StringComparer.Ordinal))
             {
-                given.AddError($"{name} {rule}. It is '{value}'.");
+                result.AddError($"{name} {rule}. It is '{value}'.");
             }
         });
         return option;
@@ -170,7 +171,7 @@ internal sealed partial class OperatorCommand
         variable is not null && environment(variable) is { Length: > 0 } value ? value : null;
 
     [GeneratedRegex(@"^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\z", RegexOptions.CultureInvariant)]
-    private static partial Regex NameForm();
+    private static partial Regex DnsLabelPattern();
 }
 
 /// <summary>The options of the command line.</summary>

@@ -19,13 +19,13 @@ return await new OperatorCommand(Environment.GetEnvironmentVariable).Create(RunA
 
 static async Task<int> RunAsync(OperatorOptions options, CancellationToken cancellationToken)
 {
-    using var host = await HostAsync(options);
+    using var host = await BuildHostAsync(options);
     if (host is null)
     {
         return NoConnectionExitCode;
     }
 
-    // Before the host runs, because afterwards its services are disposed.
+    // Resolve it now, because the services are disposed when the host stops.
     var exitStatus = host.Services.GetRequiredService<ExitStatus>();
     await host.RunAsync(cancellationToken);
     return exitStatus.ExitCode;
@@ -34,7 +34,7 @@ static async Task<int> RunAsync(OperatorOptions options, CancellationToken cance
 static async Task<int> CheckAsync(OperatorOptions options, Uri address, CancellationToken cancellationToken)
 {
     // The host only provides the services. It is not started.
-    using var host = await HostAsync(options);
+    using var host = await BuildHostAsync(options);
     if (host is null)
     {
         return NoConnectionExitCode;
@@ -46,12 +46,12 @@ static async Task<int> CheckAsync(OperatorOptions options, Uri address, Cancella
     return await check.RunAsync(address, Console.Out, cancellationToken) ? 0 : 1;
 }
 
-static async Task<IHost?> HostAsync(OperatorOptions options)
+static async Task<IHost?> BuildHostAsync(OperatorOptions options)
 {
     KubernetesClientConfiguration connection;
     try
     {
-        connection = Connection(
+        connection = LoadConnection(
             options.Kubeconfig is { } file ? [new FileInfo(file)] : Kubeconfig.Find(Environment.GetEnvironmentVariable));
     }
     catch (Exception failure) when (failure is KubeConfigException or IOException or UnauthorizedAccessException)
@@ -68,7 +68,7 @@ static async Task<IHost?> HostAsync(OperatorOptions options)
     return builder.Build();
 }
 
-static KubernetesClientConfiguration Connection(IReadOnlyList<FileInfo> files)
+static KubernetesClientConfiguration LoadConnection(IReadOnlyList<FileInfo> files)
 {
     if (files.Count > 0)
     {

@@ -8,7 +8,7 @@ namespace Paxos.Swarm.Rollout;
 /// </summary>
 internal static class AcceptorVolumes
 {
-    /// <summary>Returns a new service with the volume name that is recorded on its host.</summary>
+    /// <summary>Returns the plan of a service that does not exist yet, with the volume name from its host's label.</summary>
     public static ServicePlan Recall(ServicePlan service, SwarmHosts hosts) =>
         service.OnVolume(HostOf(service, hosts)?.Labels.GetValueOrDefault(LabelOf(service)));
 

@@ -17,29 +17,30 @@ internal sealed record CertificateLabels(string Folder, string[] Issuers, string
 
     public static CertificateLabels Of(TlsFolder folder, string node)
     {
-        CertificateFacts[] own = [folder.Node(node).Facts, folder.Server.Facts];
+        CertificateFacts[] nodeCertificates = [folder.Node(node).Facts, folder.Server.Facts];
         CertificateFacts[] trusted = [.. folder.Authorities.SelectMany(authority => authority.Trusted)];
         return new(
             folder.Root,
-            Fingerprints(trusted.Where(authority => own.Any(one => one.Issuer == authority.Subject))),
+            Fingerprints(trusted.Where(authority => nodeCertificates.Any(one => one.Issuer == authority.Subject))),
             Fingerprints(trusted),
-            own.Min(one => one.Validity.At(2 / 3.0)),
-            own.Min(one => one.Validity.NotAfter));
+            nodeCertificates.Min(one => one.Validity.At(2 / 3.0)),
+            nodeCertificates.Min(one => one.Validity.NotAfter));
     }
 
     /// <summary>Null for a service without certificates.</summary>
     public static CertificateLabels? Of(StackService service)
     {
-        return Time("due") is { } due && Time("end") is { } end
-            ? new(Text("folder"), Text("issuers").Split(','), Text("trusted").Split(','), due, end)
+        return ReadTime("due") is { } due && ReadTime("end") is { } end
+            ? new(ReadLabel("folder"), ReadLabel("issuers").Split(','), ReadLabel("trusted").Split(','), due, end)
             : null;
 
-        string Text(string name) => service.LabelOf(Prefix + name) ?? "";
+        string ReadLabel(string name) => service.LabelOf(Prefix + name) ?? "";
 
-        DateTimeOffset? Time(string name) => DateTimeOffset.TryParse(Text(name), CultureInfo.InvariantCulture, out var time) ? time : null;
+        DateTimeOffset? ReadTime(string name) =>
+            DateTimeOffset.TryParse(ReadLabel(name), CultureInfo.InvariantCulture, out var time) ? time : null;
     }
 
-    /// <summary>Whether a field of <see cref="ServiceDifference"/> is the secrets or one of these labels.</summary>
+    /// <summary>Whether a service's field changes when certificates are renewed: its secrets, or one of these labels.</summary>
     public static bool ChangesWithCertificates(string field) =>
         field == ServiceComparison.Secrets || field.StartsWith($"Labels.{Prefix}", StringComparison.Ordinal);
 

@@ -9,21 +9,21 @@ internal static class ClientTlsRules
 {
     private const string OverrideHint = "No service was changed. To proceed although applications will fail, pass --allow-downtime.";
 
-    /// <exception cref="CommandFailure">Applications would have no time to change, or have not changed yet.</exception>
+    /// <exception cref="CommandFailure">The change skips the stage that accepts both, or plaintext is still in use.</exception>
     public static async Task CheckAsync(
-        StackMembers members, IReadOnlyList<StackService> services, TlsStage wanted, CancellationToken cancellationToken)
+        StackMembers members, IReadOnlyList<StackService> services, TlsStage desired, CancellationToken cancellationToken)
     {
         var clients = services.Where(service => service.Roles.Contains(NodeNames.Client)).ToList();
-        var running = clients.Select(service => service.Tls).ToList();
-        if ((wanted == TlsStage.Required && running.Contains(TlsStage.Off))
-            || (wanted == TlsStage.Off && running.Contains(TlsStage.Required)))
+        var currentStages = clients.Select(service => service.Tls).ToList();
+        if ((desired == TlsStage.Required && currentStages.Contains(TlsStage.Off))
+            || (desired == TlsStage.Off && currentStages.Contains(TlsStage.Required)))
         {
-            var (from, to) = wanted == TlsStage.Off ? ("TLS", "plaintext") : ("plaintext", "TLS");
+            var (from, to) = desired == TlsStage.Off ? ("TLS", "plaintext") : ("plaintext", "TLS");
             throw CommandFailure.Rejected($"The stack accepts only {from} and the resource allows only {to}, so applications would have no "
                 + $"time to switch. Deploy spec.tls: {{source: Operator, clients: Optional}} first. {OverrideHint}");
         }
 
-        foreach (var client in clients.Where(client => wanted == TlsStage.Required && client.Tls != wanted))
+        foreach (var client in clients.Where(client => desired == TlsStage.Required && client.Tls != desired))
         {
             var status = await members.ReadStatusAsync(client.Node, cancellationToken);
             if ((int?)status?["tls"]?["plainConnections"]?["client"] is > 0 and var count)

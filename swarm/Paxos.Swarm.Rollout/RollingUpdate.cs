@@ -12,6 +12,7 @@ internal interface IRollingUpdateTarget
     /// <summary>The desired state, as the end of the sentence <c>learner1 does not run …</c>.</summary>
     public string Goal { get; }
 
+    /// <summary>Whether the service is already up to date.</summary>
     public bool IsCurrent(StackService service, IReadOnlyList<StackService> all, SwarmHosts hosts);
 
     /// <summary>What changes about a service, in a few words.</summary>
@@ -28,7 +29,7 @@ internal sealed class RollingUpdate(
     CommandContext context, DockerCli docker, string stack, StackAccess access, IRollingUpdateTarget target, bool allowDowntime)
 {
     /// <summary>A node is changed again only when another node has moved to its host meanwhile.</summary>
-    private const int ChangesMax = 3;
+    private const int AttemptsMax = 3;
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 
@@ -36,7 +37,7 @@ internal sealed class RollingUpdate(
     private static readonly TimeSpan RestartTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>Longer than a container may take to stop: until then it keeps its ports, and no host is free for the next one.</summary>
-    private static readonly TimeSpan HostTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan SchedulingTimeout = TimeSpan.FromSeconds(30);
 
     private readonly ProgressLine progress = new(context.Environment);
 
@@ -45,7 +46,7 @@ internal sealed class RollingUpdate(
     /// <exception cref="CommandFailure">A node may not be replaced, or does not come back.</exception>
     public async Task<int> RunAsync(TimeSpan timeout, CancellationToken cancellationToken)
     {
-        var changes = new Dictionary<string, int>(StringComparer.Ordinal);
+        var updateCounts = new Dictionary<string, int>(StringComparer.Ordinal);
         while (true)
         {
             var services = await StackState.ReadExistingAsync(docker, stack, cancellationToken);
@@ -54,16 +55,16 @@ internal sealed class RollingUpdate(
             if (await WaitForNextAsync(members, services, hosts, timeout, cancellationToken) is not { } next)
             {
                 progress.End();
-                return changes.Count;
+                return updateCounts.Count;
             }
 
             var service = services.Single(service => service.Node == next.Name);
-            changes[next.Name] = changes.GetValueOrDefault(next.Name) + 1;
-            if (changes[next.Name] > ChangesMax)
+            updateCounts[next.Name] = updateCounts.GetValueOrDefault(next.Name) + 1;
+            if (updateCounts[next.Name] > AttemptsMax)
             {
                 progress.End();
                 throw CommandFailure.Rejected(
-                    $"{next.Name} was changed {ChangesMax} times and still differs from the desired state: {target.Describe(service)}. "
+                    $"{next.Name} was changed {AttemptsMax} times and still differs from the desired state: {target.Describe(service)}. "
                     + "Something else seems to change it back. The rolling update has stopped. Compare: docker service inspect "
                     + $"{service.Name}");
             }
@@ -123,39 +124,40 @@ internal sealed class RollingUpdate(
         while (true)
         {
             var services = await StackState.ReadAsync(docker, stack, cancellationToken);
-            if (services.FirstOrDefault(other => other.Node == service.Node) is not { } now)
+            if (services.FirstOrDefault(other => other.Node == service.Node) is not { } current)
             {
                 return;
             }
 
-            var isNew = now.Task.Id != service.Task.Id;
-            if (now.Task.Runs && (isNew || clock.Elapsed > RestartTimeout))
+            var isNewTask = current.Task.Id != service.Task.Id;
+            if (current.Task.Runs && (isNewTask || clock.Elapsed > RestartTimeout))
             {
                 await RemoveConstraintsAsync(service, constraints, cancellationToken);
                 return;
             }
 
-            if (constraints.Length > 0 && now.Task.FindsNoHost && clock.Elapsed > HostTimeout)
+            if (constraints.Length > 0 && current.Task.FindsNoHost && clock.Elapsed > SchedulingTimeout)
             {
                 // It is better to share a host with another node of the role than not to run.
                 await RemoveConstraintsAsync(service, constraints, cancellationToken);
                 constraints = [];
             }
 
-            if ((isNew && now.UpdatePaused) || clock.Elapsed > timeout)
+            if ((isNewTask && current.UpdatePaused) || clock.Elapsed > timeout)
             {
                 await RemoveConstraintsAsync(service, constraints, cancellationToken);
-                throw CreateFailure(now, timeout);
+                throw CreateFailure(current, timeout);
             }
 
             await Task.Delay(PollInterval, cancellationToken);
         }
     }
 
+    // The hosts to avoid, because they run more nodes of this role than another host does. Nodes with a disk never move.
     private static IReadOnlyList<string> CrowdedHosts(StackService service, IReadOnlyList<StackService> all, SwarmHosts hosts) =>
         service.HasDisk ? [] : Spreading.FindCrowded(hosts.AvailableFor(service), service.HostsOfOthers(all));
 
-    // This restarts nothing, because the container's host still fits. A node that has to move later may then move to any host.
+    // Removing the temporary constraints restarts nothing, and lets Swarm reschedule the node on any host later.
     private async Task RemoveConstraintsAsync(StackService service, string[] constraints, CancellationToken cancellationToken)
     {
         if (constraints.Length > 0)
@@ -165,12 +167,12 @@ internal sealed class RollingUpdate(
         }
     }
 
-    private CommandFailure CreateFailure(StackService now, TimeSpan timeout)
+    private CommandFailure CreateFailure(StackService current, TimeSpan timeout)
     {
         progress.End();
-        var when = now.UpdatePaused ? "and Swarm has paused its update" : $"after {timeout.TotalSeconds:0} s";
+        var when = current.UpdatePaused ? "and Swarm has paused its update" : $"after {timeout.TotalSeconds:0} s";
         return CommandFailure.Unreachable(
-            $"{now.Node} does not run {target.Goal} {when}: {now.Task.State}. {now.Task.Error} The rolling update has stopped. Fix the "
-            + $"node and run the same command again, or roll back: docker service rollback {now.Name}");
+            $"{current.Node} does not run {target.Goal} {when}: {current.Task.State}. {current.Task.Error} The rolling update has "
+            + $"stopped. Fix the node and run the same command again, or roll back: docker service rollback {current.Name}");
     }
 }

@@ -22,7 +22,7 @@ internal static partial class Scaling
         TimeSpan timeout,
         CancellationToken cancellationToken)
     {
-        var (role, number) = Parse(change);
+        var (role, replicas) = Parse(change);
         var cluster = await ResourceFile.ReadAsync(context, file, cancellationToken);
         if (cluster.Spec.IsCombined && role != "acceptors")
         {
@@ -30,12 +30,12 @@ internal static partial class Scaling
                 $"{file} uses the Combined layout, in which the acceptors have all roles. Use acceptors=N instead of {change}.");
         }
 
-        var scaled = cluster with { Spec = WithReplicas(cluster.Spec, role, number) };
+        var scaled = cluster with { Spec = WithReplicas(cluster.Spec, role, replicas) };
 
         // Parsing the changed resource checks every rule, including those of the field itself.
-        if (ClusterReader.Read(ClusterWriter.Write(scaled)).Errors.FirstOrDefault() is { } broken)
+        if (ClusterReader.Read(ClusterWriter.Write(scaled)).Errors.FirstOrDefault() is { } error)
         {
-            throw CommandFailure.Usage($"{file} with {change}: {broken.Text}");
+            throw CommandFailure.Usage($"{file} with {change}: {error.Text}");
         }
 
         var docker = DockerCli.FromEnvironment(context.Environment);
@@ -61,30 +61,31 @@ internal static partial class Scaling
                 $"Scaling with {file} would disable TLS or authentication. Correct spec.tls and spec.auth, or deploy the file first.");
         }
 
+        // Called only to validate the resource for Swarm and print warnings.
         StackFile.Generate(context, file, scaled);
         var access = new StackAccess(cluster.Metadata.Name, options, file);
         await new StackDeployment(context, docker, scaled, access, allowDowntime).RunAsync(timeout, cancellationToken);
-        context.Printer.PrintMessage($"Set spec.{role}.replicas to {number} in {file}, or the next deployment will revert this change.");
+        context.Printer.PrintMessage($"Set spec.{role}.replicas to {replicas} in {file}, or the next deployment will revert this change.");
     }
 
     private static (string Role, int Number) Parse(string change)
     {
         var match = ChangePattern().Match(change);
-        if (!match.Success || !int.TryParse(match.Groups[2].Value, CultureInfo.InvariantCulture, out var number))
+        if (!match.Success || !int.TryParse(match.Groups[2].Value, CultureInfo.InvariantCulture, out var replicas))
         {
             throw CommandFailure.Usage(
                 $"The argument must be ROLE=NUMBER where ROLE is proposers, acceptors, learners or clients. It is '{change}'.");
         }
 
-        return (match.Groups[1].Value, number);
+        return (match.Groups[1].Value, replicas);
     }
 
-    private static ClusterSpec WithReplicas(ClusterSpec spec, string role, int number) => role switch
+    private static ClusterSpec WithReplicas(ClusterSpec spec, string role, int replicas) => role switch
     {
-        "proposers" => spec with { Proposers = spec.Proposers with { Replicas = number } },
-        "acceptors" => spec with { Acceptors = spec.Acceptors with { Replicas = number } },
-        "learners" => spec with { Learners = spec.Learners with { Replicas = number } },
-        _ => spec with { Clients = spec.Clients with { Replicas = number } },
+        "proposers" => spec with { Proposers = spec.Proposers with { Replicas = replicas } },
+        "acceptors" => spec with { Acceptors = spec.Acceptors with { Replicas = replicas } },
+        "learners" => spec with { Learners = spec.Learners with { Replicas = replicas } },
+        _ => spec with { Clients = spec.Clients with { Replicas = replicas } },
     };
 
     [GeneratedRegex("^(proposers|acceptors|learners|clients)=([0-9]+)$")]

@@ -21,7 +21,7 @@ internal sealed class StackAcceptors(
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 
     private readonly ProgressLine progress = new(context.Environment);
-    private readonly ServicePlan[] wanted = [.. change.Stack.Services.Where(service => service.Role == NodeNames.Acceptor)];
+    private readonly ServicePlan[] desired = [.. change.Stack.Services.Where(service => service.Role == NodeNames.Acceptor)];
 
     /// <summary>Whether a service or the set of acceptors was changed.</summary>
     public bool HasChanged { get; private set; }
@@ -47,27 +47,29 @@ internal sealed class StackAcceptors(
             return false;
         }
 
+        // Running members that must change hosts; they move one at a time, unresponsive ones first. Answers means that the acceptor
+        // responds to the leader.
         ServicePlan[] moving =
         [
-            .. wanted.Where(it => Moves(it) && state.DiskOf(it.Name) is { } disk && (disk.Answers || ServiceOf(it)!.Task.Runs))
+            .. desired.Where(it => MustMove(it) && state.DiskOf(it.Name) is { } disk && (disk.Answers || ServiceOf(it)!.Task.Runs))
                 .OrderBy(acceptor => state.DiskOf(acceptor.Name)!.Answers),
         ];
-        if (moving.Length > 0 && wanted.Length < 3 && !allowDowntime)
+        if (moving.Length > 0 && desired.Length < 3 && !allowDowntime)
         {
-            throw CommandFailure.Rejected($"{Join(moving)} would move to an empty volume, but with {wanted.Length} acceptors the quorum "
+            throw CommandFailure.Rejected($"{Join(moving)} would move to an empty volume, but with {desired.Length} acceptors the quorum "
                 + "needs all of them. Scale to 3 acceptors first; or stop the node, copy its volume to the new host, and add "
                 + "--allow-downtime.");
         }
 
         try
         {
-            await ResizeAsync(members, state, [.. wanted.Except(moving)], cancellationToken);
+            await ResizeAsync(members, state, [.. desired.Except(moving)], cancellationToken);
             foreach (var acceptor in moving)
             {
                 // A node that has moved has taken its client port to another host.
-                var present = await StackState.ReadExistingAsync(docker, change.Stack.Cluster, cancellationToken);
-                using var moved = new StackMembers(context, present, hosts, access);
-                await MoveAsync(moved, acceptor, cancellationToken);
+                var currentServices = await StackState.ReadExistingAsync(docker, change.Stack.Cluster, cancellationToken);
+                using var currentMembers = new StackMembers(context, currentServices, hosts, access);
+                await MoveAsync(currentMembers, acceptor, cancellationToken);
             }
         }
         finally
@@ -81,16 +83,16 @@ internal sealed class StackAcceptors(
     // Missing services may be recreated without a leader, because the cluster may need them to elect one.
     private void CheckWithoutLeader(CommandFailure failure, bool allowDowntime)
     {
-        var isGrowing = wanted.Any(acceptor => ServiceOf(acceptor) is null)
-            && !services.Any(service => KeptSettings.ListsAcceptors(service.Spec, wanted.Length));
+        var isGrowing = desired.Any(acceptor => ServiceOf(acceptor) is null)
+            && !services.Any(service => KeptSettings.ListsAcceptors(service.Spec, desired.Length));
         if (isGrowing || Surplus.Count > 0)
         {
-            throw new CommandFailure(failure.ExitCode, $"spec.acceptors.replicas is {wanted.Length} and the stack has "
+            throw new CommandFailure(failure.ExitCode, $"spec.acceptors.replicas is {desired.Length} and the stack has "
                 + $"{services.Count(service => service.Role == NodeNames.Acceptor)}, which only the cluster's leader can change. "
                 + $"{failure.Message} No service was changed.");
         }
 
-        if (!allowDowntime && wanted.Where(acceptor => Moves(acceptor) && ServiceOf(acceptor)!.Task.Runs).ToArray() is [_, ..] moving)
+        if (!allowDowntime && desired.Where(acceptor => MustMove(acceptor) && ServiceOf(acceptor)!.Task.Runs).ToArray() is [_, ..] moving)
         {
             throw new CommandFailure(failure.ExitCode, $"{Join(moving)} would move to an empty volume, which only the cluster's leader can "
                 + $"admit. {failure.Message} If the new host has the acceptor's volume, pass --allow-downtime.");
@@ -98,23 +100,23 @@ internal sealed class StackAcceptors(
     }
 
     // Moved acceptors that are already down, for example after a host loss, join in the same membership change as new ones.
-    private async Task ResizeAsync(StackMembers members, AcceptorsState state, ServicePlan[] rest, CancellationToken cancellationToken)
+    private async Task ResizeAsync(StackMembers members, AcceptorsState state, ServicePlan[] others, CancellationToken cancellationToken)
     {
-        ServicePlan[] starting = [.. rest.Where(acceptor => ServiceOf(acceptor) is null || Moves(acceptor))];
-        ServicePlan[] joining = [.. starting.Union(rest.Where(it => !state.Names.Contains(it.Name) || HasRemovedDisk(state, it)))];
-        if (NamesFor(state).Count() > state.Names.Count
-            && rest.Except(joining).Where(it => !IsReachable(state, it)).ToArray() is [_, ..] away)
+        ServicePlan[] starting = [.. others.Where(acceptor => ServiceOf(acceptor) is null || MustMove(acceptor))];
+        ServicePlan[] joining = [.. starting.Union(others.Where(it => !state.Names.Contains(it.Name) || HasRemovedDisk(state, it)))];
+        if (TargetNames(state).Count() > state.Names.Count
+            && others.Except(joining).Where(it => !IsReachable(state, it)).ToArray() is [_, ..] down)
         {
-            throw CommandFailure.Rejected($"Acceptors can be added only while all members vote, and {Join(away)} cannot. No service was "
+            throw CommandFailure.Rejected($"Acceptors can be added only while all members vote, and {Join(down)} cannot. No service was "
                 + "changed. Repair that first; 'paxosctl swarm status' shows the tasks.");
         }
 
-        foreach (var acceptor in rest.Except(starting))
+        foreach (var acceptor in others.Except(starting))
         {
             await AcceptorVolumes.RecordAsync(docker, acceptor, hosts, cancellationToken);
         }
 
-        if (joining.Length == 0 && Surplus.Count == 0 && state.HasNames(NamesFor(state)))
+        if (joining.Length == 0 && Surplus.Count == 0 && state.HasNames(TargetNames(state)))
         {
             return;
         }
@@ -123,16 +125,16 @@ internal sealed class StackAcceptors(
         await AdmitAsync(members.Acceptors, joining, cancellationToken);
         if (Surplus.Count > 0)
         {
-            await HandOverAsync(members, Surplus, cancellationToken);
+            await PrepareRemovalAsync(members, Surplus, cancellationToken);
             await change.RemoveAsync(Surplus, cancellationToken);
             Report($"Removed {string.Join(", ", Surplus.Select(service => service.Node))}. Their volumes are kept; you can delete them.");
         }
     }
 
     // In the Combined layout an acceptor has all roles, so it may be the leader and hold the only snapshot of the trimmed log.
-    private async Task HandOverAsync(StackMembers members, IReadOnlyList<StackService> leaving, CancellationToken cancellationToken)
+    private async Task PrepareRemovalAsync(StackMembers members, IReadOnlyList<StackService> leaving, CancellationToken cancellationToken)
     {
-        var staying = wanted.Select(acceptor => acceptor.Name).Except(leaving.Select(service => service.Node)).ToList();
+        var staying = desired.Select(acceptor => acceptor.Name).Except(leaving.Select(service => service.Node)).ToList();
         if (staying.Count == 0 || !leaving.Any(service => service.Roles.Contains(NodeNames.Learner)))
         {
             return;
@@ -164,12 +166,12 @@ internal sealed class StackAcceptors(
             async () =>
             {
                 var state = await leader.ReadCompleteAsync(timeout, cancellationToken);
-                return state.Names.FirstOrDefault(name => name != acceptor.Name && state.DiskOf(name) is not { Answers: true }) is { } away
-                    ? $"{acceptor.Name} can move only while all other acceptors vote, and {away} does not"
+                return state.Names.FirstOrDefault(name => name != acceptor.Name && state.DiskOf(name) is not { Answers: true }) is { } down
+                    ? $"{acceptor.Name} can move only while all other acceptors vote, and {down} does not"
                     : null;
             },
             cancellationToken);
-        await HandOverAsync(members, [ServiceOf(acceptor)!], cancellationToken);
+        await PrepareRemovalAsync(members, [ServiceOf(acceptor)!], cancellationToken);
         Report($"{acceptor.Name} moves from {hosts.NameOf(ServiceOf(acceptor)!.Task.Host)} to another host.");
         await StartAsync([acceptor], cancellationToken);
         await AdmitAsync(leader, [acceptor], cancellationToken);
@@ -192,31 +194,32 @@ internal sealed class StackAcceptors(
         await change.StartAsync(acceptors.Select(acceptor => acceptor.AsJoining()), before, cancellationToken);
         await WaitAsync(
             async () => (await StackState.ReadExistingAsync(docker, change.Stack.Cluster, cancellationToken))
-                .Where(now => acceptors.Any(acceptor => acceptor.Name == now.Node))
-                .Where(now => !now.Task.Runs || before.Any(old => old.Node == now.Node && old.Task.Id == now.Task.Id))
-                .Select(now => $"the new task of {now.Name} does not run yet {now.Task.Error}".TrimEnd())
+                .Where(current => acceptors.Any(acceptor => acceptor.Name == current.Node))
+                .Where(current => !current.Task.Runs || before.Any(old => old.Node == current.Node && old.Task.Id == current.Task.Id))
+                .Select(current => $"the new task of {current.Name} does not run yet {current.Task.Error}".TrimEnd())
                 .FirstOrDefault(),
             cancellationToken);
     }
 
+    // Adds the joining acceptors by a membership change, which starts a new epoch. A blank disk is an empty one that can join.
     private async Task AdmitAsync(AcceptorsConnection leader, ServicePlan[] joining, CancellationToken cancellationToken)
     {
         HasChanged = true;
         var state = await WaitForDisksAsync(
             leader, joining, (state, it) => IsReachable(state, it) || HasRemovedDisk(state, it), cancellationToken);
-        if (joining.Where(acceptor => HasRemovedDisk(state, acceptor)).ToArray() is [_, ..] used)
+        if (joining.Where(acceptor => HasRemovedDisk(state, acceptor)).ToArray() is [_, ..] withRemovedDisk)
         {
-            foreach (var acceptor in used)
+            foreach (var acceptor in withRemovedDisk)
             {
                 Report($"The volume {acceptor.Cluster}_{acceptor.Volume} belongs to a removed member, and can be deleted. {acceptor.Name} "
                     + "gets a new volume.");
             }
 
-            await StartAsync([.. used.Select(acceptor => acceptor.OnNewVolume(state.Epoch + 1))], cancellationToken);
+            await StartAsync([.. withRemovedDisk.Select(acceptor => acceptor.OnNewVolume(state.Epoch + 1))], cancellationToken);
             state = await WaitForDisksAsync(leader, joining, IsReachable, cancellationToken);
         }
 
-        var request = ChangeRequests.Set(state, NamesFor(state));
+        var request = ChangeRequests.Set(state, TargetNames(state));
         request.Replace.AddRange(request.Names.Intersect(state.Names).Where(name => state.Find(name, AcceptorStanding.Blank) is not null));
         if (request.Replace.Count > 0 || !state.HasNames(request.Names))
         {
@@ -233,7 +236,7 @@ internal sealed class StackAcceptors(
     private async Task<AcceptorsState> WaitForDisksAsync(
         AcceptorsConnection leader,
         ServicePlan[] joining,
-        Func<AcceptorsState, ServicePlan, bool> fits,
+        Func<AcceptorsState, ServicePlan, bool> isDiskReady,
         CancellationToken cancellationToken)
     {
         AcceptorsState state = new();
@@ -241,8 +244,8 @@ internal sealed class StackAcceptors(
             async () =>
             {
                 state = await leader.ReadCompleteAsync(timeout, cancellationToken);
-                return joining.FirstOrDefault(acceptor => !fits(state, acceptor)) is { } late
-                    ? $"{late.Name} has not contacted the leader with an empty disk (docker service logs {late.Cluster}_{late.Name})"
+                return joining.FirstOrDefault(acceptor => !isDiskReady(state, acceptor)) is { } absent
+                    ? $"{absent.Name} has not contacted the leader with an empty disk (docker service logs {absent.Cluster}_{absent.Name})"
                     : null;
             },
             cancellationToken);
@@ -273,13 +276,13 @@ internal sealed class StackAcceptors(
         progress.End();
     }
 
-    // Keep members that run outside the stack, which have names that it never generates.
-    private IEnumerable<string> NamesFor(AcceptorsState state) => wanted.Select(acceptor => acceptor.Name)
+    // The desired membership. It keeps members that run outside the stack, recognized by names other than "acceptor" plus one digit.
+    private IEnumerable<string> TargetNames(AcceptorsState state) => desired.Select(acceptor => acceptor.Name)
         .Concat(state.Names.Where(name => name[..^1] != NodeNames.Acceptor || !char.IsAsciiDigit(name[^1])));
 
     private StackService? ServiceOf(ServicePlan acceptor) => services.FirstOrDefault(service => service.Node == acceptor.Name);
 
-    private bool Moves(ServicePlan acceptor) => ServiceOf(acceptor) is { } service
+    private bool MustMove(ServicePlan acceptor) => ServiceOf(acceptor) is { } service
         && !service.Constraints.SequenceEqual(acceptor.Constraints)
         && !hosts.All.Any(host => host.Id == service.Task.Host && (hosts.All.Count == 1 || host.Satisfies(acceptor.Constraints)));
 

@@ -10,10 +10,10 @@ namespace Paxos.Swarm.Rollout;
 internal sealed record AccessOptions(string? Folder, Credentials? Credentials = null);
 
 /// <summary>Finds the folder with a stack's certificates, and connects with them. A plaintext stack needs none.</summary>
-/// <param name="file">The resource's file, beside which the folder is by default; without one it is in the working folder.</param>
-internal sealed class StackAccess(string stack, AccessOptions given, string file = "-")
+/// <param name="file">The resource file. The TLS folder defaults to STACK.tls beside it, or in the working folder for "-".</param>
+internal sealed class StackAccess(string stack, AccessOptions options, string file = "-")
 {
-    private TlsFolder? found;
+    private TlsFolder? folder;
 
     /// <summary>
     /// Opens the TLS folder: the one from the option, else the one in the services' labels if it exists, else the default.
@@ -21,26 +21,28 @@ internal sealed class StackAccess(string stack, AccessOptions given, string file
     /// <exception cref="CommandFailure">Services have certificates, and there is no folder: new CAs would cut them off.</exception>
     public TlsFolder OpenFolder(params IReadOnlyList<StackService> services)
     {
-        if (given.Folder is "")
+        if (options.Folder is "")
         {
             throw CommandFailure.Usage("--tls-folder must name a folder. It is empty.");
         }
 
-        var recorded = services.Select(service => CertificateLabels.Of(service)?.Folder).OfType<string>().ToList();
-        var path = given.Folder ?? recorded.Find(Directory.Exists) ?? Path.Combine(Path.GetDirectoryName(file) ?? "", $"{stack}.tls");
-        found ??= new TlsFolder(Path.TrimEndingDirectorySeparator(Path.GetFullPath(path)), TimeProvider.System);
-        return found.Exists || services.All(service => service.Tls == TlsStage.Off) ? found : throw CommandFailure.Rejected(
-            $"The stack '{stack}' has TLS, and its certificates are not in '{found.Root}'. Name their folder with --tls-folder. If it is "
-            + $"lost, create new CAs, which applications must then trust: paxosctl tls create {ShellWord.Quote(found.Root)} --cluster-name "
-            + $"{stack}; then deploy with --allow-downtime.");
+        var labelPaths = services.Select(service => CertificateLabels.Of(service)?.Folder).OfType<string>().ToList();
+        var path = options.Folder ?? labelPaths.Find(Directory.Exists) ?? Path.Combine(Path.GetDirectoryName(file) ?? "", $"{stack}.tls");
+        folder ??= new TlsFolder(Path.TrimEndingDirectorySeparator(Path.GetFullPath(path)), TimeProvider.System);
+        return folder.Exists || services.All(service => service.Tls == TlsStage.Off) ? folder : throw CommandFailure.Rejected(
+            $"The stack '{stack}' has TLS, and its certificates are not in '{folder.Root}'. Name their folder with --tls-folder. If it is "
+            + $"lost, create new CAs, which applications must then trust: paxosctl tls create {ShellWord.Quote(folder.Root)} "
+            + $"--cluster-name {stack}; then deploy with --allow-downtime.");
     }
 
-    /// <summary>Null for a node without TLS. All nodes' certificates name localhost, whereas a host's address may be new.</summary>
+    /// <summary>Null for a node without TLS. Verifies the name localhost, because a certificate may lack a host's new address.</summary>
     public ClientTls? TlsFor(StackService service) =>
         service.Tls == TlsStage.Off ? null : OpenFolder(service).ConnectAs(TlsFolder.RootUser, serverName: "localhost");
 
     /// <summary>
     /// Returns root's certificate or, for a plaintext stack with manually enabled authentication, the user from the option.
     /// </summary>
-    public ClientSettings SettingsFor(StackService client) => TlsFor(client) is { } tls ? new(tls) : new(Credentials: given.Credentials);
+    public ClientSettings SettingsFor(StackService client) => TlsFor(client) is { } tls
+        ? new(tls)
+        : new(Credentials: options.Credentials);
 }

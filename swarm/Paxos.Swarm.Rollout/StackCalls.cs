@@ -33,7 +33,8 @@ internal sealed class StackCalls(CommandContext context, StackAccess access, Swa
         {
             try
             {
-                await members.OwnConnection.RunAsync(Effect.None, (channel, _) => change(channel, Say), cancellationToken);
+                // Effect.None marks the call as safe to retry on another endpoint.
+                await members.OwnConnection.RunAsync(Effect.None, (channel, _) => change(channel, PrintStep), cancellationToken);
                 progress.End();
                 return;
             }
@@ -50,7 +51,7 @@ internal sealed class StackCalls(CommandContext context, StackAccess access, Swa
             }
         }
 
-        void Say(string line)
+        void PrintStep(string line)
         {
             progress.End();
             context.WriteError(line);
@@ -62,12 +63,12 @@ internal sealed class StackCalls(CommandContext context, StackAccess access, Swa
     {
         return RunAsync(services, "quotas", "spec.quotas", ChangeAsync, cancellationToken);
 
-        async Task<bool> ChangeAsync(EndpointChannel channel, Action<string> say)
+        async Task<bool> ChangeAsync(EndpointChannel channel, Action<string> printStep)
         {
             var client = new QuotaClient(channel.Invoker);
             foreach (var change in QuotaChange.Between(await client.ReadAsync(cancellationToken), quotas))
             {
-                say(string.Join(' ', [$"Quotas: {change.Text}.", .. await client.ApplyAsync(change, cancellationToken)]));
+                printStep(string.Join(' ', [$"Quotas: {change.Text}.", .. await client.ApplyAsync(change, cancellationToken)]));
             }
 
             return true;

@@ -46,12 +46,12 @@ internal sealed class StackCertificates(CommandContext context, PaxosCluster clu
     public void Ensure(StackPlan stack, IReadOnlyList<SwarmHost> hosts)
     {
         var spec = cluster.Spec;
-        var clients = Enumerable.Range(1, Math.Max(spec.Clients.Replicas, ClientNamesMin))
+        var clientNames = Enumerable.Range(1, Math.Max(spec.Clients.Replicas, ClientNamesMin))
             .Select(number => NodeNames.NameOf(NodeNames.HolderOf(spec, NodeNames.Client), number));
-        var published = hosts.Where(_ => stack.Services.Any(service => service.Ports.Count > 0))
+        var hostNames = hosts.Where(_ => stack.Services.Any(service => service.Ports.Count > 0))
             .SelectMany(host => new[] { host.Name.ToLowerInvariant(), host.Address })
             .Where(name => Ascii.IsValid(name) && Uri.CheckHostName(name) != UriHostNameType.Unknown);
-        var names = spec.Tls.ServerNames.Concat(published).Concat(clients)
+        var names = spec.Tls.ServerNames.Concat(hostNames).Concat(clientNames)
             .Select(name => IPAddress.TryParse(name, out var address) ? address.ToString() : name);
         var request = new TlsRequest(
             Name,
@@ -68,6 +68,7 @@ internal sealed class StackCertificates(CommandContext context, PaxosCluster clu
 
     public void Renew() => folder.Renew(folder.Pairs, Lifetime);
 
+    /// <summary>Returns the stack with the TLS settings, secrets and certificate labels for a stage of the TLS migration.</summary>
     public StackPlan Secure(StackPlan stack, TlsStage stage) => stage == TlsStage.Off ? stack : stack with
     {
         Services =
@@ -79,24 +80,25 @@ internal sealed class StackCertificates(CommandContext context, PaxosCluster clu
         ],
     };
 
-    /// <exception cref="CommandFailure">A node with the folder's files could not talk to those that run.</exception>
+    /// <summary>Checks that a rolling update is possible: nodes with old and new certificates must trust each other.</summary>
+    /// <exception cref="CommandFailure">A running node's certificate has expired, or the CAs do not match.</exception>
     public void CheckRollable(StackPlan stack, IReadOnlyList<StackService> services)
     {
-        const string AtOnce = "restart all nodes at once with --allow-downtime.";
-        CertificateLabels[] wanted = [.. stack.Services.Select(service => CertificateLabels.Of(folder, service.Name))];
+        const string DowntimeHint = "restart all nodes at once with --allow-downtime.";
+        CertificateLabels[] desired = [.. stack.Services.Select(service => CertificateLabels.Of(folder, service.Name))];
         foreach (var (node, running) in services.Select(service => (service.Node, CertificateLabels.Of(service))))
         {
             if (running?.End < DateTimeOffset.UtcNow)
             {
                 throw CommandFailure.Rejected($"A certificate of {node} expired at {running.End:u}, so a restarted node could not reach "
-                    + $"it. No service was changed. To proceed, {AtOnce}");
+                    + $"it. No service was changed. To proceed, {DowntimeHint}");
             }
 
-            if (running is not null && !wanted.All(running.CanTalkTo))
+            if (running is not null && !desired.All(running.CanTalkTo))
             {
                 throw CommandFailure.Rejected($"{node} and a node with the certificates in '{folder.Root}' would not trust each other: "
                     + "the folder has other CAs, or a step of a CA's replacement was not deployed. No service was changed. Name the "
-                    + $"right folder with --tls-folder, or {AtOnce}");
+                    + $"right folder with --tls-folder, or {DowntimeHint}");
             }
         }
     }
@@ -110,7 +112,7 @@ internal sealed class StackCertificates(CommandContext context, PaxosCluster clu
         Secret("key-file", "server", folder.Server.KeyFile),
         Secret("trusted-ca-file", "clients-ca", folder.ClientsAuthority.TrustFile),
 
-        // Without the salt the name would let anybody test guesses of the password.
+        // The secret's name contains a hash of its content. The salt prevents offline guessing of the password from that name.
         Secret("web-password-file", "web", folder.WebPasswordFile, salt: folder.Server.ReadKey().Text),
     ];
 

@@ -13,7 +13,7 @@ internal sealed class StackChange(DockerCli docker, StackPlan stack, string imag
     /// <summary>Gives each host this host's credentials for the registry. New credentials replace the container.</summary>
     private const string AuthOption = "--with-registry-auth";
 
-    private readonly HashSet<string> done = new(StringComparer.Ordinal);
+    private readonly HashSet<string> updatedNodes = new(StringComparer.Ordinal);
 
     public StackPlan Stack => stack;
 
@@ -21,24 +21,25 @@ internal sealed class StackChange(DockerCli docker, StackPlan stack, string imag
 
     /// <summary>The acceptors' services that the resource no longer has.</summary>
     public IReadOnlyList<StackService> SurplusAcceptors(IEnumerable<StackService> services) =>
-        [.. services.Where(service => service.Role == NodeNames.Acceptor && Find(service) is null)];
+        [.. services.Where(service => service.Role == NodeNames.Acceptor && FindPlan(service) is null)];
 
     /// <summary>The fields that differ; none for a node that the resource no longer has.</summary>
     public IReadOnlyList<ServiceDifference> Differences(StackService service) =>
-        Find(service) is { } wanted ? ServiceComparison.Compare(wanted, service.Spec) : [];
+        FindPlan(service) is { } desired ? ServiceComparison.Compare(desired, service.Spec) : [];
 
     /// <summary>
     /// Whether a service needs no restart. Each is changed at most once, because a second restart would not remove a remaining difference.
     /// </summary>
-    public bool IsCurrent(StackService service, IReadOnlyList<StackService> all, SwarmHosts hosts) => done.Contains(service.Node)
-        || (Find(service) is not null && !Differences(service).Any(difference => difference.Restarts) && !IsCrowded(service, all, hosts));
+    public bool IsCurrent(StackService service, IReadOnlyList<StackService> all, SwarmHosts hosts) => updatedNodes.Contains(service.Node)
+        || (FindPlan(service) is not null && !Differences(service).Any(difference => difference.Restarts)
+            && !IsCrowded(service, all, hosts));
 
     public string Describe(StackService service)
     {
         // Many variables and labels change together with the secrets, so they are not listed.
-        var fields = string.Join(", ", Differences(service).Select(difference => IsOfTls(difference.Field) ? "TLS" : difference.Field)
+        var fields = string.Join(", ", Differences(service).Select(difference => IsTlsField(difference.Field) ? "TLS" : difference.Field)
             .Distinct());
-        if (Find(service) is null)
+        if (FindPlan(service) is null)
         {
             return "is removed";
         }
@@ -48,40 +49,40 @@ internal sealed class StackChange(DockerCli docker, StackPlan stack, string imag
 
     public Task ChangeAsync(StackService service, IReadOnlyList<string> constraints, CancellationToken cancellationToken)
     {
-        done.Add(service.Node);
+        updatedNodes.Add(service.Node);
 
-        if (Find(service) is not { } wanted)
+        if (FindPlan(service) is not { } desired)
         {
             return RemoveAsync([service], cancellationToken);
         }
 
         // Swarm moves a node whose host no longer meets the constraints, so a node that only has to move needs nothing else.
-        var changed = Pin(wanted, service) with { Constraints = [.. wanted.Constraints, .. constraints] };
+        var changed = PinImage(desired, service) with { Constraints = [.. desired.Constraints, .. constraints] };
         return DeployAsync([changed], cancellationToken, AuthOption);
     }
 
     public Task AddAsync(IReadOnlyCollection<string> nodes, CancellationToken cancellationToken) => DeployAsync(
-        [.. stack.Services.Where(service => nodes.Contains(service.Name)).Select(service => Pin(service, running: null))],
+        [.. stack.Services.Where(service => nodes.Contains(service.Name)).Select(service => PinImage(service, running: null))],
         cancellationToken,
         AuthOption);
 
     /// <summary>Creates or updates services from the given plans, which may differ from those in the desired stack.</summary>
     public Task StartAsync(IEnumerable<ServicePlan> services, IReadOnlyList<StackService> running, CancellationToken cancellationToken) =>
         DeployAsync(
-            [.. services.Select(service => Pin(service, running.FirstOrDefault(other => other.Node == service.Name)))],
+            [.. services.Select(service => PinImage(service, running.FirstOrDefault(other => other.Node == service.Name)))],
             cancellationToken,
             AuthOption);
 
     /// <summary>Changes several services at once, although they all restart at the same time.</summary>
     public async Task ChangeAllAsync(IReadOnlyList<StackService> services, CancellationToken cancellationToken)
     {
-        StackService[] surplus = [.. services.Where(service => Find(service) is null)];
+        StackService[] surplus = [.. services.Where(service => FindPlan(service) is null)];
         if (surplus.Length > 0)
         {
             await RemoveAsync(surplus, cancellationToken);
         }
 
-        ServicePlan[] changed = [.. services.Except(surplus).Select(service => Pin(Find(service)!, service))];
+        ServicePlan[] changed = [.. services.Except(surplus).Select(service => PinImage(FindPlan(service)!, service))];
         if (changed.Length > 0)
         {
             await DeployAsync(changed, cancellationToken, AuthOption);
@@ -90,23 +91,23 @@ internal sealed class StackChange(DockerCli docker, StackPlan stack, string imag
 
     /// <summary>Changes fields that replace no container. Credentials are not sent, because new ones would replace it.</summary>
     public Task ChangeWithoutRestartAsync(IEnumerable<StackService> services, CancellationToken cancellationToken) => DeployAsync(
-        [.. services.Select(service => Find(service)! with { PinnedImage = service.Image })], cancellationToken);
+        [.. services.Select(service => FindPlan(service)! with { PinnedImage = service.Image })], cancellationToken);
 
-    private static bool IsOfTls(string field) => ServiceTls.IsVariable(field) || CertificateLabels.ChangesWithCertificates(field);
+    private static bool IsTlsField(string field) => ServiceTls.IsVariable(field) || CertificateLabels.ChangesWithCertificates(field);
 
-    private ServicePlan? Find(StackService service) => stack.Services.FirstOrDefault(wanted => wanted.Name == service.Node);
+    private ServicePlan? FindPlan(StackService service) => stack.Services.FirstOrDefault(desired => desired.Name == service.Node);
 
-    // A difference of one node between hosts counts as balanced.
+    // Whether a diskless node should move to a host with fewer nodes of its role. A difference of one node counts as balanced.
     private static bool IsCrowded(StackService service, IReadOnlyList<StackService> all, SwarmHosts hosts)
     {
-        var others = service.HostsOfOthers(all);
+        var peerHosts = service.HostsOfOthers(all);
         return !service.HasDisk && service.Task.Runs
             && hosts.AvailableFor(service).Any(
-                host => others.Count(other => other == host) < others.Count(other => other == service.Task.Host));
+                host => peerHosts.Count(other => other == host) < peerHosts.Count(other => other == service.Task.Host));
     }
 
     // Keep a running service's pinned image, even if its tag now points to another build.
-    private ServicePlan Pin(ServicePlan wanted, StackService? running) => wanted with
+    private ServicePlan PinImage(ServicePlan desired, StackService? running) => desired with
     {
         PinnedImage = running is not null && ImageName.IsPinned(running.Image) ? running.Image : image,
     };

@@ -11,7 +11,7 @@ namespace Paxos.Swarm.Rollout;
 internal sealed class StackDeployment(
     CommandContext context, DockerCli docker, PaxosCluster cluster, StackAccess access, bool allowDowntime)
 {
-    /// <summary>Whether all certificates are issued again. Nothing else may change then.</summary>
+    /// <summary>Whether this run only renews the certificates. Any other change is then rejected.</summary>
     public bool Renews { get; init; }
 
     private string Name => cluster.Metadata.Name;
@@ -71,18 +71,18 @@ internal sealed class StackDeployment(
         TimeSpan timeout,
         CancellationToken cancellationToken)
     {
-        var wanted = ServiceTls.StageOf(cluster.Spec.Tls);
+        var desired = ServiceTls.StageOf(cluster.Spec.Tls);
         var certificates = new StackCertificates(context, cluster, access.OpenFolder(services));
         if (!allowDowntime)
         {
             using var members = new StackMembers(context, services, hosts, access);
-            await ClientTlsRules.CheckAsync(members, services, wanted, cancellationToken);
+            await ClientTlsRules.CheckAsync(members, services, desired, cancellationToken);
         }
 
         certificates.Ensure(stack, hosts.All);
         var users = new StackUsers(context, cluster.Spec.Auth, access, hosts, timeout);
         users.ReadPasswords();
-        var change = ChangeTo(certificates.Secure(stack, wanted), image, services, hosts);
+        var change = BuildChange(certificates.Secure(stack, desired), image, services, hosts);
         if (!allowDowntime)
         {
             certificates.CheckRollable(stack, services);
@@ -101,13 +101,14 @@ internal sealed class StackDeployment(
             await users.ApplyAsync(services, cancellationToken);
         }
 
-        if (ServiceTls.MustMove(services.Select(service => service.Tls), wanted))
+        // Switching between plaintext and TLS needs an intermediate stage (Moving), in which nodes accept both.
+        if (ServiceTls.MustMove(services.Select(service => service.Tls), desired))
         {
             context.WriteWarning("TLS: moving. Every node restarts twice, and accepts both TLS and plaintext in between.");
             services = await ApplyAsync(certificates.Secure(stack, TlsStage.Moving), image, services, hosts, timeout, cancellationToken);
         }
 
-        services = await ApplyAsync(certificates.Secure(stack, wanted), image, services, hosts, timeout, cancellationToken);
+        services = await ApplyAsync(certificates.Secure(stack, desired), image, services, hosts, timeout, cancellationToken);
         if (cluster.Spec.Auth.Enabled && !Renews)
         {
             await users.ApplyAsync(services, cancellationToken);
@@ -117,17 +118,17 @@ internal sealed class StackDeployment(
         return services;
     }
 
-    // The file may be months older than the stack.
+    // The resource file may be outdated, and a renewal must not revert the stack to it.
     private static void CheckNothingElseChanges(StackChange change, IReadOnlyList<StackService> services)
     {
         var nodes = change.Stack.Services.Select(service => service.Name).ToHashSet();
         nodes.SymmetricExceptWith(services.Select(service => service.Node));
         var fields = services.SelectMany(change.Differences).Select(difference => difference.Field)
             .Where(field => !CertificateLabels.ChangesWithCertificates(field));
-        if (nodes.Union(fields).ToArray() is [_, ..] others)
+        if (nodes.Union(fields).ToArray() is [_, ..] differences)
         {
             throw CommandFailure.Rejected("A renewal changes only certificates, and the resource differs from the stack in "
-                + $"{string.Join(", ", others)}. No service was changed. Correct the file, or deploy it first.");
+                + $"{string.Join(", ", differences)}. No service was changed. Correct the file, or deploy it first.");
         }
     }
 
@@ -140,14 +141,15 @@ internal sealed class StackDeployment(
         TimeSpan timeout,
         CancellationToken cancellationToken)
     {
-        var change = ChangeTo(stack, image, services, hosts);
+        var change = BuildChange(stack, image, services, hosts);
         var acceptors = new StackAcceptors(context, docker, change, services, hosts, timeout);
         if (!allowDowntime)
         {
             CheckQuorum(change, services, hosts);
         }
 
-        var areSettled = services.Count > 0 && await acceptors.TryRunAsync(access, cluster.Spec.Version, allowDowntime, cancellationToken);
+        var isReconciled = services.Count > 0
+            && await acceptors.TryRunAsync(access, cluster.Spec.Version, allowDowntime, cancellationToken);
         if (acceptors.HasChanged)
         {
             await ReadAgainAsync();
@@ -158,18 +160,18 @@ internal sealed class StackDeployment(
             context.WriteWarning("All services are up to date.");
         }
 
-        var isMembershipPending = !areSettled && VersionSettings.ChangesAcceptors(cluster.Spec.Version);
+        var isMembershipPending = !isReconciled && VersionSettings.ChangesAcceptors(cluster.Spec.Version);
         return await new StackReadiness(context, docker, Name, access)
-            .WaitAsync(hosts, timeout, isMembershipPending ? SettleAsync : null, cancellationToken);
+            .WaitAsync(hosts, timeout, isMembershipPending ? ReconcileMembershipAsync : null, cancellationToken);
 
         async Task ReadAgainAsync()
         {
             services = await StackState.ReadExistingAsync(docker, Name, cancellationToken);
-            change = ChangeTo(stack, image, services, hosts);
+            change = BuildChange(stack, image, services, hosts);
         }
 
-        // The volumes of a stack that was removed may hold a cluster with other acceptors than the resource has.
-        async Task SettleAsync()
+        // Volumes left by a removed stack may hold a different acceptor membership, which can be corrected only once the nodes run.
+        async Task ReconcileMembershipAsync()
         {
             await ReadAgainAsync();
             await new StackAcceptors(context, docker, change, services, hosts, timeout)
@@ -187,12 +189,12 @@ internal sealed class StackDeployment(
     }
 
     // Builds the change to the desired stack, preserving the volumes and settings that result from earlier membership changes.
-    private StackChange ChangeTo(StackPlan stack, string image, IReadOnlyList<StackService> services, SwarmHosts hosts)
+    private StackChange BuildChange(StackPlan stack, string image, IReadOnlyList<StackService> services, SwarmHosts hosts)
     {
-        var kept = stack.Services.Select(wanted => services.FirstOrDefault(service => service.Node == wanted.Name) is { } running
-            ? wanted.Keep(running.Spec)
-            : AcceptorVolumes.Recall(wanted, hosts));
-        return new StackChange(docker, stack with { Services = [.. kept] }, image);
+        var plans = stack.Services.Select(desired => services.FirstOrDefault(service => service.Node == desired.Name) is { } running
+            ? desired.Keep(running.Spec)
+            : AcceptorVolumes.Recall(desired, hosts));
+        return new StackChange(docker, stack with { Services = [.. plans] }, image);
     }
 
     // The resource may be older than the running stack, so a deployment never changes the image as a side effect.
@@ -211,14 +213,14 @@ internal sealed class StackDeployment(
     {
         var name = $"{stack.Cluster}_{ComposeFile.Network}";
         var options = await docker.ReadJsonAsync(cancellationToken, "network", "inspect", name, "--format", "{{json .Options}}");
-        foreach (var (option, wanted) in stack.NetworkOptions)
+        foreach (var (option, desired) in stack.NetworkOptions)
         {
             var found = (string?)options[option];
-            if (wanted != found)
+            if (desired != found)
             {
                 throw CommandFailure.Rejected(
-                    $"The network {name} has the option {option}={found ?? "(none)"}, and the resource specifies {wanted ?? "none"}. Swarm "
-                    + "cannot change a network. Remove the stack and deploy it again; the data stays in volumes, and the cluster is "
+                    $"The network {name} has the option {option}={found ?? "(none)"}, and the resource specifies {desired ?? "none"}. "
+                    + "Swarm cannot change a network. Remove the stack and deploy it again; the data stays in volumes, and the cluster is "
                     + $"unavailable meanwhile: docker stack rm {stack.Cluster}");
             }
         }
@@ -276,7 +278,7 @@ internal sealed class StackDeployment(
         }
     }
 
-    // Restarting a node that does not run stops no writes.
+    // Rejects a change whose restarts would stop writes. Nodes that are already down are ignored.
     private void CheckQuorum(StackChange change, IReadOnlyList<StackService> running, SwarmHosts hosts)
     {
         StackService[] services = [.. running.Except(change.SurplusAcceptors(running))];
@@ -285,12 +287,12 @@ internal sealed class StackDeployment(
         {
             var names = change.Stack.Services.Where(service => service.Role == role.Key).Select(service => service.Name)
                 .Union(services.Where(service => service.Role == role.Key).Select(service => service.Node));
-            var all = names.Count();
-            var needed = role.Key == NodeNames.Acceptor ? (all / 2) + 1 : 1;
-            if (all - 1 < needed)
+            var total = names.Count();
+            var needed = role.Key == NodeNames.Acceptor ? (total / 2) + 1 : 1;
+            if (total - 1 < needed)
             {
                 throw CommandFailure.Rejected(
-                    $"{string.Join(", ", role.Select(service => service.Node))} must restart, but {needed} of the {all} {role.Key}s must "
+                    $"{string.Join(", ", role.Select(service => service.Node))} must restart, but {needed} of the {total} {role.Key}s must "
                     + "be running to accept writes. To accept the outage, pass --allow-downtime.");
             }
         }

@@ -20,16 +20,16 @@ internal static class StackFile
     /// <summary>Writes a new file and then replaces the old one, so that no reader sees half of it.</summary>
     public static async Task WriteAsync(string path, string text, CancellationToken cancellationToken)
     {
-        var unfinished = $"{path}.unfinished";
+        var temporaryPath = $"{path}.unfinished";
         try
         {
-            await File.WriteAllTextAsync(unfinished, text, cancellationToken);
-            File.Move(unfinished, path, overwrite: true);
+            await File.WriteAllTextAsync(temporaryPath, text, cancellationToken);
+            File.Move(temporaryPath, path, overwrite: true);
         }
         catch (Exception)
         {
-            // An incomplete file would keep a full disk full.
-            File.Delete(unfinished);
+            // Delete the partial file to free its space, in case the disk is full.
+            File.Delete(temporaryPath);
             throw;
         }
     }

@@ -7,8 +7,8 @@ using Paxos.Swarm.Rollout.Docker;
 namespace Paxos.Swarm.Rollout;
 
 /// <summary>
-/// Prevents a change of a stack's layout. Volumes outlive <c>docker stack rm</c>, and nodes of the other layout would not find the store in
-/// them, so a host label also records the layout.
+/// Prevents a change of a stack's layout: Separate (one role per node) or Combined (all roles in each node). Volumes outlive <c>docker
+/// stack rm</c>, and nodes of the other layout would not find the store in them, so a host label also records the layout.
 /// </summary>
 internal static class StackLayout
 {
@@ -22,7 +22,7 @@ internal static class StackLayout
         var layout = cluster.Spec.Layout ?? NodeLayout.Separate;
         if (services.Any(service => !service.Roles.SequenceEqual(NodeNames.RolesOf(layout, service.Role))))
         {
-            throw Refusal($"the stack '{name}' uses the other layout");
+            throw LayoutMismatch($"the stack '{name}' uses the other layout");
         }
 
         if (services.Count > 0)
@@ -31,14 +31,14 @@ internal static class StackLayout
         }
 
         // Only the Separate layout has learners with their own placement labels and volumes.
-        string[] labels = cluster.Spec.IsCombined
+        string[] otherLayoutLabels = cluster.Spec.IsCombined
             ? [LabelOf(name, isCombined: false), SwarmRules.PlacementLabel(cluster, FirstLearner)]
             : [LabelOf(name, isCombined: true)];
         foreach (var host in hosts.All)
         {
-            if (labels.FirstOrDefault(host.Labels.ContainsKey) is { } label)
+            if (otherLayoutLabels.FirstOrDefault(host.Labels.ContainsKey) is { } label)
             {
-                throw Refusal(
+                throw LayoutMismatch(
                     $"the host {host.Name} is labelled as holding volumes of '{name}' in the other layout",
                     $" If you have deleted those volumes, run: docker node update --label-rm {label} {host.Id}");
             }
@@ -48,10 +48,10 @@ internal static class StackLayout
         var volume = $"{name}_{FirstLearner}";
         if (cluster.Spec.IsCombined && (await docker.ReadLinesAsync(cancellationToken, "volume", "ls", "--quiet")).Contains(volume))
         {
-            throw Refusal($"the volume {volume} on this host belongs to the other layout");
+            throw LayoutMismatch($"the volume {volume} on this host belongs to the other layout");
         }
 
-        CommandFailure Refusal(string cause, string hint = "") =>
+        CommandFailure LayoutMismatch(string cause, string hint = "") =>
             CommandFailure.Rejected($"spec.layout is {layout}, but {cause}. {LayoutRules.ChangeRule}{hint}");
     }
 

@@ -12,7 +12,7 @@ using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout;
 
-/// <summary>The nodes of a stack as its client nodes report them.</summary>
+/// <summary>Queries and administers the nodes of a Swarm stack through its client nodes, which serve the etcd API.</summary>
 /// <param name="context">The endpoints to use where the stack publishes no client port.</param>
 internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackService> services, SwarmHosts hosts, StackAccess access)
     : IDisposable
@@ -20,7 +20,7 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
     private static readonly TimeSpan ConnectionTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>Longer than the second that a leader gives one transfer, plus the time until its status shows the result.</summary>
+    /// <summary>Covers the leader's one-second transfer timeout, plus the time until its status shows the result.</summary>
     private static readonly TimeSpan TransferAttemptTimeout = TimeSpan.FromSeconds(2);
 
     /// <summary>Enough for several attempts, so that one of them succeeds on a busy machine.</summary>
@@ -121,7 +121,7 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
     }
 
     /// <summary>Returns the nodes that are ready and have a complete copy of the store on disk.</summary>
-    /// <param name="waited">How long the caller has waited for that.</param>
+    /// <param name="waited">How long the caller has waited. A learner's unsynced log counts only after the OS writeback time.</param>
     public async Task<IReadOnlyList<string>> FindCopiesAsync(
         IEnumerable<string> nodes, TimeSpan waited, CancellationToken cancellationToken)
     {
@@ -146,14 +146,14 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
         service.Task.Host.Length > 0 && service.Ports.ContainsKey(NodeImage.ClientPort);
 
     private static StoreConnection? Connect(
-        IReadOnlyList<Endpoint> named, IReadOnlyList<StackService> services, SwarmHosts hosts, StackAccess access)
+        IReadOnlyList<Endpoint> fallbackEndpoints, IReadOnlyList<StackService> services, SwarmHosts hosts, StackAccess access)
     {
         var endpoints = services.Any(IsPublished)
             ? from client in services.Where(IsPublished)
               let endpoint = new Endpoint(hosts.AddressOf(client.Task.Host), client.Ports[NodeImage.ClientPort])
               select endpoint with { Settings = access.SettingsFor(client) }
             : from client in services.Where(service => service.Roles.Contains(NodeNames.Client)).TakeLast(1)
-              from endpoint in named
+              from endpoint in fallbackEndpoints
               select endpoint with { Settings = access.SettingsFor(client) };
         return endpoints.ToArray() is [_, ..] all ? new(all, ConnectionTimeout) : null;
     }

@@ -24,7 +24,7 @@ internal sealed class StackReadiness(CommandContext context, DockerCli docker, s
     /// <summary>How long a missing image is waited for, because hosts retry a registry that was briefly unreachable.</summary>
     private static readonly TimeSpan ImageTimeout = TimeSpan.FromSeconds(30);
 
-    /// <param name="admit">Runs once, when only running acceptors are left to wait for: they may need the leader to admit them.</param>
+    /// <param name="admit">Updates the membership. Called once, when the only unready nodes are running acceptors.</param>
     /// <exception cref="CommandFailure">Nodes are not ready in time; the message has their tasks' errors and logs.</exception>
     public async Task<IReadOnlyList<StackService>> WaitAsync(
         SwarmHosts hosts, TimeSpan timeout, Func<Task>? admit, CancellationToken cancellationToken)
@@ -77,14 +77,14 @@ internal sealed class StackReadiness(CommandContext context, DockerCli docker, s
         {
             context.Printer.PrintMessage(
                 $"""
-                {FirstSteps(client, hosts)}
+                {FormatUsageHints(client, hosts)}
                   {ShellCommands.Program} swarm status --stack {stack}
                   docker stack rm {stack}            # the data stays in volumes
                 """);
         }
     }
 
-    private string FirstSteps(StackService client, SwarmHosts hosts)
+    private string FormatUsageHints(StackService client, SwarmHosts hosts)
     {
         var port = client.Ports[NodeImage.ClientPort];
         if (client.Tls == TlsStage.Off)
@@ -92,16 +92,16 @@ internal sealed class StackReadiness(CommandContext context, DockerCli docker, s
             return ShellCommands.FirstSteps(port);
         }
 
-        var files = access.OpenFolder(client);
-        var root = files.User(TlsFolder.RootUser);
+        var folder = access.OpenFolder(client);
+        var root = folder.User(TlsFolder.RootUser);
         return $"""
-            The web UI asks for the user paxos and the password in {Word(files.WebPasswordFile)}.
+            The web UI asks for the user paxos and the password in {Quote(folder.WebPasswordFile)}.
             Try:
               {ShellCommands.Program} --endpoints {new Endpoint(hosts.AddressOf(client.Task.Host), port)} put colour blue \
-                --cacert {Word(files.ClientsAuthority.TrustFile)} --cert {Word(root.CertificateFile)} --key {Word(root.KeyFile)}
+                --cacert {Quote(folder.ClientsAuthority.TrustFile)} --cert {Quote(root.CertificateFile)} --key {Quote(root.KeyFile)}
             """;
 
-        static string Word(string path) => ShellWord.Quote(new[] { path, Path.GetRelativePath(".", path) }.MinBy(one => one.Length)!);
+        static string Quote(string path) => ShellWord.Quote(new[] { path, Path.GetRelativePath(".", path) }.MinBy(one => one.Length)!);
     }
 
     // A node that publishes no web port counts as ready when its container is healthy.

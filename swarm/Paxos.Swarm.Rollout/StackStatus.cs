@@ -57,24 +57,28 @@ internal sealed class StackStatus(CommandContext context, DockerCli docker, stri
                     ? $"{service.Scheme}://{hosts.AddressOf(service.Task.Host)}:{port}"
                     : "")),
         ];
-        var first = services.Select(CertificateLabels.Of).MinBy(certificates => certificates?.End);
+
+        // The certificates that expire first.
+        var earliest = services.Select(CertificateLabels.Of).MinBy(certificates => certificates?.End);
         var stage = services.Min(service => service.Tls) switch
         {
             TlsStage.Required => "required",
             TlsStage.Optional => "optional",
             _ => "moving",
         };
-        var tls = first is null ? null : new JsonObject { ["state"] = stage, ["notAfter"] = $"{first.End:s}Z", ["folder"] = first.Folder };
+        var tls = earliest is null
+            ? null
+            : new JsonObject { ["state"] = stage, ["notAfter"] = $"{earliest.End:s}Z", ["folder"] = earliest.Folder };
         context.Printer.Print(
             JsonNodes.Fields(("nodes", new JsonArray([.. rows.Select(ToJson)])), ("tls", tls)),
             output => Table.Write(output, Titles, rows.Select(Row)));
-        if (first is not null)
+        if (earliest is not null)
         {
-            context.Printer.PrintMessage($"TLS: {stage}. The certificates are valid until {first.End:u}.");
-            if (first.Due < DateTimeOffset.UtcNow)
+            context.Printer.PrintMessage($"TLS: {stage}. The certificates are valid until {earliest.End:u}.");
+            if (earliest.Due < DateTimeOffset.UtcNow)
             {
                 context.WriteWarning(
-                    $"the certificates have been due for renewal since {first.Due:u}. Renew them: paxosctl swarm renew -f FILE");
+                    $"the certificates have been due for renewal since {earliest.Due:u}. Renew them: paxosctl swarm renew -f FILE");
             }
         }
     }
@@ -124,9 +128,10 @@ internal sealed class StackStatus(CommandContext context, DockerCli docker, stri
         row.Page,
     ];
 
+    // Page is the URL of the node's web UI.
     private sealed record StackRow(StackService Service, NodeRecord? Member, string Host, string Page)
     {
-        // The task may still run an older image than the service has. An id says nothing to people, so its name is shown.
+        // The task may still run an older image than the service specifies. An image ID is unreadable, so show the name instead.
         public string Image => ImageName.IsId(Service.Task.Image) ? Service.NamedImage : Service.Task.Image;
     }
 }

@@ -9,7 +9,7 @@ namespace Paxos.Swarm.Rollout;
 internal sealed class StackUpgrade(CommandContext context, DockerCli docker, string stack, StackAccess access, string image)
     : IRollingUpdateTarget
 {
-    private string pinned = "";
+    private string pinnedImage = "";
 
     public string Goal => image;
 
@@ -34,15 +34,15 @@ internal sealed class StackUpgrade(CommandContext context, DockerCli docker, str
                 + $"its data. {image} is older: choose a later image, or restore a snapshot into a new stack.");
         }
 
-        pinned = await new ImageResolver(context, docker, hosts).ResolveAsync(image, cancellationToken);
+        pinnedImage = await new ImageResolver(context, docker, hosts).ResolveAsync(image, cancellationToken);
         var changed = await new RollingUpdate(context, docker, stack, access, this, allowDowntime).RunAsync(timeout, cancellationToken);
         context.Printer.PrintMessage(changed == 0 ? $"Every node already runs {image}." : $"Upgraded {changed} nodes to {image}.");
     }
 
-    /// <summary>Whether a service runs the image. The builds are compared only where both are pinned.</summary>
+    /// <summary>Whether a service runs the image. Exact builds are compared only if both are pinned to a digest or ID.</summary>
     public bool IsCurrent(StackService service, IReadOnlyList<StackService> all, SwarmHosts hosts) =>
         ImageName.IsSame(service.NamedImage, image)
-        && (service.Image == pinned || !ImageName.IsPinned(service.Image) || !ImageName.IsPinned(pinned));
+        && (service.Image == pinnedImage || !ImageName.IsPinned(service.Image) || !ImageName.IsPinned(pinnedImage));
 
     public string Describe(StackService service) => $"{service.NamedImage} becomes {image}";
 
@@ -54,7 +54,7 @@ internal sealed class StackUpgrade(CommandContext context, DockerCli docker, str
     {
         List<string> options =
         [
-            "--image", pinned,
+            "--image", pinnedImage,
             "--label-add", $"{ServiceComparison.StackImageLabel}={image}",
             "--label-add", $"{ServicePlan.ImageLabel}={image}",
         ];
@@ -73,7 +73,8 @@ internal sealed class StackUpgrade(CommandContext context, DockerCli docker, str
             cancellationToken);
     }
 
-    // A rollback must remain possible when the cluster does not respond.
+    // Returns the acceptor membership version, which is 0 until the first change. Returns null if the cluster does not respond, so that a
+    // rollback remains possible.
     private async Task<uint?> ReadEpochAsync(IReadOnlyList<StackService> services, SwarmHosts hosts, CancellationToken cancellationToken)
     {
         using var members = new StackMembers(context, services, hosts, access);

@@ -27,12 +27,12 @@ internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAcc
             return;
         }
 
-        Read(AuthSpec.Root, "root-password");
+        ReadOrCreatePassword(AuthSpec.Root, "root-password");
         foreach (var user in auth.PresentUsers.Where(user => user.HasPassword))
         {
-            // No Secret's name has an underscore, so the two kinds of files cannot collide.
-            var file = user.PasswordSecret is { } given ? $"{given.Name}.{given.Key}" : $"user_{user.Name}";
-            Read(user.Name, Path.Combine("passwords", file));
+            // Secret names cannot contain an underscore, so SECRET.KEY never collides with user_NAME.
+            var file = user.PasswordSecret is { } secret ? $"{secret.Name}.{secret.Key}" : $"user_{user.Name}";
+            ReadOrCreatePassword(user.Name, Path.Combine("passwords", file));
         }
     }
 
@@ -40,25 +40,26 @@ internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAcc
     public Task ApplyAsync(IReadOnlyList<StackService> services, CancellationToken cancellationToken)
     {
         return new StackCalls(context, access, hosts, timeout)
-            .RunAsync(services, "users", "spec.auth", (channel, say) => ChangeAsync(channel, say, []), cancellationToken);
+            .RunAsync(services, "users", "spec.auth", (channel, print) => ChangeAsync(channel, print, []), cancellationToken);
 
-        async Task<bool> ChangeAsync(EndpointChannel channel, Action<string> say, string[] justSet)
+        async Task<bool> ChangeAsync(EndpointChannel channel, Action<string> print, string[] justSet)
         {
             var client = new AccessClient(channel.Invoker, passwords) { JustSet = justSet };
             var changes = AccessChange.Between(await client.ReadAsync(auth, cancellationToken), auth);
             foreach (var change in changes)
             {
-                say($"Users: {change.Text}.");
+                print($"Users: {change.Text}.");
                 await client.ApplyAsync(change, cancellationToken);
             }
 
-            // A user who was added without a password ignores a new one. The second pass detects that, and adds the user again.
-            string[] set = [.. changes.OfType<SetPassword>().Select(change => change.User)];
-            return justSet.Length > 0 || set.Length == 0 || await ChangeAsync(channel, say, set);
+            // Setting a password has no effect on a user who was created without one. A second pass, with those users in justSet, detects
+            // that and recreates them.
+            string[] updatedUsers = [.. changes.OfType<SetPassword>().Select(change => change.User)];
+            return justSet.Length > 0 || updatedUsers.Length == 0 || await ChangeAsync(channel, print, updatedUsers);
         }
     }
 
-    private void Read(string user, string file)
+    private void ReadOrCreatePassword(string user, string file)
     {
         var path = Path.Combine(access.OpenFolder().Root, file);
         if (!Path.Exists(path))

@@ -17,7 +17,7 @@ internal static class ComposeFile
     /// <summary>Docker's usual logging driver.</summary>
     public const string LogDriver = "json-file";
 
-    /// <summary>Every engine since 20.10 reads this version of the format; without a version the older ones read nothing.</summary>
+    /// <summary>The Compose format that every engine since 20.10 accepts. Older engines reject a file without a version.</summary>
     private const string FormatVersion = "3.8";
 
     /// <summary>The first version with <c>start_interval</c>, which engines before 27 may not read.</summary>
@@ -46,7 +46,7 @@ internal static class ComposeFile
         ("image", service.PinnedImage ?? service.Image),
         ("hostname", service.Name),
         ("command", new JsonArray("--name", service.Name)),
-        ("environment", Texts(service.Environment)),
+        ("environment", Escaped(service.Environment)),
         ("networks", new JsonArray(Network)),
         ("ports", service.Ports.Count == 0 ? null : new JsonArray([.. service.Ports.Select(Port)])),
         ("volumes", !service.HasDisk ? null : new JsonArray(new JsonObject
@@ -55,22 +55,22 @@ internal static class ComposeFile
             ["source"] = service.Volume,
             ["target"] = NodeImage.DataFolder,
         })),
-        ("secrets", new JsonArray([.. service.Secrets.Select(Mount)]).NullIfEmpty()),
+        ("secrets", new JsonArray([.. service.Secrets.Select(SecretMount)]).NullIfEmpty()),
         ("read_only", true),
         ("cap_drop", new JsonArray("ALL")),
         ("healthcheck", Fields(
-            ("test", Texts(LivenessCheck.Test)),
+            ("test", Escaped(LivenessCheck.Test)),
             ("interval", Seconds(service.HealthCheck.Interval)),
             ("timeout", Seconds(LivenessCheck.Timeout)),
             ("retries", LivenessCheck.Retries),
             ("start_period", Seconds(LivenessCheck.StartPeriod)),
             ("start_interval", service.HealthCheck.StartInterval is { } interval ? Seconds(interval) : null))),
         ("stop_grace_period", Seconds(ServicePlan.StopGracePeriod)),
-        ("logging", !service.LimitsLog ? null : new JsonObject { ["driver"] = LogDriver, ["options"] = Texts(ServicePlan.LogOptions) }),
-        ("labels", Texts(service.Labels)),
+        ("logging", !service.LimitsLog ? null : new JsonObject { ["driver"] = LogDriver, ["options"] = Escaped(ServicePlan.LogOptions) }),
+        ("labels", Escaped(service.Labels)),
         ("deploy", Deploy(service)));
 
-    private static JsonObject Mount(ServiceSecret secret) => new()
+    private static JsonObject SecretMount(ServiceSecret secret) => new()
     {
         ["source"] = secret.Name,
         ["target"] = secret.Setting,
@@ -98,7 +98,7 @@ internal static class ComposeFile
 
     private static JsonObject Deploy(ServicePlan service)
     {
-        var labels = Texts(ClusterLabels.Merge(service.Labels, service.ServiceLabels));
+        var labels = Escaped(ClusterLabels.Merge(service.Labels, service.ServiceLabels));
         if (service.PinnedImage is { } pinned && ImageName.IsId(pinned))
         {
             labels[ServicePlan.ImageLabel] = service.Image;
@@ -109,7 +109,7 @@ internal static class ComposeFile
             ("replicas", 1),
             ("endpoint_mode", service.EndpointMode),
             ("labels", labels),
-            ("placement", service.Constraints.Count == 0 ? null : new JsonObject { ["constraints"] = Texts(service.Constraints) }),
+            ("placement", service.Constraints.Count == 0 ? null : new JsonObject { ["constraints"] = Escaped(service.Constraints) }),
             ("resources", Resources(service.Resources)),
             ("restart_policy", new JsonObject
             {
@@ -134,7 +134,7 @@ internal static class ComposeFile
 
     private static string? Cores(Quantity? cpu) => cpu?.Value.ToString("0.#########", CultureInfo.InvariantCulture);
 
-    // Docker's M is 1,024 squared.
+    // Docker's suffix M means MiB. Whole is the quantity in bytes.
     private static string? Bytes(Quantity? memory)
     {
         if (memory is null)
@@ -153,15 +153,15 @@ internal static class ComposeFile
     private static JsonObject Volume(ServicePlan service) => new()
     {
         ["driver"] = "local",
-        ["labels"] = Texts(ServicePlan.IdentityLabels(service.Cluster, service.Role, service.Name)),
+        ["labels"] = Escaped(ServicePlan.IdentityLabels(service.Cluster, service.Role, service.Name)),
     };
 
     private static string Seconds(TimeSpan time) => $"{time.TotalSeconds}s";
 
-    private static JsonObject Texts(IReadOnlyDictionary<string, string> texts) =>
-        new(texts.Select(text => KeyValuePair.Create<string, JsonNode?>(text.Key, Escape(text.Value))));
+    private static JsonObject Escaped(IReadOnlyDictionary<string, string> values) =>
+        new(values.Select(text => KeyValuePair.Create<string, JsonNode?>(text.Key, Escape(text.Value))));
 
-    private static JsonArray Texts(IReadOnlyList<string> texts) => texts.Select(Escape).ToJsonArray();
+    private static JsonArray Escaped(IReadOnlyList<string> values) => values.Select(Escape).ToJsonArray();
 
     // The docker CLI interpolates $NAME in stack files; $$ escapes it.
     private static string Escape(string text) => text.Replace("$", "$$", StringComparison.Ordinal);

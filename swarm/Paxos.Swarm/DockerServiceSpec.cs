@@ -4,7 +4,7 @@ using Paxos.Operator.Api.Nodes;
 
 namespace Paxos.Swarm;
 
-/// <summary>A service as <c>docker service inspect</c> shows it once <c>docker stack deploy</c> has read the stack file.</summary>
+/// <summary>Builds the spec that <c>docker service inspect</c> should show for a planned service, to compare with the real one.</summary>
 internal static class DockerServiceSpec
 {
     /// <summary>The label by which Docker knows a stack's services.</summary>

@@ -27,7 +27,7 @@ internal static class ImageName
         return colon > name.LastIndexOf('/') && !IsId(image) ? name[(colon + 1)..] : null;
     }
 
-    /// <summary>The name without its tag, as people write it.</summary>
+    /// <summary>The repository name, without tag, digest or Docker Hub prefix.</summary>
     public static string Repository(string image)
     {
         var name = WithoutDigest(image);
@@ -37,18 +37,19 @@ internal static class ImageName
     }
 
     /// <summary>
-    /// Whether a running image is the desired one. A digest counts only where it is desired, because Docker and deployments add one.
+    /// Whether a running image is the desired one. Digests are compared only if the desired reference has one, because Docker and
+    /// deployments add a digest to running images.
     /// </summary>
-    public static bool IsSame(string running, string wanted)
+    public static bool IsSame(string running, string desired)
     {
-        if (IsId(running) || IsId(wanted))
+        if (IsId(running) || IsId(desired))
         {
-            return running == wanted;
+            return running == desired;
         }
 
-        var digest = Digest(wanted);
-        return Repository(running) == Repository(wanted)
-            && (Tag(running) ?? DefaultTag) == (Tag(wanted) ?? DefaultTag)
+        var digest = Digest(desired);
+        return Repository(running) == Repository(desired)
+            && (Tag(running) ?? DefaultTag) == (Tag(desired) ?? DefaultTag)
             && (digest is null || digest == Digest(running));
     }
 }

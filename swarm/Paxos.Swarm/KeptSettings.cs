@@ -8,26 +8,29 @@ internal static class KeptSettings
 {
     public const string JoinOnly = "PAXOS_JOIN_ONLY";
 
+    /// <summary>The variable with the seeds: the acceptors that a starting node contacts first.</summary>
     private const string Seeds = "PAXOS_ACCEPTORS";
 
     /// <summary>Returns the desired service with the running one's volume, join-only setting and list of acceptors.</summary>
     /// <param name="running">The service's <c>Spec</c> as <c>docker service inspect</c> shows it.</param>
-    public static ServicePlan Keep(this ServicePlan wanted, JsonNode running)
+    public static ServicePlan Keep(this ServicePlan desired, JsonNode running)
     {
-        if (wanted.Role == NodeNames.Acceptor)
+        if (desired.Role == NodeNames.Acceptor)
         {
-            wanted = wanted.OnVolume(VolumeOf(running, wanted.Cluster));
-            wanted = VariableOf(running, JoinOnly) == "true" && !wanted.Environment.ContainsKey(JoinOnly) ? wanted.AsJoining() : wanted;
+            desired = desired.OnVolume(VolumeOf(running, desired.Cluster));
+            desired = VariableOf(running, JoinOnly) == "true" && !desired.Environment.ContainsKey(JoinOnly)
+                ? desired.AsJoining()
+                : desired;
         }
 
-        if (VariableOf(running, Seeds) is not { } seeds || !AreEnough(seeds.Split(','), wanted.Environment[Seeds].Split(',')))
+        if (VariableOf(running, Seeds) is not { } seeds || !HasEnoughSeeds(seeds.Split(','), desired.Environment[Seeds].Split(',')))
         {
-            return wanted;
+            return desired;
         }
 
-        // A node that restarts anyway gets the current seed list.
-        var kept = wanted.With(Seeds, seeds);
-        return ServiceComparison.Compare(kept, running).Any(difference => difference.Restarts) ? wanted : kept;
+        // Keep the old seed list to avoid a restart, unless the node restarts anyway.
+        var withOldSeeds = desired.With(Seeds, seeds);
+        return ServiceComparison.Compare(withOldSeeds, running).Any(difference => difference.Restarts) ? desired : withOldSeeds;
     }
 
     /// <summary>Whether a running service is configured with this number of acceptors.</summary>
@@ -36,12 +39,13 @@ internal static class KeptSettings
     /// <summary>An acceptor that never forms a new cluster, even when its volume is empty.</summary>
     public static ServicePlan AsJoining(this ServicePlan acceptor) => acceptor.With(JoinOnly, "true");
 
-    /// <summary>Returns the acceptor with a new volume. It is named after the epoch to join, so a retry reuses it.</summary>
-    public static ServicePlan OnNewVolume(this ServicePlan acceptor, uint epoch) => acceptor with { Volume = $"{Prefix(acceptor)}{epoch}" };
+    /// <summary>Returns the acceptor with a new volume, named after the epoch (membership version), so a retry reuses it.</summary>
+    public static ServicePlan OnNewVolume(this ServicePlan acceptor, uint epoch) =>
+        acceptor with { Volume = $"{VolumePrefix(acceptor)}{epoch}" };
 
     /// <summary>Returns the acceptor with this volume if <see cref="OnNewVolume"/> generated its name; otherwise unchanged.</summary>
     public static ServicePlan OnVolume(this ServicePlan acceptor, string? volume) =>
-        volume?.StartsWith(Prefix(acceptor), StringComparison.Ordinal) == true ? acceptor with { Volume = volume } : acceptor;
+        volume?.StartsWith(VolumePrefix(acceptor), StringComparison.Ordinal) == true ? acceptor with { Volume = volume } : acceptor;
 
     public static ServicePlan With(this ServicePlan service, string variable, string value) =>
         service with { Environment = new OrderedDictionary<string, string>(service.Environment) { [variable] = value } };
@@ -49,10 +53,10 @@ internal static class KeptSettings
     public static string? VariableOf(JsonNode spec, string name) => ListOf(spec, "Env")
         .Select(variable => ((string)variable!).Split('=', 2)).FirstOrDefault(variable => variable[0] == name)?[^1];
 
-    private static string Prefix(ServicePlan acceptor) => $"{acceptor.Name}-epoch";
+    private static string VolumePrefix(ServicePlan acceptor) => $"{acceptor.Name}-epoch";
 
     // A starting node must reach one of its seed acceptors, so the list must be longer than the number of tolerated failures.
-    private static bool AreEnough(string[] seeds, string[] acceptors) =>
+    private static bool HasEnoughSeeds(string[] seeds, string[] acceptors) =>
         seeds.Length > (acceptors.Length - 1) / 2 && seeds.Zip(acceptors).All(pair => pair.First == pair.Second);
 
     private static string? VolumeOf(JsonNode spec, string cluster) =>

@@ -30,7 +30,7 @@ internal abstract record RollingUpdateStep
 /// </summary>
 internal static class RollingUpdatePlan
 {
-    private static readonly string[] Order = [NodeNames.Learner, NodeNames.Acceptor, NodeNames.Proposer, NodeNames.Client];
+    private static readonly string[] RoleOrder = [NodeNames.Learner, NodeNames.Acceptor, NodeNames.Proposer, NodeNames.Client];
 
     /// <param name="nodes">Every node of the stack.</param>
     /// <param name="allowDowntime">Whether an acceptor may be taken down although writes stop until it is back.</param>
@@ -40,14 +40,14 @@ internal static class RollingUpdatePlan
         var next = nodes.Where(node => !node.IsCurrent)
             .OrderBy(node => node.Runs)
             .ThenBy(node => node.IsReady)
-            .ThenBy(node => Array.IndexOf(Order, node.Role))
+            .ThenBy(node => Array.IndexOf(RoleOrder, node.Role))
             .ThenBy(node => node.IsLeader)
             .FirstOrDefault();
-        string[] missing = [.. nodes.Where(node => !node.IsReady && node != next).Select(node => node.Name)];
+        string[] unready = [.. nodes.Where(node => !node.IsReady && node != next).Select(node => node.Name)];
         if (next is null)
         {
-            return missing.Length == 0 ? new RollingUpdateStep.Finish()
-                : new RollingUpdateStep.Wait($"not ready: {string.Join(", ", missing)}.");
+            return unready.Length == 0 ? new RollingUpdateStep.Finish()
+                : new RollingUpdateStep.Wait($"not ready: {string.Join(", ", unready)}.");
         }
 
         // A node that does not run need not wait for the others: two nodes that need the same change would wait for each other.
@@ -65,14 +65,14 @@ internal static class RollingUpdatePlan
                 + "--allow-downtime.");
         }
 
-        return missing.Length == 0 ? new RollingUpdateStep.Replace(next)
-            : new RollingUpdateStep.Wait(ReasonToWait(nodes, next, missing, quorum));
+        return unready.Length == 0 ? new RollingUpdateStep.Replace(next)
+            : new RollingUpdateStep.Wait(ReasonToWait(nodes, next, unready, quorum));
     }
 
-    private static string ReasonToWait(IReadOnlyList<RunningNode> nodes, RunningNode next, string[] missing, int quorum)
+    private static string ReasonToWait(IReadOnlyList<RunningNode> nodes, RunningNode next, string[] unready, int quorum)
     {
-        var names = string.Join(", ", missing);
-        var running = nodes.Count(node => node.Role == NodeNames.Acceptor && node != next && !missing.Contains(node.Name));
+        var names = string.Join(", ", unready);
+        var running = nodes.Count(node => node.Role == NodeNames.Acceptor && node != next && !unready.Contains(node.Name));
         return next.Role == NodeNames.Acceptor && running < quorum
             ? $"without {next.Name} only {running} acceptors would run, and the quorum needs {quorum}; not ready: {names}."
             : $"not ready: {names}.";

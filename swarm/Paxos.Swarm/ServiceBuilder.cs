@@ -29,6 +29,7 @@ internal static class ServiceBuilder
             {
                 (ServicePlan.AuthLabel, spec.Auth.Enabled), (ServicePlan.QuotasLabel, spec.Quotas.Count > 0),
             }.Where(label => label.IsSet).ToDictionary(label => label.Name, _ => "enabled"),
+            // ClientFrom is the first of the consecutive published client ports.
             Ports = Ports(spec.Publish, webPort, roles.Contains(NodeNames.Client) ? spec.Publish.ClientFrom + number - 1 : null),
             EndpointMode = spec.Publish.EndpointMode == EndpointMode.DnsRoundRobin ? "dnsrr" : "vip",
             Constraints = Constraints(cluster, role, number, roleSpec.PodTemplate),
@@ -36,7 +37,8 @@ internal static class ServiceBuilder
         };
     }
 
-    // Each is mounted once. Docker's client gives two targets of one secret no stable order, and a new order restarts the service.
+    // The backup archive's secrets, each mounted once: the docker CLI orders two mounts of one secret randomly, and a changed order
+    // restarts the service.
     private static List<ServiceSecret> ArchiveSecrets(ClusterSpec spec) =>
         [.. NodeArchive.SecretsOf(spec).DistinctBy(it => it.Name).Select(it => new ServiceSecret(it.Setting, it.Name, File: null))];
 

@@ -44,16 +44,16 @@ internal static class ServiceComparison
     ];
 
     /// <summary>The fields that differ, ordered by name.</summary>
-    /// <param name="wanted">The service as the resource wants it.</param>
+    /// <param name="desired">The service that the resource specifies.</param>
     /// <param name="running">The service's <c>Spec</c> as <c>docker service inspect</c> shows it.</param>
-    public static IReadOnlyList<ServiceDifference> Compare(ServicePlan wanted, JsonNode running)
+    public static IReadOnlyList<ServiceDifference> Compare(ServicePlan desired, JsonNode running)
     {
-        var expected = Fields(DockerServiceSpec.FromPlan(wanted));
-        var found = Fields(running);
+        var expected = Flatten(DockerServiceSpec.FromPlan(desired));
+        var actual = Flatten(running);
         return
         [
-            .. expected.Keys.Union(found.Keys)
-                .Where(field => expected.GetValueOrDefault(field) != found.GetValueOrDefault(field))
+            .. expected.Keys.Union(actual.Keys)
+                .Where(field => expected.GetValueOrDefault(field) != actual.GetValueOrDefault(field))
                 .Order(StringComparer.Ordinal)
                 .Select(field => new ServiceDifference(ToDisplayName(field), Restarts(field)))
                 .Distinct(),
@@ -71,7 +71,7 @@ internal static class ServiceComparison
         return field.StartsWith(Container + Secrets, StringComparison.Ordinal) ? Secrets : field[(prefix?.Length ?? 0)..];
     }
 
-    private static Dictionary<string, string> Fields(JsonNode spec)
+    private static Dictionary<string, string> Flatten(JsonNode spec)
     {
         var fields = new Dictionary<string, string>(StringComparer.Ordinal);
         Collect(spec, "", fields);
@@ -99,12 +99,12 @@ internal static class ServiceComparison
             case JsonArray items when items.Any(item => item is JsonObject):
                 for (var index = 0; index < items.Count; index++)
                 {
-                    Collect(items[index], $"{path}.{Key(items[index]!, path, index)}", fields);
+                    Collect(items[index], $"{path}.{ItemKey(items[index]!, path, index)}", fields);
                 }
 
                 break;
-            case JsonArray texts when $"{path}." == Environment:
-                foreach (var variable in texts.Select(text => text!.GetValue<string>().Split('=', 2)))
+            case JsonArray strings when $"{path}." == Environment:
+                foreach (var variable in strings.Select(text => text!.GetValue<string>().Split('=', 2)))
                 {
                     fields[Environment + variable[0]] = variable[^1];
                 }
@@ -112,8 +112,8 @@ internal static class ServiceComparison
                 break;
             case not null when IsIgnored(path):
                 break;
-            case JsonArray texts when texts.Count > 0:
-                fields[path] = texts.ToJsonString();
+            case JsonArray strings when strings.Count > 0:
+                fields[path] = strings.ToJsonString();
                 break;
             case JsonValue value when value.ToString() is not ("" or "0" or "false"):
                 fields[path] = value.ToString();
@@ -121,8 +121,8 @@ internal static class ServiceComparison
         }
     }
 
-    // Ports, mounts and secrets are known by their targets. A network's target is an id, so networks are known by their position.
-    private static string Key(JsonNode item, string path, int index) =>
+    // Ports, mounts and secrets are matched by target. A network's target is a generated ID, so networks are matched by index.
+    private static string ItemKey(JsonNode item, string path, int index) =>
         path == Networks ? index.ToString(CultureInfo.InvariantCulture)
             : (item["TargetPort"] ?? item["Target"] ?? item["File"]?["Name"] ?? index).ToString();
 }

@@ -61,7 +61,7 @@ internal sealed record ServicePlan
 
     public required IReadOnlyDictionary<string, string> Labels { get; init; }
 
-    /// <summary>Labels that the container does not have, so that a change restarts nothing.</summary>
+    /// <summary>Labels on the service only, not on its container, so that changing them restarts nothing.</summary>
     public required IReadOnlyDictionary<string, string> ServiceLabels { get; init; }
 
     public IReadOnlyList<ServiceSecret> Secrets { get; init; } = [];
@@ -78,7 +78,7 @@ internal sealed record ServicePlan
 
     public LivenessCheck HealthCheck { get; init; } = new(TimeSpan.FromSeconds(10), StartInterval: null);
 
-    /// <summary>Whether the service names the driver <c>json-file</c> and its limits; other drivers refuse those options.</summary>
+    /// <summary>Whether to set the <c>json-file</c> log driver with <see cref="LogOptions"/>, which other drivers reject.</summary>
     public bool LimitsLog { get; init; } = true;
 
     public bool HasDisk => NodeNames.HasDisk(Role);

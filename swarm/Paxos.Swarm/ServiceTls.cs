@@ -61,12 +61,12 @@ internal static partial class ServiceTls
         _ => TlsStage.Required,
     };
 
-    /// <summary>Whether all nodes must be <see cref="TlsStage.Moving"/> first, because some could not talk to a changed one.</summary>
-    public static bool MustMove(IEnumerable<TlsStage> running, TlsStage wanted) =>
-        running.Any(stage => stage != TlsStage.Moving && (stage == TlsStage.Off) != (wanted == TlsStage.Off));
+    /// <summary>Whether all nodes must pass through <see cref="TlsStage.Moving"/>, because TLS is being enabled or disabled.</summary>
+    public static bool MustMove(IEnumerable<TlsStage> running, TlsStage desired) =>
+        running.Any(stage => stage != TlsStage.Moving && (stage == TlsStage.Off) != (desired == TlsStage.Off));
 
     /// <summary>Whether this environment variable is set if and only if the node has certificates.</summary>
-    public static bool IsVariable(string name) => Variable().IsMatch(name);
+    public static bool IsVariable(string name) => TlsVariablePattern().IsMatch(name);
 
     public static ServicePlan WithTls(this ServicePlan service, TlsStage stage, IReadOnlyList<ServiceSecret> secrets)
     {
@@ -82,12 +82,12 @@ internal static partial class ServiceTls
             ("client-cert-optional", isClient ? "true" : null),
             (AllowPlain, stage == TlsStage.Moving ? EveryPort : plainPorts),
         ];
-        return settings.Where(one => one.Value is not null)
+        return settings.Where(entry => entry.Value is not null)
             .Aggregate(
                 service with { Secrets = [.. secrets, .. service.Secrets.Where(secret => secret.File is null)] },
-                (plan, one) => plan.With(NodeImage.VariableOf(one.Setting), one.Value!));
+                (plan, entry) => plan.With(NodeImage.VariableOf(entry.Setting), entry.Value!));
     }
 
     [GeneratedRegex("^PAXOS_(CLUSTER_NAME|CLIENT_CERT_.*|(PEER_)?(CERT|KEY|TRUSTED_CA|WEB_PASSWORD)_FILE)$")]
-    private static partial Regex Variable();
+    private static partial Regex TlsVariablePattern();
 }

@@ -12,13 +12,13 @@ internal static class StackGenerator
     private static readonly IReadOnlyDictionary<string, int> NoWebPorts = new Dictionary<string, int>();
 
     /// <summary>Generates the stack of a resource that passes every rule of <see cref="ClusterRules"/>.</summary>
-    /// <param name="runningPages">The published web ports of nodes that run already; those nodes keep them.</param>
+    /// <param name="currentWebPorts">The published web ports of nodes that run already; those nodes keep them.</param>
     /// <exception cref="ArgumentException">The resource breaks a rule.</exception>
-    public static StackPlan Generate(PaxosCluster cluster, IReadOnlyDictionary<string, int>? runningPages = null)
+    public static StackPlan Generate(PaxosCluster cluster, IReadOnlyDictionary<string, int>? currentWebPorts = null)
     {
-        if (ClusterRules.Check(cluster).FirstOrDefault(finding => finding.Severity == Severity.Error) is { } broken)
+        if (ClusterRules.Check(cluster).FirstOrDefault(finding => finding.Severity == Severity.Error) is { } error)
         {
-            throw new ArgumentException(broken.Text, nameof(cluster));
+            throw new ArgumentException(error.Text, nameof(cluster));
         }
 
         var findings = new SwarmRules(cluster).Check();
@@ -26,7 +26,7 @@ internal static class StackGenerator
         var swarm = cluster.Spec.Swarm;
         return new StackPlan(
             cluster.Metadata.Name,
-            hasErrors ? [] : Services(cluster, runningPages ?? NoWebPorts),
+            hasErrors ? [] : Services(cluster, currentWebPorts ?? NoWebPorts),
             [
                 ("encrypted", swarm.EncryptNetwork ? "true" : null),
                 ("com.docker.network.driver.mtu", swarm.Mtu?.ToString(CultureInfo.InvariantCulture)),
@@ -34,14 +34,14 @@ internal static class StackGenerator
             findings);
     }
 
-    private static IReadOnlyList<ServicePlan> Services(PaxosCluster cluster, IReadOnlyDictionary<string, int> runningPages)
+    private static IReadOnlyList<ServicePlan> Services(PaxosCluster cluster, IReadOnlyDictionary<string, int> currentWebPorts)
     {
         (string Role, int Number, string Name)[] nodes =
         [
             .. NodeNames.Roles(cluster).SelectMany(role => Enumerable.Range(1, role.Replicas)
                 .Select(number => (role.Role, number, NodeNames.NameOf(role.Role, number)))),
         ];
-        var webPorts = WebUiPorts.Assign(cluster.Spec, [.. nodes.Select(node => node.Name)], runningPages);
+        var webPorts = WebUiPorts.Assign(cluster.Spec, [.. nodes.Select(node => node.Name)], currentWebPorts);
         return
         [
             .. nodes.Select(node => ServiceBuilder.Build(
@@ -50,10 +50,10 @@ internal static class StackGenerator
     }
 }
 
-/// <summary>A PaxosCluster as a stack, with one service for each node. <see cref="ComposeFile"/> writes it down.</summary>
+/// <summary>A PaxosCluster as a stack, with one service for each node. <see cref="ComposeFile"/> serializes it.</summary>
 /// <param name="Cluster">The resource's name, which is also the stack's.</param>
 /// <param name="Services">Empty if the resource needs something that Swarm does not support; the findings then have errors.</param>
-/// <param name="NetworkOptions">Every option that the stack's network can have; null if the resource does not want it.</param>
+/// <param name="NetworkOptions">All supported driver options of the network. A null value means that the option is unset.</param>
 /// <param name="Findings">Errors, and warnings about fields that have no effect in Swarm.</param>
 internal sealed record StackPlan(
     string Cluster,

@@ -13,10 +13,10 @@ internal sealed class SwarmRules(PaxosCluster cluster)
 {
     private const string PlacementRule = "swarm-pin";
     private const string IgnoredRule = "swarm-ignores";
-    private const string DomainsText = "hosts are the only failure domain";
-    private const string PublishText = "use spec.publish to expose the cluster";
-    private const string AccountText = "there are no service accounts; set credentialsSecret, or give the hosts an IAM role";
-    private const string LossText =
+    private const string NoZonesHint = "hosts are the only failure domain";
+    private const string PublishHint = "use spec.publish to expose the cluster";
+    private const string AccountHint = "there are no service accounts; set credentialsSecret, or give the hosts an IAM role";
+    private const string DataLossHint =
         "there is no operator; an acceptor with an empty volume rejoins after spec.consensus.replaceAfterSeconds";
 
     private readonly FindingList findings = new();
@@ -69,15 +69,16 @@ internal sealed class SwarmRules(PaxosCluster cluster)
 
         void WarnWithoutHosts(string path, IReadOnlyList<string> hosts, string role, int replicas)
         {
+            // Skip a role that has no nodes of its own, because it is combined into another role's nodes.
             if (hosts.Count == 0 && NodeNames.HolderOf(cluster.Spec, role) == role)
             {
                 var first = PlacementLabel(cluster, NodeNames.NameOf(role, 1));
-                var all = replicas == 1 ? first : $"{first} to {PlacementLabel(cluster, NodeNames.NameOf(role, replicas))}";
+                var labelRange = replicas == 1 ? first : $"{first} to {PlacementLabel(cluster, NodeNames.NameOf(role, replicas))}";
                 findings.AddWarning(
                     PlacementRule,
                     path,
                     $"{path} is not set, so host labels pin each {role} and its volume to a host. A node starts once exactly one host has "
-                        + $"its label: docker node update --label-add {first}=true HOST (labels: {all}).");
+                        + $"its label: docker node update --label-add {first}=true HOST (labels: {labelRange}).");
             }
         }
     }
@@ -148,78 +149,81 @@ internal sealed class SwarmRules(PaxosCluster cluster)
         }
 
         var account = spec.Learners.ServiceAccount ?? new();
-        Ignore("spec.learners.serviceAccount.name", account.Name, AccountText);
-        Ignore("spec.learners.serviceAccount.annotations", Keys(account.Annotations), AccountText);
-        Ignore("spec.backup.verifySchedule", Unless(new BackupSpec().VerifySchedule, (spec.Backup ?? new()).VerifySchedule),
+        WarnIfSet("spec.learners.serviceAccount.name", account.Name, AccountHint);
+        WarnIfSet("spec.learners.serviceAccount.annotations", Keys(account.Annotations), AccountHint);
+        WarnIfSet("spec.backup.verifySchedule", NonDefault(new BackupSpec().VerifySchedule, (spec.Backup ?? new()).VerifySchedule),
             "Swarm has no schedules; let cron run 'paxosctl backup verify'");
     }
 
     private void CheckImage(ImageSpec image)
     {
-        Ignore("spec.image.pullPolicy", Unless(PullPolicy.IfNotPresent, image.PullPolicy),
+        WarnIfSet("spec.image.pullPolicy", NonDefault(PullPolicy.IfNotPresent, image.PullPolicy),
             "a host pulls the image only if it lacks the deployed digest");
-        Ignore("spec.image.pullSecrets", Joined(image.PullSecrets),
+        WarnIfSet("spec.image.pullSecrets", Joined(image.PullSecrets),
             "'paxosctl swarm deploy' and 'docker stack deploy --with-registry-auth' send the credentials of 'docker login' to the hosts");
     }
 
     private void CheckStorage(string path, StorageSpec storage, Quantity? size)
     {
-        Ignore($"{path}.size", size, "local volumes have no size limit and reserve no space");
-        Ignore($"{path}.maxSize", storage.MaxSize, "local volumes have no size limit");
-        Ignore($"{path}.storageClassName", storage.StorageClassName, "all volumes are local");
-        Ignore($"{path}.reclaimPolicy", Unless(ReclaimPolicy.Retain, storage.ReclaimPolicy),
+        WarnIfSet($"{path}.size", size, "local volumes have no size limit and reserve no space");
+        WarnIfSet($"{path}.maxSize", storage.MaxSize, "local volumes have no size limit");
+        WarnIfSet($"{path}.storageClassName", storage.StorageClassName, "all volumes are local");
+        WarnIfSet($"{path}.reclaimPolicy", NonDefault(ReclaimPolicy.Retain, storage.ReclaimPolicy),
             "'docker stack rm' leaves volumes; 'docker volume rm' on their hosts deletes them");
     }
 
     private void CheckMetadata(ClusterMetadata metadata)
     {
-        Ignore("metadata.namespace", metadata.Namespace, "there are no namespaces; the stack name identifies the cluster");
-        Ignore("metadata.labels", Keys(metadata.Labels),
+        WarnIfSet("metadata.namespace", metadata.Namespace, "there are no namespaces; the stack name identifies the cluster");
+        WarnIfSet("metadata.labels", Keys(metadata.Labels),
             "the resource is not stored; use podTemplate.labels to label services and containers");
-        Ignore("metadata.annotations", Keys(metadata.Annotations), "the resource is not stored");
+        WarnIfSet("metadata.annotations", Keys(metadata.Annotations), "the resource is not stored");
     }
 
     private void CheckTemplate(string path, PodTemplateSpec template)
     {
-        Ignore($"{path}.tolerations", template.Tolerations, "hosts have no taints; select hosts with nodeSelector");
-        Ignore($"{path}.priorityClassName", template.PriorityClassName, "there is no priority or preemption");
-        Ignore($"{path}.affinity", template.Affinity, "use spec.placement to select hosts");
-        Ignore($"{path}.securityContext", template.SecurityContext, "a node runs as the image's user, without capabilities");
-        Ignore($"{path}.volumes", template.Volumes, "additional volumes are not supported");
-        Ignore($"{path}.volumeMounts", template.VolumeMounts, "additional volumes are not supported");
-        Ignore($"{path}.annotations", Keys(template.Annotations), "there are no annotations; use labels");
+        WarnIfSet($"{path}.tolerations", template.Tolerations, "hosts have no taints; select hosts with nodeSelector");
+        WarnIfSet($"{path}.priorityClassName", template.PriorityClassName, "there is no priority or preemption");
+        WarnIfSet($"{path}.affinity", template.Affinity, "use spec.placement to select hosts");
+        WarnIfSet($"{path}.securityContext", template.SecurityContext, "a node runs as the image's user, without capabilities");
+        WarnIfSet($"{path}.volumes", template.Volumes, "additional volumes are not supported");
+        WarnIfSet($"{path}.volumeMounts", template.VolumeMounts, "additional volumes are not supported");
+        WarnIfSet($"{path}.annotations", Keys(template.Annotations), "there are no annotations; use labels");
         foreach (var variable in (template.Env?.ToJson().AsArray() ?? []).Where(variable => variable!["valueFrom"] is not null))
         {
-            Ignore($"{path}.env", variable!["name"], "valueFrom is not supported; set value");
+            WarnIfSet($"{path}.env", variable!["name"], "valueFrom is not supported; set value");
         }
     }
 
     private void CheckKubernetesOnly(ClusterSpec spec)
     {
         var service = spec.Clients.Service;
-        Ignore("spec.placement.topologyKey", Unless(new PlacementSpec().TopologyKey, spec.Placement.TopologyKey), DomainsText);
-        Ignore("spec.placement.zoneSpread", spec.Placement.ZoneSpread, DomainsText);
-        Ignore("spec.podUser", spec.PodUser, "a node runs as the image's user");
-        Ignore("spec.network.ipFamilyPolicy", spec.Network.IpFamilyPolicy, "the stack's network is IPv4 only");
-        Ignore("spec.network.ipFamilies", Joined(spec.Network.IpFamilies), "the stack's network is IPv4 only");
-        Ignore("spec.clients.service.loadBalancerClass", service.LoadBalancerClass, PublishText);
-        Ignore("spec.clients.service.loadBalancerSourceRanges", Joined(service.LoadBalancerSourceRanges), PublishText);
-        Ignore("spec.clients.service.externalTrafficPolicy", service.ExternalTrafficPolicy, PublishText);
-        Ignore("spec.clients.service.trafficDistribution", service.TrafficDistribution, PublishText);
-        Ignore("spec.clients.stopDelaySeconds", Unless(new ClientsSpec().StopDelaySeconds, spec.Clients.StopDelaySeconds),
+        WarnIfSet("spec.placement.topologyKey", NonDefault(new PlacementSpec().TopologyKey, spec.Placement.TopologyKey),
+            NoZonesHint);
+        WarnIfSet("spec.placement.zoneSpread", spec.Placement.ZoneSpread, NoZonesHint);
+        WarnIfSet("spec.podUser", spec.PodUser, "a node runs as the image's user");
+        WarnIfSet("spec.network.ipFamilyPolicy", spec.Network.IpFamilyPolicy, "the stack's network is IPv4 only");
+        WarnIfSet("spec.network.ipFamilies", Joined(spec.Network.IpFamilies), "the stack's network is IPv4 only");
+        WarnIfSet("spec.clients.service.loadBalancerClass", service.LoadBalancerClass, PublishHint);
+        WarnIfSet("spec.clients.service.loadBalancerSourceRanges", Joined(service.LoadBalancerSourceRanges), PublishHint);
+        WarnIfSet("spec.clients.service.externalTrafficPolicy", service.ExternalTrafficPolicy, PublishHint);
+        WarnIfSet("spec.clients.service.trafficDistribution", service.TrafficDistribution, PublishHint);
+        WarnIfSet("spec.clients.stopDelaySeconds", NonDefault(new ClientsSpec().StopDelaySeconds, spec.Clients.StopDelaySeconds),
             "a client node stops at once");
-        Ignore("spec.clients.service.annotations", Keys(service.Annotations), "there is no Kubernetes service");
-        Ignore("spec.clients.service.type", Unless(ServiceType.ClusterIP, service.Type), PublishText);
-        Ignore("spec.networkPolicy.enabled", spec.NetworkPolicy.Enabled ? null : "false",
+        WarnIfSet("spec.clients.service.annotations", Keys(service.Annotations), "there is no Kubernetes service");
+        WarnIfSet("spec.clients.service.type", NonDefault(ServiceType.ClusterIP, service.Type), PublishHint);
+        WarnIfSet("spec.networkPolicy.enabled", spec.NetworkPolicy.Enabled ? null : "false",
             "the stack's overlay network always isolates the nodes");
         var loss = spec.Acceptors.OnDataLoss;
-        Ignore("spec.acceptors.onDataLoss.policy", Unless(DataLossPolicy.Replace, loss.Policy), LossText);
-        Ignore("spec.acceptors.onDataLoss.nodeLossDelay", Unless(new DataLossSpec().NodeLossDelay, loss.NodeLossDelay), LossText);
-        Ignore("spec.paused", spec.Paused ? "true" : null, "there is no operator to pause, and a deployment always applies its changes");
+        WarnIfSet("spec.acceptors.onDataLoss.policy", NonDefault(DataLossPolicy.Replace, loss.Policy), DataLossHint);
+        WarnIfSet("spec.acceptors.onDataLoss.nodeLossDelay", NonDefault(new DataLossSpec().NodeLossDelay, loss.NodeLossDelay),
+            DataLossHint);
+        WarnIfSet("spec.paused", spec.Paused ? "true" : null,
+            "there is no operator to pause, and a deployment always applies its changes");
     }
 
     /// <summary>Warns that a field has no effect. A field that is not given has the value null and needs no warning.</summary>
-    private void Ignore(string path, object? value, string reason)
+    private void WarnIfSet(string path, object? value, string reason)
     {
         if (value is not null)
         {
@@ -227,7 +231,7 @@ internal sealed class SwarmRules(PaxosCluster cluster)
         }
     }
 
-    private static object? Unless(object defaultValue, object value) => value.Equals(defaultValue) ? null : value;
+    private static object? NonDefault(object defaultValue, object value) => value.Equals(defaultValue) ? null : value;
 
     private static string? Joined(IReadOnlyList<string> values) => values.Count > 0 ? string.Join(", ", values) : null;
 

@@ -10,7 +10,7 @@ internal static class VersionSettings
     private const string Newest = "999999.0.0";
 
     /// <summary>Settings added in 0.3.0 that are passed to a node only if the resource sets them.</summary>
-    private static readonly string[] WithoutDefault =
+    private static readonly string[] OptionalSettings =
         ["replace-after-seconds", "watch-progress-notify-interval", "max-txn-ops", "max-request-bytes"];
 
     /// <summary>The changes to a node's variables that another version needs. Added variables get the resource's defaults.</summary>
@@ -19,10 +19,10 @@ internal static class VersionSettings
     public static (IReadOnlyList<string> Added, IReadOnlyList<string> Removed) Change(
         string version, IReadOnlyCollection<string> variables)
     {
-        var known = Variables(version);
-        var added = known.Where(variable => !variables.Contains(variable.Key)).Select(variable => $"{variable.Key}={variable.Value}");
-        var removed = Variables(Newest).Keys.Except(known.Keys)
-            .Concat(ChangesAcceptors(version) ? [] : [KeptSettings.JoinOnly, .. WithoutDefault.Select(NodeImage.VariableOf)])
+        var supported = DefaultVariables(version);
+        var added = supported.Where(variable => !variables.Contains(variable.Key)).Select(variable => $"{variable.Key}={variable.Value}");
+        var removed = DefaultVariables(Newest).Keys.Except(supported.Keys)
+            .Concat(ChangesAcceptors(version) ? [] : [KeptSettings.JoinOnly, .. OptionalSettings.Select(NodeImage.VariableOf)])
             .Concat(IsAtLeast(version, NodeVersion.PreferredLeaders) ? [] : [NodeImage.VariableOf("preferred-leaders")])
             .Where(variables.Contains);
         return ([.. added], [.. removed]);
@@ -38,7 +38,7 @@ internal static class VersionSettings
     private static bool IsAtLeast(string version, string minimum) =>
         !Version.TryParse(version.Split('-')[0], out var numbers) || numbers >= Version.Parse(minimum);
 
-    private static Dictionary<string, string> Variables(string version) =>
+    private static Dictionary<string, string> DefaultVariables(string version) =>
         NodeSettings.For(new PaxosCluster { Spec = new ClusterSpec { Version = version } })
             .ToDictionary(setting => NodeImage.VariableOf(setting.Setting), setting => setting.Value, StringComparer.Ordinal);
 }

@@ -16,20 +16,22 @@ internal static class WebUiPorts
         ClusterSpec spec, IReadOnlyList<string> nodes, IReadOnlyDictionary<string, int> running)
     {
         var ports = new Dictionary<string, int>(StringComparer.Ordinal);
-        if (spec.Publish.WebFrom is not { } first)
+        if (spec.Publish.WebFrom is not { } firstPort)
         {
             return ports;
         }
 
-        var clients = NodeNames.CountOf(spec, NodeNames.Client);
-        HashSet<int> taken = spec.Publish.ClientFrom is { } from ? [.. Enumerable.Range(from, clients)] : [];
+        var clientCount = NodeNames.CountOf(spec, NodeNames.Client);
+
+        // Reserve the client ports, which are consecutive from spec.publish.clientFrom.
+        HashSet<int> taken = spec.Publish.ClientFrom is { } from ? [.. Enumerable.Range(from, clientCount)] : [];
 
         // Keep existing ports only if spec.publish.webFrom is unchanged, that is, if the first node still has that port.
-        if (running.GetValueOrDefault(nodes[0]) == first)
+        if (running.GetValueOrDefault(nodes[0]) == firstPort)
         {
             foreach (var node in nodes)
             {
-                if (running.TryGetValue(node, out var port) && port >= first && taken.Add(port))
+                if (running.TryGetValue(node, out var port) && port >= firstPort && taken.Add(port))
                 {
                     ports[node] = port;
                 }
@@ -39,7 +41,7 @@ internal static class WebUiPorts
             taken.UnionWith(running.Values);
         }
 
-        var next = first;
+        var next = firstPort;
         foreach (var node in nodes.Where(node => !ports.ContainsKey(node)))
         {
             while (!taken.Add(next))

@@ -36,8 +36,8 @@ internal readonly record struct Endpoint(string Host, int Port)
     /// <exception cref="CommandFailure">Usage: the host or the port is invalid.</exception>
     public static Endpoint Parse(string host, string port)
     {
-        var bare = host.StartsWith('[') && host.EndsWith(']') ? host[1..^1] : host;
-        if (Uri.CheckHostName(bare) == UriHostNameType.Unknown)
+        var bareHost = host.StartsWith('[') && host.EndsWith(']') ? host[1..^1] : host;
+        if (Uri.CheckHostName(bareHost) == UriHostNameType.Unknown)
         {
             throw CommandFailure.Usage($"A host must be a name or an address. It is '{host}'.");
         }
@@ -48,18 +48,18 @@ internal readonly record struct Endpoint(string Host, int Port)
             throw CommandFailure.Usage($"A port must be a number from 1 to 65535. It is '{port}'.");
         }
 
-        return new Endpoint(bare, number);
+        return new Endpoint(bareHost, number);
     }
 
     /// <summary>Whether the port accepts connections. One that does not refuse at once counts as listening.</summary>
     public async Task<bool> IsListeningAsync(CancellationToken cancellationToken)
     {
         using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(ProbeTimeout);
+        using var probeTimeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        probeTimeout.CancelAfter(ProbeTimeout);
         try
         {
-            await socket.ConnectAsync(Host, Port, limit.Token);
+            await socket.ConnectAsync(Host, Port, probeTimeout.Token);
             return true;
         }
         catch (SocketException)

@@ -10,7 +10,7 @@ namespace Paxos.Cli.Commands;
 /// <summary>Everything that one run of a command uses.</summary>
 /// <param name="endpoints">The client nodes, in the order in which they are tried.</param>
 /// <param name="timeout">The value of <c>--timeout</c>; null if it is not given.</param>
-/// <param name="advice">The message when no endpoint can be reached; null if the user chose the endpoints.</param>
+/// <param name="advice">The error message for when no default endpoint can be reached; null if the user chose the endpoints.</param>
 internal sealed class CommandContext(
     CommandEnvironment environment, IReadOnlyList<Endpoint> endpoints, OutputFormat format, TimeSpan? timeout, string? advice)
         : IDisposable
@@ -55,14 +55,14 @@ internal sealed class CommandContext(
         Effect effect, Func<EndpointChannel, CallOptions, Task<TResult>> run, CancellationToken cancellationToken) =>
         connection.RunAsync(effect, run, cancellationToken);
 
-    /// <summary>Makes a call that changes nothing at one endpoint only. It returns a failure instead of throwing it.</summary>
+    /// <summary>Makes a read-only call at one given endpoint. Returns a failure instead of throwing it.</summary>
     public async Task<(TResponse? Response, CommandFailure? Failure)> TryCallAsync<TResponse>(
         Endpoint endpoint, Func<EndpointChannel, CallOptions, AsyncUnaryCall<TResponse>> call, CancellationToken cancellationToken)
     {
-        using var single = new StoreConnection([endpoint], Timeout);
+        using var endpointConnection = new StoreConnection([endpoint], Timeout);
         try
         {
-            return (await single.CallAsync(Effect.None, call, cancellationToken), null);
+            return (await endpointConnection.CallAsync(Effect.None, call, cancellationToken), null);
         }
         catch (CommandFailure failure)
         {
@@ -87,7 +87,7 @@ internal sealed class CommandContext(
     /// <summary>Retries a call while no endpoint is available, and warns once. A write with an unknown outcome is not retried.</summary>
     public async Task<TResult> RetryAsync<TResult>(Func<Task<TResult>> call, CancellationToken cancellationToken)
     {
-        for (var isFirst = true; ; isFirst = false)
+        for (var isFirstAttempt = true; ; isFirstAttempt = false)
         {
             try
             {
@@ -96,7 +96,7 @@ internal sealed class CommandContext(
             catch (CommandFailure failure) when (failure is { ExitCode: PaxosctlExitCode.Unreachable, MayHaveHappened: false })
             {
                 await Task.Delay(PauseAfterFailure, cancellationToken);
-                if (isFirst)
+                if (isFirstAttempt)
                 {
                     WriteWarning($"{failure.Message} Still trying.");
                 }
@@ -109,12 +109,12 @@ internal sealed class CommandContext(
     /// </summary>
     public async Task FollowAsync(Func<CancellationToken, Task> follow, CancellationToken cancellationToken)
     {
-        using var following = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.OutputClosed);
+        using var stopSource = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.OutputClosed);
         try
         {
-            await follow(following.Token);
+            await follow(stopSource.Token);
         }
-        catch (OperationCanceledException) when (following.IsCancellationRequested)
+        catch (OperationCanceledException) when (stopSource.IsCancellationRequested)
         {
         }
     }
@@ -130,8 +130,10 @@ internal sealed class CommandContext(
             return endpoints;
         }
 
-        var listen = await Task.WhenAll(endpoints.Select(endpoint => endpoint.IsListeningAsync(cancellationToken)));
-        return listen.Contains(true) ? [.. endpoints.Where((_, index) => listen[index])] : throw CommandFailure.Unreachable(advice);
+        var isListening = await Task.WhenAll(endpoints.Select(endpoint => endpoint.IsListeningAsync(cancellationToken)));
+        return isListening.Contains(true)
+            ? [.. endpoints.Where((_, index) => isListening[index])]
+            : throw CommandFailure.Unreachable(advice);
     }
 
     public void Dispose() => connection.Dispose();

@@ -13,9 +13,9 @@ internal static class ResourceFile
     /// <summary>Reads and checks a file; <c>-</c> is standard input.</summary>
     public static async Task<PaxosCluster> ReadAsync(CommandContext context, string file, CancellationToken cancellationToken)
     {
-        var reading = ClusterReader.ReadFile((await ReadBytesAsync(context, file, cancellationToken)).Span);
-        WriteWarnings(context, file, reading.Warnings);
-        return reading.Cluster ?? throw CreateFailure(file, [.. reading.Errors]);
+        var parseResult = ClusterReader.ReadFile((await ReadBytesAsync(context, file, cancellationToken)).Span);
+        WriteWarnings(context, file, parseResult.Warnings);
+        return parseResult.Cluster ?? throw CreateFailure(file, [.. parseResult.Errors]);
     }
 
     public static void WriteWarnings(CommandContext context, string file, IEnumerable<Finding> warnings)
@@ -35,11 +35,11 @@ internal static class ResourceFile
 
     private static async Task<ReadOnlyMemory<byte>> ReadBytesAsync(CommandContext context, string file, CancellationToken cancellationToken)
     {
-        await using var opened = file == StandardInput ? null : File.OpenRead(file);
+        await using var fileStream = file == StandardInput ? null : File.OpenRead(file);
 
         // One byte more than allowed is enough to report that the file is too long.
         var buffer = new byte[ClusterReader.BytesMax + 1];
-        var length = await (opened ?? context.Environment.Input)
+        var length = await (fileStream ?? context.Environment.Input)
             .ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, cancellationToken);
         return buffer.AsMemory(0, length);
     }

@@ -11,7 +11,7 @@ namespace Paxos.Cli.Connections;
 internal sealed record CallFailure(string Reason, int ExitCode, bool MayHaveHappened, bool TryAnotherEndpoint)
 {
     // The trailer in which a node that rejects a request describes the cluster's state.
-    private const string ServiceTrailer = "paxos-service";
+    private const string ClusterHealthTrailer = "paxos-service";
 
     // The trailer with the detailed reason for a rejection whose status text is fixed by etcd's API.
     private const string RefusalTrailer = "paxos-refusal";
@@ -36,7 +36,7 @@ internal sealed record CallFailure(string Reason, int ExitCode, bool MayHaveHapp
     // A node sends this message shortly before the caller's deadline.
     private const string NodeTimeoutPrefix = "Not answered in time";
 
-    /// <summary>The state of the whole cluster, as the end of a sentence; null if it is unknown.</summary>
+    /// <summary>The cluster's health, worded to follow "The cluster "; null if it is unknown.</summary>
     public string? ClusterHealth { get; init; }
 
     /// <summary>What to do about the failure, in whole sentences; null if the reason is enough.</summary>
@@ -64,23 +64,23 @@ internal sealed record CallFailure(string Reason, int ExitCode, bool MayHaveHapp
     /// <summary>A call that failed on a connection. client.proto and etcd's API define what each status means.</summary>
     public static CallFailure FromException(Endpoint endpoint, RpcException exception)
     {
-        // A status with an exception was created by this process: the connection broke.
-        var broken = exception.Status.DebugException is not null;
+        // Only a status created by the local gRPC client carries an exception, which means that the connection broke.
+        var isBroken = exception.Status.DebugException is not null;
 
-        // The message gets its own full stop.
+        // Strip the final period, because the caller adds one to the complete message.
         var detail = exception.Status.Detail.TrimEnd('.', ' ');
         var failure = exception.StatusCode switch
         {
-            StatusCode.DeadlineExceeded when !broken && exception.Status.Detail.StartsWith(NodeTimeoutPrefix, StringComparison.Ordinal) =>
+            StatusCode.DeadlineExceeded when !isBroken && exception.Status.Detail.StartsWith(NodeTimeoutPrefix, StringComparison.Ordinal) =>
                 NoResponse($"{endpoint}: {detail}", mayHaveHappened: true),
             StatusCode.DeadlineExceeded =>
                 NoResponse($"{endpoint} did not respond in time", mayHaveHappened: true) with { IsTimeout = true },
             StatusCode.Aborted => NoResponse($"{endpoint} aborted the request: {detail}", mayHaveHappened: true),
-            StatusCode.Unavailable when !broken && detail.StartsWith(EtcdTimeout, StringComparison.Ordinal) =>
+            StatusCode.Unavailable when !isBroken && detail.StartsWith(EtcdTimeout, StringComparison.Ordinal) =>
                 NoResponse($"{endpoint} timed out: {detail}", mayHaveHappened: true),
-            StatusCode.Unavailable when !broken =>
+            StatusCode.Unavailable when !isBroken =>
                 NoResponse($"{endpoint} cannot serve now: {detail}", mayHaveHappened: false),
-            _ when broken => NoResponse($"{endpoint} broke the connection", mayHaveHappened: true),
+            _ when isBroken => NoResponse($"{endpoint} broke the connection", mayHaveHappened: true),
             StatusCode.ResourceExhausted when detail.StartsWith("Received message exceeds", StringComparison.Ordinal)
                 && endpoint.Settings.ResponseBytesMax is { } limit => new(
                 $"{endpoint} sent a response larger than --max-recv-bytes {limit}",
@@ -92,13 +92,13 @@ internal sealed record CallFailure(string Reason, int ExitCode, bool MayHaveHapp
                 PaxosctlExitCode.Rejected, MayHaveHappened: false, TryAnotherEndpoint: false),
         };
 
-        // The cluster's own message is preferred: it names the limit, which may not have raised an alarm.
-        var health = exception.Trailers.GetValue(ServiceTrailer)?.TrimEnd('.', ' ');
-        var known = Array.Find(KnownAdvice, advice => detail.Contains(advice.Words, StringComparison.Ordinal)).Advice;
+        // Prefer the cluster's own explanation to the generic advice: a size limit can reject writes without raising an alarm.
+        var health = exception.Trailers.GetValue(ClusterHealthTrailer)?.TrimEnd('.', ' ');
+        var knownAdvice = Array.Find(KnownAdvice, advice => detail.Contains(advice.Words, StringComparison.Ordinal)).Advice;
         return failure with
         {
             ClusterHealth = health,
-            Advice = exception.Trailers.GetValue(RefusalTrailer) ?? (health is null ? known : null),
+            Advice = exception.Trailers.GetValue(RefusalTrailer) ?? (health is null ? knownAdvice : null),
         };
     }
 

@@ -20,8 +20,8 @@ internal sealed class EndpointChannel : IDisposable
     // A name may have many addresses, and trying all of them would take too long.
     private const int AddressesMax = 16;
 
-    // While users change, etcd may reject a token that it has just issued.
-    private const int LoginsMax = 3;
+    // While users or roles are being modified, etcd may reject a token that it has just issued.
+    private const int LoginAttemptsMax = 3;
 
     // The wait before the next address is tried in parallel. It allows for the few round trips of a connection setup.
     private static readonly TimeSpan ConnectionAttemptDelay = TimeSpan.FromMilliseconds(250);
@@ -30,7 +30,7 @@ internal sealed class EndpointChannel : IDisposable
     private static readonly TimeSpan PingDelay = TimeSpan.FromSeconds(6);
     private static readonly TimeSpan PingTimeout = TimeSpan.FromSeconds(3);
 
-    // The status is read after a request has failed, so the user has already waited.
+    // Short, because the cluster's health is read only after a request has failed, when the user has already waited.
     private static readonly TimeSpan StatusTimeout = TimeSpan.FromSeconds(1);
 
     private readonly GrpcChannel channel;
@@ -38,7 +38,7 @@ internal sealed class EndpointChannel : IDisposable
     private readonly TimeSpan connectTimeout;
     private readonly TaskCompletionSource handshake = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile string? connectError;
-    private volatile string? refusal;
+    private volatile string? handshakeError;
 
     /// <summary>Creates a channel that connects at the first call.</summary>
     /// <param name="connectTimeout">The longest time for one attempt to connect.</param>
@@ -63,7 +63,7 @@ internal sealed class EndpointChannel : IDisposable
             HttpHandler = settings.Credentials is { } credentials ? new LoginHandler(handler, credentials, AuthenticateAsync) : handler,
             DisposeHttpClient = true,
 
-            // A range comes in one message, as in etcd's own client.
+            // Unlimited by default, as in etcd's own client, because a whole range arrives in one message.
             MaxReceiveMessageSize = settings.ResponseBytesMax,
             MaxSendMessageSize = settings.RequestBytesMax,
         });
@@ -117,10 +117,10 @@ internal sealed class EndpointChannel : IDisposable
         IsHandshakeDone
             && exception.Status.DebugException is not HttpRequestException { HttpRequestError: HttpRequestError.ConnectionError }
             ? CallFailure.FromException(Endpoint, exception)
-            : CallFailure.NotConnected(Endpoint, refusal ?? connectError) with { WasClosedByServer = refusal is not null };
+            : CallFailure.NotConnected(Endpoint, handshakeError ?? connectError) with { WasClosedByServer = handshakeError is not null };
 
     /// <summary>
-    /// The end of a sentence, such as <c>does not serve: no majority, …</c>; null if the cluster is available or its state is unknown.
+    /// Why the cluster is unavailable, such as <c>does not serve: no majority, …</c>; null if it is available or its state is unknown.
     /// </summary>
     public async Task<string?> ReadServiceProblemAsync()
     {
@@ -150,7 +150,7 @@ internal sealed class EndpointChannel : IDisposable
             {
                 return await run(this, options);
             }
-            catch (RpcException exception) when (attempt < LoginsMax && LoginHandler.IsStaleToken(exception.Status.Detail))
+            catch (RpcException exception) when (attempt < LoginAttemptsMax && LoginHandler.IsStaleToken(exception.Status.Detail))
             {
                 credentials.Forget(token ?? credentials.Token);
             }
@@ -159,15 +159,15 @@ internal sealed class EndpointChannel : IDisposable
 
     private async ValueTask<Stream> ConnectAsync(CancellationToken cancellationToken)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(connectTimeout);
-        refusal = null;
+        using var timeoutSource = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        timeoutSource.CancelAfter(connectTimeout);
+        handshakeError = null;
         try
         {
-            var addresses = await HostResolver.Default.ResolveAsync(Endpoint.Host, limit.Token);
+            var addresses = await HostResolver.Default.ResolveAsync(Endpoint.Host, timeoutSource.Token);
             var attempts = addresses.Take(AddressesMax).Select(address => new Hedging.Attempt<Stream>(
                 token => AttemptAsync(address, token), token => Task.Delay(ConnectionAttemptDelay, token)));
-            var stream = await Hedging.FirstResultAsync([.. attempts], limit.Token);
+            var stream = await Hedging.FirstResultAsync([.. attempts], timeoutSource.Token);
             handshake.TrySetResult();
             return stream;
         }
@@ -177,7 +177,7 @@ internal sealed class EndpointChannel : IDisposable
             throw;
         }
 
-        // A server's refusal is more informative than "nothing listens" at the name's other address.
+        // Remember a handshake error: it is more informative than "connection refused" from another address of the same host.
         async Task<Stream> AttemptAsync(IPAddress address, CancellationToken token)
         {
             try
@@ -186,7 +186,7 @@ internal sealed class EndpointChannel : IDisposable
             }
             catch (IOException exception)
             {
-                refusal = exception.Message;
+                handshakeError = exception.Message;
                 throw;
             }
         }
@@ -234,7 +234,8 @@ internal sealed class EndpointChannel : IDisposable
         }
     }
 
-    // The HTTP handler leaves out its own handshake only for an SslStream. Its filter then gets the stream that has read the preface.
+    // SocketsHttpHandler skips its own TLS handshake only if it is given an SslStream. PlaintextStreamFilter then replaces this stream with
+    // Http2, which has buffered the server's HTTP/2 preface.
     private sealed class TlsStream(Stream connection) : SslStream(connection)
     {
         public Stream? Http2 { get; set; }

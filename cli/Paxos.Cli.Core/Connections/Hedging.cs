@@ -10,32 +10,33 @@ internal static class Hedging
     /// <param name="DelayNextAsync">Completes when the next attempt should start.</param>
     public sealed record Attempt<T>(Func<CancellationToken, Task<T>> RunAsync, Func<CancellationToken, Task> DelayNextAsync);
 
-    /// <summary>Returns the first result; throws the last failure where there is none.</summary>
+    /// <summary>Returns the first successful result. If all attempts fail, throws the last failure.</summary>
     public static async Task<T> FirstResultAsync<T>(IReadOnlyList<Attempt<T>> attempts, CancellationToken cancellationToken)
     {
-        using var decided = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        using var cancelAttempts = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var running = new List<Task<T>>();
         try
         {
-            for (var next = 0; ; next++)
+            for (var index = 0; ; index++)
             {
-                running.Add(attempts[next].RunAsync(decided.Token));
-                var isLast = next == attempts.Count - 1;
-                Task[] delay = isLast ? [] : [attempts[next].DelayNextAsync(decided.Token)];
+                running.Add(attempts[index].RunAsync(cancelAttempts.Token));
+                var isLastAttempt = index == attempts.Count - 1;
+                Task[] nextDelay = isLastAttempt ? [] : [attempts[index].DelayNextAsync(cancelAttempts.Token)];
                 do
                 {
-                    if (await Task.WhenAny([.. delay, .. running]) is Task<T> ended && running.Remove(ended)
-                        && (ended.IsCompletedSuccessfully || cancellationToken.IsCancellationRequested || (isLast && running.Count == 0)))
+                    if (await Task.WhenAny([.. nextDelay, .. running]) is Task<T> finished && running.Remove(finished)
+                        && (finished.IsCompletedSuccessfully || cancellationToken.IsCancellationRequested
+                            || (isLastAttempt && running.Count == 0)))
                     {
-                        return await ended;
+                        return await finished;
                     }
                 }
-                while (isLast);
+                while (isLastAttempt);
             }
         }
         finally
         {
-            await decided.CancelAsync();
+            await cancelAttempts.CancelAsync();
         }
     }
 }

@@ -70,7 +70,7 @@ internal sealed class Http2HandshakeStream(Stream connection, ReadOnlyMemory<byt
 
     public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
     {
-        // The client writes its preface first, which was already sent.
+        // Drop the preface that the HTTP client writes first, because OpenAsync has already sent it.
         var skipped = Math.Min(clientPrefaceBytesLeft, buffer.Length);
         clientPrefaceBytesLeft -= skipped;
         return connection.WriteAsync(buffer[skipped..], cancellationToken);

@@ -4,14 +4,14 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Connections;
 
-/// <summary>Adds the user's token to each call of a channel, and logs in first where there is none.</summary>
+/// <summary>Adds the user's auth token to each call of a channel. Logs in first if there is no token yet.</summary>
 internal sealed class LoginHandler(
     HttpMessageHandler inner, Credentials credentials, Func<AuthenticateRequest, Task<AuthenticateResponse>> authenticate)
     : DelegatingHandler(inner)
 {
     private const string LoginPath = "/etcdserverpb.Auth/Authenticate";
 
-    // A call that gets one of these was not executed. The last comes when authentication was switched on after the login.
+    // A call that fails with one of these errors was not executed. The last error occurs if authentication was enabled after the login.
     private static readonly string[] StaleTokenErrors = ["invalid auth token", "revision of auth store is old", "user name is empty"];
 
     private readonly System.Threading.Lock gate = new();
@@ -47,15 +47,15 @@ internal sealed class LoginHandler(
 
     private async Task<HttpResponseMessage> LogInAndSendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
     {
-        Task<string> shared;
+        Task<string> sharedLogin;
         lock (gate)
         {
             // Concurrent calls share one login. A wrong password is tried once, because nodes limit failed logins.
-            shared = login is { IsCompleted: false }
+            sharedLogin = login is { IsCompleted: false }
                 or { Exception.InnerException: RpcException { StatusCode: StatusCode.InvalidArgument } } ? login : login = LogInAsync();
         }
 
-        return await SendWithTokenAsync(request, await shared.WaitAsync(cancellationToken), cancellationToken);
+        return await SendWithTokenAsync(request, await sharedLogin.WaitAsync(cancellationToken), cancellationToken);
     }
 
     private async Task<string> LogInAsync()

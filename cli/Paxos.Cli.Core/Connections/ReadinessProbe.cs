@@ -27,8 +27,8 @@ internal sealed class ReadinessProbe(TimeSpan timeout, ClientTls? tls = null) : 
             }
 
             // The lines after the first are about the whole cluster.
-            using var page = new StringReader(await response.Content.ReadAsStringAsync(cancellationToken));
-            var reason = (await page.ReadLineAsync(cancellationToken))?.Trim() ?? "";
+            using var body = new StringReader(await response.Content.ReadAsStringAsync(cancellationToken));
+            var reason = (await body.ReadLineAsync(cancellationToken))?.Trim() ?? "";
             return reason.Length is > 0 and <= ReasonLengthMax ? reason : $"/readyz returns {(int)response.StatusCode}";
         }
         catch (HttpRequestException exception) when (exception.InnerException is AuthenticationException)

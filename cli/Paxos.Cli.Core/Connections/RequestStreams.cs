@@ -18,7 +18,7 @@ internal static class RequestStreams
             await stream.WriteAsync(request);
             return true;
         }
-        catch (Exception ended) when (ended is RpcException { StatusCode: not StatusCode.ResourceExhausted }
+        catch (Exception exception) when (exception is RpcException { StatusCode: not StatusCode.ResourceExhausted }
             or IOException or HttpRequestException or InvalidOperationException or OperationCanceledException)
         {
             return false;

@@ -16,14 +16,14 @@ namespace Paxos.Cli.Connections;
 /// <param name="advice">The message when no endpoint can be reached; null: the error of each endpoint.</param>
 internal sealed class StoreConnection(IReadOnlyList<Endpoint> endpoints, TimeSpan timeout, string? advice = null) : IDisposable
 {
-    // This is longer than a read takes while a leader is known.
+    // How long to wait before also sending a read to the next endpoint. Longer than a read takes in a cluster that has a leader.
     private static readonly TimeSpan HedgingDelay = TimeSpan.FromSeconds(1.5);
 
-    // An endpoint that responded a moment ago needs no check.
-    private static readonly TimeSpan HealthyTime = TimeSpan.FromSeconds(1);
+    // After a successful response, the endpoint's health check is skipped for this long.
+    private static readonly TimeSpan HealthCacheTime = TimeSpan.FromSeconds(1);
 
     private readonly EndpointChannel?[] channels = new EndpointChannel?[endpoints.Count];
-    private int current;
+    private int preferredIndex;
     private DateTime healthyUntil;
 
     /// <param name="cancellationToken">Ends the waiting; the request may still be executed.</param>
@@ -81,12 +81,13 @@ internal sealed class StoreConnection(IReadOnlyList<Endpoint> endpoints, TimeSpa
     private async Task<int> ChooseEndpointAsync(
         Effect effect, DateTime deadline, CallFailure?[] failures, CancellationToken cancellationToken)
     {
-        if (DateTime.UtcNow < healthyUntil && failures[current] is null)
+        if (DateTime.UtcNow < healthyUntil && failures[preferredIndex] is null)
         {
-            return current;
+            return preferredIndex;
         }
 
-        var read = new RangeRequest { Key = ByteString.CopyFromUtf8("health"), KeysOnly = true, Serializable = effect == Effect.None };
+        var healthRead =
+            new RangeRequest { Key = ByteString.CopyFromUtf8("health"), KeysOnly = true, Serializable = effect == Effect.None };
         var (chosen, _) = await QueryFirstAsync(IsReachableAsync, effect, deadline, failures, cancellationToken);
         return chosen;
 
@@ -95,10 +96,11 @@ internal sealed class StoreConnection(IReadOnlyList<Endpoint> endpoints, TimeSpa
         {
             try
             {
-                // A user may lack permission to read that key, and each command would then log a denial in the audit log.
+                // An authenticated user may lack permission to read the health key, which would add a denial to the audit log for each
+                // command. Use calls that need no key permission instead.
                 Task probe = (channel.Endpoint.Settings.HasIdentity, effect) switch
                 {
-                    (false, _) => channel.Etcd.Keys.RangeAsync(read, options).ResponseAsync,
+                    (false, _) => channel.Etcd.Keys.RangeAsync(healthRead, options).ResponseAsync,
                     (true, Effect.None) => channel.Etcd.Members.MemberListAsync(new(), options).ResponseAsync,
                     _ => channel.Etcd.Maintenance.AlarmAsync(new(), options).ResponseAsync,
                 };
@@ -119,11 +121,11 @@ internal sealed class StoreConnection(IReadOnlyList<Endpoint> endpoints, TimeSpa
         CallFailure?[] failures,
         CancellationToken cancellationToken)
     {
-        var left = Enumerable.Range(0, endpoints.Count).Select(offset => (current + offset) % endpoints.Count)
+        var candidates = Enumerable.Range(0, endpoints.Count).Select(offset => (preferredIndex + offset) % endpoints.Count)
             .Where(index => failures[index] is null);
         try
         {
-            var (chosen, result, rejection) = await Hedging.FirstResultAsync([.. left.Select(CreateAttempt)], cancellationToken);
+            var (chosen, result, rejection) = await Hedging.FirstResultAsync([.. candidates.Select(CreateAttempt)], cancellationToken);
             if (rejection is not null)
             {
                 cancellationToken.ThrowIfCancellationRequested();
@@ -178,8 +180,8 @@ internal sealed class StoreConnection(IReadOnlyList<Endpoint> endpoints, TimeSpa
 
     private void MarkHealthy(int index)
     {
-        current = index;
-        healthyUntil = DateTime.UtcNow + HealthyTime;
+        preferredIndex = index;
+        healthyUntil = DateTime.UtcNow + HealthCacheTime;
     }
 
     // A new channel replaces the broken one, because it has to learn again whether the endpoint responds.
@@ -205,31 +207,31 @@ internal sealed class StoreConnection(IReadOnlyList<Endpoint> endpoints, TimeSpa
     // A node that cannot execute the request may still know the cluster's state.
     private async Task<CommandFailure> CreateFailureAsync(Effect effect, CallFailure?[] failures)
     {
-        var known = failures.OfType<CallFailure>().ToArray();
-        var service = known.Select(failure => failure.ClusterHealth).FirstOrDefault(service => service is not null);
-        for (var index = 0; index < failures.Length && service is null; index++)
+        var occurred = failures.OfType<CallFailure>().ToArray();
+        var health = occurred.Select(failure => failure.ClusterHealth).FirstOrDefault(health => health is not null);
+        for (var index = 0; index < failures.Length && health is null; index++)
         {
             if (failures[index] is { IsConnected: true, ExitCode: PaxosctlExitCode.Unreachable })
             {
-                service = await GetChannel(index).ReadServiceProblemAsync();
+                health = await GetChannel(index).ReadServiceProblemAsync();
             }
         }
 
-        return advice is not null && !Array.Exists(known, failure => failure.IsConnected || failure.WasClosedByServer)
-            ? new CommandFailure(known[^1].ExitCode, $"{advice}{DescribeEffect(effect, known)}")
-            : CreateFailure(effect, known, service);
+        return advice is not null && !Array.Exists(occurred, failure => failure.IsConnected || failure.WasClosedByServer)
+            ? new CommandFailure(occurred[^1].ExitCode, $"{advice}{DescribeEffect(effect, occurred)}")
+            : CreateFailure(effect, occurred, health);
     }
 
-    private static CommandFailure CreateFailure(Effect effect, CallFailure[] failures, string? service)
+    private static CommandFailure CreateFailure(Effect effect, CallFailure[] failures, string? health)
     {
-        var reasons = failures.Where(failure => service is null || !failure.IsTimeout).Select(failure => failure.Reason);
-        var last = Array.Find(failures, failure => !failure.TryAnotherEndpoint) ?? failures[^1];
+        var reasons = failures.Where(failure => health is null || !failure.IsTimeout).Select(failure => failure.Reason);
+        var mainFailure = Array.Find(failures, failure => !failure.TryAnotherEndpoint) ?? failures[^1];
         string?[] sentences =
         [
             string.Join("; ", reasons) is { Length: > 0 } text ? $"{text}." : null,
-            service is null ? last.Advice : $"The cluster {service}.",
+            health is null ? mainFailure.Advice : $"The cluster {health}.",
         ];
-        return new CommandFailure(last.ExitCode, $"{string.Join(' ', sentences.OfType<string>())}{DescribeEffect(effect, failures)}")
+        return new CommandFailure(mainFailure.ExitCode, $"{string.Join(' ', sentences.OfType<string>())}{DescribeEffect(effect, failures)}")
         {
             MayHaveHappened = effect == Effect.Changes && Array.Exists(failures, failure => failure.MayHaveHappened),
         };
@@ -254,7 +256,7 @@ internal sealed class StoreConnection(IReadOnlyList<Endpoint> endpoints, TimeSpa
 /// <summary>Whether a request may be sent again when its response was lost.</summary>
 internal enum Effect
 {
-    /// <summary>The request changes nothing and may be repeated anywhere.</summary>
+    /// <summary>The request is read-only or idempotent, so it may be retried at any endpoint.</summary>
     None,
 
     /// <summary>The request changes the store. It is sent again only when it certainly was not executed.</summary>

@@ -99,7 +99,7 @@ internal sealed class EtcdctlPrinter(OutputFormat format, TextWriter output)
 internal sealed class FieldsText(TextWriter output)
 {
     /// <summary>Adds a value without quotes.</summary>
-    public void Add(string name, object value) => output.WriteLine($"\"{name}\" : {(value is bool truth ? GoText.Boolean(truth) : value)}");
+    public void Add(string name, object value) => output.WriteLine($"\"{name}\" : {(value is bool flag ? GoText.Boolean(flag) : value)}");
 
     /// <summary>Adds a quoted text.</summary>
     public void AddText(string name, string value) => Add(name, GoText.Quote(System.Text.Encoding.UTF8.GetBytes(value)));

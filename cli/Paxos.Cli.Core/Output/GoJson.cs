@@ -19,7 +19,7 @@ internal static class GoJson
         {
             if (field.RealContainingOneof is { } oneof)
             {
-                AddChoice(document, message, field, oneof);
+                AddOneof(document, message, field, oneof);
             }
             else if (ToJsonValue(field.Accessor.GetValue(message)) is { } value)
             {
@@ -30,7 +30,7 @@ internal static class GoJson
         return document;
     }
 
-    private static void AddChoice(JsonObject document, IMessage message, FieldDescriptor field, OneofDescriptor oneof)
+    private static void AddOneof(JsonObject document, IMessage message, FieldDescriptor field, OneofDescriptor oneof)
     {
         if (oneof.Accessor.GetCaseFieldDescriptor(message) == field)
         {
@@ -47,7 +47,7 @@ internal static class GoJson
         IMessage message => FromMessage(message),
         ByteString bytes => bytes.IsEmpty ? null : bytes.ToBase64(),
         IList { Count: 0 } => null,
-        IList list => new JsonArray([.. list.Cast<object>().Select(one => ToJsonValue(one) ?? JsonValue.Create(string.Empty))]),
+        IList list => new JsonArray([.. list.Cast<object>().Select(item => ToJsonValue(item) ?? JsonValue.Create(string.Empty))]),
         bool => true,
         string text => text,
         ulong number => number == 0 ? null : JsonValue.Create(number),

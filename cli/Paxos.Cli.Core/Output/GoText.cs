@@ -25,8 +25,8 @@ internal static class GoText
             unit++;
         }
 
-        var digits = unit > 0 && size < 10 ? "0.0" : "0";
-        return $"{size.ToString(digits, CultureInfo.InvariantCulture)} {SizeUnits[unit]}";
+        var numberFormat = unit > 0 && size < 10 ? "0.0" : "0";
+        return $"{size.ToString(numberFormat, CultureInfo.InvariantCulture)} {SizeUnits[unit]}";
     }
 
     /// <summary>A duration in its largest unit: <c>1.357156ms</c>.</summary>

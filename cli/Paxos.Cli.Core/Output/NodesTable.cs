@@ -12,19 +12,22 @@ internal static class NodesTable
     /// </summary>
     public static readonly string[] Titles = ["NAME", "ROLE", "STATUS", "LEADER", "BEHIND", "AGE", "ADDRESS"];
 
+    /// <summary>
+    /// BEHIND is a learner's replication lag. AGE is the node's uptime or, after "away", the time since it last responded.
+    /// </summary>
     public static string[] Row(NodeRecord node) =>
     [
         node.Name,
         string.Join(',', node.Roles),
         node.Status,
         node.Leader ? "yes" : "",
-        node.BehindMilliseconds > 0 ? Age(node.BehindMilliseconds) : "",
-        node.AwayMilliseconds > 0 ? $"away {Age(node.AwayMilliseconds)}" : Age(node.AgeMilliseconds),
+        node.BehindMilliseconds > 0 ? FormatAge(node.BehindMilliseconds) : "",
+        node.AwayMilliseconds > 0 ? $"away {FormatAge(node.AwayMilliseconds)}" : FormatAge(node.AgeMilliseconds),
         node.PeerAddress,
     ];
 
     /// <summary>The row of a node that the cluster does not know.</summary>
     public static string[] UnknownRow(string name, string role) => [name, role, "", "", "", "", ""];
 
-    private static string Age(long milliseconds) => DurationText.FormatAge(TimeSpan.FromMilliseconds(milliseconds));
+    private static string FormatAge(long milliseconds) => DurationText.FormatAge(TimeSpan.FromMilliseconds(milliseconds));
 }

@@ -43,9 +43,9 @@ internal static class PrintableText
     public static string EscapeBytes(ReadOnlySpan<byte> bytes)
     {
         var text = new StringBuilder(bytes.Length * 4);
-        foreach (var one in bytes)
+        foreach (var value in bytes)
         {
-            text.Append(CultureInfo.InvariantCulture, $"\\x{one:x2}");
+            text.Append(CultureInfo.InvariantCulture, $"\\x{value:x2}");
         }
 
         return text.ToString();
@@ -59,8 +59,8 @@ internal static class PrintableText
         _ => $"\\U{rune.Value:x8}",
     };
 
-    /// <summary>Whether a terminal only shows the character.</summary>
-    /// <remarks>Invisible characters that join letters and emoji count as printable; those that reverse the line do not.</remarks>
+    /// <summary>Whether a terminal displays the character, rather than interpreting it as a control code.</summary>
+    /// <remarks>The zero-width joiner and non-joiner count as printable; bidirectional overrides do not.</remarks>
     public static bool IsPrintable(Rune rune) => Rune.GetUnicodeCategory(rune) switch
     {
         UnicodeCategory.Control or UnicodeCategory.LineSeparator or UnicodeCategory.ParagraphSeparator => false,

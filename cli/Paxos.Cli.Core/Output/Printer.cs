@@ -19,7 +19,7 @@ internal sealed class Printer(OutputFormat format, TextWriter output)
 
     public bool Wide => format == OutputFormat.Wide;
 
-    /// <summary>Prints <paramref name="document"/> in formats for programs, and calls <paramref name="table"/> otherwise.</summary>
+    /// <summary>Prints <paramref name="document"/> for JSON and YAML output, and calls <paramref name="table"/> otherwise.</summary>
     public void Print(JsonNode document, Action<TextWriter> table)
     {
         switch (format)
@@ -38,7 +38,7 @@ internal sealed class Printer(OutputFormat format, TextWriter output)
         output.Flush();
     }
 
-    /// <summary>Prints a message for users. Formats for programs leave it out.</summary>
+    /// <summary>Prints a human-readable message, except in JSON and YAML output.</summary>
     public void PrintMessage(string text)
     {
         if (format is OutputFormat.Table or OutputFormat.Wide)

@@ -17,7 +17,7 @@ internal static class Table
         }
     }
 
-    /// <summary>Prints a line for each fact, with aligned names.</summary>
+    /// <summary>Prints one name-value pair per line, in two aligned columns.</summary>
     public static void WriteFacts(TextWriter output, IReadOnlyList<(string Name, string Value)> facts)
     {
         var width = facts.Max(fact => fact.Name.Length);
@@ -34,16 +34,16 @@ internal static class FramedTable
     public static void Write(TextWriter output, IReadOnlyList<string> titles, IReadOnlyList<IReadOnlyList<string>> rows)
     {
         var widths = titles.Select((title, column) => rows.Select(row => row[column].Length).Append(title.Length).Max()).ToArray();
-        var rule = $"+{string.Join('+', widths.Select(width => new string('-', width + 2)))}+";
-        output.WriteLine(rule);
+        var border = $"+{string.Join('+', widths.Select(width => new string('-', width + 2)))}+";
+        output.WriteLine(border);
         WriteRow(output, titles.Select((title, column) => Centre(title, widths[column])));
-        output.WriteLine(rule);
+        output.WriteLine(border);
         foreach (var row in rows)
         {
             WriteRow(output, row.Select((cell, column) => cell.PadLeft(widths[column])));
         }
 
-        output.WriteLine(rule);
+        output.WriteLine(border);
     }
 
     private static void WriteRow(TextWriter output, IEnumerable<string> cells) => output.WriteLine($"| {string.Join(" | ", cells)} |");

@@ -19,17 +19,17 @@ namespace Paxos.Cli.Reconfiguring;
 internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnvironment environment)
 {
     private const string RuleTrailer = "paxos-rule";
-    private const string Uncertain = "The membership change may or may not be committed; 'paxosctl acceptors' shows the current state.";
-    private const string Unchanged = "The acceptors were not changed.";
+    private const string UncertainText = "The membership change may or may not be committed; 'paxosctl acceptors' shows the current state.";
+    private const string UnchangedText = "The acceptors were not changed.";
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     // Shorter waits are not reported.
-    private static readonly TimeSpan QuietTime = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ProgressDelay = TimeSpan.FromSeconds(1);
 
     private readonly ProgressLine progress = new(environment);
     private volatile bool wasConnected;
-    private bool mayBeDecided;
+    private bool mayBeCommitted;
 
     /// <summary>Whether a change waits for acceptors that do not respond yet, for a caller that has just started them.</summary>
     public bool AwaitsAcceptors { get; init; }
@@ -48,11 +48,11 @@ internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnv
             + "Repair that and run the same command again.");
     }
 
-    /// <summary>Waits until an epoch that is decided has reached a phase.</summary>
+    /// <summary>Waits until the committed (decided) change to an epoch has reached a phase.</summary>
     /// <exception cref="CommandFailure">The wait timed out.</exception>
     public async Task<AcceptorsState> WaitAsync(uint epoch, AcceptorsPhase phase, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        string obstacle;
+        string waitError;
         try
         {
             var state = await PollAsync(state => state.HasReached(epoch, phase), timeout, cancellationToken);
@@ -61,18 +61,18 @@ internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnv
                 return state;
             }
 
-            obstacle = $" after {DurationText.FormatAge(timeout)}: {state.WaitsFor}.";
+            waitError = $" after {DurationText.FormatAge(timeout)}: {state.WaitsFor}.";
         }
         catch (CommandFailure failure)
         {
-            obstacle = $": {failure.Message}";
+            waitError = $": {failure.Message}";
         }
         catch (OperationCanceledException)
         {
-            obstacle = ": the wait was interrupted.";
+            waitError = ": the wait was interrupted.";
         }
 
-        throw CommandFailure.Unreachable($"Epoch {epoch} is decided, and not known to be {phase.ToWord()}{obstacle} The cluster continues "
+        throw CommandFailure.Unreachable($"Epoch {epoch} is decided, and not known to be {phase.ToWord()}{waitError} The cluster continues "
             + "the change by itself; keep all disks until 'paxosctl acceptors' says complete.");
     }
 
@@ -82,22 +82,22 @@ internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnv
     public async Task<AcceptorsState> ChangeAsync(
         AcceptorsState before, ChangeAcceptorsRequest request, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        mayBeDecided = false;
+        mayBeCommitted = false;
         try
         {
-            return await RepeatAsync(before, request, timeout, cancellationToken);
+            return await ChangeWithRetriesAsync(before, request, timeout, cancellationToken);
         }
-        catch (CommandFailure failure) when (mayBeDecided)
+        catch (CommandFailure failure) when (mayBeCommitted)
         {
-            throw CommandFailure.Unreachable($"{failure.Message} {Uncertain}");
+            throw CommandFailure.Unreachable($"{failure.Message} {UncertainText}");
         }
         catch (CommandFailure failure) when (failure.ExitCode == PaxosctlExitCode.Unreachable)
         {
-            throw CommandFailure.Unreachable($"{failure.Message} {Unchanged}");
+            throw CommandFailure.Unreachable($"{failure.Message} {UnchangedText}");
         }
         catch (OperationCanceledException)
         {
-            throw CommandFailure.Unreachable($"Interrupted. {(mayBeDecided ? Uncertain : Unchanged)}");
+            throw CommandFailure.Unreachable($"Interrupted. {(mayBeCommitted ? UncertainText : UnchangedText)}");
         }
         finally
         {
@@ -105,7 +105,7 @@ internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnv
         }
     }
 
-    private async Task<AcceptorsState> RepeatAsync(
+    private async Task<AcceptorsState> ChangeWithRetriesAsync(
         AcceptorsState before, ChangeAcceptorsRequest request, TimeSpan timeout, CancellationToken cancellationToken)
     {
         var clock = Stopwatch.StartNew();
@@ -119,11 +119,12 @@ internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnv
 
             if ((await SendAsync(null, cancellationToken)).State is { } state && state.Epoch > before.Epoch)
             {
-                // After two changes it is unknown which came first.
-                mayBeDecided &= state.Epoch > before.Epoch + 1;
-                var isWanted = state.HasNames(request.Names)
+                // If exactly one change was committed, the state shows whether it was this request. After two or more, the outcome stays
+                // unknown.
+                mayBeCommitted &= state.Epoch > before.Epoch + 1;
+                var matchesRequest = state.HasNames(request.Names)
                     && request.Replace.All(name => state.DiskOf(name)?.DiskId != before.DiskOf(name)?.DiskId);
-                return isWanted && !request.DryRun ? state : throw CommandFailure.Rejected(
+                return matchesRequest && !request.DryRun ? state : throw CommandFailure.Rejected(
                     $"Another change was decided meanwhile: epoch {state.Epoch} has {string.Join(", ", state.Names)}. "
                     + "Check whether this one is still wanted, and run it again.");
             }
@@ -137,11 +138,12 @@ internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnv
         }
     }
 
-    // After a lost response the leader may be a new one, which has not heard from all acceptors yet.
+    // The first two checks fail while another change is in progress. The next four can fail just because the leader has not heard from all
+    // acceptors yet: they were just started, or a lost response means that the leader may be new.
     private bool IsRetryable(CallResult result, ChangeAcceptorsRequest request) => result.Rule switch
     {
         "OneAtATime" or "NewestEpoch" => !request.DryRun,
-        "BlankDisk" or "KeepsQuorum" or "HealthyToGrow" or "AllUpgraded" => AwaitsAcceptors || mayBeDecided,
+        "BlankDisk" or "KeepsQuorum" or "HealthyToGrow" or "AllUpgraded" => AwaitsAcceptors || mayBeCommitted,
         _ => result.Failure?.ExitCode == PaxosctlExitCode.Unreachable,
     };
 
@@ -154,8 +156,8 @@ internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnv
             while (true)
             {
                 var (state, failure, _) = await SendAsync(null, cancellationToken);
-                var isFinal = state is null ? !wasConnected || failure!.ExitCode != PaxosctlExitCode.Unreachable : isDone(state);
-                if (isFinal || clock.Elapsed >= timeout)
+                var shouldStop = state is null ? !wasConnected || failure!.ExitCode != PaxosctlExitCode.Unreachable : isDone(state);
+                if (shouldStop || clock.Elapsed >= timeout)
                 {
                     return state ?? throw failure!;
                 }
@@ -171,7 +173,7 @@ internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnv
 
     private Task PauseAsync(Stopwatch clock, string reason, CancellationToken cancellationToken)
     {
-        if (clock.Elapsed >= QuietTime)
+        if (clock.Elapsed >= ProgressDelay)
         {
             progress.Show($"Waiting: {reason.TrimEnd('.')}.");
         }
@@ -213,7 +215,7 @@ internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnv
         }
         catch (RpcException exception)
         {
-            mayBeDecided |= change is { DryRun: false } && channel.ToCallFailure(exception).IsConnected;
+            mayBeCommitted |= change is { DryRun: false } && channel.ToCallFailure(exception).IsConnected;
             throw;
         }
         finally

@@ -23,13 +23,13 @@ internal static class AcceptorsOutput
         ["leader"] = state.Leader,
         ["clusterId"] = state.ClusterId,
         ["disks"] = new JsonArray([.. state.Disks.Select(ToJson)]),
-        ["expectedMembers"] = new JsonArray([.. Expected(state).Select(ToJson)]),
+        ["expectedMembers"] = new JsonArray([.. PendingMembers(state).Select(ToJson)]),
         ["olderNodes"] = state.OlderNodes.ToJsonArray(),
     };
 
     public static void Write(TextWriter output, AcceptorsState state)
     {
-        (string Name, string Value)[] facts =
+        (string Name, string Value)[] fields =
         [
             ("ACCEPTORS", string.Join(", ", state.Names)),
             ("EPOCH", $"{state.Epoch}"),
@@ -37,10 +37,10 @@ internal static class AcceptorsOutput
             ("WAITS FOR", state.WaitsFor),
             ("LEADER", state.Leader),
             ("CLUSTER", state.ClusterId),
-            .. Expected(state).Select(member => ("EXPECTED", Describe(member))),
+            .. PendingMembers(state).Select(member => ("EXPECTED", Describe(member))),
             ("OLDER NODES", state.OlderNodes.Count == 0 ? "" : $"{string.Join(", ", state.OlderNodes)}: upgrade them before any change"),
         ];
-        Table.WriteFacts(output, [.. facts.Where(fact => fact.Value.Length > 0)]);
+        Table.WriteFacts(output, [.. fields.Where(fact => fact.Value.Length > 0)]);
         output.WriteLine();
         Table.Write(output, ["NAME", "DISK", "STANDING", "ANSWERS", "NEEDED"], state.Disks.Select(Row));
         foreach (var warning in Warnings(state.Epoch, state.Names.Count))
@@ -82,21 +82,22 @@ internal static class AcceptorsOutput
                     + "paxosctl acceptors --wait-complete");
         }
 
-        if (before.Names.Except(after.Names).ToArray() is [_, ..] gone)
+        if (before.Names.Except(after.Names).ToArray() is [_, ..] removed)
         {
-            output.WriteLine($"Where a node's --acceptors names {string.Join(" or ", gone)}, set it to the current acceptors before that "
-                + "node's next start. No node needs a restart for it.");
+            output.WriteLine($"Where a node's --acceptors names {string.Join(" or ", removed)}, set it to the current acceptors before "
+                + "that node's next start. No node needs a restart for it.");
         }
     }
 
     // An entry stays in the list after its acceptor has joined, to keep the member's id.
-    private static IEnumerable<ExpectedMemberEntry> Expected(AcceptorsState state) =>
+    private static IEnumerable<ExpectedMemberEntry> PendingMembers(AcceptorsState state) =>
         state.Expected?.Members.Where(member => !state.Names.Contains(member.Name)) ?? [];
 
     private static string Describe(ExpectedMemberEntry member) =>
         $"{member.Id:x} at {string.Join(',', member.PeerUrls)}: {(member.Name.Length > 0 ? member.Name : "unstarted")}"
         + (member.AwaitsPromotion ? ", awaits promotion" : "");
 
+    // Standing is the membership status. Answers: the acceptor responds to the leader. Needed: its disk must not be deleted yet.
     private static string[] Row(AcceptorDiskState disk) =>
         [disk.Name, disk.DiskId, disk.Standing.ToWord(), disk.Answers ? "yes" : "no", disk.Needed ? "yes" : "no"];
 

@@ -16,7 +16,10 @@ internal static class AcceptorsStates
     public static AcceptorDiskState? Find(this AcceptorsState state, string name, AcceptorStanding standing) =>
         state.Disks.FirstOrDefault(disk => disk.Name == name && disk.Standing == standing);
 
-    /// <summary>Whether an epoch has reached a phase. A further change is proposed only from an epoch that is complete.</summary>
+    /// <summary>
+    /// Whether an epoch has reached a phase. The phase Proposed refers to the next change, and so implies that the current epoch is
+    /// complete.
+    /// </summary>
     public static bool HasReached(this AcceptorsState state, uint epoch, AcceptorsPhase phase) =>
         state.Epoch > epoch || (state.Epoch == epoch && (state.Phase >= phase || state.Phase == AcceptorsPhase.Proposed));
 

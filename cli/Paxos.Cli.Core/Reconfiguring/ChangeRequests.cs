@@ -31,8 +31,8 @@ internal static class ChangeRequests
             throw CommandFailure.Usage($"An acceptor name must not include an address, but '{address}' does. Give only the node's --name.");
         }
 
-        return names.CountBy(name => name).FirstOrDefault(name => name.Value > 1).Key is { } twice
-            ? throw CommandFailure.Usage($"The acceptor {twice} is named more than once. Remove the duplicate.")
+        return names.CountBy(name => name).FirstOrDefault(name => name.Value > 1).Key is { } duplicate
+            ? throw CommandFailure.Usage($"The acceptor {duplicate} is named more than once. Remove the duplicate.")
             : names;
     }
 

@@ -5,7 +5,7 @@ internal sealed record ClientSettings(ClientTls? Tls = null, Credentials? Creden
 {
     public static ClientSettings None { get; } = new();
 
-    /// <summary>The options that gave these settings, without the password, for commands that paxosctl recommends.</summary>
+    /// <summary>These settings as command-line options, without the password. Used in the commands that messages suggest.</summary>
     public string Options { get; init; } = "";
 
     public TimeSpan? DialTimeout { get; init; }
@@ -18,7 +18,7 @@ internal sealed record ClientSettings(ClientTls? Tls = null, Credentials? Creden
 
     public int? ResponseBytesMax { get; init; }
 
-    /// <summary>Whether calls may be made in a user's name.</summary>
+    /// <summary>Whether calls carry a user identity: a login, a token or a client certificate.</summary>
     public bool HasIdentity => Credentials is not null || Tls?.Certificate is not null;
 }
 

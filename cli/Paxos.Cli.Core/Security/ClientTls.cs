@@ -40,11 +40,11 @@ internal sealed class ClientTls(SecretFile? authorities = null, SecretFile? cert
     /// <exception cref="IOException">It failed; the message is a clause about the server.</exception>
     public async Task AuthenticateAsync(SslStream stream, string host, CancellationToken cancellationToken)
     {
-        var isTls = false;
+        var speaksTls = false;
         string? problem = null;
         var options = CreateOptions(found =>
         {
-            isTls = true;
+            speaksTls = true;
             problem = found;
         });
         options.TargetHost = ServerName ?? host;
@@ -55,11 +55,11 @@ internal sealed class ClientTls(SecretFile? authorities = null, SecretFile? cert
         }
         catch (Exception exception) when (exception is AuthenticationException or IOException)
         {
-            // Up to TLS 1.2 a server refuses the client's certificate by an alert, before its own is checked here.
+            // Up to TLS 1.2, a server rejects the client certificate with an alert before the server certificate is validated here.
             var cause = exception.GetBaseException().Message.TrimEnd('.');
             throw new IOException(problem ?? cause switch
             {
-                _ when isTls || cause.Contains("certificate", StringComparison.Ordinal) => ExplainRefusal(),
+                _ when speaksTls || cause.Contains("certificate", StringComparison.Ordinal) => ExplainRefusal(),
                 _ when cause.Contains("no application protocol", StringComparison.Ordinal) => NotGrpc,
                 _ when cause.Contains("alert", StringComparison.Ordinal) => $"it refused the TLS handshake ({cause}); its log says why",
                 _ => "it does not speak TLS; if it accepts plaintext, write http:// before it",
@@ -76,40 +76,40 @@ internal sealed class ClientTls(SecretFile? authorities = null, SecretFile? cert
     public string ExplainRefusal()
     {
         const string Closed = "it closed the connection after the TLS handshake";
-        if (material is not { Certificate: { } own, CertificateFile: { } file, AuthoritiesFile: var trusted })
+        if (material is not { Certificate: { } client, CertificateFile: { } file, AuthoritiesFile: var trusted })
         {
             return $"{Closed}; perhaps it wants a client certificate: {OptionPrefix}cert and {OptionPrefix}key";
         }
 
-        var problem = DescribeValidity(own)
-            ?? own.Profile.Usages.HasFlag(CertificateUsages.Client) switch
+        var problem = FindValidityProblem(client)
+            ?? client.Profile.Usages.HasFlag(CertificateUsages.Client) switch
             {
                 false => "is not for clients; give a user's certificate",
-                true when trusted is not null && !own.IsIssuedBy(trusted.Text, file.Text) =>
-                    $"was issued by {Quote(own.Issuer)}, which is not in {trusted}; give one from a CA that the server trusts",
-                true => $"is valid and was issued by {Quote(own.Issuer)}; the server's log says why",
+                true when trusted is not null && !client.IsIssuedBy(trusted.Text, file.Text) =>
+                    $"was issued by {Quote(client.Issuer)}, which is not in {trusted}; give one from a CA that the server trusts",
+                true => $"is valid and was issued by {Quote(client.Issuer)}; the server's log says why",
             };
-        return $"{Closed}: {file} ({Quote(own.Subject)}) {problem}";
+        return $"{Closed}: {file} ({Quote(client.Subject)}) {problem}";
     }
 
     private static string Quote(string name) => PrintableText.FromText(name);
 
-    private static string? DescribeValidity(CertificateFacts facts)
+    private static string? FindValidityProblem(CertificateFacts details)
     {
-        if (DateTimeOffset.UtcNow > facts.Validity.NotAfter)
+        if (DateTimeOffset.UtcNow > details.Validity.NotAfter)
         {
-            return $"expired at {facts.Validity.NotAfter:u}; renew it";
+            return $"expired at {details.Validity.NotAfter:u}; renew it";
         }
 
-        if (DateTimeOffset.UtcNow < facts.Validity.NotBefore)
+        if (DateTimeOffset.UtcNow < details.Validity.NotBefore)
         {
-            return $"is not valid before {facts.Validity.NotBefore:u}; check the clocks";
+            return $"is not valid before {details.Validity.NotBefore:u}; check the clocks";
         }
 
         return null;
     }
 
-    private SslClientAuthenticationOptions CreateOptions(Action<string?> report)
+    private SslClientAuthenticationOptions CreateOptions(Action<string?> reportProblem)
     {
         var current = material = material.Refresh();
         var policy = CertificateChain.CreatePolicy();
@@ -122,41 +122,41 @@ internal sealed class ClientTls(SecretFile? authorities = null, SecretFile? cert
 
             // A resumed session would keep the certificates that it began with.
             AllowTlsResume = false,
-            RemoteCertificateValidationCallback = (stream, shown, chain, _) =>
+            RemoteCertificateValidationCallback = (stream, presented, chain, _) =>
             {
-                var problem = shown switch
+                var problem = presented switch
                 {
                     _ when SkipsVerification => null,
                     X509Certificate2 server when chain is not null => CheckChain(server, chain, current.Authorities)
                         ?? CheckName(server, ServerName ?? ((SslStream)stream).TargetHostName),
                     _ => "it presents no certificate",
                 };
-                report(problem);
+                reportProblem(problem);
                 return problem is null;
             },
         };
     }
 
     // Without configured CAs, the handshake's own chain is used, which was built with the system's CAs.
-    private string? CheckChain(X509Certificate2 leaf, X509Chain shown, X509Certificate2Collection? trusted)
+    private string? CheckChain(X509Certificate2 leaf, X509Chain presented, X509Certificate2Collection? trusted)
     {
-        var intermediates = shown.ChainPolicy.ExtraStore;
+        var intermediates = presented.ChainPolicy.ExtraStore;
         var usage = CertificateChain.ServerUsage;
-        var faults = trusted is null
-            ? shown.ChainStatus.Aggregate(X509ChainStatusFlags.NoError, (all, status) => all | status.Status)
+        var chainErrors = trusted is null
+            ? presented.ChainStatus.Aggregate(X509ChainStatusFlags.NoError, (all, status) => all | status.Status)
             : CertificateChain.Find(leaf, intermediates, trusted, usage, DateTimeOffset.UtcNow).Faults;
-        if (faults == X509ChainStatusFlags.NoError)
+        if (chainErrors == X509ChainStatusFlags.NoError)
         {
             return null;
         }
 
-        const X509ChainStatusFlags Unknown =
+        const X509ChainStatusFlags UntrustedIssuer =
             X509ChainStatusFlags.PartialChain | X509ChainStatusFlags.UntrustedRoot | X509ChainStatusFlags.NotSignatureValid;
         var server = new CertificateFacts(leaf);
-        var problem = (faults & Unknown) != 0
+        var problem = (chainErrors & UntrustedIssuer) != 0
             ? $"was issued by {Quote(server.Issuer)}, whose root is not in {material.AuthoritiesFile?.ToString() ?? "the system's CAs"}; "
                 + $"give the cluster's CA with {OptionPrefix}cacert"
-            : DescribeValidity(server) ?? $"is not valid for a server: {faults}";
+            : FindValidityProblem(server) ?? $"is not valid for a server: {chainErrors}";
         return $"its certificate ({Quote(server.Subject)}) {problem}";
     }
 
@@ -167,11 +167,12 @@ internal sealed class ClientTls(SecretFile? authorities = null, SecretFile? cert
             return null;
         }
 
-        // A peer port's certificate names no host. For an operator it is enough that it is a node of the operator's cluster.
+        // A peer port's certificate has a URI with the cluster's name instead of a host name. A client with an operator certificate accepts
+        // any server whose URI has the same cluster prefix as its own.
         const string OperatorSuffix = $"{CertificateProfile.OperatorRole}/*";
         var names = new CertificateFacts(server).Profile;
-        var clusters = (Certificate?.Profile.Uris ?? []).Where(uri => uri.EndsWith($"/{OperatorSuffix}", StringComparison.Ordinal));
-        return clusters.Any(own => names.Uris.Any(uri => uri.StartsWith(own[..^OperatorSuffix.Length], StringComparison.Ordinal)))
+        var operatorUris = (Certificate?.Profile.Uris ?? []).Where(uri => uri.EndsWith($"/{OperatorSuffix}", StringComparison.Ordinal));
+        return operatorUris.Any(client => names.Uris.Any(uri => uri.StartsWith(client[..^OperatorSuffix.Length], StringComparison.Ordinal)))
             ? null
             : $"its certificate is for {Quote(string.Join(", ", names.Hosts.Concat(names.Uris).DefaultIfEmpty("no host")))}, "
                 + $"not for {host}; connect by one of its names, or have this one added";

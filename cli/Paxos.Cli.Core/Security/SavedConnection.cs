@@ -3,14 +3,14 @@ using Paxos.Operator.Api;
 
 namespace Paxos.Cli.Security;
 
-/// <summary>Files and a user that apply where the command line gives none.</summary>
+/// <summary>The default CA, certificate and key files and the default user, for options that the command line omits.</summary>
 internal sealed record ConnectionFiles(string? Authority = null, string? Certificate = null, string? Key = null)
 {
     public string? User { get; init; }
 
     public string? PasswordFile { get; init; }
 
-    /// <summary>The same as options of etcdctl and paxosctl, each with a space before it. The password stays in its file.</summary>
+    /// <summary>Formats these values as etcdctl options, each with a leading space. The password is referenced by its file.</summary>
     public string ToOptions() => Option("cacert", Authority) + Option("cert", Certificate) + Option("key", Key) + Option("user", User)
         + (PasswordFile is null ? "" : $" --password=\"$(cat {ShellWord.Quote(PasswordFile)})\"");
 
@@ -23,12 +23,12 @@ internal sealed class SavedConnection(string root, string name)
 {
     public const string EndpointsKey = "endpoints";
 
-    /// <summary>The command that makes the endpoints reachable, where one is needed.</summary>
+    /// <summary>The name of the file with the <c>kubectl port-forward</c> command, if the endpoints need one.</summary>
     public const string ForwardKey = "port-forward";
 
-    private const string DefaultFile = ".default";
+    private const string DefaultNameFile = ".default";
 
-    private static readonly string[] Keys =
+    private static readonly string[] FileNames =
     [
         EndpointsKey, ForwardKey, ClusterSecrets.AuthorityKey, ClusterSecrets.CertificateKey, ClusterSecrets.PrivateKeyKey,
         ClusterSecrets.UserNameKey, ClusterSecrets.PasswordKey,
@@ -38,18 +38,18 @@ internal sealed class SavedConnection(string root, string name)
 
     public string Folder => Path.Combine(root, name);
 
-    public string? Endpoints => ReadLine(Find(EndpointsKey));
+    public string? Endpoints => ReadLine(FindFile(EndpointsKey));
 
-    public string? ForwardCommand => ReadLine(Find(ForwardKey));
+    public string? ForwardCommand => ReadLine(FindFile(ForwardKey));
 
     public ConnectionFiles Files =>
-        new(Find(ClusterSecrets.AuthorityKey), Find(ClusterSecrets.CertificateKey), Find(ClusterSecrets.PrivateKeyKey))
+        new(FindFile(ClusterSecrets.AuthorityKey), FindFile(ClusterSecrets.CertificateKey), FindFile(ClusterSecrets.PrivateKeyKey))
         {
-            User = ReadLine(Find(ClusterSecrets.UserNameKey)),
-            PasswordFile = Find(ClusterSecrets.PasswordKey),
+            User = ReadLine(FindFile(ClusterSecrets.UserNameKey)),
+            PasswordFile = FindFile(ClusterSecrets.PasswordKey),
         };
 
-    /// <summary>Null for a user without a home.</summary>
+    /// <summary>The folder of all saved connections; null if the user has no home folder.</summary>
     public static string? FindRoot(Func<string, string?> readVariable) => (readVariable("XDG_CONFIG_HOME"), readVariable("HOME")) switch
     {
         (['/', ..] config, _) => Path.Combine(config, "paxos"),
@@ -58,15 +58,15 @@ internal sealed class SavedConnection(string root, string name)
     };
 
     public static SavedConnection? FindDefault(string? root) =>
-        root is not null && ReadLine(Path.Combine(root, DefaultFile)) is { } name
+        root is not null && ReadLine(Path.Combine(root, DefaultNameFile)) is { } name
         && new SavedConnection(root, name) is { Endpoints: not null } saved ? saved : null;
 
     /// <summary>Replaces what the folder holds, and makes this connection the default.</summary>
     public void Save(IReadOnlyDictionary<string, string> values)
     {
         SecretFile.WriteAll(
-            [.. values.Select(pair => (Path.Combine(Folder, pair.Key), pair.Value)), (Path.Combine(root, DefaultFile), name)]);
-        DeleteFiles(Keys.Except(values.Keys));
+            [.. values.Select(pair => (Path.Combine(Folder, pair.Key), pair.Value)), (Path.Combine(root, DefaultNameFile), name)]);
+        DeleteFiles(FileNames.Except(values.Keys));
     }
 
     /// <summary>Deletes the files that <see cref="Save"/> wrote, and no others.</summary>
@@ -74,10 +74,10 @@ internal sealed class SavedConnection(string root, string name)
     {
         if (FindDefault(root)?.Name == name)
         {
-            File.Delete(Path.Combine(root, DefaultFile));
+            File.Delete(Path.Combine(root, DefaultNameFile));
         }
 
-        DeleteFiles(Keys);
+        DeleteFiles(FileNames);
         if (!Directory.EnumerateFileSystemEntries(Folder).Any())
         {
             Directory.Delete(Folder);
@@ -86,7 +86,7 @@ internal sealed class SavedConnection(string root, string name)
 
     private static string? ReadLine(string? path) => File.Exists(path) ? SecretFile.Read("The file", path).Text.Trim() : null;
 
-    private string? Find(string key) => Path.Combine(Folder, key) is var path && File.Exists(path) ? path : null;
+    private string? FindFile(string key) => Path.Combine(Folder, key) is var path && File.Exists(path) ? path : null;
 
     private void DeleteFiles(IEnumerable<string> keys)
     {

@@ -49,7 +49,7 @@ internal sealed class SecretFile(string source, string text)
         : Directory.CreateDirectory(path, OwnerOnly | UnixFileMode.UserExecute);
 
     /// <summary>Writes all files before it replaces the first, so that a full disk never separates a key from its certificate.</summary>
-    /// <remarks>New files are for their owner only. A replaced file keeps its mode, which may let a node's group read it.</remarks>
+    /// <remarks>New files are owner-only. A replaced file keeps its mode, which may grant read access to the node's Unix group.</remarks>
     public static void WriteAll(params IReadOnlyList<(string Path, string Text)> files)
     {
         var suffix = $".{Environment.ProcessId}.unfinished";
@@ -76,9 +76,9 @@ internal sealed class SecretFile(string source, string text)
         }
         finally
         {
-            foreach (var unfinished in files.Select(file => file.Path + suffix).Where(File.Exists))
+            foreach (var temporaryPath in files.Select(file => file.Path + suffix).Where(File.Exists))
             {
-                File.Delete(unfinished);
+                File.Delete(temporaryPath);
             }
         }
     }

@@ -36,32 +36,32 @@ internal static class DescriptorCalls
     /// <summary>Waits until the descriptor can be read or written.</summary>
     public static void WaitFor(int descriptor)
     {
-        var wanted = new PollRequest { Descriptor = descriptor, Events = descriptor == Input ? Readable : Writable };
-        _ = Poll(ref wanted, 1, -1);
+        var pollRequest = new PollRequest { Descriptor = descriptor, Events = descriptor == Input ? Readable : Writable };
+        _ = Poll(ref pollRequest, 1, -1);
     }
 
     /// <summary>The width of a terminal; null if it is unknown.</summary>
     public static int? Columns(int descriptor)
     {
         var size = default(WindowSize);
-        return Control(descriptor, WindowSizeRequest, ref size) == 0 && size.Columns > 0 ? size.Columns : null;
+        return Ioctl(descriptor, WindowSizeRequest, ref size) == 0 && size.Columns > 0 ? size.Columns : null;
     }
 
     /// <inheritdoc cref="CommandEnvironment.HideInput"/>
     public static Action? HideInput()
     {
         // Linux's struct termios has 15 words. The fourth is c_lflag, with the bit ECHO (termios(3)).
-        const int LocalModes = 3, Echo = 8, Now = 0;
-        var before = new int[32];
-        if (GetTerminalSettings(Input, ref before[0]) != 0)
+        const int LocalModes = 3, Echo = 8, ApplyNow = 0;
+        var original = new int[32];
+        if (GetTerminalSettings(Input, ref original[0]) != 0)
         {
             return null;
         }
 
-        int[] hidden = [.. before];
-        hidden[LocalModes] &= ~Echo;
-        _ = SetTerminalSettings(Input, Now, ref hidden[0]);
-        return () => _ = SetTerminalSettings(Input, Now, ref before[0]);
+        int[] withoutEcho = [.. original];
+        withoutEcho[LocalModes] &= ~Echo;
+        _ = SetTerminalSettings(Input, ApplyNow, ref withoutEcho[0]);
+        return () => _ = SetTerminalSettings(Input, ApplyNow, ref original[0]);
     }
 
     [DllImport("libc", EntryPoint = "tcgetattr")]
@@ -82,7 +82,7 @@ internal static class DescriptorCalls
 
     [DllImport("libc", EntryPoint = "ioctl")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int Control(int descriptor, nuint request, ref WindowSize size);
+    private static extern int Ioctl(int descriptor, nuint request, ref WindowSize size);
 
     [StructLayout(LayoutKind.Sequential)]
     private struct PollRequest

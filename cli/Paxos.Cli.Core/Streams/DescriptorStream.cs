@@ -3,8 +3,8 @@ using System.Runtime.InteropServices;
 namespace Paxos.Cli.Streams;
 
 /// <summary>
-/// Standard input, output or error without .NET's own streams: those change the terminal's settings, and a FileStream does not move the
-/// shared position at which the next command of a script continues.
+/// Standard input, output or error through direct system calls. .NET's console streams change the terminal's settings, and a FileStream
+/// does not advance the file offset that the descriptor shares with the next command of a script.
 /// </summary>
 /// <param name="descriptor">0, 1 or 2.</param>
 /// <param name="whenClosed">Called when the reader has closed the stream. Later output is dropped.</param>

@@ -42,7 +42,7 @@ internal static class PasswordPrompt
     {
         var line = new byte[LineBytesMax];
         var length = 0;
-        while (length < line.Length && !IsComplete(line.AsSpan(0, length))
+        while (length < line.Length && !EndsWithNewline(line.AsSpan(0, length))
             && await input.ReadAsync(line.AsMemory(length, 1), cancellationToken) == 1)
         {
             length++;
@@ -51,7 +51,8 @@ internal static class PasswordPrompt
         return line.AsMemory(0, length);
     }
 
-    private static bool IsComplete(ReadOnlySpan<byte> line) => line switch
+    // The first two cases detect UTF-16 (little-endian, then big-endian) by its byte order mark or a zero byte.
+    private static bool EndsWithNewline(ReadOnlySpan<byte> line) => line switch
     {
         [0xFF, 0xFE, ..] or [not 0, 0, ..] => line.Length % 2 == 0 && line.EndsWith("\n\0"u8),
         [0xFE, 0xFF, ..] or [0, not 0, ..] => line.Length % 2 == 0 && line.EndsWith("\0\n"u8),

@@ -5,35 +5,35 @@ namespace Paxos.Cli.Streams;
 /// </summary>
 internal sealed class ProgressLine(CommandEnvironment environment)
 {
-    private string shown = "";
+    private string lastLine = "";
 
     public void Show(string line)
     {
-        if (line == shown)
+        if (line == lastLine)
         {
             return;
         }
 
         if (environment.ErrorIsTerminal)
         {
-            environment.Error.Write($"\r{line.PadRight(shown.Length)}");
+            environment.Error.Write($"\r{line.PadRight(lastLine.Length)}");
         }
         else
         {
             environment.Error.WriteLine(line);
         }
 
-        shown = line;
+        lastLine = line;
     }
 
     /// <summary>Keeps the last text, and continues on a new line.</summary>
     public void End()
     {
-        if (environment.ErrorIsTerminal && shown.Length > 0)
+        if (environment.ErrorIsTerminal && lastLine.Length > 0)
         {
             environment.Error.WriteLine();
         }
 
-        shown = "";
+        lastLine = "";
     }
 }

@@ -27,18 +27,19 @@ internal static class StandardStreams
             : stream;
     }
 
-    // The runtime's own files may have got the numbers of closed descriptors. They are closed on exec, which inherited descriptors are not.
+    // If a standard descriptor was closed at startup, the .NET runtime may have reused its number for a file. Such a file has the
+    // close-on-exec flag, which an inherited descriptor never has.
     private static bool IsOpen(int descriptor)
     {
-        const string Table = "/proc/self/fdinfo";
-        if (!Directory.Exists(Table))
+        const string FdInfoFolder = "/proc/self/fdinfo";
+        if (!Directory.Exists(FdInfoFolder))
         {
             return true;
         }
 
         try
         {
-            var flags = File.ReadLines($"{Table}/{descriptor}").First(line => line.StartsWith("flags:", StringComparison.Ordinal));
+            var flags = File.ReadLines($"{FdInfoFolder}/{descriptor}").First(line => line.StartsWith("flags:", StringComparison.Ordinal));
             return (Convert.ToInt64(flags["flags:".Length..].Trim(), 8) & CloseOnExec) == 0;
         }
         catch (IOException)

@@ -6,7 +6,7 @@ namespace Paxos.Cli.Streams;
 
 /// <summary>
 /// Output to a terminal. A terminal obeys control characters, so stored bytes could change its colours, hide lines or type for its user:
-/// whatever is not printable is shown as a number. Output to a pipe or a file stays unchanged.
+/// unprintable characters are therefore escaped. Output to a pipe or a file stays unchanged.
 /// </summary>
 /// <param name="overwritesLines">Whether a text may begin with a carriage return, as a progress line does.</param>
 internal sealed class TerminalStream(Stream terminal, bool overwritesLines) : UnseekableStream

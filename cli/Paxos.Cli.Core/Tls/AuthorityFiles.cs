@@ -31,6 +31,7 @@ internal sealed class AuthorityFiles(string folder, string name)
     /// <summary>The CA's own certificate and private key, used to issue certificates.</summary>
     public string SignerFile => Path.Combine(folder, "private", $"{name}-ca.pem");
 
+    /// <summary>The new CA's certificate and key during a rotation, until they replace <see cref="SignerFile"/>.</summary>
     public string SuccessorFile => Path.Combine(folder, "private", $"{name}-ca.next.pem");
 
     public IReadOnlyList<CertificateFacts> Trusted => TlsMaterial.ReadCertificates(SecretFile.Read("The CA", TrustFile));
@@ -78,7 +79,7 @@ internal sealed class AuthorityFiles(string folder, string name)
         // A common name has at most 64 characters (RFC 5280, appendix A).
         var created = CertificateAuthority.Create(
             $"{cluster[..Math.Min(cluster.Length, 50)]} {name} CA", Validity.From(now, CertificateAuthority.DefaultLifetime));
-        var before = File.Exists(TrustFile) ? string.Concat(Trusted.Select(facts => facts.Pem)) : "";
-        SecretFile.WriteAll((TrustFile, before + created.Certificate), (path, created.Certificate + created.Pair.Key));
+        var trustedPem = File.Exists(TrustFile) ? string.Concat(Trusted.Select(facts => facts.Pem)) : "";
+        SecretFile.WriteAll((TrustFile, trustedPem + created.Certificate), (path, created.Certificate + created.Pair.Key));
     }
 }

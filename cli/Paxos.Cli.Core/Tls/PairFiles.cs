@@ -15,6 +15,7 @@ internal sealed record PairFiles(string Stem, AuthorityFiles Authority)
 
     public bool Exists => File.Exists(CertificateFile);
 
+    /// <summary>The parsed certificate: its names, issuer and validity period.</summary>
     /// <exception cref="CommandFailure">The certificate is missing or damaged.</exception>
     public CertificateFacts Facts => TlsMaterial.ReadCertificates(ReadCertificate())[0];
 

@@ -42,7 +42,7 @@ internal sealed class TlsFolder
 
     public AuthorityFiles NodesAuthority { get; }
 
-    /// <summary>The applications' CA, which also signs the server pair.</summary>
+    /// <summary>The CA of user certificates, which also signs the server certificate.</summary>
     public AuthorityFiles ClientsAuthority { get; }
 
     public IReadOnlyList<AuthorityFiles> Authorities => [NodesAuthority, ClientsAuthority];
@@ -60,6 +60,7 @@ internal sealed class TlsFolder
 
     public IReadOnlyList<string> NodeNames => NamesIn("nodes");
 
+    /// <summary>All certificate and key pairs that exist in the folder.</summary>
     public IReadOnlyList<PairFiles> Pairs =>
         [.. NodeNames.Select(Node).Concat([Operator, Server]).Concat(NamesIn("users").Select(User)).Where(pair => pair.Exists)];
 
@@ -92,10 +93,10 @@ internal sealed class TlsFolder
     ];
 
     /// <summary>TLS for client and web ports with a user's certificate.</summary>
-    public ClientTls ConnectAs(string user, string? serverName = null) => Connect(User(user), serverName);
+    public ClientTls ConnectAs(string user, string? serverName = null) => CreateClientTls(User(user), serverName);
 
     /// <summary>TLS for peer ports with the operator's certificate.</summary>
-    public ClientTls ConnectAsOperator() => Connect(Operator, serverName: null);
+    public ClientTls ConnectAsOperator() => CreateClientTls(Operator, serverName: null);
 
     /// <summary>
     /// Issues the certificates that are missing, unusable or lack a requested name. Keeps all others, even unlisted ones.
@@ -115,8 +116,8 @@ internal sealed class TlsFolder
             if (Pairs.Any(pair => pair.Authority == authority))
             {
                 // Rebuild the trust file from the existing CA, because running nodes would not trust a new one.
-                var kept = new[] { authority.SuccessorFile }.Where(File.Exists).Prepend(authority.SignerFile);
-                SecretFile.WriteAll((authority.TrustFile, string.Concat(kept.Select(path => authority.Open(path).Certificate))));
+                var signerFiles = new[] { authority.SuccessorFile }.Where(File.Exists).Prepend(authority.SignerFile);
+                SecretFile.WriteAll((authority.TrustFile, string.Concat(signerFiles.Select(path => authority.Open(path).Certificate))));
             }
             else
             {
@@ -137,9 +138,9 @@ internal sealed class TlsFolder
             (Server, CertificateProfile.Server(request.Cluster, hosts)),
             .. request.Users.Union([RootUser]).Select(user => (User(user), CertificateProfile.User(user))),
         ];
-        var missing = desired.Where(one => one.Pair.FindProblem(time.GetUtcNow()) is not null || !HasNames(one.Pair, one.Profile)).ToList();
-        SecretFile.WriteAll([.. missing.SelectMany(one => Issue(one.Pair, one.Profile, one.Pair.Authority.SignerFile, request.Lifetime))]);
-        return [.. missing.Select(one => one.Pair)];
+        var toIssue = desired.Where(one => one.Pair.FindProblem(time.GetUtcNow()) is not null || !HasNames(one.Pair, one.Profile)).ToList();
+        SecretFile.WriteAll([.. toIssue.SelectMany(one => Issue(one.Pair, one.Profile, one.Pair.Authority.SignerFile, request.Lifetime))]);
+        return [.. toIssue.Select(one => one.Pair)];
     }
 
     /// <summary>Issues certificates again, with the same names and new keys.</summary>
@@ -149,6 +150,7 @@ internal sealed class TlsFolder
         SecretFile.WriteAll([.. pairs.SelectMany(pair => Issue(pair, pair.Facts.Profile, pair.Authority.SignerFile, lifetime))]);
     }
 
+    /// <summary>Runs one step of a CA rotation: trust the new CA, reissue the certificates, or drop the old CA.</summary>
     /// <exception cref="CommandFailure">The step is out of order.</exception>
     public void Replace(AuthorityFiles authority, ReplacementStep step, TimeSpan lifetime)
     {
@@ -175,24 +177,25 @@ internal sealed class TlsFolder
         }
     }
 
-    private static bool HasNames(PairFiles pair, CertificateProfile desired) => pair.Facts.Profile is var has
-        && has.CommonName == desired.CommonName && has.Hosts.Concat(has.Uris).ToHashSet().SetEquals(desired.Hosts.Concat(desired.Uris));
+    private static bool HasNames(PairFiles pair, CertificateProfile desired) => pair.Facts.Profile is var actual
+        && actual.CommonName == desired.CommonName
+        && actual.Hosts.Concat(actual.Uris).ToHashSet().SetEquals(desired.Hosts.Concat(desired.Uris));
 
-    private static ClientTls Connect(PairFiles pair, string? serverName) =>
+    private static ClientTls CreateClientTls(PairFiles pair, string? serverName) =>
         new(SecretFile.Read("the CA", pair.Authority.TrustFile), pair.ReadCertificate(), pair.ReadKey()) { ServerName = serverName };
 
     private (string, string)[] Issue(PairFiles pair, CertificateProfile profile, string signerFile, TimeSpan lifetime)
     {
         var signer = pair.Authority.Open(signerFile);
         var now = time.GetUtcNow();
-        var left = signer.Facts.Validity.NotAfter - now;
-        if (left <= TimeSpan.Zero)
+        var caTimeLeft = signer.Facts.Validity.NotAfter - now;
+        if (caTimeLeft <= TimeSpan.Zero)
         {
             throw CommandFailure.Rejected($"The CA in '{signerFile}' expired at {signer.Facts.Validity.NotAfter:u}. "
                 + $"Replace it: {pair.Authority.CommandFor(pair.Authority.DueStep)}");
         }
 
-        var issued = signer.Issue(profile, Validity.From(now, lifetime < left ? lifetime : left));
+        var issued = signer.Issue(profile, Validity.From(now, lifetime < caTimeLeft ? lifetime : caTimeLeft));
         return [(pair.KeyFile, issued.Key), (pair.CertificateFile, issued.Certificate)];
     }
 
@@ -203,20 +206,21 @@ internal sealed class TlsFolder
     private FileStream Lock()
     {
         if (!Exists && Directory.Exists(Root)
-            && Directory.EnumerateFileSystemEntries(Root).FirstOrDefault(entry => Path.GetFileName(entry) != "lost+found") is { } foreign)
+            && Directory.EnumerateFileSystemEntries(Root).FirstOrDefault(entry => Path.GetFileName(entry) != "lost+found")
+                is { } foreignEntry)
         {
-            throw CommandFailure.Rejected($"'{foreign}' was not written by paxosctl, so '{Root}' is left alone. Name a new folder.");
+            throw CommandFailure.Rejected($"'{foreignEntry}' was not written by paxosctl, so '{Root}' is left alone. Name a new folder.");
         }
 
         var isNew = !Exists;
         SecretFile.CreateFolder(Root);
-        var held = new FileStream(LockFile, FileMode.OpenOrCreate, FileAccess.Write, FileShare.None);
+        var lockStream = new FileStream(LockFile, FileMode.OpenOrCreate, FileAccess.Write, FileShare.None);
         if (isNew)
         {
-            // The folder often is in a repository, beside the cluster's other files.
+            // Keep the private keys out of Git, because the folder is often inside a repository.
             File.WriteAllText(Path.Combine(Root, ".gitignore"), "*\n");
         }
 
-        return held;
+        return lockStream;
     }
 }

@@ -45,19 +45,20 @@ internal sealed class ArchiveArguments
     public static DateTimeOffset ParsePointInTime(string option, string text, CommandEnvironment environment) =>
         AsUsage(option, () => Moment.Parse(text, environment.Time.GetUtcNow(), environment.Time.LocalTimeZone));
 
+    /// <summary>Runs a parser, and reports its failure as a usage error of the option.</summary>
     public static TResult AsUsage<TResult>(string option, Func<TResult> parse)
     {
         try
         {
             return parse();
         }
-        catch (BackupException wrong)
+        catch (BackupException exception)
         {
-            throw CommandFailure.Usage($"{option}: {Output.PrintableText.FromText(wrong.Message)}");
+            throw CommandFailure.Usage($"{option}: {Output.PrintableText.FromText(exception.Message)}");
         }
     }
 
-    /// <summary>Runs work that blocks on a thread of its own, and shows its progress if it takes long.</summary>
+    /// <summary>Runs blocking work on a dedicated thread, and shows its progress if it takes long.</summary>
     public static Task<TResult> RunAsync<TResult>(
         CommandContext context, Func<WorkProgress, TResult> work, CancellationToken cancellationToken)
     {
@@ -67,17 +68,17 @@ internal sealed class ArchiveArguments
         TResult Run()
         {
             WorkProgress? progress = null;
-            using var line = new SlowProgress(context.Environment, () => $"{progress}");
+            using var progressLine = new SlowProgress(context.Environment, () => $"{progress}");
             return work(progress = new WorkProgress(_ =>
             {
                 cancellationToken.ThrowIfCancellationRequested();
-                line.Update();
+                progressLine.Update();
             }));
         }
     }
 
     /// <summary>Whether the command line or a variable names an archive.</summary>
-    public bool IsNamed(ParseResult parsed, CommandContext context) => Read(url, parsed, context) is not null;
+    public bool IsNamed(ParseResult parsed, CommandContext context) => ReadOption(url, parsed, context) is not null;
 
     /// <exception cref="CommandFailure">No archive is given, and the cluster reports none.</exception>
     public async Task<ArchiveAccess> ResolveAsync(ParseResult parsed, CommandContext context, CancellationToken cancellationToken)
@@ -100,13 +101,13 @@ internal sealed class ArchiveArguments
     /// <returns>Null if no archive is given, and the cluster reports none.</returns>
     public async Task<ArchiveAccess?> FindAsync(ParseResult parsed, CommandContext context, CancellationToken cancellationToken)
     {
-        var text = Read(url, parsed, context) ?? (await context.QueryAsync(RequestStateAsync, cancellationToken))?.Url;
+        var text = ReadOption(url, parsed, context) ?? (await context.QueryAsync(RequestStateAsync, cancellationToken))?.Url;
         return text is null ? null : new ArchiveAccess(
             ArchiveLocation.Parse(text)
                 ?? throw CommandFailure.Usage($"--archive must be {ArchiveLocation.Forms}. It is '{Output.PrintableText.FromText(text)}'."),
-            Read(keyFile, parsed, context),
-            Read(credentials, parsed, context),
-            Read(caFile, parsed, context));
+            ReadOption(keyFile, parsed, context),
+            ReadOption(credentials, parsed, context),
+            ReadOption(caFile, parsed, context));
     }
 
     /// <summary>The ID (cluster ID and timeline) under which the running cluster archives; null if it reports none.</summary>
@@ -116,7 +117,9 @@ internal sealed class ArchiveArguments
             ? new HistoryId(clusterId, HistoryId.ParseTimeline(state.Timeline) ?? 0)
             : null;
 
-    /// <summary>If the archive's URL came from a running cluster, makes that cluster the default of the restore point.</summary>
+    /// <summary>
+    /// If the archive's URL came from a running cluster, makes the restore point default to that cluster's ID and timeline.
+    /// </summary>
     public async Task<RestorePoint> CompleteAsync(
         RestorePoint point, ParseResult parsed, CommandContext context, CancellationToken cancellationToken) =>
         IsNamed(parsed, context) ? point : point with { Running = await QueryHistoryAsync(context, cancellationToken) };
@@ -127,14 +130,14 @@ internal sealed class ArchiveArguments
         {
             return await channel.Backups.GetArchiveAsync(new GetArchiveRequest(), options);
         }
-        catch (RpcException none) when (none.StatusCode is StatusCode.FailedPrecondition or StatusCode.Unimplemented
+        catch (RpcException rpcError) when (rpcError.StatusCode is StatusCode.FailedPrecondition or StatusCode.Unimplemented
             or StatusCode.PermissionDenied)
         {
             return null;
         }
     }
 
-    private static string? Read(Option<string?> option, ParseResult parsed, CommandContext context)
+    private static string? ReadOption(Option<string?> option, ParseResult parsed, CommandContext context)
     {
         var variable = context.Environment.ReadVariable($"PAXOS_{option.Name[2..].ToUpperInvariant().Replace('-', '_')}");
         return parsed.GetValue(option) ?? (string.IsNullOrEmpty(variable) ? null : variable);

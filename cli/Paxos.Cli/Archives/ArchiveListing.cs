@@ -19,17 +19,19 @@ internal sealed class ArchiveListing
     /// <exception cref="Backup.Storage.BackupException">The archive cannot be listed, or has no backup.</exception>
     public ArchiveListing(Archive archive, ulong? clusterId, WorkProgress progress)
     {
-        var all = new HistoryCatalog(archive, clusterId).All.OrderBy(history => history.Bases is [var first, ..] ? first.Date : default)
+        // History.Bases lists the base backups of a history, oldest first.
+        var byAge = new HistoryCatalog(archive, clusterId).All.OrderBy(history => history.Bases is [var first, ..] ? first.Date : default)
             .ToList();
-        backups = [.. from history in all
-                      let checks = history.Archive.ListChecks()
+        backups = [.. from history in byAge
+                      let verifications = history.Archive.ListChecks()
                       from name in history.Bases
-                      select new ListedBackup(name, history.Id, name.FindCheck(checks))];
+                      select new ListedBackup(name, history.Id, name.FindCheck(verifications))];
         chains = backups.Count > 0 ? RestorePlan.ListChains(archive, clusterId, progress) : throw RestorePlan.NoBackup(archive, clusterId);
-        var current = HistoryCatalog.FindCurrent(all);
-        histories = all.ConvertAll(history => (history, !current.Contains(history), history.Describe()));
+        var current = HistoryCatalog.FindCurrent(byAge);
+        histories = byAge.ConvertAll(history => (history, !current.Contains(history), history.Describe()));
     }
 
+    /// <summary>Window starts are rounded up to a whole second. A history's marker records which history it branched from.</summary>
     public JsonObject ToJson() => new()
     {
         ["backups"] = new JsonArray([.. backups.Select(backup => backup.ToJson())]),
@@ -41,13 +43,13 @@ internal sealed class ArchiveListing
             ["to"] = chain.LastSecond,
             ["gap"] = chain.Gap is null ? null : chain.GapText,
         })]),
-        ["histories"] = new JsonArray([.. histories.Select(it => new JsonObject
+        ["histories"] = new JsonArray([.. histories.Select(entry => new JsonObject
         {
-            ["clusterId"] = $"{it.History.Id.ClusterId:x16}",
-            ["timeline"] = $"{it.History.Id.Timeline:x8}",
-            ["parentClusterId"] = it.History.Marker?.Parent is { ClusterId: var cluster } ? $"{cluster:x16}" : null,
-            ["parentTimeline"] = it.History.Marker?.Parent is { Timeline: var timeline } ? $"{timeline:x8}" : null,
-            ["superseded"] = it.IsSuperseded,
+            ["clusterId"] = $"{entry.History.Id.ClusterId:x16}",
+            ["timeline"] = $"{entry.History.Id.Timeline:x8}",
+            ["parentClusterId"] = entry.History.Marker?.Parent is { ClusterId: var cluster } ? $"{cluster:x16}" : null,
+            ["parentTimeline"] = entry.History.Marker?.Parent is { Timeline: var timeline } ? $"{timeline:x8}" : null,
+            ["superseded"] = entry.IsSuperseded,
         })]),
     };
 
@@ -65,7 +67,7 @@ internal sealed class ArchiveListing
 }
 
 /// <summary>A row of <c>backup list</c>.</summary>
-/// <param name="Check">The last verification that included it.</param>
+/// <param name="Check">The latest verification that covered this backup; null if it was never verified.</param>
 internal sealed record ListedBackup(BaseName Name, HistoryId History, CheckName? Check)
 {
     public static void WriteTable(TextWriter output, IEnumerable<ListedBackup> rows) => Table.Write(

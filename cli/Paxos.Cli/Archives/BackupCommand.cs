@@ -35,14 +35,14 @@ internal static class BackupCommand
             using var progress = new SlowProgress(context.Environment, () => state.HasPercent
                 ? $"{state.Learner} has uploaded {state.Percent}%"
                 : $"{state.Learner} is writing a snapshot");
-            while (parsed.GetValue(wait) && Find() is null)
+            while (parsed.GetValue(wait) && FindRequestedBackup() is null)
             {
                 await Task.Delay(CommandContext.PauseAfterFailure, cancellationToken);
                 state = await RequestStateAsync(new() { Slot = state.WantedSlot });
                 progress.Update();
             }
 
-            if (Find() is not { } made)
+            if (FindRequestedBackup() is not { } completed)
             {
                 context.Printer.Print(
                     new JsonObject { ["slot"] = state.WantedSlot },
@@ -51,12 +51,14 @@ internal static class BackupCommand
                 return;
             }
 
-            var name = new BaseName(new(made.Slot), made.Revision, DateTimeOffset.FromUnixTimeMilliseconds(made.Date), made.Bytes, default);
+            var name = new BaseName(
+                new(completed.Slot), completed.Revision, DateTimeOffset.FromUnixTimeMilliseconds(completed.Date), completed.Bytes, default);
             var history = new HistoryId(Archive.ParseClusterId(state.ClusterId) ?? 0, HistoryId.ParseTimeline(state.Timeline) ?? 0);
             var backup = new ListedBackup(name, history, Check: null);
             context.Printer.Print(backup.ToJson(), output => ListedBackup.WriteTable(output, [backup]));
 
-            ArchivedBackup? Find() => state.Backups.FirstOrDefault(backup => backup.Slot >= state.WantedSlot);
+            // WantedSlot is the log position that a backup must reach to satisfy this request.
+            ArchivedBackup? FindRequestedBackup() => state.Backups.FirstOrDefault(backup => backup.Slot >= state.WantedSlot);
 
             async Task<ArchiveState> RequestStateAsync(BackUpRequest request) => await context.CallAsync(
                 Effect.None, (channel, options) => channel.Backups.BackUpAsync(request, options), cancellationToken) switch
@@ -100,19 +102,21 @@ internal static class BackupCommand
             using var archive = await arguments.OpenAsync(parsed, context, cancellationToken);
             point = await arguments.CompleteAsync(point, parsed, context, cancellationToken);
             var clock = Stopwatch.StartNew();
-            var found = await ArchiveArguments.RunAsync(
+            var verification = await ArchiveArguments.RunAsync(
                 context, it => Verifier.Run(archive, point, context.Environment.Time, it, context.WriteWarning), cancellationToken);
+
+            // Proven counts the base backups that match a replay of the log onto the previous backup.
             var document = new JsonObject
             {
-                ["clusterId"] = $"{found.History.ClusterId:x16}",
-                ["timeline"] = $"{found.History.Timeline:x8}",
-                ["good"] = found.Damage.Count == 0,
-                ["provenBackups"] = found.Proven,
-                ["revisions"] = found.Revisions,
-                ["damage"] = new JsonArray([.. found.Damage.Select(sentence => (JsonNode)sentence)]),
+                ["clusterId"] = $"{verification.History.ClusterId:x16}",
+                ["timeline"] = $"{verification.History.Timeline:x8}",
+                ["good"] = verification.Damage.Count == 0,
+                ["provenBackups"] = verification.Proven,
+                ["revisions"] = verification.Revisions,
+                ["damage"] = new JsonArray([.. verification.Damage.Select(sentence => (JsonNode)sentence)]),
             };
-            context.Printer.Print(document, output => output.WriteLine(found.Describe(clock.Elapsed)));
-            if (found.Damage.Count > 0)
+            context.Printer.Print(document, output => output.WriteLine(verification.Describe(clock.Elapsed)));
+            if (verification.Damage.Count > 0)
             {
                 throw CommandFailure.Rejected("The archive is damaged. "
                     + "'paxosctl backup now' makes a full backup that does not depend on the damaged objects.");

@@ -23,10 +23,10 @@ internal sealed class HistoryCommand(KeySelection keys, int limit)
 {
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromMilliseconds(100);
 
-    // The newest changes, by revision and by their order in the source.
+    // The newest changes, sorted by revision and then by the order in which they were read.
     private readonly SortedDictionary<(long Revision, long Order), Change> changes = [];
-    private readonly List<(long After, long Last)> archived = [];
-    private long count;
+    private readonly List<(long After, long Last)> archivedRanges = [];
+    private long totalChanges;
 
     public static Command Create(CommandBinder binder)
     {
@@ -53,8 +53,8 @@ internal sealed class HistoryCommand(KeySelection keys, int limit)
                     ?.Open(context.Environment.ReadVariable, cancellationToken);
                 if (archive is not null)
                 {
-                    var running = await ArchiveArguments.QueryHistoryAsync(context, cancellationToken);
-                    var point = new RestorePoint { ClusterId = header.ClusterId, Running = running };
+                    var runningTimeline = await ArchiveArguments.QueryHistoryAsync(context, cancellationToken);
+                    var point = new RestorePoint { ClusterId = header.ClusterId, Running = runningTimeline };
                     await ArchiveArguments.RunAsync(context, it => history.ReadArchive(archive, point, from, it), cancellationToken);
                 }
             }
@@ -86,6 +86,7 @@ internal sealed class HistoryCommand(KeySelection keys, int limit)
                 }
             }
 
+            // SharedTo is the last log slot that this timeline shares with its parent, which is read next.
             branchSlot = new[] { branchSlot, timeline.Marker?.SharedTo }.Min();
         }
 
@@ -99,8 +100,10 @@ internal sealed class HistoryCommand(KeySelection keys, int limit)
             if (keys.Contains(key.Key.Span))
             {
                 var (caller, inner) = operation is null ? default : Caller.Unwrap(operation);
-                var what = !key.IsTombstone ? "put" : inner switch { null => "expire", RevokeLeaseOperation => "revoke", _ => "delete" };
-                Add(new Change(key.ModRevision, key.Key.ToArray(), what, key.Value.Length, replay.Date, caller?.Name));
+                var changeType = !key.IsTombstone
+                    ? "put"
+                    : inner switch { null => "expire", RevokeLeaseOperation => "revoke", _ => "delete" };
+                Add(new Change(key.ModRevision, key.Key.ToArray(), changeType, key.Value.Length, replay.Date, caller?.Name));
             }
         });
         try
@@ -109,12 +112,12 @@ internal sealed class HistoryCommand(KeySelection keys, int limit)
         }
         finally
         {
-            archived.Add((replay.Base.Revision, replay.State.Store.Revision));
+            archivedRanges.Add((replay.Base.Revision, replay.State.Store.Revision));
         }
     }
 
     /// <returns>The first revision that the store still has.</returns>
-    private async Task<long> ReadStoreAsync(EndpointChannel channel, long until, CancellationToken cancellationToken)
+    private async Task<long> ReadStoreAsync(EndpointChannel channel, long endRevision, CancellationToken cancellationToken)
     {
         // Drops what a failed attempt at another endpoint has added.
         changes.Where(pair => pair.Value.Date is null).ToList().ForEach(pair => changes.Remove(pair.Key));
@@ -123,7 +126,7 @@ internal sealed class HistoryCommand(KeySelection keys, int limit)
             using var watch = channel.Etcd.Watches.Watch(cancellationToken: cancellationToken);
             var create = new WatchCreateRequest { Key = keys.Key, RangeEnd = keys.End, StartRevision = from };
             await watch.RequestStream.TryWriteAsync(new() { CreateRequest = create });
-            if (await FollowAsync(watch, until, cancellationToken) is not (> 0 and var compacted))
+            if (await FollowAsync(watch, endRevision, cancellationToken) is not (> 0 and var compacted))
             {
                 return from;
             }
@@ -134,7 +137,7 @@ internal sealed class HistoryCommand(KeySelection keys, int limit)
 
     // Only a watch that has caught up responds to a progress request. Returns the compacted revision if compaction cancels the watch.
     private async Task<long> FollowAsync(
-        AsyncDuplexStreamingCall<WatchRequest, WatchResponse> watch, long until, CancellationToken cancellationToken)
+        AsyncDuplexStreamingCall<WatchRequest, WatchResponse> watch, long endRevision, CancellationToken cancellationToken)
     {
         while (true)
         {
@@ -151,15 +154,16 @@ internal sealed class HistoryCommand(KeySelection keys, int limit)
                     : throw new RpcException(new Status(StatusCode.Unavailable, $"the watch was cancelled. {response?.CancelReason}"));
             }
 
-            foreach (var pair in response.Events.Select(change => change.Kv).Where(pair => pair.ModRevision <= until))
+            foreach (var pair in response.Events.Select(change => change.Kv).Where(pair => pair.ModRevision <= endRevision))
             {
-                if (!archived.Exists(range => range.After < pair.ModRevision && pair.ModRevision <= range.Last))
+                if (!archivedRanges.Exists(range => range.After < pair.ModRevision && pair.ModRevision <= range.Last))
                 {
                     Add(new Change(pair.ModRevision, pair.Key.ToByteArray(), pair.Version == 0 ? "delete" : "put", pair.Value.Length));
                 }
             }
 
-            if (!response.Created && (response.Events is [.., var last] ? last.Kv.ModRevision - 1 : response.Header.Revision) >= until)
+            if (!response.Created
+                && (response.Events is [.., var last] ? last.Kv.ModRevision - 1 : response.Header.Revision) >= endRevision)
             {
                 return 0;
             }
@@ -168,7 +172,7 @@ internal sealed class HistoryCommand(KeySelection keys, int limit)
 
     private void Add(Change change)
     {
-        changes.Add((change.Revision, count++), change);
+        changes.Add((change.Revision, totalChanges++), change);
         if (changes.Count > limit)
         {
             changes.Remove(changes.First().Key);
@@ -194,16 +198,16 @@ internal sealed class HistoryCommand(KeySelection keys, int limit)
                 $"{change.Revision}", change.Date is { } date ? Moment.Format(date) : "", PrintableText.FromText(change.User ?? ""),
                 change.Operation, change.Operation == "put" ? GoText.Size(change.Bytes) : "", PrintableText.FromBytes(change.Key),
             ])));
-        if (count > limit)
+        if (totalChanges > limit)
         {
-            context.WriteWarning($"These are the newest {limit} of {count} changes; --limit shows more.");
+            context.WriteWarning($"These are the newest {limit} of {totalChanges} changes; --limit shows more.");
         }
-        else if (archived.Select(range => range.After + 1).Append(compacted).Min() is > 2 and var first)
+        else if (archivedRanges.Select(range => range.After + 1).Append(compacted).Min() is > 2 and var first)
         {
             context.WriteWarning($"Changes before revision {first} are compacted, and were not found in an archive.");
         }
     }
 
-    /// <param name="Date">Null for a change that only the store has.</param>
+    /// <param name="Date">Null for a change that was read from the live store, which keeps no timestamps.</param>
     private sealed record Change(long Revision, byte[] Key, string Operation, int Bytes, DateTimeOffset? Date = null, string? User = null);
 }

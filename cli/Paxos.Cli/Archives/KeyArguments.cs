@@ -25,7 +25,7 @@ internal sealed class KeyArguments
     {
         ({ IsEmpty: true }, false) => throw CommandFailure.Usage("KEY must not be empty. For all keys, add --prefix."),
         ({ IsEmpty: true }, true) => new(StoreKey.Smallest, StoreKey.NoEnd),
-        (var first, var isPrefix) => new(first, isPrefix ? StoreKey.EndOfPrefix(first) : ByteString.Empty),
+        (var startKey, var isPrefix) => new(startKey, isPrefix ? StoreKey.EndOfPrefix(startKey) : ByteString.Empty),
     };
 }
 

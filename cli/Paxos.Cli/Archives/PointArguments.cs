@@ -11,7 +11,7 @@ namespace Paxos.Cli.Archives;
 /// <summary>The options that select a recovery point in an archive.</summary>
 internal sealed class PointArguments
 {
-    private readonly Option<string?> at = new("--at")
+    private readonly Option<string?> pointInTime = new("--at")
     {
         Description = $"The point in time, {Moment.Forms}; local unless it has a zone. [default: the newest state]",
         HelpName = "MOMENT",
@@ -27,7 +27,7 @@ internal sealed class PointArguments
     private readonly Option<string?> cluster = CreateCluster();
     private readonly Option<string?> timeline = CreateTimeline();
 
-    public PointArguments(Command command) => Array.ForEach<Option>([at, revision, backup, cluster, timeline], command.Add);
+    public PointArguments(Command command) => Array.ForEach<Option>([pointInTime, revision, backup, cluster, timeline], command.Add);
 
     public static Option<string?> CreateCluster() =>
         new("--cluster-id") { Description = "The ID of the cluster to read, if the archive contains several.", HelpName = "ID" };
@@ -47,7 +47,7 @@ internal sealed class PointArguments
         {
             ClusterId = ParseCluster(parsed.GetValue(cluster)),
             Timeline = ParseTimeline(parsed.GetValue(timeline)),
-            At = parsed.GetValue(at) is { } text ? ArchiveArguments.ParsePointInTime(at.Name, text, environment) : null,
+            At = parsed.GetValue(pointInTime) is { } text ? ArchiveArguments.ParsePointInTime(pointInTime.Name, text, environment) : null,
             Revision = parsed.GetValue(revision) is > 0 and var number ? number : null,
             Backup = parsed.GetValue(backup),
         };

@@ -9,7 +9,7 @@ namespace Paxos.Cli.Archives;
 /// <summary>Reads the keys of one revision a page at a time.</summary>
 internal sealed class RangePages(CommandContext context, KeySelection keys)
 {
-    private const int KeysMax = 2_048;
+    private const int PageKeysMax = 2_048;
     private const int PageBytes = 4 << 20;
 
     /// <summary>Whether the revision can still be read, that is, has not been compacted.</summary>
@@ -21,7 +21,7 @@ internal sealed class RangePages(CommandContext context, KeySelection keys)
                 await channel.Etcd.Keys.RangeAsync(new() { Key = keys.Key, Revision = revision, CountOnly = true }, options);
                 return true;
             }
-            catch (RpcException compacted) when (compacted.StatusCode == StatusCode.OutOfRange)
+            catch (RpcException exception) when (exception.StatusCode == StatusCode.OutOfRange)
             {
                 return false;
             }
@@ -45,7 +45,9 @@ internal sealed class RangePages(CommandContext context, KeySelection keys)
             }
 
             request.Key = StoreKey.After(page.Kvs[^1].Key);
-            request.Limit = Math.Clamp(request.Limit * PageBytes / page.CalculateSize(), 1, Math.Min(KeysMax, 4 * request.Limit));
+
+            // Aim at PageBytes per page, based on the size of the last page, but grow at most fourfold.
+            request.Limit = Math.Clamp(request.Limit * PageBytes / page.CalculateSize(), 1, Math.Min(PageKeysMax, 4 * request.Limit));
         }
     }
 }

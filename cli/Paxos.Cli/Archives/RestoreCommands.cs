@@ -27,18 +27,20 @@ internal static class RestoreCommands
         {
             target,
         };
-        var points = new PointArguments(command);
+        var pointArguments = new PointArguments(command);
         var arguments = new ArchiveArguments(command);
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {
-            var point = points.Read(parsed, context.Environment);
+            var point = pointArguments.Read(parsed, context.Environment);
             var path = parsed.GetValue(target);
             CheckIsNew("--target", path);
             var access = await arguments.ResolveAsync(parsed, context, cancellationToken);
             var clock = Stopwatch.StartNew();
             point = await arguments.CompleteAsync(point, parsed, context, cancellationToken);
-            var (replay, id, exact) = await ReplayAsync(access, point, context, cancellationToken);
-            var settings = new JsonObject { ["beginFrom"] = $"{access.Location}#{exact}" };
+            var (replay, id, pinnedPoint) = await ReplayAsync(access, point, context, cancellationToken);
+
+            // The node settings that start with "begin" configure the restore source.
+            var settings = new JsonObject { ["beginFrom"] = $"{access.Location}#{pinnedPoint}" };
             (string Name, string? Path)[] files =
                 [("beginKeyFile", access.KeyFile), ("beginCredentials", access.Credentials), ("beginCaFile", access.CaFile)];
             foreach (var file in files.Where(file => file.Path is not null))
@@ -60,7 +62,7 @@ internal static class RestoreCommands
                     + (path is null ? $":\n\n{YamlWriter.Write(settings).TrimEnd()}" : $": {path}"));
                 output.WriteLine("\nIn a PaxosCluster, give spec.bootstrap.fromBackup the archive's destination, and:\n");
                 output.WriteLine($"clusterId: \"{id.ClusterId:x16}\"");
-                output.Write(exact.Timeline is { } timeline ? $"timeline: \"{timeline:x8}\"\n" : "");
+                output.Write(pinnedPoint.Timeline is { } timeline ? $"timeline: \"{timeline:x8}\"\n" : "");
                 output.WriteLine(point.Revision is { } revision
                     ? $"revision: \"{revision}\""
                     : $"at: \"{replay.Date.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss.fff'Z'}\"");
@@ -72,11 +74,11 @@ internal static class RestoreCommands
     {
         var file = new Argument<string>("FILE") { Description = "The new file." };
         var command = new Command("export", "Writes a recovery point as a snapshot file, which etcd's tools read.") { file };
-        var points = new PointArguments(command);
+        var pointArguments = new PointArguments(command);
         var arguments = new ArchiveArguments(command);
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {
-            var point = points.Read(parsed, context.Environment);
+            var point = pointArguments.Read(parsed, context.Environment);
             var path = parsed.GetRequiredValue(file);
             CheckIsNew("FILE", path);
             var access = await arguments.ResolveAsync(parsed, context, cancellationToken);
@@ -119,29 +121,29 @@ internal static class RestoreCommands
     private static async Task WriteAsync(
         string path, BoltWriter file, ulong id, CommandContext context, CancellationToken cancellationToken)
     {
-        var part = $"{path}.part";
-        var left = file.Length;
-        using var progress = new SlowProgress(context.Environment, () => $"Writing the file: {GoText.Size(left)} left");
+        var partialPath = $"{path}.part";
+        var bytesLeft = file.Length;
+        using var progress = new SlowProgress(context.Environment, () => $"Writing the file: {GoText.Size(bytesLeft)} left");
         try
         {
-            File.Delete(part);
-            await using (var output = Etcdctl.Snapshots.SnapshotSave.CreatePrivate(part))
+            File.Delete(partialPath);
+            await using (var output = Etcdctl.Snapshots.SnapshotSave.CreatePrivate(partialPath))
             {
                 await foreach (var (bytes, remaining) in BackupFile.EncodeAsync(file, new SnapshotHead { ClusterId = id }))
                 {
                     await output.WriteAsync(bytes, cancellationToken);
-                    left = remaining;
+                    bytesLeft = remaining;
                     progress.Update();
                 }
 
                 output.Flush(flushToDisk: true);
             }
 
-            File.Move(part, path);
+            File.Move(partialPath, path);
         }
         finally
         {
-            File.Delete(part);
+            File.Delete(partialPath);
         }
     }
 
@@ -158,11 +160,11 @@ internal static class RestoreCommands
     private static (string, string)[] Describe(Replay replay, HistoryId id, CommandContext context)
     {
         var store = replay.State.Store;
-        var local = TimeZoneInfo.ConvertTime(replay.Date, context.Environment.Time.LocalTimeZone);
+        var localTime = TimeZoneInfo.ConvertTime(replay.Date, context.Environment.Time.LocalTimeZone);
         return
         [
             ("Cluster", $"{id}"),
-            ("State of", $"{Moment.Format(replay.Date)}, which is {local:yyyy-MM-dd HH:mm:ss zzz} here"),
+            ("State of", $"{Moment.Format(replay.Date)}, which is {localTime:yyyy-MM-dd HH:mm:ss zzz} here"),
             ("Revision", $"{store.Revision}"),
             ("Keys", $"{store.KeyCount}; {GoText.Size(store.Bytes)} with their history"),
             ("Users", $"{store.Access.Users.Count}"),

@@ -17,14 +17,15 @@ internal sealed record UndoPlan(long Recreated, long Change, long Deleted, long 
 internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposable
 {
     private readonly UndoCalls calls = new(context, dropsLeases);
-    private readonly UndoSpool freeing = new();
-    private readonly UndoSpool enlarging = new();
+    private readonly UndoSpool shrinkingSteps = new();
+    private readonly UndoSpool growingSteps = new();
     private UndoCapacity capacity = new(new());
     private (UndoStep? Step, int Bytes) largest;
 
     public UndoPlan Plan { get; private set; } = new(0, 0, 0, 0);
 
-    private IEnumerable<UndoStep[]> Batches => freeing.ReadBatches().Concat(enlarging.ReadBatches());
+    // Each step reverts one key. Steps that free space run first, to make space for the others.
+    private IEnumerable<UndoStep[]> Batches => shrinkingSteps.ReadBatches().Concat(growingSteps.ReadBatches());
 
     /// <param name="baseline">The state that the plan is based on, sorted by key.</param>
     /// <param name="target">The earlier state, to revert to.</param>
@@ -40,19 +41,21 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
         await foreach (var (key, states) in JoinAsync([baseline, target, current ?? AsyncEnumerable.Empty<KeyValue>()], cancellationToken))
         {
             progress.Update();
-            var later = states[0];
-            var earlier = states[1];
-            var newest = states[2];
-            var step = new UndoStep(key, later?.ModRevision ?? 0, earlier?.Value, earlier?.Lease ?? 0);
-            var isExpired = !step.IsDone(later) && !await calls.IsAliveAsync(step.Lease, cancellationToken);
+            var baselinePair = states[0];
+            var targetPair = states[1];
+            var currentPair = states[2];
+            var step = new UndoStep(key, baselinePair?.ModRevision ?? 0, targetPair?.Value, targetPair?.Lease ?? 0);
+
+            // IsDone means that the key already has the target value and lease.
+            var isExpired = !step.IsDone(baselinePair) && !await calls.IsAliveAsync(step.Lease, cancellationToken);
             step = isExpired ? step with { Lease = 0 } : step;
             if (isExpired && !dropsLeases)
             {
                 Plan = Plan with { Expired = Plan.Expired + 1 };
             }
-            else if (!step.IsDone(later))
+            else if (!step.IsDone(baselinePair))
             {
-                Add(step, later?.Value.Length, willApply: current is null || newest?.ModRevision == later?.ModRevision);
+                Add(step, baselinePair?.Value.Length, willApply: current is null || currentPair?.ModRevision == baselinePair?.ModRevision);
             }
         }
     }
@@ -60,9 +63,9 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
     /// <summary>Explains what would make the writes fail; null if nothing would.</summary>
     public async Task<string?> FindBlockerAsync(CancellationToken cancellationToken)
     {
-        if (capacity.FindExcess() is { } excess)
+        if (capacity.FindExcess() is { } limitError)
         {
-            return excess;
+            return limitError;
         }
 
         // Even a dry run is replicated through the log, so only the largest step is sent with its value.
@@ -110,15 +113,15 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
 
     public void Dispose()
     {
-        freeing.Dispose();
-        enlarging.Dispose();
+        shrinkingSteps.Dispose();
+        growingSteps.Dispose();
     }
 
     // Merge-joins sorted states: yields each key with its version in each state.
     private static async IAsyncEnumerable<(ByteString Key, KeyValue?[] States)> JoinAsync(
         IAsyncEnumerable<KeyValue>[] states, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        var order = Comparer<ByteString?>.Create((one, other) => one!.Span.SequenceCompareTo(other!.Span));
+        var keyComparer = Comparer<ByteString?>.Create((one, other) => one!.Span.SequenceCompareTo(other!.Span));
         var cursors = Array.ConvertAll(states, state => state.GetAsyncEnumerator(cancellationToken));
         var heads = new KeyValue?[states.Length];
         ByteString? key = null;
@@ -129,7 +132,7 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
                 heads[index] = await cursor.MoveNextAsync() ? cursor.Current : null;
             }
 
-            key = heads.Select(head => head?.Key).Min(order);
+            key = heads.Select(head => head?.Key).Min(keyComparer);
             if (key is null)
             {
                 yield break;
@@ -139,7 +142,9 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
         }
     }
 
-    /// <param name="willApply">False if the key has changed since, as after an interrupted run, so the step will be skipped.</param>
+    /// <param name="willApply">
+    /// False if the key has changed since the baseline, as after an interrupted run, so the step will be skipped.
+    /// </param>
     private void Add(UndoStep step, int? baselineBytes, bool willApply)
     {
         Plan = (step.Value, baselineBytes) switch
@@ -148,7 +153,7 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
             (_, null) => Plan with { Recreated = Plan.Recreated + 1 },
             _ => Plan with { Change = Plan.Change + 1 },
         };
-        (step.Value is null || step.Value.Length <= baselineBytes ? freeing : enlarging).Add(step);
+        (step.Value is null || step.Value.Length <= baselineBytes ? shrinkingSteps : growingSteps).Add(step);
         var bytes = step.ToOperation().CalculateSize();
         largest = bytes > largest.Bytes ? (step, bytes) : largest;
         if (willApply)

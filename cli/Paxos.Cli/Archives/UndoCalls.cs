@@ -18,21 +18,22 @@ internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
 {
     private const int ShownKeyBytes = 200;
 
-    /// <summary>After this time the next write is sent anyway, and reports the error.</summary>
+    /// <summary>How long to wait for compaction to free space. After that the next write is sent anyway, and reports any error.</summary>
     private static readonly TimeSpan CompactionWaitMax = TimeSpan.FromMinutes(1);
 
-    private readonly Dictionary<long, bool> leases = new() { [0] = true };
+    private readonly Dictionary<long, bool> aliveById = new() { [0] = true };
 
     public long Written { get; private set; }
 
     /// <summary>How many keys were skipped with a warning, because they changed or lost their leases since the plan.</summary>
     public long Skipped { get; private set; }
 
-    public async Task<bool> IsAliveAsync(long lease, CancellationToken cancellationToken) => leases.TryGetValue(lease, out var isAlive)
+    public async Task<bool> IsAliveAsync(long lease, CancellationToken cancellationToken) => aliveById.TryGetValue(lease, out var isAlive)
         ? isAlive
-        : leases[lease] = (await context.CallAsync(
+        : aliveById[lease] = (await context.CallAsync(
             Effect.None, (channel, it) => channel.Etcd.Leases.LeaseTimeToLiveAsync(new() { ID = lease }, it), cancellationToken)).TTL > 0;
 
+    /// <summary>Reads the prefix quotas and the store-wide limits (StoreBounds) on size, memory and disk.</summary>
     public Task<ListQuotasResponse> ReadLimitsAsync(CancellationToken cancellationToken) =>
         context.QueryAsync(ReadLimitsAsync, cancellationToken);
 
@@ -61,9 +62,9 @@ internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
             return null;
         }
 
-        if (steps is [var only])
+        if (steps is [var onlyStep])
         {
-            return Explain(only, refusal.Value);
+            return Explain(onlyStep, refusal.Value);
         }
 
         return await DryRunAsync(steps[..(steps.Length / 2)], cancellationToken)
@@ -79,7 +80,7 @@ internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
         var (response, _) = await SendAsync(request, IsRetryable, cancellationToken);
         if (response is not null)
         {
-            Count(steps, response);
+            RecordResults(steps, response);
         }
         else if (steps.Length > 1)
         {
@@ -107,7 +108,7 @@ internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
         {
             limits = await channel.Usage.ListQuotasAsync(new() { StoreBounds = true }, options);
         }
-        catch (RpcException absent) when (absent.StatusCode == StatusCode.Unimplemented)
+        catch (RpcException exception) when (exception.StatusCode == StatusCode.Unimplemented)
         {
             // etcd has no quotas of prefixes.
         }
@@ -120,7 +121,7 @@ internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
         return limits;
     }
 
-    // etcd and older nodes report only this quota, and etcd may report it only to root.
+    // Reads the store-wide size quota, the only limit that etcd and older nodes report. etcd may report it only to root.
     private static async Task<StoreBound?> ReadQuotaAsync(EndpointChannel channel, CallOptions options)
     {
         try
@@ -131,7 +132,7 @@ internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
             var description = $"the quota is {ByteSize.Format(quota)}; raise that";
             return new StoreBound { Description = description, LimitBytes = quota, UsedBytes = status.DbSizeInUse };
         }
-        catch (RpcException denied) when (denied.StatusCode == StatusCode.PermissionDenied)
+        catch (RpcException failure) when (failure.StatusCode == StatusCode.PermissionDenied)
         {
             return null;
         }
@@ -143,19 +144,19 @@ internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
         {
             StatusCode.PermissionDenied =>
                 "Run undo as a user who may write this key and all others attached to its lease, or undo fewer keys.",
-            _ when refusal.StatusCode == StatusCode.DataLoss || Says("space exceeded") =>
+            _ when refusal.StatusCode == StatusCode.DataLoss || ErrorContains("space exceeded") =>
                 "'paxosctl status' names the cause. Fix the cause, and clear any alarm with 'paxosctl alarm disarm'.",
-            _ when Says("too many requests") => "Try again when the cluster has less load.",
-            _ when Says("too many operations") => "Raise max-txn-ops.",
+            _ when ErrorContains("too many requests") => "Try again when the cluster has less load.",
+            _ when ErrorContains("too many operations") => "Raise max-txn-ops.",
             _ => $"The transaction that restores this value of {step.Value?.Length ?? 0} bytes is too large. Raise max-request-bytes.",
         };
         var key = PrintableText.FromBytes(step.Key.Span[..Math.Min(ShownKeyBytes, step.Key.Length)]);
         return $"The cluster would refuse to write {key} ({refusal.Detail.TrimEnd('.')}). {advice}";
 
-        bool Says(string words) => refusal.Detail.Contains(words, StringComparison.Ordinal);
+        bool ErrorContains(string words) => refusal.Detail.Contains(words, StringComparison.Ordinal);
     }
 
-    private void Count(UndoStep[] steps, TxnResponse response)
+    private void RecordResults(UndoStep[] steps, TxnResponse response)
     {
         foreach (var (step, result) in steps.Zip(response.Responses.Select(it => it.ResponseTxn)))
         {

@@ -24,22 +24,22 @@ internal sealed class UndoCapacity(ListQuotasResponse limits)
     /// <summary>Whether the writes fit only if history is compacted meanwhile.</summary>
     public bool NeedsCompaction => hasPuts && bounds.Exists(it => it.Bound.UsedBytes + it.Growth.WithHistory > it.Bound.LimitBytes);
 
-    /// <param name="before">The length of the key's value; null if it has none.</param>
-    /// <param name="after">The same after the write.</param>
-    public void Add(ByteString key, int? before, int? after)
+    /// <param name="oldBytes">The value's length before the write; null if the key does not exist.</param>
+    /// <param name="newBytes">The value's length after the write; null if the key is deleted.</param>
+    public void Add(ByteString key, int? oldBytes, int? newBytes)
     {
-        hasPuts |= after is not null;
+        hasPuts |= newBytes is not null;
         var affected = prefixes.Where(it => key.Span.StartsWith(it.Quota.Prefix.Span)).Select(it => it.Growth);
         foreach (var growth in affected.Concat(bounds.Select(it => it.Growth)))
         {
-            growth.Add(key.Length, before, after);
+            growth.Add(key.Length, oldBytes, newBytes);
         }
     }
 
     /// <summary>Describes the limit that would refuse a write; null if none would.</summary>
     public string? FindExcess()
     {
-        foreach (var (quota, growth) in prefixes.Where(it => it.Growth.HasLargerKey))
+        foreach (var (quota, growth) in prefixes.Where(it => it.Growth.HasGrowingEntry))
         {
             if (quota.UsedBytes + growth.Live > quota.LimitBytes)
             {
@@ -51,6 +51,7 @@ internal sealed class UndoCapacity(ListQuotasResponse limits)
         // A full store still accepts deletions.
         foreach (var (bound, growth) in hasPuts ? bounds : [])
         {
+            // CompactedBytes is an upper bound of the usage after compaction. It is reported only if the nodes compact automatically.
             var needed = bound.HasCompactedBytes ? bound.CompactedBytes + growth.Live : bound.UsedBytes + growth.WithHistory;
             if (needed > bound.LimitBytes)
             {
@@ -65,18 +66,20 @@ internal sealed class UndoCapacity(ListQuotasResponse limits)
     /// <param name="valueBytesMax">Values longer than this do not count towards the limit; 0 if all values count.</param>
     private sealed class Growth(long valueBytesMax)
     {
+        /// <summary>The change in bytes if only the latest version of each key counts.</summary>
         public long Live { get; private set; }
 
+        /// <summary>The change in bytes while the overwritten versions are still stored.</summary>
         public long WithHistory { get; private set; }
 
-        public bool HasLargerKey { get; private set; }
+        public bool HasGrowingEntry { get; private set; }
 
-        public void Add(int keyBytes, int? before, int? after)
+        public void Add(int keyBytes, int? oldBytes, int? newBytes)
         {
-            var change = SizeOf(keyBytes, after) - SizeOf(keyBytes, before);
-            Live += change;
-            WithHistory += before is null ? change : SizeOfVersion(after ?? 0);
-            HasLargerKey |= change > 0;
+            var deltaBytes = SizeOf(keyBytes, newBytes) - SizeOf(keyBytes, oldBytes);
+            Live += deltaBytes;
+            WithHistory += oldBytes is null ? deltaBytes : SizeOfVersion(newBytes ?? 0);
+            HasGrowingEntry |= deltaBytes > 0;
         }
 
         private long SizeOf(int keyBytes, int? value) => value is { } bytes ? keyBytes + StoredKeyOverheadBytes + SizeOfVersion(bytes) : 0;

@@ -27,16 +27,16 @@ internal static class UndoCommand
         };
         var toRevision = TypedOptions.Number(
             "--to-revision", "The revision to revert to, instead of a point in time.", 0, long.MaxValue, 0);
-        var seen = TypedOptions.Number(
+        var seenRevision = TypedOptions.Number(
             "--seen-revision", "The revision that the dry run printed; keys changed since then are skipped.", 0, long.MaxValue, 0);
-        var unleased = new Option<bool>("--without-leases")
+        var withoutLeases = new Option<bool>("--without-leases")
         {
             Description = "Also restores keys whose lease has expired, without a lease.",
         };
         var yes = new Option<bool>("--yes") { Description = "Applies the changes; without it only the plan is shown." };
         var command = new Command("undo", "Reverts keys to an earlier state while the store stays online.")
         {
-            to, toRevision, seen, unleased, yes,
+            to, toRevision, seenRevision, withoutLeases, yes,
         };
         var keys = new KeyArguments(command);
         var arguments = new ArchiveArguments(command);
@@ -51,59 +51,61 @@ internal static class UndoCommand
                 _ => throw CommandFailure.Usage("'undo' needs either --to or --to-revision. 'paxosctl history' shows the revisions."),
             };
             var header = await selection.ReadHeaderAsync(context, cancellationToken);
-            var now = parsed.GetValue(seen) is > 0 and var given ? given : header.Revision;
+            var baseline = parsed.GetValue(seenRevision) is > 0 and var given ? given : header.Revision;
             var store = new RangePages(context, selection);
-            await CheckRevisionsAsync(store, revision, now, header.Revision, cancellationToken);
-            StoreView? view = null;
+            await CheckRevisionsAsync(store, revision, baseline, header.Revision, cancellationToken);
+            StoreView? snapshot = null;
             if (revision == 0 || !await store.HasAsync(revision, cancellationToken))
             {
                 using var archive = await arguments.OpenAsync(parsed, context, cancellationToken);
-                view = await ReadArchiveAsync(archive, point with { ClusterId = header.ClusterId }, context, cancellationToken);
-                revision = view.Revision;
+                snapshot = await ReadArchiveAsync(archive, point with { ClusterId = header.ClusterId }, context, cancellationToken);
+                revision = snapshot.Revision;
             }
 
-            using var undo = new Undo(context, parsed.GetValue(unleased));
+            using var undo = new Undo(context, parsed.GetValue(withoutLeases));
             await undo.PlanAsync(
-                store.ReadAsync(now, cancellationToken),
-                view is null ? store.ReadAsync(revision, cancellationToken) : Select(view, selection).ToAsyncEnumerable(),
-                now == header.Revision ? null : store.ReadAsync(header.Revision, cancellationToken),
+                store.ReadAsync(baseline, cancellationToken),
+                snapshot is null ? store.ReadAsync(revision, cancellationToken) : SelectLiveKeys(snapshot, selection).ToAsyncEnumerable(),
+                baseline == header.Revision ? null : store.ReadAsync(header.Revision, cancellationToken),
                 cancellationToken);
-            await RunAsync(undo, $"--to-revision {revision} --seen-revision {now} --yes", parsed.GetValue(yes), context, cancellationToken);
+            await RunAsync(
+                undo, $"--to-revision {revision} --seen-revision {baseline} --yes", parsed.GetValue(yes), context, cancellationToken);
         });
     }
 
     private static async Task CheckRevisionsAsync(
-        RangePages store, long target, long seen, long newest, CancellationToken cancellationToken)
+        RangePages store, long target, long seenRevision, long newest, CancellationToken cancellationToken)
     {
-        if (target > seen || seen > newest)
+        if (target > seenRevision || seenRevision > newest)
         {
             throw CommandFailure.Usage("--to-revision must be at most --seen-revision, which must be at most the store's revision, "
-                + $"{newest}. They are {target} and {seen}.");
+                + $"{newest}. They are {target} and {seenRevision}.");
         }
 
-        if (!await store.HasAsync(seen, cancellationToken))
+        if (!await store.HasAsync(seenRevision, cancellationToken))
         {
-            throw CommandFailure.Rejected($"--seen-revision {seen} is compacted. Leave it out, and look at the new plan.");
+            throw CommandFailure.Rejected($"--seen-revision {seenRevision} is compacted. Leave it out, and look at the new plan.");
         }
     }
 
-    private static async Task RunAsync(Undo undo, string options, bool writes, CommandContext context, CancellationToken cancellationToken)
+    private static async Task RunAsync(
+        Undo undo, string options, bool shouldWrite, CommandContext context, CancellationToken cancellationToken)
     {
         var plan = undo.Plan;
-        var expired = plan.Expired == 0 ? ""
+        var expiredNote = plan.Expired == 0 ? ""
             : $" Skipped because their leases have expired: {plan.Expired}; --without-leases brings them back too.";
         context.Printer.PrintMessage(
-            $"Keys to bring back: {plan.Recreated}, to change: {plan.Change}, to delete: {plan.Deleted}.{expired}");
+            $"Keys to bring back: {plan.Recreated}, to change: {plan.Change}, to delete: {plan.Deleted}.{expiredNote}");
         var document = new JsonObject { ["comeBack"] = plan.Recreated, ["change"] = plan.Change, ["go"] = plan.Deleted };
         document["expired"] = plan.Expired;
-        if (await undo.FindBlockerAsync(cancellationToken) is { } obstacle)
+        if (await undo.FindBlockerAsync(cancellationToken) is { } blocker)
         {
-            var refusal = $"Nothing was written, because the undo could not finish. {obstacle}";
-            document["obstacle"] = writes ? throw CommandFailure.Rejected(refusal) : obstacle;
+            var refusal = $"Nothing was written, because the undo could not finish. {blocker}";
+            document["obstacle"] = shouldWrite ? throw CommandFailure.Rejected(refusal) : blocker;
             context.WriteWarning(refusal);
         }
 
-        if (!writes)
+        if (!shouldWrite)
         {
             document["options"] = options;
             context.Printer.Print(document, output => output.WriteLine($"Nothing was written. To apply exactly this plan, use: {options}"));
@@ -111,16 +113,16 @@ internal static class UndoCommand
         }
 
         context.WriteError($"If this is interrupted, resume with: {options}");
-        var (written, left) = await undo.WriteAsync(cancellationToken);
+        var (written, skipped) = await undo.WriteAsync(cancellationToken);
         document["written"] = written;
-        document["left"] = left;
-        context.Printer.Print(document, output => output.WriteLine($"Keys written: {written}, left because they had changed: {left}."));
+        document["left"] = skipped;
+        context.Printer.Print(document, output => output.WriteLine($"Keys written: {written}, left because they had changed: {skipped}."));
     }
 
     private static async Task<StoreView> ReadArchiveAsync(
         Archive archive, RestorePoint point, CommandContext context, CancellationToken cancellationToken)
     {
-        // A state that lacks the last writes before the target time would undo those too.
+        // Wait until the archive reaches the target time. Otherwise writes just before that time would be missing, and be reverted too.
         var time = context.Environment.Time;
         var waiting = new ProgressLine(context.Environment);
         point = point with { Running = await ArchiveArguments.QueryHistoryAsync(context, cancellationToken) };
@@ -144,9 +146,9 @@ internal static class UndoCommand
         Task<TResult> RunAsync<TResult>(Func<WorkProgress, TResult> work) => ArchiveArguments.RunAsync(context, work, cancellationToken);
     }
 
-    private static IEnumerable<KeyValue> Select(StoreView view, KeySelection keys) => view.ListNewest()
-        .Where(listed => listed.ReadWithoutValue() is { IsTombstone: false } key && keys.Contains(key.Key.Span))
-        .Select(listed => listed.Read())
+    private static IEnumerable<KeyValue> SelectLiveKeys(StoreView snapshot, KeySelection keys) => snapshot.ListNewest()
+        .Where(entry => entry.ReadWithoutValue() is { IsTombstone: false } key && keys.Contains(key.Key.Span))
+        .Select(entry => entry.Read())
         .Select(key => new KeyValue
         {
             Key = UnsafeByteOperations.UnsafeWrap(key.Key),

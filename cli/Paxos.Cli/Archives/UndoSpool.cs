@@ -18,7 +18,7 @@ internal sealed class UndoSpool : IDisposable
     private readonly BinaryWriter memory = new(new MemoryStream());
     private FileStream? file;
 
-    /// <exception cref="CommandFailure">There is no space for it.</exception>
+    /// <exception cref="CommandFailure">The temporary file cannot be written.</exception>
     public void Add(UndoStep step)
     {
         WriteBytes(step.Key);
@@ -83,7 +83,7 @@ internal sealed class UndoSpool : IDisposable
         {
             if (file is null)
             {
-                // Only the owner may read such a file.
+                // GetTempFileName creates a file that only its owner can read.
                 file = new FileStream(Path.GetTempFileName(), FileMode.Open, FileAccess.ReadWrite, FileShare.Delete, bufferSize: 0);
                 File.Delete(file.Name);
             }

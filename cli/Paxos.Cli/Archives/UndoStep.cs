@@ -11,9 +11,10 @@ namespace Paxos.Cli.Archives;
 /// <param name="Value">Null if the key is to be deleted.</param>
 internal sealed record UndoStep(ByteString Key, long SeenRevision, ByteString? Value, long Lease)
 {
-    /// <summary>Its approximate size in a request.</summary>
+    /// <summary>The step's approximate size in a request, which contains the key three times.</summary>
     public int Bytes => (3 * Key.Length) + (Value?.Length ?? 0);
 
+    /// <summary>Whether the key already has the target value and lease.</summary>
     /// <param name="current">Null if the key does not exist.</param>
     public bool IsDone(KeyValue? current) => current?.Value == Value && (current?.Lease ?? 0) == Lease;
 

@@ -17,8 +17,8 @@ internal sealed class BenchChannels : IDisposable
     /// <param name="count">The number of connections; null: as many as suit the workers, and at least one to each endpoint.</param>
     public BenchChannels(IReadOnlyList<Endpoint> endpoints, int workers, TimeSpan timeout, int? count = null)
     {
-        var wanted = Math.Min(ChannelsMax, (workers + WorkersPerChannel - 1) / WorkersPerChannel);
-        channels = [.. Enumerable.Range(0, count ?? Math.Max(wanted, endpoints.Count))
+        var defaultCount = Math.Min(ChannelsMax, (workers + WorkersPerChannel - 1) / WorkersPerChannel);
+        channels = [.. Enumerable.Range(0, count ?? Math.Max(defaultCount, endpoints.Count))
             .Select(number => new EndpointChannel(endpoints[number % endpoints.Count], timeout))];
     }
 

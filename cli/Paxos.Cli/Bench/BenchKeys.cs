@@ -14,7 +14,7 @@ internal sealed class BenchKeys(int count)
 
     public ByteString this[int index] => keys[index];
 
-    /// <summary>A random value, which nothing on the way can compress.</summary>
+    /// <summary>A random, and therefore incompressible, value.</summary>
     public static ByteString RandomValue(int length)
     {
         var bytes = new byte[length];

@@ -14,10 +14,10 @@ internal sealed class BenchRun(CommandContext context, BenchOptions options)
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>Runs the benchmark. Ctrl-C ends it early, and the report covers the time until then.</summary>
-    /// <exception cref="CommandFailure">No endpoint serves, or every operation failed.</exception>
+    /// <exception cref="CommandFailure">No endpoint is available, or every operation failed.</exception>
     public async Task<BenchReport> RunAsync(CancellationToken cancellationToken)
     {
-        var endpoints = await ServingEndpointsAsync(cancellationToken);
+        var endpoints = await FindAvailableEndpointsAsync(cancellationToken);
         using var channels = new BenchChannels(endpoints, options.Workers, context.Timeout);
         var keys = new BenchKeys(options.Keys);
         var value = BenchKeys.RandomValue(options.ValueBytes);
@@ -35,12 +35,12 @@ internal sealed class BenchRun(CommandContext context, BenchOptions options)
         }
         finally
         {
-            await ClearAsync();
+            await DeleteKeysAsync();
         }
     }
 
     // A linearizable read shows that an endpoint reaches a leader, and so prevents a useless run.
-    private async Task<IReadOnlyList<Endpoint>> ServingEndpointsAsync(CancellationToken cancellationToken)
+    private async Task<IReadOnlyList<Endpoint>> FindAvailableEndpointsAsync(CancellationToken cancellationToken)
     {
         var request = new RangeRequest { Key = ByteString.CopyFromUtf8(BenchKeys.Prefix) };
         var endpoints = await context.FindEndpointsAsync(cancellationToken);
@@ -102,9 +102,9 @@ internal sealed class BenchRun(CommandContext context, BenchOptions options)
             if (context.Environment.ErrorIsTerminal)
             {
                 var elapsed = window.Elapsed.TotalSeconds;
-                var whole = options.Duration.TotalSeconds;
+                var totalSeconds = options.Duration.TotalSeconds;
                 var rate = elapsed > 0 ? counters.Latencies.Count / elapsed : 0;
-                var line = $"\r{elapsed:F0}s of {whole:F0}s  {rate:F0} operations/s  {counters.Failed} failed ";
+                var line = $"\r{elapsed:F0}s of {totalSeconds:F0}s  {rate:F0} operations/s  {counters.Failed} failed ";
                 await context.Environment.Error.WriteAsync(line);
             }
         }
@@ -115,7 +115,7 @@ internal sealed class BenchRun(CommandContext context, BenchOptions options)
         }
     }
 
-    private async Task ClearAsync()
+    private async Task DeleteKeysAsync()
     {
         var prefix = ByteString.CopyFromUtf8(BenchKeys.Prefix);
         var request = new DeleteRangeRequest { Key = prefix, RangeEnd = StoreKey.EndOfPrefix(prefix) };

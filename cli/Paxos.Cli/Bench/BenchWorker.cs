@@ -5,12 +5,12 @@ using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Bench;
 
-/// <summary>A closed loop: it sends the next request after the previous response.</summary>
-/// <param name="number">From 0; selects the channel and the random sequence of keys.</param>
+/// <summary>One closed-loop benchmark worker: it sends the next request after the previous response.</summary>
+/// <param name="workerIndex">From 0; selects the channel and the random sequence of keys.</param>
 internal sealed class BenchWorker(
-    int number, BenchOptions options, BenchKeys keys, ByteString value, BenchChannels channels, TimeSpan timeout)
+    int workerIndex, BenchOptions options, BenchKeys keys, ByteString value, BenchChannels channels, TimeSpan timeout)
 {
-    private readonly Random random = new(number);
+    private readonly Random random = new(workerIndex);
 
     // Only one request is in flight, so its message can be reused.
     private readonly PutRequest put = new() { Value = value };
@@ -18,21 +18,21 @@ internal sealed class BenchWorker(
     private int failures;
 
     public Task RunAsync(BenchWindow window, BenchCounters counters, CancellationToken cancellationToken) =>
-        ClosedLoop.RunAsync(window, counters, OperateAsync, () => failures++, cancellationToken);
+        ClosedLoop.RunAsync(window, counters, SendRequestAsync, () => failures++, cancellationToken);
 
     /// <summary>Writes the worker's share of the keys once, so that reads find something.</summary>
     public async Task FillAsync(CancellationToken cancellationToken)
     {
-        for (var index = number; index < keys.Count; index += options.Workers)
+        for (var index = workerIndex; index < keys.Count; index += options.Workers)
         {
             put.Key = keys[index];
-            await channels.ChannelFor(number, failures).RunAsync(PutAsync, Deadline(cancellationToken));
+            await channels.ChannelFor(workerIndex, failures).RunAsync(PutAsync, Deadline(cancellationToken));
         }
     }
 
-    private async Task OperateAsync()
+    private async Task SendRequestAsync()
     {
-        var channel = channels.ChannelFor(number, failures);
+        var channel = channels.ChannelFor(workerIndex, failures);
         var key = keys[random.Next(keys.Count)];
         if (options.Operation == BenchOperation.Write
             || (options.Operation == BenchOperation.Mixed && random.Next(2) == 0))
@@ -43,7 +43,7 @@ internal sealed class BenchWorker(
         else
         {
             range.Key = key;
-            await channel.RunAsync((to, call) => to.Store.RangeAsync(range, call).ResponseAsync, Deadline(CancellationToken.None));
+            await channel.RunAsync((target, call) => target.Store.RangeAsync(range, call).ResponseAsync, Deadline(CancellationToken.None));
         }
     }
 

@@ -14,16 +14,16 @@ internal static class ClosedLoop
     /// Runs until <paramref name="window"/> ends. It counts operations that succeed within the window, and those that begin in it and fail
     /// later.
     /// </summary>
-    /// <param name="recover">Runs after each failure.</param>
+    /// <param name="onFailure">Runs after each failure.</param>
     public static async Task RunAsync(
-        BenchWindow window, BenchCounters counters, Func<Task> operate, Action recover, CancellationToken cancellationToken)
+        BenchWindow window, BenchCounters counters, Func<Task> operation, Action onFailure, CancellationToken cancellationToken)
     {
         while (!window.IsOver && !cancellationToken.IsCancellationRequested)
         {
             var started = Stopwatch.GetTimestamp();
             try
             {
-                await operate();
+                await operation();
                 var ended = Stopwatch.GetTimestamp();
                 if (window.Contains(ended))
                 {
@@ -32,7 +32,7 @@ internal static class ClosedLoop
             }
             catch (RpcException exception)
             {
-                recover();
+                onFailure();
                 if (window.Contains(started))
                 {
                     counters.RecordFailure(exception.StatusCode);
@@ -44,7 +44,7 @@ internal static class ClosedLoop
     }
 }
 
-/// <summary>The time in which operations count: from the end of the warm-up.</summary>
+/// <summary>The measurement period of a benchmark, which starts when the warm-up ends.</summary>
 internal sealed class BenchWindow
 {
     private readonly long start;

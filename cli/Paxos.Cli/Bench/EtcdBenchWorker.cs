@@ -5,30 +5,30 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Bench;
 
-/// <summary>A closed loop that uses etcd's API.</summary>
-/// <param name="number">From 0; selects the channel and the random sequence of keys.</param>
+/// <summary>One closed-loop benchmark worker for etcd's API: it sends the next request after the previous response.</summary>
+/// <param name="workerIndex">From 0; selects the channel and the random sequence of keys.</param>
 internal sealed class EtcdBenchWorker(
-    int number, EtcdWorkload workload, BenchKeys keys, ByteString value, BenchChannels channels, TimeSpan timeout) : IDisposable
+    int workerIndex, EtcdWorkload workload, BenchKeys keys, ByteString value, BenchChannels channels, TimeSpan timeout) : IDisposable
 {
-    private readonly Random random = new(number);
+    private readonly Random random = new(workerIndex);
 
     // Only this worker changes the key. It has the common prefix, so it is deleted at the end.
-    private readonly ByteString ownKey = ByteString.CopyFromUtf8($"{BenchKeys.Prefix}worker/{number}");
+    private readonly ByteString ownKey = ByteString.CopyFromUtf8($"{BenchKeys.Prefix}worker/{workerIndex}");
 
     private AsyncDuplexStreamingCall<WatchRequest, WatchResponse>? watch;
     private long ownRevision;
     private int failures;
 
     public Task RunAsync(BenchWindow window, BenchCounters counters, CancellationToken cancellationToken) =>
-        ClosedLoop.RunAsync(window, counters, OperateAsync, Recover, cancellationToken);
+        ClosedLoop.RunAsync(window, counters, SendRequestAsync, Recover, cancellationToken);
 
     public void Dispose() => watch?.Dispose();
 
-    private Task OperateAsync() => workload switch
+    private Task SendRequestAsync() => workload switch
     {
-        EtcdWorkload.Put => PutAsync(AnyKey()),
-        EtcdWorkload.Get => CallAsync((store, options) => store.RangeAsync(new RangeRequest { Key = AnyKey() }, options)),
-        EtcdWorkload.Txn => ReplaceAsync(),
+        EtcdWorkload.Put => PutAsync(RandomKey()),
+        EtcdWorkload.Get => CallAsync((store, options) => store.RangeAsync(new RangeRequest { Key = RandomKey() }, options)),
+        EtcdWorkload.Txn => CompareAndSwapAsync(),
         _ => PutAndWatchAsync(),
     };
 
@@ -36,12 +36,12 @@ internal sealed class EtcdBenchWorker(
         CallAsync((store, options) => store.PutAsync(new PutRequest { Key = key, Value = value }, options));
 
     private Task<TResponse> CallAsync<TResponse>(Func<KV.KVClient, CallOptions, AsyncUnaryCall<TResponse>> call) =>
-        channels.ChannelFor(number, failures).RunAsync(
+        channels.ChannelFor(workerIndex, failures).RunAsync(
             (channel, options) => call(channel.Etcd.Keys, options).ResponseAsync, new CallOptions(deadline: DateTime.UtcNow + timeout));
 
-    private ByteString AnyKey() => keys[random.Next(keys.Count)];
+    private ByteString RandomKey() => keys[random.Next(keys.Count)];
 
-    private async Task ReplaceAsync()
+    private async Task CompareAndSwapAsync()
     {
         var transaction = new TxnRequest();
         transaction.Compare.Add(new Compare { Key = ownKey, Target = Compare.Types.CompareTarget.Mod, ModRevision = ownRevision });
@@ -59,22 +59,22 @@ internal sealed class EtcdBenchWorker(
     {
         if (watch is null)
         {
-            watch = channels.ChannelFor(number, failures).Etcd.Watches.Watch();
+            watch = channels.ChannelFor(workerIndex, failures).Etcd.Watches.Watch();
             await watch.RequestStream.TryWriteAsync(new WatchRequest { CreateRequest = new WatchCreateRequest { Key = ownKey } });
-            await NextAsync(watch);
+            await ReadWatchResponseAsync(watch);
         }
 
         var written = await PutAsync(ownKey);
         while (watch.ResponseStream.Current.Events is not [.., var last] || last.Kv.ModRevision < written.Header.Revision)
         {
-            await NextAsync(watch);
+            await ReadWatchResponseAsync(watch);
         }
     }
 
-    private async Task NextAsync(AsyncDuplexStreamingCall<WatchRequest, WatchResponse> call)
+    private async Task ReadWatchResponseAsync(AsyncDuplexStreamingCall<WatchRequest, WatchResponse> call)
     {
-        using var limit = new CancellationTokenSource(timeout);
-        if (!await call.ResponseStream.MoveNext(limit.Token))
+        using var timeoutSource = new CancellationTokenSource(timeout);
+        if (!await call.ResponseStream.MoveNext(timeoutSource.Token))
         {
             throw new RpcException(new Status(StatusCode.Unavailable, "the watch ended"));
         }

@@ -12,22 +12,22 @@ internal sealed class EtcdMeasurement(IReadOnlyList<Endpoint> endpoints, int key
     // A transaction is limited to 128 operations, and a request to 1.5 MiB. Larger batches would be a significant load themselves.
     private const int PutsPerFill = 100;
     private const int BytesPerFill = 1 << 20;
-    private const int Fillers = 8;
+    private const int FillWorkers = 8;
 
     private readonly BenchKeys keys = new(keyCount);
     private readonly ByteString value = BenchKeys.RandomValue(valueBytes);
 
-    /// <summary>The number of connections that the workers share; null: as many as suit them.</summary>
+    /// <summary>The number of connections that the workers share; null to derive it from the number of workers.</summary>
     public int? Connections { get; init; }
 
     /// <summary>Writes every key once, so that reads find something.</summary>
     /// <exception cref="CommandFailure">The keys could not be written.</exception>
     public Task FillAsync(CancellationToken cancellationToken)
     {
-        var puts = Math.Clamp(BytesPerFill / Math.Max(1, valueBytes), 1, PutsPerFill);
-        var requests = Enumerable.Range(0, keys.Count).Chunk(puts).ToArray();
-        return Task.WhenAll(Enumerable.Range(0, Fillers).Select(filler =>
-            FillAsync(requests.Where((_, index) => index % Fillers == filler), cancellationToken)));
+        var putsPerRequest = Math.Clamp(BytesPerFill / Math.Max(1, valueBytes), 1, PutsPerFill);
+        var requests = Enumerable.Range(0, keys.Count).Chunk(putsPerRequest).ToArray();
+        return Task.WhenAll(Enumerable.Range(0, FillWorkers).Select(filler =>
+            FillAsync(requests.Where((_, index) => index % FillWorkers == filler), cancellationToken)));
     }
 
     /// <summary>Deletes the keys of all runs.</summary>
@@ -35,10 +35,10 @@ internal sealed class EtcdMeasurement(IReadOnlyList<Endpoint> endpoints, int key
     public async Task ClearAsync()
     {
         using var connection = new StoreConnection(endpoints, timeout);
-        var everything = new DeleteRangeRequest { Key = ByteString.CopyFromUtf8(BenchKeys.Prefix) };
-        everything.RangeEnd = Commands.StoreKey.EndOfPrefix(everything.Key);
+        var deleteAll = new DeleteRangeRequest { Key = ByteString.CopyFromUtf8(BenchKeys.Prefix) };
+        deleteAll.RangeEnd = Commands.StoreKey.EndOfPrefix(deleteAll.Key);
         await connection.CallAsync(
-            Effect.Changes, (channel, call) => channel.Etcd.Keys.DeleteRangeAsync(everything, call), CancellationToken.None);
+            Effect.Changes, (channel, call) => channel.Etcd.Keys.DeleteRangeAsync(deleteAll, call), CancellationToken.None);
     }
 
     /// <param name="warmup">The time that the workers run before anything is counted.</param>

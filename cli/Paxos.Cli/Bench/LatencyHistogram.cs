@@ -8,7 +8,7 @@ namespace Paxos.Cli.Bench;
 /// </summary>
 internal sealed class LatencyHistogram
 {
-    // Each power of two is divided into this many buckets. Below it a bucket is one microsecond wide.
+    // Each power of two is divided into this many buckets. Below 128 microseconds, each bucket is one microsecond wide.
     private const int BucketsPerPower = 128;
     private const int PowerBits = 7;
 
@@ -28,10 +28,10 @@ internal sealed class LatencyHistogram
     {
         var microseconds = Math.Clamp(latency.Ticks / TimeSpan.TicksPerMicrosecond, 0, (1L << LongestBits) - 1);
         Interlocked.Increment(ref buckets[IndexOf(microseconds)]);
-        var seen = Volatile.Read(ref longest);
-        while (microseconds > seen)
+        var knownLongest = Volatile.Read(ref longest);
+        while (microseconds > knownLongest)
         {
-            seen = Interlocked.CompareExchange(ref longest, microseconds, seen);
+            knownLongest = Interlocked.CompareExchange(ref longest, microseconds, knownLongest);
         }
     }
 
@@ -40,13 +40,13 @@ internal sealed class LatencyHistogram
     public TimeSpan Quantile(double fraction)
     {
         var rank = Math.Max(1, (long)Math.Ceiling(fraction * Count));
-        var passed = 0L;
+        var cumulativeCount = 0L;
         for (var index = 0; index < buckets.Length; index++)
         {
-            passed += buckets[index];
-            if (passed >= rank)
+            cumulativeCount += buckets[index];
+            if (cumulativeCount >= rank)
             {
-                return TimeSpan.FromMicroseconds(Math.Min(HighestIn(index), longest));
+                return TimeSpan.FromMicroseconds(Math.Min(UpperBoundOf(index), longest));
             }
         }
 
@@ -57,8 +57,8 @@ internal sealed class LatencyHistogram
     public TimeSpan StandardDeviation()
     {
         var count = Math.Max(1, Count);
-        var mean = buckets.Select((samples, index) => (double)samples * HighestIn(index)).Sum() / count;
-        var variance = buckets.Select((samples, index) => samples * Math.Pow(HighestIn(index) - mean, 2)).Sum() / count;
+        var mean = buckets.Select((samples, index) => (double)samples * UpperBoundOf(index)).Sum() / count;
+        var variance = buckets.Select((samples, index) => samples * Math.Pow(UpperBoundOf(index) - mean, 2)).Sum() / count;
         return TimeSpan.FromMicroseconds(Math.Sqrt(variance));
     }
 
@@ -73,7 +73,7 @@ internal sealed class LatencyHistogram
         return (shift * BucketsPerPower) + (int)(microseconds >> shift);
     }
 
-    private static long HighestIn(int index)
+    private static long UpperBoundOf(int index)
     {
         if (index < 2 * BucketsPerPower)
         {

@@ -15,7 +15,7 @@ internal sealed class ArgumentNormaliser(Command root)
     private readonly List<string> options = [];
     private readonly List<string> arguments = [];
 
-    /// <summary>The command that the words have named so far.</summary>
+    /// <summary>The subcommand that the arguments read so far have selected.</summary>
     public Command Command { get; private set; } = root;
 
     private bool KeepsSeparator => Command is EtcdctlCommand { KeepsSeparator: true };
@@ -93,7 +93,7 @@ internal sealed class ArgumentNormaliser(Command root)
 
         if (option.ValueType == typeof(bool))
         {
-            // The last of several values counts, so that a command line can override an alias.
+            // The last occurrence wins, so that a user can override an option set by a shell alias.
             options.RemoveAll(earlier => earlier.StartsWith($"{option.Name}=", StringComparison.Ordinal));
             options.Add($"{option.Name}={(ParseBoolean(name, value) ? "true" : "false")}");
             return false;
@@ -111,27 +111,27 @@ internal sealed class ArgumentNormaliser(Command root)
         }
 
         // The parser takes no empty value after an equals sign.
-        var given = value ?? next!;
-        CheckUtf8(option.Name, given);
-        options.AddRange(given.Length > 0 ? [$"{option.Name}={given}"] : [option.Name, given]);
+        var optionValue = value ?? next!;
+        CheckUtf8(option.Name, optionValue);
+        options.AddRange(optionValue.Length > 0 ? [$"{option.Name}={optionValue}"] : [option.Name, optionValue]);
         return value is null;
     }
 
     // Options have the forms --name, --name=value, -n, -n=value and, as in kubectl and etcdctl, -nvalue.
     private (Option Option, string Name, string? Value) ParseOption(string word)
     {
-        var equals = word.IndexOf('=');
-        var name = equals < 0 ? word : word[..equals];
-        var value = equals < 0 ? null : word[(equals + 1)..];
+        var equalsIndex = word.IndexOf('=');
+        var name = equalsIndex < 0 ? word : word[..equalsIndex];
+        var value = equalsIndex < 0 ? null : word[(equalsIndex + 1)..];
         if (FindOption(name) is { } option)
         {
             return (option, name, value);
         }
 
         // A long name after one dash is an error, and not a short option with its value.
-        return word[1] != '-' && FindOption($"-{name}") is null && FindOption(word[..2]) is { } letter
-            && letter.ValueType != typeof(bool) && letter.Arity.MaximumNumberOfValues > 0
-                ? (letter, word[..2], word[2..])
+        return word[1] != '-' && FindOption($"-{name}") is null && FindOption(word[..2]) is { } shortOption
+            && shortOption.ValueType != typeof(bool) && shortOption.Arity.MaximumNumberOfValues > 0
+                ? (shortOption, word[..2], word[2..])
                 : throw CommandFailure.Usage(
                     $"Unknown option '{name}'.{WordSuggestion.Suggest(name, OptionNames())} A value that starts with '-' goes after '--'.");
     }
@@ -151,7 +151,7 @@ internal sealed class ArgumentNormaliser(Command root)
         return known;
     }
 
-    // Only keys and values may be any bytes. A file's name with a replaced byte would be the name of another file.
+    // Only keys and values may be arbitrary bytes. In a file name, .NET would replace an invalid byte and so open a different file.
     private static void CheckUtf8(string name, string value)
     {
         if (name is not ("KEY" or "RANGE_END" or "VALUE" or "--key") && !ByteText.IsText(value))

@@ -10,7 +10,7 @@ namespace Paxos.Cli.CommandLine;
 /// </summary>
 internal static class ByteText
 {
-    private const char Base = '\uDC00';
+    private const char SurrogateBase = '\uDC00';
 
     public static string Decode(ReadOnlySpan<byte> bytes)
     {
@@ -23,9 +23,9 @@ internal static class ByteText
             }
             else
             {
-                foreach (var one in bytes[..length])
+                foreach (var invalidByte in bytes[..length])
                 {
-                    text.Append((char)(Base + one));
+                    text.Append((char)(SurrogateBase + invalidByte));
                 }
             }
 
@@ -52,7 +52,7 @@ internal static class ByteText
             }
             else
             {
-                bytes.Write([(byte)(rest[0] - Base)]);
+                bytes.Write([(byte)(rest[0] - SurrogateBase)]);
             }
 
             rest = rest[length..];

@@ -15,7 +15,9 @@ internal sealed class EtcdctlCommand : Command
         }
     }
 
-    /// <summary>Whether the command gets <c>--</c> among its arguments, and assigns and checks them itself.</summary>
+    /// <summary>
+    /// Whether the <c>--</c> separator is passed on as an argument, for a command that parses its positional arguments itself.
+    /// </summary>
     public bool KeepsSeparator { get; init; }
 
     public Option<bool> Hexadecimal { get; } = new("--hex") { Description = "Prints keys and values as hexadecimal numbers." };

@@ -11,7 +11,7 @@ namespace Paxos.Cli.CommandLine;
 /// </summary>
 internal sealed class LeadingArguments(RootCommand root, GlobalOptions globals)
 {
-    // Names of the same commands in other programs, which are spelt too differently to be suggested.
+    // Command names from other tools, mapped to ours. The spelling-based suggestions would not find these.
     private static readonly Dictionary<string, string> Synonyms = new(StringComparer.Ordinal)
     {
         ["delete"] = "del",
@@ -37,58 +37,58 @@ internal sealed class LeadingArguments(RootCommand root, GlobalOptions globals)
     /// <exception cref="CommandFailure">Usage: the command is missing or unknown, or the port is invalid.</exception>
     public IReadOnlyList<string> Normalise(IReadOnlyList<string> arguments)
     {
-        var first = IndexOfFirstWord(arguments);
-        if (first == arguments.Count)
+        var wordIndex = IndexOfFirstWord(arguments);
+        if (wordIndex == arguments.Count)
         {
             return arguments.Any(IsRootOption)
                 ? arguments
                 : throw CommandFailure.Usage("A command is missing; 'paxosctl --help' lists them.");
         }
 
-        // These two ignore what they do not need, as in 'help get --prefix' and kubectl's 'version --client'.
-        switch (arguments[first])
+        // 'help' and 'version' ignore extra options, as in 'help get --prefix' and kubectl's 'version --client'.
+        switch (arguments[wordIndex])
         {
-            case "help" or "version" when arguments.Count == first + 2 && arguments[^1] is "--help" or "-h":
+            case "help" or "version" when arguments.Count == wordIndex + 2 && arguments[^1] is "--help" or "-h":
                 return arguments;
             case "help":
-                return [.. arguments.Skip(first).TakeWhile(word => !word.StartsWith('-'))];
+                return [.. arguments.Skip(wordIndex).TakeWhile(word => !word.StartsWith('-'))];
             case "version":
                 return ["version"];
             case var word when IsCommand(word):
                 return arguments;
         }
 
-        var rest = arguments.Skip(first).ToArray();
+        var rest = arguments.Skip(wordIndex).ToArray();
         if (!BeginsWithEndpoint(rest))
         {
             throw UnknownCommand(rest[0]);
         }
 
         var endpoint = Endpoint.Parse(rest[0], rest[1]);
-        if (arguments.Take(first).Any(argument => argument.Split('=')[0] == globals.Endpoints.Name))
+        if (arguments.Take(wordIndex).Any(argument => argument.Split('=')[0] == globals.Endpoints.Name))
         {
             throw CommandFailure.Usage($"Endpoints are given twice: as --endpoints and as '{rest[0]} {rest[1]}'.");
         }
 
-        var before = arguments.Take(first).Append(globals.Endpoints.Name).Append(endpoint.ToString());
-        return [.. before, .. Normalise([.. rest.Skip(2)], rest[0], rest[1])];
+        var leadingOptions = arguments.Take(wordIndex).Append(globals.Endpoints.Name).Append(endpoint.ToString());
+        return [.. leadingOptions, .. Normalise([.. rest.Skip(2)], rest[0], rest[1])];
     }
 
     private string[] Normalise(string[] afterEndpoint, string host, string port)
     {
-        var first = IndexOfFirstWord(afterEndpoint);
-        if (first == afterEndpoint.Length)
+        var wordIndex = IndexOfFirstWord(afterEndpoint);
+        if (wordIndex == afterEndpoint.Length)
         {
             throw CommandFailure.Usage($"A command is missing after '{host} {port}'; 'paxosctl --help' lists them.");
         }
 
-        return IsCommand(afterEndpoint[first]) ? afterEndpoint : throw UnknownCommand(afterEndpoint[first]);
+        return IsCommand(afterEndpoint[wordIndex]) ? afterEndpoint : throw UnknownCommand(afterEndpoint[wordIndex]);
     }
 
     private bool IsCommand(string word) => root.Subcommands.Any(command => command.Name == word || command.Aliases.Contains(word));
 
-    // The first two words are a host and a port when the second is a number, or when the third is a command and the first is no misspelt
-    // one.
+    // The first two words are HOST PORT if the second is a number, or if the third is a command and the first does not look like a misspelt
+    // command.
     private bool BeginsWithEndpoint(string[] rest) =>
         rest.Length >= 2
         && (long.TryParse(rest[1], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out _)

@@ -30,7 +30,7 @@ internal sealed class OptionValues(ParseResult parsed, Func<string, string?>? re
             : result.GetValue(option);
     }
 
-    // Where paxosctl has a name of its own, etcdctl's is the long alias.
+    // If paxosctl and etcdctl name an option differently, etcdctl's name is the alias that starts with "--".
     private static string EtcdctlName(Option option) =>
         option.Aliases.FirstOrDefault(alias => alias.StartsWith("--", StringComparison.Ordinal)) ?? option.Name;
 

@@ -21,7 +21,7 @@ internal sealed record ProcessArguments(string ProgramPath, IReadOnlyList<string
     public static ProcessArguments FromCommandLine(ReadOnlySpan<byte> commandLine, int count)
     {
         var words = new List<string>();
-        foreach (var word in (commandLine is [.. var whole, 0] ? whole : commandLine).Split((byte)0))
+        foreach (var word in (commandLine is [.. var trimmed, 0] ? trimmed : commandLine).Split((byte)0))
         {
             words.Add(ByteText.Decode(commandLine[word]));
         }

@@ -27,7 +27,7 @@ internal sealed record ProgramInvocation(string FileName)
 
     public static ProgramInvocation FromPath(string path) => new(Path.GetFileName(path));
 
-    /// <summary>Replaces commands of paxosctl in a text by those that the user can type.</summary>
+    /// <summary>When run as a plugin, replaces <c>paxosctl operator</c> in a text with <c>kubectl paxos</c>.</summary>
     /// <param name="program">The name of paxosctl in the text.</param>
     public string AdaptCommands(string text, string program = ProgramName) =>
         IsPlugin ? text.Replace($"{program} {OperatorCommand}", CommandName, StringComparison.Ordinal) : text;

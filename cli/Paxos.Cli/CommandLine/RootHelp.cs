@@ -5,7 +5,7 @@ namespace Paxos.Cli.CommandLine;
 /// <summary>Prints the program's commands in groups, where the parser's help has one long list.</summary>
 internal static class RootHelp
 {
-    private const string Commands = "Commands:";
+    private const string CommandsHeading = "Commands:";
 
     private static readonly (string Title, string[] Names)[] Groups =
     [
@@ -35,14 +35,14 @@ internal static class RootHelp
     /// <param name="help">The parser's help, which ends with the commands.</param>
     public static string GroupCommands(string help, Command root)
     {
-        var start = help.LastIndexOf(Commands, StringComparison.Ordinal) + Commands.Length;
-        var entries = Entries(help[start..].Split('\n', StringSplitOptions.RemoveEmptyEntries));
+        var start = help.LastIndexOf(CommandsHeading, StringComparison.Ordinal) + CommandsHeading.Length;
+        var entries = ParseEntries(help[start..].Split('\n', StringSplitOptions.RemoveEmptyEntries));
         var groups = Groups.Select(group => $"{group.Title}\n{string.Concat(group.Names.Select(word => TakeEntry(entries, root, word)))}");
         return $"{help[..start]}\n{string.Join('\n', groups)}{string.Concat(entries)}\n{Examples.ReplaceLineEndings("\n")}\n";
     }
 
     // On a narrow terminal a command's description continues on further lines, which are indented more.
-    private static List<string> Entries(string[] lines)
+    private static List<string> ParseEntries(string[] lines)
     {
         var entries = new List<string>();
         foreach (var line in lines)

@@ -61,12 +61,12 @@ internal sealed class SecurityOptions
 
         // An explicit identity is never mixed with parts of the default one.
         var identity = (values.Text(certificate) ?? values.Text(user) ?? values.Text(token)) is null ? defaults : null;
-        var trusted = Read(authority, defaults?.Authority);
-        var own = Read(certificate, identity?.Certificate);
-        var skips = values.IsSet(skipVerification);
-        var tls = (trusted ?? own) is null && !skips && values.IsSet(plaintext)
+        var trustedCas = Read(authority, defaults?.Authority);
+        var clientCert = Read(certificate, identity?.Certificate);
+        var skipsVerify = values.IsSet(skipVerification);
+        var tls = (trustedCas ?? clientCert) is null && !skipsVerify && values.IsSet(plaintext)
             ? null
-            : new ClientTls(trusted, own, Read(key, identity?.Key)) { SkipsVerification = skips, OptionPrefix = prefix };
+            : new ClientTls(trustedCas, clientCert, Read(key, identity?.Key)) { SkipsVerification = skipsVerify, OptionPrefix = prefix };
         var credentials = identity is { User: { } name, PasswordFile: { } file }
             ? new(name, SecretFile.Read("The password", file).Text.TrimEnd('\n'))
             : await ReadCredentialsAsync(values, environment, cancellationToken);
@@ -78,7 +78,7 @@ internal sealed class SecurityOptions
             User = credentials is { CanLogIn: true } ? credentials.User : null,
             PasswordFile = identity?.PasswordFile,
         };
-        return new(tls, credentials) { Options = files.ToOptions() + (skips ? $" {skipVerification.Name}" : "") };
+        return new(tls, credentials) { Options = files.ToOptions() + (skipsVerify ? $" {skipVerification.Name}" : "") };
 
         SecretFile? Read(Option<string?> option, string? fallback) =>
             (values.Text(option) ?? fallback) is { } path ? SecretFile.Read(values.SourceOf(option), path) : null;
@@ -110,9 +110,10 @@ internal sealed class SecurityOptions
             return null;
         }
 
-        // With a separate password the name may have colons. A variable's password does not override --user NAME:PASSWORD.
-        var isOverridden = text.Contains(':') && values.SourceOf(user) == user.Name && values.SourceOf(password) != password.Name;
-        return (values.Text(password) is { } separate && !isOverridden ? [text, separate] : text.Split(':', 2)) switch
+        // With --password, the user name may contain colons. But --user NAME:PASSWORD takes precedence over a password from an environment
+        // variable.
+        var prefersInline = text.Contains(':') && values.SourceOf(user) == user.Name && values.SourceOf(password) != password.Name;
+        return (values.Text(password) is { } givenPassword && !prefersInline ? [text, givenPassword] : text.Split(':', 2)) switch
         {
             ["", ..] => throw CommandFailure.Usage($"{values.SourceOf(user)} must be NAME or NAME:PASSWORD. Its name is empty."),
             [var name, var secret] => new(name, secret),

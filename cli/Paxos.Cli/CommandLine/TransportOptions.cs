@@ -7,7 +7,7 @@ namespace Paxos.Cli.CommandLine;
 /// <summary>etcdctl's rarely needed global options. The manual lists them, and the help of each command does not.</summary>
 internal sealed class TransportOptions
 {
-    private readonly Option<TimeSpan?> dial = TypedOptions.DurationOrZero("--dial-timeout", "");
+    private readonly Option<TimeSpan?> dialTimeout = TypedOptions.DurationOrZero("--dial-timeout", "");
     private readonly Option<TimeSpan?> pingDelay = TypedOptions.DurationOrZero("--keepalive-time", "");
     private readonly Option<TimeSpan?> pingTimeout = TypedOptions.DurationOrZero("--keepalive-timeout", "");
     private readonly Option<int?> requestBytes = TypedOptions.OptionalNumber("--max-request-bytes", "", 0, int.MaxValue);
@@ -18,7 +18,7 @@ internal sealed class TransportOptions
     {
         All =
         [
-            dial, pingDelay, pingTimeout, requestBytes, responseBytes, Debug, Hexadecimal,
+            dialTimeout, pingDelay, pingTimeout, requestBytes, responseBytes, Debug, Hexadecimal,
             discovery, new Option<string?>("--discovery-srv-name"), new Option<bool>("--insecure-discovery"),
         ];
         foreach (var option in All)
@@ -34,19 +34,19 @@ internal sealed class TransportOptions
 
     public IReadOnlyList<Option> All { get; }
 
-    /// <summary>As in etcdctl, 0 stands for the default.</summary>
+    /// <summary>Copies these options into the settings. As in etcdctl, 0 selects the default.</summary>
     public ClientSettings Apply(OptionValues values, ClientSettings settings) => values.Text(discovery) is { } domain
         ? throw CommandFailure.Usage(
             $"{values.SourceOf(discovery)} is '{domain}', but SRV records are not supported. Name the hosts with --endpoints.")
         : settings with
         {
-            DialTimeout = NotZero(values.Value(dial)),
-            KeepAliveTime = NotZero(values.Value(pingDelay)),
-            KeepAliveTimeout = NotZero(values.Value(pingTimeout)),
-            RequestBytesMax = NotZero(values.Value(requestBytes)),
-            ResponseBytesMax = NotZero(values.Value(responseBytes)),
+            DialTimeout = NullIfZero(values.Value(dialTimeout)),
+            KeepAliveTime = NullIfZero(values.Value(pingDelay)),
+            KeepAliveTimeout = NullIfZero(values.Value(pingTimeout)),
+            RequestBytesMax = NullIfZero(values.Value(requestBytes)),
+            ResponseBytesMax = NullIfZero(values.Value(responseBytes)),
         };
 
-    private static T? NotZero<T>(T? value)
+    private static T? NullIfZero<T>(T? value)
         where T : struct => value.Equals(default(T)) ? null : value;
 }

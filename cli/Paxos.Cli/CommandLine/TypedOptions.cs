@@ -27,7 +27,7 @@ internal static class TypedOptions
     public static Option<int?> OptionalNumber(string name, string description, int low, int high) =>
         new(name) { Description = description, HelpName = "N", CustomParser = result => (int)ParseNumber(result, name, low, high) };
 
-    /// <summary>The file that has a PaxosCluster.</summary>
+    /// <summary>The <c>--file</c> option, which names a PaxosCluster manifest.</summary>
     public static Option<string> Resource() => new("--file", "-f")
     {
         Description = "A PaxosCluster as YAML; - reads standard input.",
@@ -43,25 +43,25 @@ internal static class TypedOptions
     public static Option<TimeSpan?> DurationOrZero(string name, string description) =>
         Duration(name, description, TimeSpan.Zero, "of zero or more");
 
-    private static Option<TimeSpan?> Duration(string name, string description, TimeSpan least, string rule) => new(name)
+    private static Option<TimeSpan?> Duration(string name, string description, TimeSpan minimum, string minimumText) => new(name)
     {
         Description = description,
         HelpName = "DURATION",
         CustomParser = result =>
         {
             var text = result.Tokens[0].Value;
-            if (DurationText.TryParse(text, out var duration) && duration >= least && duration <= DurationMax)
+            if (DurationText.TryParse(text, out var duration) && duration >= minimum && duration <= DurationMax)
             {
                 return duration;
             }
 
             result.AddError(
-                $"{name} must be a duration {rule} and at most 24h, such as 500ms, 10s or 1m30s. It is '{text}'.");
+                $"{name} must be a duration {minimumText} and at most 24h, such as 500ms, 10s or 1m30s. It is '{text}'.");
             return null;
         },
     };
 
-    /// <summary>A name of an enumeration in lower case. The default is the member with the value 0.</summary>
+    /// <summary>An option whose value is an enum member's name in lower case. The default is the member with the value 0.</summary>
     public static Option<T> Choice<T>(string name, string[] aliases, string description)
         where T : struct, Enum
     {
@@ -74,7 +74,7 @@ internal static class TypedOptions
         };
     }
 
-    /// <summary>A name of an enumeration in lower case; null if the option is not given.</summary>
+    /// <summary>An option whose value is an enum member's name in lower case; null if the option is not given.</summary>
     public static Option<T?> OptionalChoice<T>(string name, string[] aliases, string helpName, string description)
         where T : struct, Enum => new(name, aliases)
         {

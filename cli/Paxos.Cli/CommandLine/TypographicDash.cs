@@ -30,23 +30,23 @@ internal static class TypographicDash
             end++;
         }
 
-        // A dash before a space begins a text, such as a line of a dialogue.
+        // Accept words with no leading dash, with only ASCII dashes, or with a space after the dash, which indicates ordinary prose.
         if (end == start || word.AsSpan(0, end).IndexOfAnyExcept('-') < 0 || (end < word.Length && char.IsWhiteSpace(word[end])))
         {
             return;
         }
 
         var meant = $"--{string.Concat(word[end..].TakeWhile(character => char.IsAsciiLetterOrDigit(character) || character == '-'))}";
-        var signs = string.Join(' ', word[..end].Where(sign => sign != '-').Distinct().Select(sign => $"U+{(int)sign:X4}"));
+        var signs = string.Join(' ', word[..end].Where(symbol => symbol != '-').Distinct().Select(symbol => $"U+{(int)symbol:X4}"));
         throw CommandFailure.Usage(
             $"'{word}' begins with {signs} where an option has '-'.{WordSuggestion.Suggest(meant, options)} A key or value that starts "
             + "like this goes after '--'.");
     }
 
-    private static bool IsDash(char sign) =>
-        sign is Minus or SoftHyphen || char.GetUnicodeCategory(sign) == UnicodeCategory.DashPunctuation;
+    private static bool IsDash(char symbol) =>
+        symbol is Minus or SoftHyphen || char.GetUnicodeCategory(symbol) == UnicodeCategory.DashPunctuation;
 
-    private static bool IsQuoteOrInvisible(char sign) => sign is not (' ' or SoftHyphen)
-        && (sign is '\u201A' or '\u201E' || char.GetUnicodeCategory(sign) is UnicodeCategory.InitialQuotePunctuation
+    private static bool IsQuoteOrInvisible(char symbol) => symbol is not (' ' or SoftHyphen)
+        && (symbol is '\u201A' or '\u201E' || char.GetUnicodeCategory(symbol) is UnicodeCategory.InitialQuotePunctuation
             or UnicodeCategory.FinalQuotePunctuation or UnicodeCategory.Format or UnicodeCategory.SpaceSeparator);
 }

@@ -27,11 +27,11 @@ internal sealed class CommandBinder(CommandEnvironment environment, GlobalOption
             var format = parsed.GetValue(globals.Output) ?? OutputFormat.Table;
             if (format is OutputFormat.Simple or OutputFormat.Fields)
             {
-                var given = format.ToString().ToLowerInvariant();
-                throw CommandFailure.Usage($"--output must be one of table, wide, json, yaml for '{command.Name}'. It is '{given}'.");
+                var formatName = format.ToString().ToLowerInvariant();
+                throw CommandFailure.Usage($"--output must be one of table, wide, json, yaml for '{command.Name}'. It is '{formatName}'.");
             }
 
-            using var context = await OpenAsync(parsed, format, ownEndpoints, cancellationToken);
+            using var context = await CreateContextAsync(parsed, format, ownEndpoints, cancellationToken);
             await action(parsed, context, cancellationToken);
             return PaxosctlExitCode.Done;
         });
@@ -48,7 +48,7 @@ internal sealed class CommandBinder(CommandEnvironment environment, GlobalOption
                 throw EtcdctlFailure.BadFeature($"{format.ToString().ToLowerInvariant()} not supported as output format");
             }
 
-            using var context = await OpenAsync(parsed, format, ownEndpoints: null, cancellationToken);
+            using var context = await CreateContextAsync(parsed, format, ownEndpoints: null, cancellationToken);
             var inHexadecimal = parsed.GetValue(command.Hexadecimal) || ValuesOf(parsed).IsSet(globals.Transport.Hexadecimal);
             var printer = new EtcdctlPrinter(format, environment.Output) { InHexadecimal = inHexadecimal };
             await action(parsed, context, printer, cancellationToken);
@@ -57,21 +57,25 @@ internal sealed class CommandBinder(CommandEnvironment environment, GlobalOption
         return command;
     }
 
-    /// <summary>The user of the command line, for an offline command that finds its endpoints by itself.</summary>
+    /// <summary>
+    /// Reads the credentials on the command line, for an <see cref="Offline"/> command that finds its endpoints by itself.
+    /// </summary>
     public async Task<Credentials?> ReadCredentialsAsync(ParseResult parsed, CancellationToken cancellationToken) =>
         (await globals.Security.ReadAsync(new(parsed), defaults: null, environment, cancellationToken)).Credentials;
 
-    // Variables for the format and the timeout apply only when invoked as etcdctl, where scripts expect them to.
+    // The ETCDCTL_ environment variables for the format and the timeout apply only when invoked as etcdctl, where scripts expect them.
     private OptionValues ValuesOf(ParseResult parsed) =>
         new(parsed, ProgramInvocation.FromPath(environment.ProgramPath).IsEtcdctl ? environment.ReadVariable : null);
 
-    private async Task<CommandContext> OpenAsync(
+    private async Task<CommandContext> CreateContextAsync(
         ParseResult parsed, OutputFormat format, Option<string?>? ownEndpoints, CancellationToken cancellationToken)
     {
-        var named = ownEndpoints is not null && parsed.GetValue(ownEndpoints) is { } list
+        var userEndpoints = ownEndpoints is not null && parsed.GetValue(ownEndpoints) is { } list
             ? Endpoint.ParseList(list)
             : resolver.FindNamed(parsed);
-        var (endpoints, advice) = connects ? await resolver.ResolveAsync(parsed, named, cancellationToken) : (named ?? [], null);
+        var (endpoints, advice) = connects
+            ? await resolver.ResolveAsync(parsed, userEndpoints, cancellationToken)
+            : (userEndpoints ?? [], null);
         return new(environment, endpoints, format, ValuesOf(parsed).Value(globals.Timeout), advice);
     }
 }

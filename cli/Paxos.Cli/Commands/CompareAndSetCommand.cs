@@ -59,9 +59,9 @@ internal static class CompareAndSetCommand
         });
         if (!response.Succeeded)
         {
-            var finding = response.Current is { } found ? $"is {found.ModRevision}" : "is 0, because it does not exist";
+            var actualText = response.Current is { } found ? $"is {found.ModRevision}" : "is 0, because it does not exist";
             throw CommandFailure.Rejected(
-                $"The mod revision of {key} must be {request.ExpectedModRevision}. It {finding}. Nothing was written.");
+                $"The mod revision of {key} must be {request.ExpectedModRevision}. It {actualText}. Nothing was written.");
         }
     }
 }

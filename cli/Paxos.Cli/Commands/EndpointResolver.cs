@@ -22,17 +22,19 @@ internal sealed class EndpointResolver(CommandEnvironment environment, GlobalOpt
 
     private string? EtcdctlEndpoints => environment.ReadVariable(EtcdctlVariable) is { Length: > 0 } value ? value : null;
 
-    /// <returns>The endpoints with their settings, and the message for when none responds; null if the user named them.</returns>
+    /// <returns>
+    /// The endpoints with their settings, and the error message for when none responds. The message is null if the user gave the endpoints.
+    /// </returns>
     public async Task<(IReadOnlyList<Endpoint>, string? Advice)> ResolveAsync(
-        ParseResult parsed, IReadOnlyList<Endpoint>? named, CancellationToken cancellationToken)
+        ParseResult parsed, IReadOnlyList<Endpoint>? userEndpoints, CancellationToken cancellationToken)
     {
-        var saved = named is null && SavedConnection.FindDefault(SavedConnection.FindRoot(environment.ReadVariable)) is { } found
+        var saved = userEndpoints is null && SavedConnection.FindDefault(SavedConnection.FindRoot(environment.ReadVariable)) is { } found
             && !local.IsRunning ? found : null;
-        var endpoints = named ?? (saved is null ? Endpoint.Defaults : Parse($"The endpoint in '{saved.Folder}'", saved.Endpoints!));
+        var endpoints = userEndpoints ?? (saved is null ? Endpoint.Defaults : Parse($"The endpoint in '{saved.Folder}'", saved.Endpoints!));
 
         // If ETCDCTL_ENDPOINTS names another store, the other ETCDCTL_ variables, including the password, belong to that store.
-        var isOther = EtcdctlEndpoints is { } list && !endpoints.Any(endpoint => IsIn(list, endpoint));
-        var values = new OptionValues(parsed, isOther ? null : environment.ReadVariable);
+        var isOtherStore = EtcdctlEndpoints is { } list && !endpoints.Any(endpoint => ListContains(list, endpoint));
+        var values = new OptionValues(parsed, isOtherStore ? null : environment.ReadVariable);
         var defaults = saved?.Files ?? local.FindFiles(endpoints);
         var settings = globals.Transport.Apply(values, await globals.Security.ReadAsync(values, defaults, environment, cancellationToken));
         endpoints = [.. endpoints.Select(endpoint => endpoint with { Settings = settings })];
@@ -47,7 +49,7 @@ internal sealed class EndpointResolver(CommandEnvironment environment, GlobalOpt
             await environment.Error.WriteLineAsync($"paxosctl: using the saved connection '{saved.Name}'.");
         }
 
-        if (named is not null)
+        if (userEndpoints is not null)
         {
             return (endpoints, null);
         }
@@ -64,9 +66,9 @@ internal sealed class EndpointResolver(CommandEnvironment environment, GlobalOpt
             return Endpoint.ParseList(given);
         }
 
-        if (environment.ReadVariable(GlobalOptions.EndpointsVariable) is { Length: > 0 } own)
+        if (environment.ReadVariable(GlobalOptions.EndpointsVariable) is { Length: > 0 } paxosList)
         {
-            return Parse(GlobalOptions.EndpointsVariable, own);
+            return Parse(GlobalOptions.EndpointsVariable, paxosList);
         }
 
         if (ProgramInvocation.FromPath(environment.ProgramPath).IsEtcdctl && EtcdctlEndpoints is { } list)
@@ -77,7 +79,7 @@ internal sealed class EndpointResolver(CommandEnvironment environment, GlobalOpt
         return null;
     }
 
-    private static bool IsIn(string list, Endpoint endpoint)
+    private static bool ListContains(string list, Endpoint endpoint)
     {
         try
         {
@@ -110,10 +112,10 @@ internal sealed class EndpointResolver(CommandEnvironment environment, GlobalOpt
     private string AdviseDefault()
     {
         var start = File.Exists("run.sh") ? "./run.sh" : "'paxosctl local up'";
-        var other = EtcdctlEndpoints is { } value
+        var variableHint = EtcdctlEndpoints is { } value
             ? $"; {EtcdctlVariable} is for etcdctl alone, so if it is meant: --endpoints {value}"
             : $" or {GlobalOptions.EndpointsVariable}";
         return $"No node responds at {string.Join(" or ", Endpoint.Defaults)}. Start a cluster on this machine with {start}, or name the "
-            + $"client nodes of another one with --endpoints HOST:PORT,…{other}.";
+            + $"client nodes of another one with --endpoints HOST:PORT,…{variableHint}.";
     }
 }

@@ -26,7 +26,7 @@ internal static class NodesCommand
         {
             if (parsed.GetValue(watch))
             {
-                await context.FollowAsync(following => WatchAsync(context, following), cancellationToken);
+                await context.FollowAsync(token => WatchAsync(context, token), cancellationToken);
                 return;
             }
 
@@ -42,24 +42,25 @@ internal static class NodesCommand
     private static Task<NodesResponse> ReadAsync(CommandContext context, CancellationToken cancellationToken) =>
         context.CallAsync(Effect.None, (channel, options) => channel.Node.NodesAsync(new NodesRequest(), options), cancellationToken);
 
-    // Ages and slots change all the time, so they do not trigger a reprint.
+    // Uptimes and applied log positions change constantly, so they do not trigger a reprint.
     private static async Task WatchAsync(CommandContext context, CancellationToken cancellationToken)
     {
-        for (string? shown = null; ; await Task.Delay(CommandContext.PollInterval, cancellationToken))
+        for (string? lastSummary = null; ; await Task.Delay(CommandContext.PollInterval, cancellationToken))
         {
             var response = await context.RetryAsync(() => ReadAsync(context, cancellationToken), cancellationToken);
             var states = response.Nodes.Select(node => $"{node.Name} {node.Status} {node.Leader} {node.Version}");
             var summary = $"{response.Service?.Sentence} {string.Join(' ', states.Order(StringComparer.Ordinal))}";
-            if (summary != shown)
+            if (summary != lastSummary)
             {
                 var now = context.Environment.Time.GetUtcNow().ToUnixTimeMilliseconds();
-                context.Printer.PrintMessage($"{(shown is null ? "" : "\n")}{TimeText.Of(now)}");
+                context.Printer.PrintMessage($"{(lastSummary is null ? "" : "\n")}{TimeText.Of(now)}");
                 Print(response, context.Printer);
-                shown = summary;
+                lastSummary = summary;
             }
         }
     }
 
+    // Service is the cluster's health. Refusals describe the peer connections that fail because of TLS or a certificate.
     private static void Print(NodesResponse response, Printer printer)
     {
         var nodes = response.Nodes.OrderBy(node => node.Name, StringComparer.Ordinal).ToArray();
@@ -85,6 +86,7 @@ internal static class NodesCommand
             });
     }
 
+    // Applied is a log position, age is the uptime, away is the time since the last response, and behind is the replication lag.
     private static JsonObject ToJson(NodeRecord node) => new()
     {
         ["name"] = node.Name,
@@ -103,7 +105,7 @@ internal static class NodesCommand
         ["roundTripMs"] = node.RoundTripMilliseconds > 0 ? node.RoundTripMilliseconds : null,
     };
 
-    // The timings come last in both forms, because scripts count the columns before them.
+    // The timings come last in both the normal and the wide table, because scripts address the earlier columns by position.
     private static string[] Row(NodeRecord node, bool wide) =>
         [.. NodesTable.Row(node), .. wide ? WideRow(node) : [], Timing(node.SyncMilliseconds), Timing(node.RoundTripMilliseconds)];
 

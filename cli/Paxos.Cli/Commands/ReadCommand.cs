@@ -78,7 +78,7 @@ internal sealed class PagedRangeReader(CommandContext context)
 {
     /// <summary>Returns the pairs ordered by the revision that wrote them.</summary>
     /// <param name="request">The range; its key and revision change from page to page.</param>
-    /// <param name="limit">The number of oldest pairs to keep; 0 for all, which fit into memory as they do in a node.</param>
+    /// <param name="limit">The number of oldest pairs to keep; 0 keeps all of them in memory.</param>
     /// <exception cref="CommandFailure">The request was rejected, or no endpoint responded.</exception>
     public async Task<(long Revision, IReadOnlyList<KeyValue> Pairs)> ReadOldestFirstAsync(
         RangeRequest request, int limit, CancellationToken cancellationToken)

@@ -24,9 +24,11 @@ internal static class StatusCommand
                 cancellationToken));
             context.Printer.Print(ToJson(status), output =>
             {
-                Table.WriteFacts(output, Facts(status));
+                Table.WriteFacts(output, ToFields(status));
                 ServiceHealthOutput.Write(output, status.Service);
             });
+
+            // Reason says why this node cannot serve requests; it is empty if it can. Service is the health of the whole cluster.
             if (status.Reason.Length > 0 || status.Service?.State == ServiceHealthOutput.DoesNotServe)
             {
                 throw CommandFailure.Rejected($"{status.Name} does not serve.");
@@ -47,7 +49,7 @@ internal static class StatusCommand
         ["service"] = ServiceHealthOutput.ToJson(status.Service),
     };
 
-    private static (string Name, string Value)[] Facts(StatusResponse status) =>
+    private static (string Name, string Value)[] ToFields(StatusResponse status) =>
     [
         ("NAME", status.Name),
         ("LEADER", status.Leader),
@@ -61,7 +63,7 @@ internal static class StatusCommand
     ];
 }
 
-/// <summary>Prints whether the cluster is available. The sentence comes from the node.</summary>
+/// <summary>Prints whether the cluster is available, using the description that the node provides.</summary>
 internal static class ServiceHealthOutput
 {
     public const string DoesNotServe = "DoesNotServe";
@@ -80,7 +82,9 @@ internal static class ServiceHealthOutput
         }
     }
 
-    /// <summary>Null from older nodes, which do not report it.</summary>
+    /// <summary>
+    /// The health as JSON; null if the node is too old to report it. <c>mayFail</c> is the number of tolerated node failures.
+    /// </summary>
     public static JsonObject? ToJson(ServiceHealth? service) => service is null ? null : new JsonObject
     {
         ["state"] = service.State,

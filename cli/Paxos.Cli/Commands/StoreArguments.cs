@@ -67,7 +67,7 @@ internal static class StoreValue
         return length <= BytesMax ? ByteString.CopyFrom(buffer, 0, length) : throw TooLong("has more");
     }
 
-    private static CommandFailure TooLong(string finding) =>
+    private static CommandFailure TooLong(string actualSize) =>
         CommandFailure.Usage(
-            $"A value must have at most {BytesMax} bytes (1.5 MiB). It {finding}. Nothing was sent.");
+            $"A value must have at most {BytesMax} bytes (1.5 MiB). It {actualSize}. Nothing was sent.");
 }

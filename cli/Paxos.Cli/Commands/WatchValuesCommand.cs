@@ -43,15 +43,15 @@ internal static class WatchValuesCommand
         var reader = new PagedRangeReader(context);
 
         // The first request is not repeated, so that a wrong endpoint is reported at once.
-        var now = await CurrentRevisionAsync(reader, cancellationToken);
-        var next = from > 0 ? from : now + 1;
+        var currentRevision = await CurrentRevisionAsync(reader, cancellationToken);
+        var nextRevision = from > 0 ? from : currentRevision + 1;
         using var timer = new PeriodicTimer(period);
         var isFailing = false;
         do
         {
             try
             {
-                next = await PrintFromAsync(context, reader, next, cancellationToken);
+                nextRevision = await PrintFromAsync(context, reader, nextRevision, cancellationToken);
                 isFailing = false;
             }
             catch (CommandFailure failure) when (failure.ExitCode == PaxosctlExitCode.Unreachable)
@@ -68,21 +68,21 @@ internal static class WatchValuesCommand
     }
 
     private static async Task<long> PrintFromAsync(
-        CommandContext context, PagedRangeReader reader, long next, CancellationToken cancellationToken)
+        CommandContext context, PagedRangeReader reader, long nextRevision, CancellationToken cancellationToken)
     {
-        if (await CurrentRevisionAsync(reader, cancellationToken) < next)
+        if (await CurrentRevisionAsync(reader, cancellationToken) < nextRevision)
         {
-            return next;
+            return nextRevision;
         }
 
-        var everything = new RangeRequest { Key = StoreKey.Smallest, RangeEnd = StoreKey.NoEnd, MinModRevision = next };
-        var (revision, pairs) = await reader.ReadOldestFirstAsync(everything, limit: 0, cancellationToken);
+        var allKeys = new RangeRequest { Key = StoreKey.Smallest, RangeEnd = StoreKey.NoEnd, MinModRevision = nextRevision };
+        var (revision, pairs) = await reader.ReadOldestFirstAsync(allKeys, limit: 0, cancellationToken);
         foreach (var pair in pairs)
         {
             context.Printer.PrintItem(KeyValueOutput.KeyValue(pair), KeyValueOutput.Line(pair, context.Printer.Wide));
         }
 
-        return Math.Max(next, revision + 1);
+        return Math.Max(nextRevision, revision + 1);
     }
 
     // Reading one key costs the store almost nothing. The whole range is read only when the revision has changed.

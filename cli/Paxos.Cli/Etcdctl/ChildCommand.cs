@@ -25,9 +25,9 @@ internal sealed class ChildCommand
     /// <exception cref="CommandFailure">The program does not exist, or a word is not text.</exception>
     public ChildCommand(CommandContext context, string[] words)
     {
-        if (Array.Find(words, word => !ByteText.IsText(word)) is { } bytes)
+        if (Array.Find(words, word => !ByteText.IsText(word)) is { } badWord)
         {
-            throw EtcdctlFailure.BadArguments($"COMMAND must be text in UTF-8. It has {GoText.Quote(ByteText.Encode(bytes).Span)}.");
+            throw EtcdctlFailure.BadArguments($"COMMAND must be text in UTF-8. It has {GoText.Quote(ByteText.Encode(badWord).Span)}.");
         }
 
         this.context = context;
@@ -42,7 +42,8 @@ internal sealed class ChildCommand
         var exitCode = await RunAsync(variables, abort: CancellationToken.None, cancellationToken);
         if (exitCode != 0)
         {
-            // Ctrl-C may have ended the command before this process has handled it.
+            // If Ctrl-C killed the child, this process may not have seen the signal yet. Wait briefly, so that it is reported as a
+            // cancellation.
             await Task.Delay(CommandContext.PauseAfterFailure, cancellationToken);
             var quoted = string.Join(' ', words.Select(word => GoText.Quote(ByteText.Encode(word).Span)));
             throw new EtcdctlFailure(EtcdctlExitCode.Error, $"command [{quoted}] error (exit status {exitCode})");
@@ -65,9 +66,9 @@ internal sealed class ChildCommand
         await Task.WhenAny(exit.WaitAsync(TerminateDelay, abort));
         if (!exit.IsCompleted)
         {
-            var ended = ProcessTree.TerminateAsync(process.Id, abort);
+            var termination = ProcessTree.TerminateAsync(process.Id, abort);
             context.WriteWarning($"Sent SIGTERM to '{words[0]}'; waiting until it exits.");
-            await ended;
+            await termination;
         }
 
         await exit;
@@ -88,23 +89,23 @@ internal sealed class ChildCommand
 
     private Process Start(IEnumerable<(string Name, string Value)> variables)
     {
-        var start = new ProcessStartInfo(path, words[1..]) { RedirectStandardInput = true };
+        var startInfo = new ProcessStartInfo(path, words[1..]) { RedirectStandardInput = true };
         foreach (var (name, value) in variables)
         {
-            start.Environment[name] = value;
+            startInfo.Environment[name] = value;
         }
 
         try
         {
             NativeMethods.ResetSigPipeOnExec();
-            return Process.Start(start)!;
+            return Process.Start(startInfo)!;
         }
         catch (Win32Exception exception)
         {
             const int ArgumentListTooLong = 7;
-            var rule = exception.NativeErrorCode == ArgumentListTooLong ? " Variables are limited to 128 KiB; use get for more." : "";
+            var hint = exception.NativeErrorCode == ArgumentListTooLong ? " Variables are limited to 128 KiB; use get for more." : "";
             throw new EtcdctlFailure(
-                EtcdctlExitCode.Error, $"'{path}' cannot be started: {Marshal.GetPInvokeErrorMessage(exception.NativeErrorCode)}.{rule}");
+                EtcdctlExitCode.Error, $"'{path}' cannot be started: {Marshal.GetPInvokeErrorMessage(exception.NativeErrorCode)}.{hint}");
         }
     }
 }

@@ -15,13 +15,13 @@ internal static class KeyCommands
 
     private static Command Get(CommandBinder binder)
     {
-        var grammar = new GetGrammar();
+        var arguments = new GetGrammar();
         var stream = new Option<bool>("--stream") { Description = "Gets the keys in chunks, applying the timeout to each chunk." };
-        grammar.Command.Add(stream);
-        return binder.Bind(grammar.Command, async (parsed, context, printer, cancellationToken) =>
+        arguments.Command.Add(stream);
+        return binder.Bind(arguments.Command, async (parsed, context, printer, cancellationToken) =>
         {
-            var valueOnly = grammar.PrintsValueOnly(parsed, printer.Format);
-            var request = grammar.ToRequest(parsed);
+            var valueOnly = arguments.PrintsValueOnly(parsed, printer.Format);
+            var request = arguments.ToRequest(parsed);
             var response = await (parsed.GetValue(stream)
                 ? new StreamedRange(context, printer, valueOnly).ReadAsync(request, cancellationToken)
                 : context.CallAsync(Effect.None, (channel, options) => channel.Etcd.Keys.RangeAsync(request, options), cancellationToken));
@@ -31,10 +31,10 @@ internal static class KeyCommands
 
     private static Command Put(CommandBinder binder)
     {
-        var grammar = new PutGrammar();
-        return binder.Bind(grammar.Command, async (parsed, context, printer, cancellationToken) =>
+        var arguments = new PutGrammar();
+        return binder.Bind(arguments.Command, async (parsed, context, printer, cancellationToken) =>
         {
-            var request = await grammar.ToRequestAsync(parsed, context.Environment.Input, cancellationToken);
+            var request = await arguments.ToRequestAsync(parsed, context.Environment.Input, cancellationToken);
             var response = await context.CallAsync(
                 Effect.Changes, (channel, options) => channel.Etcd.Keys.PutAsync(request, options), cancellationToken);
             KeyResponseOutput.Print(printer, response);
@@ -43,10 +43,10 @@ internal static class KeyCommands
 
     private static Command Del(CommandBinder binder)
     {
-        var grammar = new DelGrammar();
-        return binder.Bind(grammar.Command, async (parsed, context, printer, cancellationToken) =>
+        var arguments = new DelGrammar();
+        return binder.Bind(arguments.Command, async (parsed, context, printer, cancellationToken) =>
         {
-            var request = grammar.ToRequest(parsed);
+            var request = arguments.ToRequest(parsed);
             var response = await context.CallAsync(
                 Effect.Changes, (channel, options) => channel.Etcd.Keys.DeleteRangeAsync(request, options), cancellationToken);
             KeyResponseOutput.Print(printer, response);

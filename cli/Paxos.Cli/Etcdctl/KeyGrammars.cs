@@ -15,10 +15,10 @@ internal sealed class GetGrammar
 {
     private static readonly string[] Orders = ["", "ASCEND", "DESCEND"];
 
-    // These are in the order of the API's numbers.
+    // Each name's index is its value in etcd's SortTarget enum.
     private static readonly string[] Targets = ["KEY", "VERSION", "CREATE", "MODIFY", "VALUE"];
 
-    private readonly KeyRangeArguments span = new("get", "Gets");
+    private readonly KeyRangeArguments keyRange = new("get", "Gets");
     private readonly Option<string?> consistency = ChoiceOption(
         "--consistency", "l|s", "l: linearizable; s: serializable, from one learner's state. [default: l]");
 
@@ -40,7 +40,7 @@ internal sealed class GetGrammar
         {
             consistency, order, sortBy, limit, revision, keysOnly, countOnly, valueOnly,
         };
-        span.AddTo(Command);
+        keyRange.AddTo(Command);
     }
 
     public EtcdctlCommand Command { get; }
@@ -48,8 +48,8 @@ internal sealed class GetGrammar
     /// <exception cref="CommandFailure">Arguments are missing, or contradict each other.</exception>
     public RangeRequest ToRequest(ParseResult parsed)
     {
-        var (key, end) = span.Parse(parsed);
-        var read = parsed.GetValue(consistency) ?? "l";
+        var (key, end) = keyRange.Parse(parsed);
+        var level = parsed.GetValue(consistency) ?? "l";
         return new RangeRequest
         {
             Key = key,
@@ -58,7 +58,7 @@ internal sealed class GetGrammar
             Revision = parsed.GetValue(revision),
             KeysOnly = parsed.GetValue(keysOnly),
             CountOnly = parsed.GetValue(countOnly),
-            Serializable = read is "l" or "s" ? read == "s" : throw EtcdctlFailure.BadFeature($"unknown consistency flag \"{read}\""),
+            Serializable = level is "l" or "s" ? level == "s" : throw EtcdctlFailure.BadFeature($"unknown consistency flag \"{level}\""),
             SortOrder = (Order)IndexOfChoice(Orders, parsed.GetValue(order) ?? "", "order"),
             SortTarget = (Target)IndexOfChoice(Targets, parsed.GetValue(sortBy) ?? Targets[0], "target"),
         };
@@ -100,13 +100,13 @@ internal sealed class PutGrammar
         Description = "The lease to attach the key to, in hexadecimal.",
     };
 
-    private readonly Option<bool> previous = new("--prev-kv") { Description = "Prints the previous key-value pair." };
+    private readonly Option<bool> previousPair = new("--prev-kv") { Description = "Prints the previous key-value pair." };
     private readonly Option<bool> ignoreValue = new("--ignore-value") { Description = "Updates the key, keeping its current value." };
     private readonly Option<bool> ignoreLease = new("--ignore-lease") { Description = "Updates the key, keeping its current lease." };
 
     public PutGrammar() => Command = new EtcdctlCommand("put", "Puts a value under a key.", showsKeys: true)
     {
-        key, value, lease, previous, ignoreValue, ignoreLease,
+        key, value, lease, previousPair, ignoreValue, ignoreLease,
     };
 
     public EtcdctlCommand Command { get; }
@@ -116,13 +116,13 @@ internal sealed class PutGrammar
     public async Task<PutRequest> ToRequestAsync(ParseResult parsed, Stream? input, CancellationToken cancellationToken)
     {
         var keepsValue = parsed.GetValue(ignoreValue);
-        var given = parsed.GetValue(value);
-        if (keepsValue && given is not null)
+        var valueText = parsed.GetValue(value);
+        if (keepsValue && valueText is not null)
         {
             throw EtcdctlFailure.BadArguments("put command needs only 1 argument when 'ignore-value' is set");
         }
 
-        if (parsed.GetValue(key) is not { } name || (given is null && input is null && !keepsValue))
+        if (parsed.GetValue(key) is not { } name || (valueText is null && input is null && !keepsValue))
         {
             throw MissingArguments();
         }
@@ -130,21 +130,21 @@ internal sealed class PutGrammar
         return new PutRequest
         {
             Key = ByteText.Encode(name),
-            Value = given switch
+            Value = valueText switch
             {
-                not null => ByteText.Encode(given),
+                not null => ByteText.Encode(valueText),
                 null when keepsValue => ByteString.Empty,
                 null => await ReadInputAsync(input!, cancellationToken),
             },
             Lease = parsed.GetValue(lease) is { } id ? LeaseId.Parse(id) : 0,
-            PrevKv = parsed.GetValue(previous),
+            PrevKv = parsed.GetValue(previousPair),
             IgnoreValue = keepsValue,
             IgnoreLease = parsed.GetValue(ignoreLease),
         };
     }
 
-    // Empty input counts as a missing value: a job without a terminal has empty input, and its variable may have been empty. An empty value
-    // is written as "".
+    // Empty input counts as a missing value: in a script, 'put key $UNSET' would otherwise silently store an empty value. To store an empty
+    // value, pass "" as the argument.
     private static async Task<ByteString> ReadInputAsync(Stream input, CancellationToken cancellationToken) =>
         await StoreValue.LoadAsync("-", input, cancellationToken) is { IsEmpty: false } value ? value : throw MissingArguments();
 
@@ -155,13 +155,13 @@ internal sealed class PutGrammar
 /// <summary>The arguments of <c>del</c>, as a command and within a transaction.</summary>
 internal sealed class DelGrammar
 {
-    private readonly KeyRangeArguments span = new("del", "Deletes");
-    private readonly Option<bool> previous = new("--prev-kv") { Description = "Prints the deleted keys and their values." };
+    private readonly KeyRangeArguments keyRange = new("del", "Deletes");
+    private readonly Option<bool> previousPair = new("--prev-kv") { Description = "Prints the deleted keys and their values." };
 
     public DelGrammar()
     {
-        Command = new EtcdctlCommand("del", "Deletes a key or a range of keys.", showsKeys: true) { previous };
-        span.AddTo(Command);
+        Command = new EtcdctlCommand("del", "Deletes a key or a range of keys.", showsKeys: true) { previousPair };
+        keyRange.AddTo(Command);
     }
 
     public EtcdctlCommand Command { get; }
@@ -169,7 +169,7 @@ internal sealed class DelGrammar
     /// <exception cref="CommandFailure">Arguments are missing, or contradict each other.</exception>
     public DeleteRangeRequest ToRequest(ParseResult parsed)
     {
-        var (key, end) = span.Parse(parsed);
-        return new DeleteRangeRequest { Key = key, RangeEnd = end, PrevKv = parsed.GetValue(previous) };
+        var (key, end) = keyRange.Parse(parsed);
+        return new DeleteRangeRequest { Key = key, RangeEnd = end, PrevKv = parsed.GetValue(previousPair) };
     }
 }

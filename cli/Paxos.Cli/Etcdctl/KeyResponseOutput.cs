@@ -8,7 +8,7 @@ namespace Paxos.Cli.Etcdctl;
 internal static class KeyResponseOutput
 {
     public static void Print(EtcdctlPrinter printer, IMessage response, bool valueOnly = false) =>
-        printer.Print(response, () => Write(printer, response, valueOnly), fields => Add(fields, response));
+        printer.Print(response, () => WriteSimple(printer, response, valueOnly), fields => AddFields(fields, response));
 
     /// <summary>Prints each key and its value on separate lines. Missing pairs are skipped.</summary>
     public static void WritePairs(EtcdctlPrinter printer, IEnumerable<KeyValue?> pairs, bool valueOnly = false)
@@ -24,7 +24,7 @@ internal static class KeyResponseOutput
         }
     }
 
-    private static void Write(EtcdctlPrinter printer, IMessage response, bool valueOnly)
+    private static void WriteSimple(EtcdctlPrinter printer, IMessage response, bool valueOnly)
     {
         switch (response)
         {
@@ -41,17 +41,17 @@ internal static class KeyResponseOutput
                 break;
             case TxnResponse transaction:
                 printer.Output.WriteLine(transaction.Succeeded ? "SUCCESS" : "FAILURE");
-                foreach (var part in Parts(transaction))
+                foreach (var part in NestedResponses(transaction))
                 {
                     printer.Output.WriteLine();
-                    Write(printer, part, valueOnly);
+                    WriteSimple(printer, part, valueOnly);
                 }
 
                 break;
         }
     }
 
-    private static void Add(FieldsText fields, IMessage response)
+    private static void AddFields(FieldsText fields, IMessage response)
     {
         switch (response)
         {
@@ -73,11 +73,11 @@ internal static class KeyResponseOutput
             case TxnResponse transaction:
                 fields.AddHeader(transaction.Header);
                 fields.Add("Succeeded", transaction.Succeeded);
-                Parts(transaction).ForEach(part => Add(fields, part));
+                NestedResponses(transaction).ForEach(part => AddFields(fields, part));
                 break;
         }
     }
 
-    private static List<IMessage> Parts(TxnResponse transaction) =>
+    private static List<IMessage> NestedResponses(TxnResponse transaction) =>
         [.. transaction.Responses.Select(part => part.ResponseRange ?? part.ResponsePut ?? (IMessage)part.ResponseDeleteRange)];
 }

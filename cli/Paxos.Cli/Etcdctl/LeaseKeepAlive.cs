@@ -44,7 +44,7 @@ internal static class LeaseKeepAlive
     private static async Task KeepAliveAsync(
         CommandContext context, EtcdctlPrinter printer, long lease, bool once, CancellationToken cancellationToken)
     {
-        var ends = DateTime.MinValue;
+        var expiresAt = DateTime.MinValue;
         while (true)
         {
             LeaseKeepAliveResponse response;
@@ -52,7 +52,7 @@ internal static class LeaseKeepAlive
             {
                 response = await RenewAsync(context, lease, cancellationToken);
             }
-            catch (CommandFailure failure) when (failure.ExitCode == PaxosctlExitCode.Unreachable && DateTime.UtcNow < ends)
+            catch (CommandFailure failure) when (failure.ExitCode == PaxosctlExitCode.Unreachable && DateTime.UtcNow < expiresAt)
             {
                 // The lease still has time left, within which the cluster usually elects a leader.
                 context.WriteWarning($"{failure.Message} Still trying.");
@@ -77,7 +77,7 @@ internal static class LeaseKeepAlive
                 return;
             }
 
-            ends = DateTime.UtcNow + TimeSpan.FromSeconds(response.TTL);
+            expiresAt = DateTime.UtcNow + TimeSpan.FromSeconds(response.TTL);
             await Task.Delay(TimeSpan.FromSeconds((double)response.TTL / RenewalsPerTimeToLive), cancellationToken);
         }
     }

@@ -25,7 +25,7 @@ internal static class MemberChangeCommands
         };
         return binder.Bind(command, async (parsed, context, printer, cancellationToken) =>
         {
-            var added = parsed.GetValue(name) ?? throw EtcdctlFailure.BadArguments("member name not provided");
+            var memberName = parsed.GetValue(name) ?? throw EtcdctlFailure.BadArguments("member name not provided");
             var request = new MemberAddRequest { PeerURLs = { ParseUrls(parsed.GetValue(urls)) }, IsLearner = parsed.GetValue(learner) };
             CheckFormat(printer);
             var response = await context.CallAsync(
@@ -33,7 +33,7 @@ internal static class MemberChangeCommands
             Print(printer, response, response.Header, response.Member.ID, "added to");
             if (printer.Format == OutputFormat.Simple)
             {
-                WriteVariables(printer.Output, added, response);
+                WriteVariables(printer.Output, memberName, response);
             }
         });
     }

@@ -30,8 +30,8 @@ internal static class LeaseId
 
 /// <summary>The arguments that select keys: KEY, KEY to RANGE_END, a prefix, or all keys from KEY on.</summary>
 /// <param name="commandName">The command's name, for error messages.</param>
-/// <param name="what">What the command does to the keys, for the help.</param>
-internal sealed class KeyRangeArguments(string commandName, string what)
+/// <param name="helpVerb">What the command does to the keys, for the help.</param>
+internal sealed class KeyRangeArguments(string commandName, string helpVerb)
 {
     private readonly Argument<string?> key = Operand.Create("KEY", "The key.");
 
@@ -40,10 +40,10 @@ internal sealed class KeyRangeArguments(string commandName, string what)
 
     private readonly Option<bool> prefix = new("--prefix")
     {
-        Description = $"{what} all keys that start with KEY; an empty KEY matches every key.",
+        Description = $"{helpVerb} all keys that start with KEY; an empty KEY matches every key.",
     };
 
-    private readonly Option<bool> fromKey = new("--from-key") { Description = $"{what} KEY and all keys after it." };
+    private readonly Option<bool> fromKey = new("--from-key") { Description = $"{helpVerb} KEY and all keys after it." };
 
     public void AddTo(Command command)
     {
@@ -57,7 +57,7 @@ internal sealed class KeyRangeArguments(string commandName, string what)
     /// <exception cref="CommandFailure">Arguments are missing, or contradict each other.</exception>
     public (ByteString Key, ByteString RangeEnd) Parse(ParseResult parsed) => Parse(parsed, parsed.GetValue(key), parsed.GetValue(end));
 
-    /// <summary>The words that stand in the places of KEY and RANGE_END.</summary>
+    /// <summary>The KEY and RANGE_END arguments as typed, omitting those that are missing.</summary>
     public IEnumerable<string> Words(ParseResult parsed) => new[] { parsed.GetValue(key), parsed.GetValue(end) }.OfType<string>();
 
     /// <inheritdoc cref="Parse(ParseResult)"/>
@@ -68,26 +68,26 @@ internal sealed class KeyRangeArguments(string commandName, string what)
             throw EtcdctlFailure.BadArguments("`--prefix` and `--from-key` cannot be set at the same time, choose one");
         }
 
-        var first = ByteText.Encode(keyText
+        var startKey = ByteText.Encode(keyText
             ?? throw EtcdctlFailure.BadArguments($"{commandName} command needs one argument as key and an optional argument as range_end"));
-        var isOpen = parsed.GetValue(prefix) || parsed.GetValue(fromKey);
+        var hasRangeOption = parsed.GetValue(prefix) || parsed.GetValue(fromKey);
         if (endText is not null)
         {
-            return isOpen
+            return hasRangeOption
                 ? throw EtcdctlFailure.BadArguments("too many arguments, only accept one argument when `--prefix` or `--from-key` is set")
-                : (first, ByteText.Encode(endText));
+                : (startKey, ByteText.Encode(endText));
         }
 
-        if (!isOpen)
+        if (!hasRangeOption)
         {
-            return (first, ByteString.Empty);
+            return (startKey, ByteString.Empty);
         }
 
-        if (first.IsEmpty)
+        if (startKey.IsEmpty)
         {
             return (StoreKey.Smallest, StoreKey.NoEnd);
         }
 
-        return (first, parsed.GetValue(prefix) ? StoreKey.EndOfPrefix(first) : StoreKey.NoEnd);
+        return (startKey, parsed.GetValue(prefix) ? StoreKey.EndOfPrefix(startKey) : StoreKey.NoEnd);
     }
 }

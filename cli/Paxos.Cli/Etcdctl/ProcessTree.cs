@@ -6,7 +6,7 @@ namespace Paxos.Cli.Etcdctl;
 /// <summary>Terminates a process and its descendants. Terminating only a shell would leave its command running.</summary>
 internal static class ProcessTree
 {
-    private const string Table = "/proc";
+    private const string ProcFolder = "/proc";
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan KillDelay = TimeSpan.FromSeconds(2);
@@ -30,7 +30,7 @@ internal static class ProcessTree
 
     private static List<int> WithDescendants(IEnumerable<int> roots)
     {
-        var children = (Directory.Exists(Table) ? Directory.GetDirectories(Table) : [])
+        var children = (Directory.Exists(ProcFolder) ? Directory.GetDirectories(ProcFolder) : [])
             .Select(folder => int.TryParse(Path.GetFileName(folder), out var pid) ? pid : 0)
             .Where(pid => pid > 0)
             .ToLookup(ParentOf);
@@ -48,7 +48,7 @@ internal static class ProcessTree
     {
         try
         {
-            var line = File.ReadAllText($"{Table}/{pid}/stat");
+            var line = File.ReadAllText($"{ProcFolder}/{pid}/stat");
             return line[(line.LastIndexOf(')') + 1)..].Split(' ') is [_, not "Z", var parent, ..]
                 ? int.Parse(parent, CultureInfo.InvariantCulture)
                 : null;

@@ -22,9 +22,9 @@ internal static partial class QuotedText
         var bytes = new ArrayBufferWriter<byte>(text.Length + 1);
         for (var position = 0; position < text.Length;)
         {
-            var plain = text.IndexOf('\\', position) is >= 0 and var next ? next : text.Length;
-            bytes.Write(ByteText.Encode(text[position..plain]).Span);
-            position = plain < text.Length ? plain + ParseEscape(text.AsSpan(plain), bytes) : plain;
+            var escapeStart = text.IndexOf('\\', position) is >= 0 and var next ? next : text.Length;
+            bytes.Write(ByteText.Encode(text[position..escapeStart]).Span);
+            position = escapeStart < text.Length ? escapeStart + ParseEscape(text.AsSpan(escapeStart), bytes) : escapeStart;
         }
 
         return ByteString.CopyFrom(bytes.WrittenSpan);
@@ -38,7 +38,7 @@ internal static partial class QuotedText
     {
         ['\'', .. var text, '\''] => text,
         ['"', .. var text, '"'] => ByteText.Decode(Parse(text).Span),
-        ['\'' or '"', ..] => throw EtcdctlFailure.InvalidInput($"A quote must be closed on its line. That of {word} is not."),
+        ['\'' or '"', ..] => throw EtcdctlFailure.InvalidInput($"A quote must be closed on the same line, but {word} is unclosed."),
         _ => word,
     };
 
@@ -46,9 +46,9 @@ internal static partial class QuotedText
     private static int ParseEscape(ReadOnlySpan<char> text, ArrayBufferWriter<byte> bytes)
     {
         var kind = text.Length > 1 ? text[1] : ' ';
-        if (EscapeLetters.IndexOf(kind) is >= 0 and var letter)
+        if (EscapeLetters.IndexOf(kind) is >= 0 and var letterIndex)
         {
-            bytes.Write([(byte)EscapedCharacters[letter]]);
+            bytes.Write([(byte)EscapedCharacters[letterIndex]]);
             return 2;
         }
 
@@ -60,7 +60,7 @@ internal static partial class QuotedText
             >= '0' and <= '7' => (1, 4, 8u),
             _ => (1, 2, 0u),
         };
-        if (text.Length >= end && Number(text[start..end], radix) is { } number)
+        if (text.Length >= end && ParseDigits(text[start..end], radix) is { } number)
         {
             if (kind is 'u' or 'U' && Rune.TryCreate(number, out var character))
             {
@@ -80,7 +80,7 @@ internal static partial class QuotedText
             + "A backslash is written \\\\, a byte \\xff or \\377, a character \\u00e9 or \\U0001f600.");
     }
 
-    private static uint? Number(ReadOnlySpan<char> digits, uint radix) => radix switch
+    private static uint? ParseDigits(ReadOnlySpan<char> digits, uint radix) => radix switch
     {
         16 when !digits.ContainsAnyExcept(HexDigits) => Convert.ToUInt32(digits.ToString(), 16),
         8 when !digits.ContainsAnyExceptInRange('0', '7') => Convert.ToUInt32(digits.ToString(), 8),

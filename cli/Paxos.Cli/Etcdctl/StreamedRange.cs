@@ -7,10 +7,10 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl;
 
-/// <summary><c>get --stream</c>. The simple format prints keys as they come, so a range of any size takes little memory.</summary>
+/// <summary><c>get --stream</c>. With <c>-w simple</c>, keys are printed as they arrive, so any range takes little memory.</summary>
 internal sealed class StreamedRange(CommandContext context, EtcdctlPrinter printer, bool valueOnly)
 {
-    private long printed;
+    private long keyCount;
 
     /// <returns>The chunks merged, without the keys that are printed already.</returns>
     /// <exception cref="CommandFailure">The range was not read, or not all of it.</exception>
@@ -29,16 +29,16 @@ internal sealed class StreamedRange(CommandContext context, EtcdctlPrinter print
                 if (printer.Format == OutputFormat.Simple)
                 {
                     KeyResponseOutput.WritePairs(printer, merged.Kvs, valueOnly);
-                    printed += merged.Kvs.Count;
+                    keyCount += merged.Kvs.Count;
                     merged.Kvs.Clear();
                 }
             }
         }
-        catch (RpcException failure) when (printed > 0 && !cancellationToken.IsCancellationRequested)
+        catch (RpcException failure) when (keyCount > 0 && !cancellationToken.IsCancellationRequested)
         {
-            // Another endpoint would print the same keys again.
+            // Do not retry at another endpoint, because that would print the same keys again.
             throw CommandFailure.Unreachable(
-                $"{channel.ToCallFailure(failure).Reason}. The list ends after {printed} keys and is incomplete: run the command again.");
+                $"{channel.ToCallFailure(failure).Reason}. The list ends after {keyCount} keys and is incomplete: run the command again.");
         }
 
         return merged;

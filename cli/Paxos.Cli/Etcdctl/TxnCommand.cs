@@ -73,19 +73,19 @@ internal sealed partial class TransactionInput
             transaction.Compare.Add(ParseComparison(line));
         }
 
-        var then = LinesAsync(lines, prompt, "success requests (get, put, del):", cancellationToken);
-        await AddAsync(transaction.Success, then, cancellationToken);
-        var otherwise = LinesAsync(lines, prompt, "failure requests (get, put, del):", cancellationToken);
-        await AddAsync(transaction.Failure, otherwise, cancellationToken);
+        var successLines = LinesAsync(lines, prompt, "success requests (get, put, del):", cancellationToken);
+        await AddAsync(transaction.Success, successLines, cancellationToken);
+        var failureLines = LinesAsync(lines, prompt, "failure requests (get, put, del):", cancellationToken);
+        await AddAsync(transaction.Failure, failureLines, cancellationToken);
         return transaction;
     }
 
     private static async IAsyncEnumerable<string> LinesAsync(
-        TextReader input, TextWriter? prompt, string question, [EnumeratorCancellation] CancellationToken cancellationToken)
+        TextReader input, TextWriter? prompt, string promptText, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         if (prompt is not null)
         {
-            await prompt.WriteLineAsync(question.AsMemory(), cancellationToken);
+            await prompt.WriteLineAsync(promptText.AsMemory(), cancellationToken);
             await prompt.FlushAsync(cancellationToken);
         }
 

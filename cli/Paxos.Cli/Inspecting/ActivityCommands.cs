@@ -14,7 +14,7 @@ internal static class ActivityCommands
 {
     private const int LinesMax = 2_000;
 
-    /// <summary>The levels, with the numbers of the API.</summary>
+    /// <summary>The log levels. Their numeric values match the API's.</summary>
     private enum Level
     {
         Trace,
@@ -66,7 +66,7 @@ internal static class ActivityCommands
                 Limit = parsed.GetValue(tail) ?? (parsed.GetValue(since) is null ? 0 : LinesMax),
             };
             return parsed.GetValue(follow)
-                ? context.FollowAsync(following => FollowAsync(request, context, following), cancellationToken)
+                ? context.FollowAsync(token => FollowAsync(request, context, token), cancellationToken)
                 : PrintOnceAsync(request, context, cancellationToken);
         });
     }
@@ -91,13 +91,15 @@ internal static class ActivityCommands
 
     private static async Task FollowAsync(GetLogRequest request, CommandContext context, CancellationToken cancellationToken)
     {
-        IReadOnlyCollection<string> missing = [];
+        IReadOnlyCollection<string> unresponsiveNodes = [];
         while (true)
         {
             var log = await context.RetryAsync(() => PrintAsync(request, context, cancellationToken), cancellationToken);
-            WarnOfMissing(context, [.. log.Missing.Except(missing)]);
-            missing = log.Missing;
+            WarnOfMissing(context, [.. log.Missing.Except(unresponsiveNodes)]);
+            unresponsiveNodes = log.Missing;
             request.Limit = LinesMax;
+
+            // Continue each node's log after the last line that was received from it.
             request.After.Clear();
             request.After.Add(log.Positions);
             await Task.Delay(CommandContext.PollInterval, cancellationToken);

@@ -13,7 +13,7 @@ internal static class ByteSize
     /// <exception cref="CommandFailure">Usage: it is not a size, or out of range.</exception>
     public static long Parse(string text)
     {
-        // Kubernetes' quantities have no B, and their m is a thousandth.
+        // Convert to a Kubernetes quantity, which has no "B" suffix. Reject the suffix "m", which would mean milli rather than mega.
         var quantity = text.Replace(" ", "", StringComparison.Ordinal).Replace("KB", "k", StringComparison.Ordinal);
         quantity = quantity.EndsWith('B') ? quantity[..^1] : quantity;
         return !quantity.EndsWith('m') && Quantity.TryParse(quantity, out var size) && size.Whole is > 0 and <= PrefixQuota.LimitMax

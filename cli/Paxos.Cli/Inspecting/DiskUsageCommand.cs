@@ -19,6 +19,8 @@ internal static class DiskUsageCommand
     {
         var prefix = new Argument<string?>("PREFIX") { Description = "Default: all keys.", Arity = ArgumentArity.ZeroOrOne };
         var depth = TypedOptions.Number("--depth", "Groups keys by this many path levels below the prefix.", 1, 100, 1);
+
+        // SurveyOperation is the server's scan of usage by prefix.
         var limit = TypedOptions.Number("--limit", "The number of rows.", 1, SurveyOperation.RowsMax, 20);
         var command = new Command("du", "Shows space usage: keys, bytes and history by prefix, the largest first.")
         {
@@ -32,10 +34,10 @@ internal static class DiskUsageCommand
                 Depth = (int)parsed.GetValue(depth),
                 Limit = (int)parsed.GetValue(limit),
             };
-            using var longRunning = context.Fork(context.TimeoutOr(WalkTimeout));
+            using var scanContext = context.Fork(context.TimeoutOr(WalkTimeout));
 
             // QueryAsync is avoided: it hedges, and would start a second scan on another node when the first is slow.
-            var usage = await longRunning.RunAsync(
+            var usage = await scanContext.RunAsync(
                 Effect.None, async (channel, options) => await channel.Usage.GetUsageAsync(request, options), cancellationToken);
             context.Printer.Print(
                 new JsonObject { ["rows"] = new JsonArray([.. usage.Rows.Select(ToJson)]), ["total"] = ToJson(usage.Total) },
@@ -46,6 +48,7 @@ internal static class DiskUsageCommand
         });
     }
 
+    // A row of the kind Cut groups very long keys under a truncated name.
     private static string NameOf(KeyGroup row) => row.Name.Printable() + (row.Kind == KeyGroup.Types.Kind.Cut ? "…" : "");
 
     private static string[] Row(KeyGroup row, string name) =>

@@ -9,7 +9,10 @@ internal static class KeyNames
 {
     public static string Printable(this ByteString name) => PrintableText.FromBytes(name.Span);
 
-    /// <summary>Adds a name as the first field: as text, or in base64 under another field if it is not UTF-8.</summary>
+    /// <summary>
+    /// Inserts a key or prefix as the row's first field. If it is not UTF-8, it is base64-encoded and the field's name gets the suffix
+    /// <c>Base64</c>.
+    /// </summary>
     public static JsonObject Named(this JsonObject row, string field, ByteString name)
     {
         var text = PrintableText.DecodeUtf8(name.Span);

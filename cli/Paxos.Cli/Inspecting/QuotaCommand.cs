@@ -76,12 +76,13 @@ internal static class QuotaCommand
     private static async Task<IReadOnlyList<Quota>> ListAsync(CommandContext context, CancellationToken cancellationToken) =>
         (await context.CallAsync(Effect.None, (channel, it) => channel.Usage.ListQuotasAsync(new(), it), cancellationToken)).Quotas;
 
-    /// <returns>The bytes that the prefix takes.</returns>
+    /// <returns>The bytes currently used under the prefix.</returns>
     private static async Task<long> ChangeAsync(Quota quota, bool isForced, CommandContext context, CancellationToken cancellationToken)
     {
-        using var longRunning = context.Fork(context.TimeoutOr(DiskUsageCommand.WalkTimeout));
+        // Setting a quota scans all keys under the prefix, so it needs a longer timeout.
+        using var scanContext = context.Fork(context.TimeoutOr(DiskUsageCommand.WalkTimeout));
         var request = new SetQuotaRequest { Quota = quota, Force = isForced };
-        var response = await longRunning.CallAsync(
+        var response = await scanContext.CallAsync(
             Effect.Changes, (channel, options) => channel.Usage.SetQuotaAsync(request, options), cancellationToken);
         foreach (var warning in response.Warnings)
         {
@@ -91,6 +92,7 @@ internal static class QuotaCommand
         return response.Done ? response.UsedBytes : throw CommandFailure.Rejected("Nothing was changed. Add --yes to change it anyway.");
     }
 
+    // A managed quota was set by the operator from the PaxosCluster resource, rather than manually.
     private static JsonObject ToJson(Quota quota) => new JsonObject
     {
         ["usedBytes"] = quota.UsedBytes,

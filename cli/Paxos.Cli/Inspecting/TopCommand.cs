@@ -36,6 +36,7 @@ internal static class TopCommand
 
     private static string CallerOf(string user, string address) => PrintableText.FromText(user.Length > 0 ? $"{user}@{address}" : address);
 
+    // A Load holds per-second rates. Waiting is the total request latency per second, so Waiting / Requests is the mean latency.
     private static void WriteLoads(TextWriter output, string title, IEnumerable<Load> loads, Func<Load, string> nameOf) => Table.Write(
         output,
         [title, "REQUESTS/S", "BYTES/S", "MEAN WAIT"],
@@ -45,6 +46,7 @@ internal static class TopCommand
             load.Requests > 0 ? Invariant($"{1_000 * load.Waiting / load.Requests:0.0}ms") : "",
         ]));
 
+    // A Delay is one slow request or one lagging watch. Its Verb is the request type.
     private static void WriteDelays(TextWriter output, string title, IEnumerable<Delay> delays)
     {
         if (delays.Any())

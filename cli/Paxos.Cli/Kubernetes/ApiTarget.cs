@@ -23,7 +23,7 @@ internal sealed record ApiTarget(KubernetesClientConfiguration Connection, strin
     /// <exception cref="CommandFailure">Usage: no API server is configured, or the kubeconfig is invalid.</exception>
     public static ApiTarget Find(string? file, string? context, string? @namespace, CommandEnvironment environment)
     {
-        var files = Files(file, environment);
+        var files = FindKubeconfigFiles(file, environment);
         if (files.Count == 0)
         {
             return KubernetesClientConfiguration.IsInCluster() && context is null
@@ -33,32 +33,33 @@ internal sealed record ApiTarget(KubernetesClientConfiguration Connection, strin
                     + "inside a pod.");
         }
 
-        var names = string.Join(Path.PathSeparator, files.Select(one => one.FullName));
+        var paths = string.Join(Path.PathSeparator, files.Select(item => item.FullName));
         try
         {
-            return FromKubeconfig(Kubeconfig.Read(files), names, context, @namespace);
+            return FromKubeconfig(Kubeconfig.Read(files), paths, context, @namespace);
         }
         catch (Exception failure) when (failure is KubeConfigException or FormatException)
         {
-            throw CommandFailure.Usage($"{names} is not a usable kubeconfig: {failure.Message}");
+            throw CommandFailure.Usage($"{paths} is not a usable kubeconfig: {failure.Message}");
         }
     }
 
-    private static ApiTarget FromKubeconfig(K8SConfiguration loaded, string names, string? context, string? @namespace)
+    private static ApiTarget FromKubeconfig(K8SConfiguration config, string paths, string? context, string? @namespace)
     {
-        var known = (loaded.Contexts ?? []).Select(one => one.Name).Order(StringComparer.Ordinal).ToList();
-        var chosen = context ?? loaded.CurrentContext;
+        var choices = (config.Contexts ?? []).Select(item => item.Name).Order(StringComparer.Ordinal).ToList();
+        var chosen = context ?? config.CurrentContext;
         if (string.IsNullOrEmpty(chosen))
         {
-            throw CommandFailure.Usage($"{names} has no current context. Pass --context with one of {string.Join(", ", known)}.");
+            throw CommandFailure.Usage($"{paths} has no current context. Pass --context with one of {string.Join(", ", choices)}.");
         }
 
-        if (!known.Contains(chosen, StringComparer.Ordinal))
+        if (!choices.Contains(chosen, StringComparer.Ordinal))
         {
-            throw CommandFailure.Usage($"--context must be one of {string.Join(", ", known)}, the contexts of {names}. It is '{chosen}'.");
+            throw CommandFailure.Usage(
+                $"--context must be one of {string.Join(", ", choices)}, the contexts of {paths}. It is '{chosen}'.");
         }
 
-        var connection = KubeconfigConnection.Create(loaded, chosen);
+        var connection = KubeconfigConnection.Create(config, chosen);
         return new ApiTarget(connection, NamespaceOf(@namespace, connection.Namespace), chosen);
     }
 
@@ -68,9 +69,10 @@ internal sealed record ApiTarget(KubernetesClientConfiguration Connection, strin
         return new ApiTarget(connection, NamespaceOf(@namespace, connection.Namespace), null);
     }
 
-    private static string NamespaceOf(string? given, string? usual) => given ?? (string.IsNullOrEmpty(usual) ? DefaultNamespace : usual);
+    private static string NamespaceOf(string? given, string? configured) =>
+        given ?? (string.IsNullOrEmpty(configured) ? DefaultNamespace : configured);
 
-    private static IReadOnlyList<FileInfo> Files(string? given, CommandEnvironment environment)
+    private static IReadOnlyList<FileInfo> FindKubeconfigFiles(string? given, CommandEnvironment environment)
     {
         if (given is not null)
         {

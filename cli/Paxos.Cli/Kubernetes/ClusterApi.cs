@@ -89,13 +89,13 @@ internal sealed class ClusterApi : IDisposable
         EntityType type, string? @namespace, string? labels, string? fields, CancellationToken cancellationToken)
     {
         var items = new List<JsonObject>();
-        string? next = null;
+        string? continueToken = null;
         for (var page = 0; page < PagesMax; page++)
         {
             var response = await api.SendAsync(
                 new ApiRequest(HttpMethod.Get, type, type.CollectionPath(@namespace))
                 {
-                    Query = [("limit", PageSize), ("labelSelector", labels), ("fieldSelector", fields), ("continue", next)],
+                    Query = [("limit", PageSize), ("labelSelector", labels), ("fieldSelector", fields), ("continue", continueToken)],
                 },
                 cancellationToken);
             foreach (var item in (response["items"] as JsonArray ?? []).OfType<JsonObject>())
@@ -106,8 +106,8 @@ internal sealed class ClusterApi : IDisposable
                 items.Add(item);
             }
 
-            next = (string?)response["metadata"]?["continue"];
-            if (string.IsNullOrEmpty(next))
+            continueToken = (string?)response["metadata"]?["continue"];
+            if (string.IsNullOrEmpty(continueToken))
             {
                 break;
             }
@@ -116,7 +116,10 @@ internal sealed class ClusterApi : IDisposable
         return items;
     }
 
-    /// <summary>Reads a pod's subresource as text, such as its log or a proxied status page.</summary>
+    /// <summary>
+    /// Reads a pod's subresource as text, such as its log or a proxied status page. <c>IsCut</c> is true if the text was truncated at
+    /// <paramref name="bytesMax"/>.
+    /// </summary>
     /// <param name="pod">The pod's name, followed by a colon and a port for a web page.</param>
     /// <param name="subresource">Such as <c>log</c>.</param>
     /// <exception cref="ApiServerException">The request failed.</exception>
@@ -136,16 +139,16 @@ internal sealed class ClusterApi : IDisposable
     }
 
     /// <summary>Explains a failed request to the user.</summary>
-    /// <param name="what">The request, such as <c>to read paxosclusters in namespace 'prod'</c>.</param>
-    public CommandFailure ToCommandFailure(ApiServerException failure, string what)
+    /// <param name="action">The request, such as <c>to read paxosclusters in namespace 'prod'</c>.</param>
+    public CommandFailure ToCommandFailure(ApiServerException failure, string action)
     {
-        var words = failure.Detail.TrimEnd('.');
+        var detail = failure.Detail.TrimEnd('.');
         return failure.Code switch
         {
-            null => CommandFailure.Unreachable($"{Target} cannot be reached: {words}."),
-            HttpStatusCode.Unauthorized => CommandFailure.Rejected($"{Target} does not accept these credentials: {words}."),
-            HttpStatusCode.Forbidden => CommandFailure.Rejected($"{Target} denies permission {what}: {words}."),
-            _ => CommandFailure.Rejected($"{Target} refused the request {what}: {(int)failure.Code} {words}."),
+            null => CommandFailure.Unreachable($"{Target} cannot be reached: {detail}."),
+            HttpStatusCode.Unauthorized => CommandFailure.Rejected($"{Target} does not accept these credentials: {detail}."),
+            HttpStatusCode.Forbidden => CommandFailure.Rejected($"{Target} denies permission {action}: {detail}."),
+            _ => CommandFailure.Rejected($"{Target} refused the request {action}: {(int)failure.Code} {detail}."),
         };
     }
 

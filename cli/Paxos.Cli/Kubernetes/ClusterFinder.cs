@@ -37,8 +37,8 @@ internal static class ClusterFinder
         var @namespace = api.Target.Namespace;
         try
         {
-            var others = await api.ListAsync(ClusterApi.Clusters, @namespace, null, null, cancellationToken);
-            var names = others.Select(one => (string?)one["metadata"]?["name"] ?? "").Order(StringComparer.Ordinal).ToList();
+            var clusters = await api.ListAsync(ClusterApi.Clusters, @namespace, null, null, cancellationToken);
+            var names = clusters.Select(cluster => (string?)cluster["metadata"]?["name"] ?? "").Order(StringComparer.Ordinal).ToList();
             if (names.Count > 0)
             {
                 var more = names.Count > NamesMax ? $" and {names.Count - NamesMax} more" : "";
@@ -60,7 +60,7 @@ internal static class ClusterFinder
         }
     }
 
-    // Users who may read clusters often may not read namespaces. The namespace then counts as existing.
+    // Users with access to PaxosClusters often lack permission to read namespaces. In that case, assume that the namespace exists.
     private static async Task<bool> HasNamespaceAsync(ClusterApi api, string @namespace, CancellationToken cancellationToken)
     {
         try

@@ -15,10 +15,12 @@ internal sealed record OperatorPresence(IReadOnlyList<JsonObject>? Deployments, 
     private const string WatchVariable = "WATCH_NAMESPACE";
 
     /// <summary>Whether an operator runs; null if that is unknown.</summary>
-    public bool? Runs => Deployments?.Any(one => ReadyOf(one) > 0);
+    public bool? Runs => Deployments?.Any(item => ReadyOf(item) > 0);
 
+    /// <summary>The number of ready replicas.</summary>
     public static int ReadyOf(JsonObject deployment) => (int?)deployment["status"]?["readyReplicas"] ?? 0;
 
+    /// <summary>The number of desired replicas.</summary>
     public static int WantedOf(JsonObject deployment) => (int?)deployment["spec"]?["replicas"] ?? 1;
 
     public static string NameOf(JsonObject deployment) => $"{deployment["metadata"]?["namespace"]}/{deployment["metadata"]?["name"]}";
@@ -37,16 +39,16 @@ internal sealed record OperatorPresence(IReadOnlyList<JsonObject>? Deployments, 
     }
 
     // When only the cluster's own namespace can be read, an operator may still run in another one.
-    private static async Task<OperatorPresence> FindInNamespaceAsync(ClusterApi api, string why, CancellationToken cancellationToken)
+    private static async Task<OperatorPresence> FindInNamespaceAsync(ClusterApi api, string listError, CancellationToken cancellationToken)
     {
         try
         {
             var found = SelectWatching(await ListAsync(api, api.Target.Namespace, cancellationToken), api.Target.Namespace);
-            return found.Deployments!.Count > 0 ? found : new OperatorPresence(null, why);
+            return found.Deployments!.Count > 0 ? found : new OperatorPresence(null, listError);
         }
         catch (ApiServerException)
         {
-            return new OperatorPresence(null, why);
+            return new OperatorPresence(null, listError);
         }
     }
 
@@ -54,7 +56,7 @@ internal sealed record OperatorPresence(IReadOnlyList<JsonObject>? Deployments, 
         api.ListAsync(EntityType.Of<V1Deployment>(), @namespace, Selector, null, cancellationToken);
 
     private static OperatorPresence SelectWatching(IReadOnlyList<JsonObject> deployments, string @namespace) =>
-        new([.. deployments.Where(one => WatchedBy(one) is var watched && (watched is [] || watched.Contains(@namespace)))], "");
+        new([.. deployments.Where(item => WatchedBy(item) is var watched && (watched is [] || watched.Contains(@namespace)))], "");
 
     // The namespaces that an operator is restricted to; empty if it manages all.
     private static string[] WatchedBy(JsonObject deployment) => (deployment["spec"]?["template"]?["spec"]?["containers"] as JsonArray ?? [])

@@ -18,21 +18,21 @@ internal sealed record RecentEvent(DateTimeOffset LastSeen, string Type, string 
         return
         [
             .. events.Select(FromJson)
-                .GroupBy(one => (one.Type, one.Reason, one.Message))
-                .Select(same => same.MaxBy(one => one.LastSeen)! with { Count = same.Sum(one => one.Count) })
-                .OrderBy(one => one.LastSeen)
-                .ThenBy(one => one.Reason, StringComparer.Ordinal)
+                .GroupBy(item => (item.Type, item.Reason, item.Message))
+                .Select(duplicates => duplicates.MaxBy(item => item.LastSeen)! with { Count = duplicates.Sum(item => item.Count) })
+                .OrderBy(item => item.LastSeen)
+                .ThenBy(item => item.Reason, StringComparer.Ordinal)
                 .TakeLast(countMax),
         ];
     }
 
-    private static RecentEvent FromJson(JsonObject one) => new(
-        ParseTime(one["series"]?["lastObservedTime"]) ?? ParseTime(one["lastTimestamp"]) ?? ParseTime(one["eventTime"])
-            ?? ParseTime(one["metadata"]?["creationTimestamp"]) ?? DateTimeOffset.MinValue,
-        (string?)one["type"] ?? "",
-        (string?)one["reason"] ?? "",
-        (long?)one["series"]?["count"] ?? (long?)one["count"] ?? 1,
-        (string?)one["message"] ?? "");
+    private static RecentEvent FromJson(JsonObject item) => new(
+        ParseTime(item["series"]?["lastObservedTime"]) ?? ParseTime(item["lastTimestamp"]) ?? ParseTime(item["eventTime"])
+            ?? ParseTime(item["metadata"]?["creationTimestamp"]) ?? DateTimeOffset.MinValue,
+        (string?)item["type"] ?? "",
+        (string?)item["reason"] ?? "",
+        (long?)item["series"]?["count"] ?? (long?)item["count"] ?? 1,
+        (string?)item["message"] ?? "");
 
     private static DateTimeOffset? ParseTime(JsonNode? value) =>
         DateTimeOffset.TryParse(value?.ToString(), System.Globalization.CultureInfo.InvariantCulture, out var time) ? time : null;

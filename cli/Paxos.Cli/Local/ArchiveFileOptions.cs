@@ -17,18 +17,18 @@ internal sealed class ArchiveFileOptions
 
     /// <param name="prefix">The prefix of the option names, such as <c>archive</c> in <c>--archive-key-file</c>.</param>
     /// <param name="subject">How the help text refers to the archive.</param>
-    public ArchiveFileOptions(Command up, string prefix, string subject)
+    public ArchiveFileOptions(Command upCommand, string prefix, string subject)
     {
         this.prefix = prefix;
         keyFile = Add("key-file", "The encryption keys");
         credentials = Add("credentials", "The S3 credentials");
         caFile = Add("ca-file", "The private CA");
 
-        Option<string?> Add(string name, string what)
+        Option<string?> Add(string name, string description)
         {
             var option = new Option<string?>($"--{prefix}-{name}") { HelpName = "FILE" };
-            option.Description = $"{what} of {subject}. [{VariableOf(option)}]";
-            up.Add(option);
+            option.Description = $"{description} of {subject}. [{VariableOf(option)}]";
+            upCommand.Add(option);
             return option;
         }
     }
@@ -37,21 +37,27 @@ internal sealed class ArchiveFileOptions
     public string? FindGiven(ParseResult parsed) =>
         Array.Find([keyFile, credentials, caFile], option => parsed.GetValue(option) is { Length: > 0 })?.Name;
 
-    /// <summary>Replaces the files that are given. Their paths become absolute, because the nodes run in another folder.</summary>
+    /// <summary>
+    /// Overrides the file paths that an option or environment variable sets. They are made absolute, because the nodes run in another
+    /// folder.
+    /// </summary>
     public ArchiveAccess ApplyTo(ArchiveAccess access, ParseResult parsed, Func<string, string?> readVariable)
     {
         return new ArchiveAccess(
-            access.Location, Find(keyFile) ?? access.KeyFile, Find(credentials) ?? access.Credentials, Find(caFile) ?? access.CaFile);
+            access.Location,
+            FindPath(keyFile) ?? access.KeyFile,
+            FindPath(credentials) ?? access.Credentials,
+            FindPath(caFile) ?? access.CaFile);
 
-        string? Find(Option<string?> option) =>
+        string? FindPath(Option<string?> option) =>
             (parsed.GetValue(option) ?? readVariable(VariableOf(option))) is { Length: > 0 } path ? Path.GetFullPath(path) : null;
     }
 
     public (string Name, string? Value)[] ToSettings(ArchiveAccess access) =>
         [($"{prefix}KeyFile", access.KeyFile), ($"{prefix}Credentials", access.Credentials), ($"{prefix}CaFile", access.CaFile)];
 
-    public ArchiveAccess FromSettings(ArchiveLocation location, Func<string, string?> find) =>
-        new(location, find($"{prefix}KeyFile"), find($"{prefix}Credentials"), find($"{prefix}CaFile"));
+    public ArchiveAccess FromSettings(ArchiveLocation location, Func<string, string?> readSetting) =>
+        new(location, readSetting($"{prefix}KeyFile"), readSetting($"{prefix}Credentials"), readSetting($"{prefix}CaFile"));
 
     private static string VariableOf(Option option) => $"PAXOS_{option.Name[2..].ToUpperInvariant().Replace('-', '_')}";
 }

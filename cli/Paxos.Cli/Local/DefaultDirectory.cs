@@ -9,11 +9,11 @@ internal static class DefaultDirectory
 
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
 
-    private static string Temporary => Path.Combine(Path.GetTempPath(), $"paxos-{NativeMethods.UserId()}");
+    private static string TemporaryPath => Path.Combine(Path.GetTempPath(), $"paxos-{NativeMethods.UserId()}");
 
     /// <summary>The folder, ready for use.</summary>
     public static string Find(Func<string, string?> readVariable) =>
-        Choose(readVariable) is var path && path == Temporary ? CreatePrivate(path) : path;
+        Choose(readVariable) is var path && path == TemporaryPath ? CreatePrivate(path) : path;
 
     /// <summary>Picks a writable location: the working folder may be read-only, and a user such as <c>nobody</c> has no home.</summary>
     public static string Choose(Func<string, string?> readVariable)
@@ -27,12 +27,12 @@ internal static class DefaultDirectory
         {
             (['/', ..] state, _) => Path.Combine(state, "paxos"),
             (_, ['/', ..] home) when NativeMethods.IsWritable(home) => Path.Combine(home, ".local", "state", "paxos"),
-            _ => Temporary,
+            _ => TemporaryPath,
         };
     }
 
-    // Another user may have made the folder first. One that only its owner may write, and that we may write, is ours; this does not hold
-    // for root, who may write everywhere.
+    // Another user may have created the folder first. If it is owner-only and this process can write to it, this user owns it. That test
+    // proves nothing for root, who can write everywhere, so root is rejected.
     private static string CreatePrivate(string path) =>
         !OperatingSystem.IsWindows() && !Environment.IsPrivilegedProcess
         && Directory.CreateDirectory(path, OwnerOnly) is { LinkTarget: null, UnixFileMode: OwnerOnly } && NativeMethods.IsWritable(path)

@@ -47,7 +47,7 @@ internal static class GossipWait
         }
         catch (CommandFailure failure) when (failure.ExitCode == PaxosctlExitCode.Rejected)
         {
-            // With authentication enabled this call needs a login, but starting the cluster must not.
+            // With authentication enabled this call requires a login. Starting a cluster must work without one, so skip the wait.
             return null;
         }
     }

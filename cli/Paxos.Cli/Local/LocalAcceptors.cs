@@ -34,22 +34,23 @@ internal sealed class LocalAcceptors(
             return report;
         }
 
-        string[] lost = [.. report.Failures.Where(failure => failure.IsBlank).Select(failure => failure.Node.Name).Intersect(state.Names)];
-        if (lost.Length > 0)
+        string[] blankMembers =
+            [.. report.Failures.Where(failure => failure.IsBlank).Select(failure => failure.Node.Name).Intersect(state.Names)];
+        if (blankMembers.Length > 0)
         {
             environment.Error.WriteLine(
-                $"The cluster is available, and replaces the lost disk of {string.Join(", ", lost)} by itself 30 s after "
-                + $"it last responded. To replace it now: {ShellCommands.Program} acceptors replace {string.Join(' ', lost)}");
-            report = report with { Failures = await cluster.WaitForAdmissionAsync(lost, timeout, cancellationToken) };
+                $"The cluster is available, and replaces the lost disk of {string.Join(", ", blankMembers)} by itself 30 s after "
+                + $"it last responded. To replace it now: {ShellCommands.Program} acceptors replace {string.Join(' ', blankMembers)}");
+            report = report with { Failures = await cluster.WaitForAdmissionAsync(blankMembers, timeout, cancellationToken) };
         }
 
         StartFailure[] nonMembers =
             [.. report.Failures.Where(failure => failure.IsNonMember && !state.Names.Contains(failure.Node.Name))];
         foreach (var failure in nonMembers)
         {
-            var first = failure.IsBlank ? "" : $"stop it, delete {directory.DataOf(failure.Node)}, start it, then ";
+            var resetSteps = failure.IsBlank ? "" : $"stop it, delete {directory.DataOf(failure.Node)}, start it, then ";
             environment.Error.WriteLine($"{failure.Node.Name} runs and does not vote: the acceptors are {string.Join(", ", state.Names)}. "
-                + $"To let it join: {first}{ShellCommands.Program} acceptors add {failure.Node.Name}");
+                + $"To let it join: {resetSteps}{ShellCommands.Program} acceptors add {failure.Node.Name}");
         }
 
         return report with { Failures = [.. report.Failures.Except(nonMembers)], NonMembers = nonMembers.Length };
@@ -62,28 +63,32 @@ internal sealed class LocalAcceptors(
         using var connection = Connect();
         var leader = new AcceptorsConnection(connection, environment) { AwaitsAcceptors = true };
         var state = await leader.ReadCompleteAsync(timeout, cancellationToken);
+
+        // The desired acceptors that are not members yet. Those that have data were removed earlier, and must be wiped to rejoin.
         StartFailure[] joining = [.. report.Failures.Where(failure => desired.Contains(failure.Node))];
         if (joining.Where(failure => !failure.IsBlank).Select(failure => failure.Node).ToArray() is [_, ..] removed)
         {
-            await DiscardAsync(removed);
+            await StopAndDeleteAsync(removed);
             await cluster.UpAsync(timeout, cancellationToken);
         }
 
         var request = ChangeRequests.Set(state, desired.Where(node => node.IsAcceptor).Select(node => node.Name));
+
+        // A joining acceptor whose registered disk no longer responds needs that disk replaced by its new, blank one.
         request.Replace.AddRange(joining.Select(failure => failure.Node.Name).Where(name => state.DiskOf(name) is { Answers: false }));
         var needsChange = request.Replace.Count > 0 || !state.HasNames(request.Names);
         if (needsChange)
         {
             var decided = await leader.ChangeAsync(state, request, timeout, cancellationToken);
-            var after = await leader.WaitAsync(decided.Epoch, AcceptorsPhase.Complete, timeout, cancellationToken);
-            foreach (var line in AcceptorsOutput.Warnings(state.Epoch, after.Names.Count).Prepend(AcceptorsOutput.Summarise(after)))
+            var completed = await leader.WaitAsync(decided.Epoch, AcceptorsPhase.Complete, timeout, cancellationToken);
+            foreach (var line in AcceptorsOutput.Warnings(state.Epoch, completed.Names.Count).Prepend(AcceptorsOutput.Summarise(completed)))
             {
                 environment.Error.WriteLine(line);
             }
         }
 
         var failures = joining.Length > 0 ? await cluster.WaitForAdmissionAsync(request.Names, timeout, cancellationToken) : [];
-        await DiscardAsync([.. layout.Except(desired)]);
+        await StopAndDeleteAsync([.. layout.Except(desired)]);
         new LocalDirectory(directory.Root, desired).WriteClusterFile();
         return new StartReport(desired.Count, report.Started, [.. failures.Where(failure => desired.Contains(failure.Node))])
         {
@@ -91,7 +96,7 @@ internal sealed class LocalAcceptors(
         };
     }
 
-    private async Task DiscardAsync(LocalNode[] nodes)
+    private async Task StopAndDeleteAsync(LocalNode[] nodes)
     {
         await cluster.StopAsync(nodes, timeout);
         foreach (var node in nodes)

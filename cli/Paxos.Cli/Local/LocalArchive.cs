@@ -31,17 +31,17 @@ internal sealed class LocalArchive
         HelpName = "SOURCE",
     };
 
-    private readonly PointArguments points;
+    private readonly PointArguments pointArguments;
     private readonly ArchiveFileOptions archiveFiles;
     private readonly ArchiveFileOptions restoreFiles;
 
-    public LocalArchive(Command up)
+    public LocalArchive(Command upCommand)
     {
-        up.Add(archive);
-        archiveFiles = new ArchiveFileOptions(up, "archive", "the archives in --archive and --restore-from");
-        up.Add(restoreFrom);
-        points = new PointArguments(up);
-        restoreFiles = new ArchiveFileOptions(up, "begin", "the archive in --restore-from only");
+        upCommand.Add(archive);
+        archiveFiles = new ArchiveFileOptions(upCommand, "archive", "the archives in --archive and --restore-from");
+        upCommand.Add(restoreFrom);
+        pointArguments = new PointArguments(upCommand);
+        restoreFiles = new ArchiveFileOptions(upCommand, "begin", "the archive in --restore-from only");
     }
 
     /// <summary>Checks the options, and tries the restore. Nothing is changed.</summary>
@@ -91,17 +91,19 @@ internal sealed class LocalArchive
     private async Task<string> ReadRestoreSourceAsync(
         ParseResult parsed, CommandContext context, LocalDirectory directory, bool isFresh, CancellationToken cancellationToken)
     {
-        var chosen = points.Read(parsed, context.Environment);
+        var optionPoint = pointArguments.Read(parsed, context.Environment);
         if (parsed.GetValue(restoreFrom) is not { } text)
         {
-            return chosen == new RestorePoint() ? "" : throw CommandFailure.Usage($"{chosen} needs --restore-from with the archive.");
+            return optionPoint == new RestorePoint()
+                ? ""
+                : throw CommandFailure.Usage($"{optionPoint} needs --restore-from with the archive.");
         }
 
         var (location, point) = ArchiveArguments.AsUsage(restoreFrom.Name, () => OriginSource.Parse(text));
-        if (chosen != new RestorePoint())
+        if (optionPoint != new RestorePoint())
         {
-            point = point == new RestorePoint() ? chosen : throw CommandFailure.Usage(
-                $"--restore-from names the recovery point {point}, but the options name {chosen}. Leave out one of the two.");
+            point = point == new RestorePoint() ? optionPoint : throw CommandFailure.Usage(
+                $"--restore-from names the recovery point {point}, but the options name {optionPoint}. Leave out one of the two.");
         }
 
         if (directory.HasData && !isFresh)
@@ -115,11 +117,12 @@ internal sealed class LocalArchive
         access = restoreFiles.ApplyTo(access, parsed, context.Environment.ReadVariable);
         var source = new OriginSource(access, point, Bump: 0);
 
-        // A trial restore, which keeps large values in temporary storage instead of memory.
-        var check = new LoadOrigin(Decided: null) { Spill = ScratchValues.CreateSpill() };
+        // A trial restore. Decided is null because no cluster has committed a restore source yet. Spill keeps large values in temporary
+        // storage instead of memory.
+        var trialRestore = new LoadOrigin(Decided: null) { Spill = ScratchValues.CreateSpill() };
         var loaded = await ArchiveArguments.RunAsync(
             context,
-            progress => source.Load(check, context.Environment.ReadVariable, progress, context.WriteWarning, cancellationToken),
+            progress => source.Load(trialRestore, context.Environment.ReadVariable, progress, context.WriteWarning, cancellationToken),
             cancellationToken);
         context.WriteError($"{location} can be restored: {loaded.Store.KeyCount} keys at {loaded.Command.Origin}.");
 
@@ -127,14 +130,17 @@ internal sealed class LocalArchive
         return ToYaml([("beginFrom", $"{location}#{point}".TrimEnd('#')), .. restoreFiles.ToSettings(access)]);
     }
 
-    // The previous start's key, credentials and CA apply if the source is that same archive, or if the nodes keep those settings.
+    // Reuses the key, credentials and CA files saved by the previous 'local up', if the restore source is the saved archive or no new
+    // --archive is given.
     private ArchiveAccess ReadSavedAccess(ArchiveLocation source, ParseResult parsed, LocalDirectory directory)
     {
-        var kept = new YamlStream();
-        kept.Load(new StringReader(directory.ArchiveSettings));
+        var savedYaml = new YamlStream();
+        savedYaml.Load(new StringReader(directory.ArchiveSettings));
         return parsed.GetValue(archive) is null || Find("archive") == $"{source}" ? archiveFiles.FromSettings(source, Find) : new(source);
 
         string? Find(string name) =>
-            kept.Documents is [{ RootNode: YamlMappingNode all }] && all.Children.TryGetValue(name, out var value) ? $"{value}" : null;
+            savedYaml.Documents is [{ RootNode: YamlMappingNode mapping }] && mapping.Children.TryGetValue(name, out var value)
+                ? $"{value}"
+                : null;
     }
 }

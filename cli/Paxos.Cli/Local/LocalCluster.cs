@@ -14,7 +14,7 @@ internal sealed class LocalCluster(
     private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan KillGracePeriod = TimeSpan.FromSeconds(5);
 
-    // All nodes make their handshakes at once, on one machine.
+    // Longer than ProbeTimeout, because all nodes perform their TLS handshakes at once on one machine.
     private static readonly TimeSpan TlsProbeTimeout = TimeSpan.FromSeconds(5);
 
     private readonly ProgressLine progress = new(environment);
@@ -22,7 +22,7 @@ internal sealed class LocalCluster(
     /// <summary>The number of running nodes.</summary>
     public int Running => layout.Count(node => processes.Find(node) is not null);
 
-    private LocalNode[] Missing => [.. layout.Where(node => processes.Find(node) is null)];
+    private LocalNode[] StoppedNodes => [.. layout.Where(node => processes.Find(node) is null)];
 
     /// <summary>
     /// Starts the nodes that do not run, and waits until every node is ready or has failed. Running nodes are left alone.
@@ -33,7 +33,7 @@ internal sealed class LocalCluster(
     public async Task<StartReport> UpAsync(TimeSpan timeout, CancellationToken cancellationToken)
     {
         var failures = CheckPorts(isFresh: false);
-        var startable = Missing.Except(failures.Select(failure => failure.Node)).ToArray();
+        var startable = StoppedNodes.Except(failures.Select(failure => failure.Node)).ToArray();
         if (startable.Length > 0)
         {
             directory.WriteClusterFile();
@@ -60,16 +60,16 @@ internal sealed class LocalCluster(
 
     /// <summary>Stops nodes whose data was deleted under them. They would exit by themselves, but only some seconds later.</summary>
     public Task StopEmptiedAsync() =>
-        StopAsync([.. layout.Except(Missing).Where(node => node.HasDisk && directory.IsEmptied(node))], KillGracePeriod);
+        StopAsync([.. layout.Except(StoppedNodes).Where(node => node.HasDisk && directory.IsEmptied(node))], KillGracePeriod);
 
     /// <summary>
     /// Waits until these acceptors, which started without data, become voters. Returns the nodes that are still not ready.
     /// </summary>
     public async Task<IReadOnlyList<StartFailure>> WaitForAdmissionAsync(
-        IReadOnlyList<string> admitted, TimeSpan timeout, CancellationToken cancellationToken)
+        IReadOnlyList<string> joining, TimeSpan timeout, CancellationToken cancellationToken)
     {
         var failures = new List<StartFailure>();
-        await WaitUntilReadyAsync([], failures, admitted, timeout, cancellationToken);
+        await WaitUntilReadyAsync([], failures, joining, timeout, cancellationToken);
         progress.End();
         return failures;
     }
@@ -98,21 +98,21 @@ internal sealed class LocalCluster(
 
     /// <summary>Returns the nodes whose ports are in use. An existing cluster can run without some of its nodes.</summary>
     /// <param name="isFresh">Whether the data is about to be deleted.</param>
-    /// <exception cref="CommandFailure">Ports are in use, and the cluster is new or another one has them.</exception>
+    /// <exception cref="CommandFailure">Ports are in use, and either this cluster is new or another local cluster holds them.</exception>
     public List<StartFailure> CheckPorts(bool isFresh)
     {
-        var missing = Missing;
-        var taken = PortCheck.FindTaken(missing);
-        if (taken.Count > 0 && NodeProcessFinder.FindOtherFolder(directory.Root, missing) is { } other)
+        var stopped = StoppedNodes;
+        var portConflicts = PortCheck.FindTaken(stopped);
+        if (portConflicts.Count > 0 && NodeProcessFinder.FindOtherFolder(directory.Root, stopped) is { } otherFolder)
         {
-            throw CommandFailure.Rejected($"A local cluster runs from '{other}' and has the same ports. Nothing was started. "
-                + $"Use that one, or stop it first: {new LocalHints(other).Down}");
+            throw CommandFailure.Rejected($"A local cluster runs from '{otherFolder}' and has the same ports. Nothing was started. "
+                + $"Use that one, or stop it first: {new LocalHints(otherFolder).Down}");
         }
 
-        return taken.Count == 0 || (!isFresh && (directory.HasData || missing.Length < layout.Count))
-            ? [.. taken.Select(pair => StartFailure.NotStarted(pair.Key, $"{pair.Value} is in use by another process"))]
+        return portConflicts.Count == 0 || (!isFresh && (directory.HasData || stopped.Length < layout.Count))
+            ? [.. portConflicts.Select(pair => StartFailure.NotStarted(pair.Key, $"{pair.Value} is in use by another process"))]
             : throw CommandFailure.Rejected(
-                $"Already in use by another process: {string.Join(", ", taken.Values)}. Nothing was started. "
+                $"Already in use by another process: {string.Join(", ", portConflicts.Values)}. Nothing was started. "
                 + "Stop that process first; 'ss -ltnp' names it.");
     }
 
@@ -129,12 +129,12 @@ internal sealed class LocalCluster(
         }
     }
 
-    private void ShowStart(LocalNode[] missing)
+    private void ShowStart(LocalNode[] stopped)
     {
-        var some = string.Join(", ", missing.Select(node => node.Name));
-        progress.Show(missing.Length == layout.Count
-            ? $"Starting {missing.Length} nodes."
-            : $"{Running} of {layout.Count} nodes are already running; starting {some}.");
+        var names = string.Join(", ", stopped.Select(node => node.Name));
+        progress.Show(stopped.Length == layout.Count
+            ? $"Starting {stopped.Length} nodes."
+            : $"{Running} of {layout.Count} nodes are already running; starting {names}.");
         progress.End();
     }
 
@@ -142,7 +142,7 @@ internal sealed class LocalCluster(
     private async Task WaitUntilReadyAsync(
         Dictionary<LocalNode, Process> started,
         List<StartFailure> failures,
-        IReadOnlyList<string> admitted,
+        IReadOnlyList<string> joining,
         TimeSpan timeout,
         CancellationToken cancellationToken)
     {
@@ -164,7 +164,9 @@ internal sealed class LocalCluster(
                 .ToList();
             waiting = [.. unready.Select(failure => failure.Node)];
             progress.Show($"{layout.Count - waiting.Count - failures.Count} of {layout.Count} nodes are ready.");
-            if (unready.All(failure => failure.ExitCode == PaxosctlExitCode.Rejected && !admitted.Contains(failure.Node.Name))
+
+            // Rejected marks a node that will not become ready by waiting, unless it is an acceptor that is about to be admitted.
+            if (unready.All(failure => failure.ExitCode == PaxosctlExitCode.Rejected && !joining.Contains(failure.Node.Name))
                 || clock.Elapsed > timeout)
             {
                 failures.AddRange(unready);
@@ -211,16 +213,16 @@ internal sealed class LocalCluster(
     private async Task<IReadOnlyList<LocalNode>> WaitForExitAsync(IReadOnlyList<LocalNode> nodes, TimeSpan grace)
     {
         var clock = Stopwatch.StartNew();
-        var left = nodes;
+        var stillRunning = nodes;
         while (true)
         {
-            left = [.. left.Where(node => processes.Find(node) is not null)];
-            if (left.Count == 0 || clock.Elapsed > grace)
+            stillRunning = [.. stillRunning.Where(node => processes.Find(node) is not null)];
+            if (stillRunning.Count == 0 || clock.Elapsed > grace)
             {
-                return left;
+                return stillRunning;
             }
 
-            progress.Show($"Stopping: {nodes.Count - left.Count} of {nodes.Count} nodes have exited.");
+            progress.Show($"Stopping: {nodes.Count - stillRunning.Count} of {nodes.Count} nodes have exited.");
             await Task.Delay(PollInterval);
         }
     }

@@ -123,20 +123,24 @@ internal static class LocalCommand
         directory.SetArchive(archive, fresh || restore.Length > 0 ? restore : null);
         await cluster.StopEmptiedAsync();
         var report = await cluster.UpAsync(context.TimeoutOr(restore.Length > 0 ? RestoreTimeout : UpTimeout), cancellationToken);
+
+        // Clear the restore settings once all nodes are ready; null keeps them for the next attempt.
         directory.SetArchive(archive, report.Failures.Count == 0 ? "" : null);
-        var changes = new LocalAcceptors(location.Layout, directory, cluster, context.Environment, context.TimeoutOr(UpTimeout))
+        var membership = new LocalAcceptors(location.Layout, directory, cluster, context.Environment, context.TimeoutOr(UpTimeout))
         {
             Credentials = request.Credentials,
         };
-        var mayChange = report.Failures.All(failure => failure.IsNonMember);
-        if (mayChange && acceptors is not null)
+
+        // Reconfigure only if every node is ready, except for acceptors that are not members.
+        var canReconfigure = report.Failures.All(failure => failure.IsNonMember);
+        if (canReconfigure && acceptors is not null)
         {
-            report = await changes.ChangeAsync(report, desired.Layout, cancellationToken);
+            report = await membership.ChangeAsync(report, desired.Layout, cancellationToken);
             location = desired;
         }
-        else if (mayChange && report.Failures.Count > 0)
+        else if (canReconfigure && report.Failures.Count > 0)
         {
-            report = await changes.HealAsync(report, cancellationToken);
+            report = await membership.HealAsync(report, cancellationToken);
         }
 
         await PrintAsync(context, location, report, cancellationToken);
@@ -154,15 +158,15 @@ internal static class LocalCommand
 
     private static bool ChooseTls(StartRequest request, LocalDirectory directory, LocalCluster cluster)
     {
-        var before = File.Exists(directory.TlsMarker);
-        var desired = request.UsesTls ?? (before && !request.IsFresh);
+        var hadTls = File.Exists(directory.TlsMarker);
+        var desired = request.UsesTls ?? (hadTls && !request.IsFresh);
         if (desired)
         {
             TlsMaterial.RequireOpenSsl();
         }
 
-        return desired == before || request.IsFresh || cluster.Running == 0 ? desired : throw CommandFailure.Rejected(
-            $"{cluster.Running} nodes run {(before ? "with" : "without")} TLS in '{directory.Root}'. Nothing was changed. "
+        return desired == hadTls || request.IsFresh || cluster.Running == 0 ? desired : throw CommandFailure.Rejected(
+            $"{cluster.Running} nodes run {(hadTls ? "with" : "without")} TLS in '{directory.Root}'. Nothing was changed. "
             + $"Stop them first; their data stays: {new LocalHints(directory.Root).Down}");
     }
 
@@ -202,14 +206,14 @@ internal static class LocalCommand
     {
         var (_, cluster) = Open(context, ClusterLocation.LastStarted(path));
         var other = cluster.Running == 0 ? NodeProcessFinder.FindOtherFolder(path) : null;
-        var isHere = cluster.Running > 0 || Directory.Exists(path);
-        if (!isHere && other is not null)
+        var existsHere = cluster.Running > 0 || Directory.Exists(path);
+        if (!existsHere && other is not null)
         {
             throw CommandFailure.Rejected($"There is no '{path}' here. {DescribeOtherCluster(other)}");
         }
 
         LocalStatus.Print(await cluster.StatusAsync(cancellationToken), context.Printer);
-        if (!isHere || other is not null)
+        if (!existsHere || other is not null)
         {
             context.Environment.Error.WriteLine(
                 other is null ? $"There is no '{path}' here: no local cluster was started from this folder." : DescribeOtherCluster(other));
@@ -239,26 +243,27 @@ internal static class LocalCommand
             stopped == 0 ? "No node is running." : $"Stopped {stopped} nodes. Their data stays in {path}.");
     }
 
-    // Both layouts use the same ports, and a folder's cluster file has the nodes of one.
+    // Rejects a start while the other layout (ten single-role nodes, or three combined ones) is running. Both use the same ports and the
+    // same cluster file.
     private static void CheckOtherLayout(CommandContext context, ClusterLocation location)
     {
-        var last = ClusterLocation.LastStarted(location.Path);
-        var running = last.Layout[0] == location.Layout[0] ? 0 : Open(context, last).Cluster.Running;
+        var previous = ClusterLocation.LastStarted(location.Path);
+        var running = previous.Layout[0] == location.Layout[0] ? 0 : Open(context, previous).Cluster.Running;
         if (running > 0)
         {
             throw CommandFailure.Rejected(
-                $"{running} of the nodes {last.Layout[0].Name} to {last.Layout[^1].Name} run in '{location.Path}'. "
+                $"{running} of the nodes {previous.Layout[0].Name} to {previous.Layout[^1].Name} run in '{location.Path}'. "
                 + $"Stop them first: {new LocalHints(location.Path).Down}");
         }
     }
 
-    /// <param name="UsesTls">Null: as before.</param>
+    /// <param name="UsesTls">Null keeps the setting of the previous start.</param>
     private sealed record StartRequest(
         bool IsFresh, int? Acceptors, bool? UsesTls, Credentials? Credentials, (string ArchiveSettings, string RestoreSettings) Archive);
 
     private sealed record ClusterLocation(string Path, IReadOnlyList<LocalNode> Layout, string Binary)
     {
-        // The program does not matter, because nothing is started.
+        // The binary's path is a placeholder, because callers of this method start no nodes.
         public static ClusterLocation LastStarted(string path) => new(path, LocalLayout.FindIn(path), "paxos-node");
     }
 }

@@ -30,15 +30,15 @@ internal sealed class LocalDirectory(string root, IReadOnlyList<LocalNode> layou
     /// <summary>Null for a cluster in plaintext.</summary>
     public TlsFolder? Tls => File.Exists(TlsMarker) ? new(TlsRoot, TimeProvider.System) : null;
 
-    /// <summary>The settings of the archive, as YAML; empty without one.</summary>
+    /// <summary>The backup archive's settings, as YAML; empty if no archive is configured.</summary>
     public string ArchiveSettings => ReadSettings(ArchiveFile);
 
     private string ArchiveFile => Path.Combine(root, "archive.yaml");
 
-    // Stays until the nodes are ready, so that an interrupted restore resumes at the next start.
+    // The restore settings. The file stays until the nodes are ready, so that an interrupted restore resumes at the next start.
     private string RestoreFile => Path.Combine(root, "begin-from.yaml");
 
-    /// <summary>The client ports; with TLS as root, so that calls work when authentication is enabled.</summary>
+    /// <summary>The client endpoints. With TLS they use the root user's certificate, in case authentication is enabled.</summary>
     public IReadOnlyList<Endpoint> Endpoints =>
     [
         .. layout.Select(node => node.ClientPort).OfType<int>()
@@ -77,15 +77,15 @@ internal sealed class LocalDirectory(string root, IReadOnlyList<LocalNode> layou
 
         // The cluster file is missing after a start that was interrupted, and where only the nodes' data folders were copied.
         var wasUsed = HasData || (File.Exists(Path.Combine(root, "lock")) && Directory.Exists(Path.Combine(root, "pids")));
-        var foreign = File.Exists(ClusterFile) switch
+        var foreignPath = File.Exists(ClusterFile) switch
         {
             true => IsWrittenByPaxosctl(ClusterFile) ? null : ClusterFile,
             false when wasUsed => null,
             false => Directory.EnumerateFileSystemEntries(root).FirstOrDefault(entry => Path.GetFileName(entry) != "lost+found"),
         };
-        if (foreign is not null)
+        if (foreignPath is not null)
         {
-            throw CommandFailure.Rejected($"'{foreign}' was not written by paxosctl, so '{root}' is left alone. {Advice}");
+            throw CommandFailure.Rejected($"'{foreignPath}' was not written by paxosctl, so '{root}' is left alone. {Advice}");
         }
     }
 
@@ -128,12 +128,12 @@ internal sealed class LocalDirectory(string root, IReadOnlyList<LocalNode> layou
             return;
         }
 
-        var written = $"{ClusterFile}.new";
-        File.WriteAllLines(written, lines);
-        File.Move(written, ClusterFile, overwrite: true);
+        var temporaryFile = $"{ClusterFile}.new";
+        File.WriteAllLines(temporaryFile, lines);
+        File.Move(temporaryFile, ClusterFile, overwrite: true);
     }
 
-    /// <summary>Keeps settings for the cluster file, as YAML.</summary>
+    /// <summary>Saves YAML settings that are added to the cluster file. An empty string deletes them.</summary>
     /// <param name="restoreSettings">The restore settings; null leaves them unchanged.</param>
     public void SetArchive(string archiveSettings, string? restoreSettings)
     {

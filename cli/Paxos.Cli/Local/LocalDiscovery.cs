@@ -27,6 +27,7 @@ internal sealed class LocalDiscovery(CommandEnvironment environment) : ILocalDis
             if (new LocalDirectory(root, []) is var directory && File.Exists(directory.TlsMarker)
                 && LocalLayout.FindIn(root).Any(node => new NodeProcesses("", directory).Find(node) is not null))
             {
+                // The CA, and the root user's certificate and key.
                 return directory.Tls?.FilesOfRoot;
             }
         }

@@ -50,15 +50,15 @@ internal static class LocalLayout
 
     /// <summary>The default topology, extended to this many acceptors. The extra ones use the next port numbers.</summary>
     public static IReadOnlyList<LocalNode> WithAcceptors(int count) =>
-        count == AcceptorsMin ? Documented : [.. WithAcceptors(count - 1), FurtherAcceptor(count)];
+        count == AcceptorsMin ? Documented : [.. WithAcceptors(count - 1), ExtraAcceptor(count)];
 
     /// <summary>The highest number of an acceptor that has data in a folder or runs from it.</summary>
     public static int CountAcceptorsIn(string root) => Enumerable.Range(AcceptorsMin + 1, AcceptorsMax - AcceptorsMin).LastOrDefault(
-        number => FurtherAcceptor(number).Name is var name
+        number => ExtraAcceptor(number).Name is var name
             && (Directory.Exists(Path.Combine(root, name)) || NodeProcessFinder.Find(root, name) is not null),
         AcceptorsMin);
 
-    private static LocalNode FurtherAcceptor(int number) =>
+    private static LocalNode ExtraAcceptor(int number) =>
         new($"acceptor{number}", "acceptor", 8007 + number, 7007 + number, HasDisk: true);
 }
 
@@ -68,6 +68,7 @@ internal static class LocalLayout
 internal sealed record LocalNode(
     string Name, string Roles, int WebPort, int PeerPort, int? ClientPort = null, bool HasDisk = false)
 {
+    /// <summary>The URL of the node's web UI.</summary>
     public string PageOf(bool usesTls) => $"{(usesTls ? "https" : "http")}://localhost:{WebPort}/view-logs";
 
     /// <summary>Whether the node is one of the cluster's acceptors.</summary>

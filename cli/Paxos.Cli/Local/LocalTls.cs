@@ -24,14 +24,14 @@ internal static class LocalTls
 
     /// <summary>The hints that are printed after a start.</summary>
     /// <param name="isFound">Whether paxosctl finds the folder without options.</param>
-    public static string FirstSteps(TlsFolder folder, LocalNode first, bool isFound)
+    public static string FirstSteps(TlsFolder folder, LocalNode firstNode, bool isFound)
     {
         var options = folder.FilesOfRoot.ToOptions();
         var program = ShellCommands.Program + (isFound ? "" : options);
         return $"""
             Every port speaks TLS. Until authentication is enabled, anybody on this machine may read and write. To enable it:
               {program} user add root && {program} auth enable
-            Pages: {first.PageOf(usesTls: true)}, user paxos, password {folder.WebPassword}
+            Pages: {firstNode.PageOf(usesTls: true)}, user paxos, password {folder.WebPassword}
             A browser warns of their certificate, because it does not know the CA in {ShellWord.Quote(folder.ClientsAuthority.TrustFile)}.
             Try:
               {program} put colour blue

@@ -23,7 +23,7 @@ internal static class NativeMethods
         {
             if (int.TryParse(Path.GetFileName(entry), out var descriptor) && descriptor > 2)
             {
-                // The listing's own handle is closed by now, so an error is expected.
+                // The descriptor used to list /proc/self/fd may be closed by now, so errors are ignored.
                 _ = Fcntl(descriptor, SetDescriptorFlags, CloseOnExec);
             }
         }

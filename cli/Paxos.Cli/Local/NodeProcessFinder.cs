@@ -8,8 +8,8 @@ namespace Paxos.Cli.Local;
 /// </summary>
 internal static class NodeProcessFinder
 {
-    private const string Processes = "/proc";
-    private const string Self = $"{Processes}/self";
+    private const string ProcRoot = "/proc";
+    private const string ProcSelf = $"{ProcRoot}/self";
 
     /// <summary>The process id of a node that was started from a folder; null if it does not run.</summary>
     public static int? Find(string root, string name)
@@ -21,7 +21,7 @@ internal static class NodeProcessFinder
     /// <summary>The folder of a running local cluster other than the one in <paramref name="root"/>; null if there is none.</summary>
     public static string? FindOtherFolder(string root) => Path.GetDirectoryName(ReadOthers(root).FirstOrDefault()?.Config);
 
-    /// <summary>The same, if that cluster has the peer port of one of these nodes.</summary>
+    /// <summary>The folder of another running local cluster that uses a peer port of these nodes; null if there is none.</summary>
     public static string? FindOtherFolder(string root, IEnumerable<LocalNode> nodes)
     {
         var ports = nodes.Select(node => $"{node.PeerPort}").ToHashSet();
@@ -30,31 +30,31 @@ internal static class NodeProcessFinder
 
     public static bool IsAnyRunning() => ReadAll().Any(node => LocalDirectory.IsWrittenByPaxosctl(node.Config));
 
-    private static string ConfigOf(string root) => Path.GetFullPath(LocalDirectory.ClusterFileIn(root), LinkOf(Self, "cwd") ?? "/");
+    private static string ConfigOf(string root) => Path.GetFullPath(LocalDirectory.ClusterFileIn(root), ReadLink(ProcSelf, "cwd") ?? "/");
 
     private static IEnumerable<FoundProcess> ReadOthers(string root) =>
         ReadAll().Where(node => node.Config != ConfigOf(root) && LocalDirectory.IsWrittenByPaxosctl(node.Config));
 
-    private static IEnumerable<FoundProcess> ReadAll() => Directory.EnumerateDirectories(Processes)
-        .Where(process => int.TryParse(Path.GetFileName(process), out _))
+    private static IEnumerable<FoundProcess> ReadAll() => Directory.EnumerateDirectories(ProcRoot)
+        .Where(procFolder => int.TryParse(Path.GetFileName(procFolder), out _))
         .Select(ReadNode)
         .OfType<FoundProcess>();
 
     // Processes in another network namespace use other ports. A process may exit while it is examined.
-    private static FoundProcess? ReadNode(string process)
+    private static FoundProcess? ReadNode(string procFolder)
     {
         try
         {
-            var words = File.ReadAllText(Path.Combine(process, "cmdline")).Split('\0');
-            if (NodeProcesses.OptionValue(words, "--name") is not { } name || NodeProcesses.OptionValue(words, "--config") is not { } config
-                || LinkOf(process, "ns/net") != LinkOf(Self, "ns/net"))
+            var argv = File.ReadAllText(Path.Combine(procFolder, "cmdline")).Split('\0');
+            if (NodeProcesses.OptionValue(argv, "--name") is not { } name || NodeProcesses.OptionValue(argv, "--config") is not { } config
+                || ReadLink(procFolder, "ns/net") != ReadLink(ProcSelf, "ns/net"))
             {
                 return null;
             }
 
-            var pid = int.Parse(Path.GetFileName(process), CultureInfo.InvariantCulture);
-            var peerPort = NodeProcesses.OptionValue(words, "--peer-port") ?? "";
-            return new FoundProcess(pid, name, peerPort, Path.GetFullPath(config, LinkOf(process, "cwd") ?? "/"));
+            var pid = int.Parse(Path.GetFileName(procFolder), CultureInfo.InvariantCulture);
+            var peerPort = NodeProcesses.OptionValue(argv, "--peer-port") ?? "";
+            return new FoundProcess(pid, name, peerPort, Path.GetFullPath(config, ReadLink(procFolder, "cwd") ?? "/"));
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
@@ -62,7 +62,7 @@ internal static class NodeProcessFinder
         }
     }
 
-    private static string? LinkOf(string process, string name) => new FileInfo(Path.Combine(process, name)).LinkTarget;
+    private static string? ReadLink(string procFolder, string name) => new FileInfo(Path.Combine(procFolder, name)).LinkTarget;
 
     private sealed record FoundProcess(int Pid, string Name, string PeerPort, string Config);
 }

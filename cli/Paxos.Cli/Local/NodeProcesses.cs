@@ -9,8 +9,8 @@ namespace Paxos.Cli.Local;
 /// <param name="binary">The program <c>paxos-node</c>.</param>
 internal sealed class NodeProcesses(string binary, LocalDirectory directory)
 {
-    // The shell becomes the node in a session of its own, so that closing the terminal does not stop it and it inherits no open file.
-    // `exec` keeps the process id.
+    // The shell execs the node, which keeps the process id. setsid and the redirections detach the node, so that closing the terminal does
+    // not stop it.
     private const string LaunchScript = "log=$1; shift; exec setsid \"$@\" </dev/null >>\"$log\" 2>&1";
 
     private static readonly TimeSpan ExecTimeMax = TimeSpan.FromSeconds(1);
@@ -25,22 +25,22 @@ internal sealed class NodeProcesses(string binary, LocalDirectory directory)
     public Process Start(LocalNode node, params IEnumerable<KeyValuePair<string, string>> variables)
     {
         directory.RotateLog(node);
-        var start = new ProcessStartInfo(
+        var startInfo = new ProcessStartInfo(
             "/bin/sh", ["-c", LaunchScript, "sh", directory.LogOf(node), binary, .. Arguments(node)]);
 
         // Variables of the caller, such as PAXOS_ENDPOINTS, are not meant for the nodes.
-        var ours = start.Environment.Keys.Where(name => name.StartsWith("PAXOS_", StringComparison.Ordinal)).ToArray();
-        foreach (var name in ours)
+        var paxosVariables = startInfo.Environment.Keys.Where(name => name.StartsWith("PAXOS_", StringComparison.Ordinal)).ToArray();
+        foreach (var name in paxosVariables)
         {
-            start.Environment.Remove(name);
+            startInfo.Environment.Remove(name);
         }
 
         foreach (var (name, value) in variables)
         {
-            start.Environment[name] = value;
+            startInfo.Environment[name] = value;
         }
 
-        var process = Process.Start(start) ?? throw new IOException($"'{binary}' could not be started.");
+        var process = Process.Start(startInfo) ?? throw new IOException($"'{binary}' could not be started.");
         try
         {
             directory.RecordPid(node, process.Id);
@@ -104,8 +104,7 @@ internal sealed class NodeProcesses(string binary, LocalDirectory directory)
     // The system reuses process ids, so the command line must still be the node's.
     private static bool IsNode(int pid, LocalNode node) => OptionValue(CommandLineOf(pid).Split('\0'), "--name") == node.Name;
 
-    // The command line is empty for a dead process that was not waited for, and for a moment during execve(2), as between the shell and the
-    // node.
+    // The command line is empty for a zombie, and briefly while the launch shell execs the node, so an empty read is retried.
     private static string CommandLineOf(int pid)
     {
         var clock = Stopwatch.StartNew();

@@ -12,18 +12,18 @@ internal static class NodeProgram
 
     /// <summary>Finds the given program, or the one beside paxosctl, or the one in the folder next to paxosctl's.</summary>
     /// <exception cref="CommandFailure">Usage: there is no such program, or it is for another processor.</exception>
-    public static string Find(string? given, CommandEnvironment environment)
+    public static string Find(string? explicitPath, CommandEnvironment environment)
     {
-        var program = Locate(given ?? environment.ReadVariable(Variable));
-        return ReadArchitecture(program) is { } built && built != RuntimeInformation.ProcessArchitecture
-            ? throw CommandFailure.Usage($"'{program}' is built for {PlatformName(built)}, and this machine is "
+        var program = Locate(explicitPath ?? environment.ReadVariable(Variable));
+        return ReadArchitecture(program) is { } builtFor && builtFor != RuntimeInformation.ProcessArchitecture
+            ? throw CommandFailure.Usage($"'{program}' is built for {PlatformName(builtFor)}, and this machine is "
                 + $"{PlatformName(RuntimeInformation.ProcessArchitecture)}. Nothing was started. Install the package for this machine.")
             : program;
     }
 
     private static string PlatformName(Architecture architecture) => $"linux-{architecture}".ToLowerInvariant();
 
-    // An ELF header names the processor at offset 18 (elf(5)). A script names none.
+    // An ELF header has the CPU architecture at offset 18 (elf(5)). Returns null for other files, such as scripts.
     private static Architecture? ReadArchitecture(string program)
     {
         using var file = new BinaryReader(File.OpenRead(program));
@@ -35,22 +35,22 @@ internal static class NodeProgram
         };
     }
 
-    private static string Locate(string? named)
+    private static string Locate(string? explicitPath)
     {
-        if (!string.IsNullOrEmpty(named))
+        if (!string.IsNullOrEmpty(explicitPath))
         {
-            return File.Exists(named)
-                ? Path.GetFullPath(named)
-                : throw CommandFailure.Usage($"The node's program must be an existing file. It is '{named}'.");
+            return File.Exists(explicitPath)
+                ? Path.GetFullPath(explicitPath)
+                : throw CommandFailure.Usage($"The node's program must be an existing file. It is '{explicitPath}'.");
         }
 
-        string[] places =
+        string[] candidates =
         [
             Path.Combine(AppContext.BaseDirectory, "paxos-node"),
             Path.GetFullPath(Path.Combine(AppContext.BaseDirectory, "..", "paxos-node", "paxos-node")),
         ];
-        return places.FirstOrDefault(File.Exists)
+        return candidates.FirstOrDefault(File.Exists)
             ?? throw CommandFailure.Usage(
-                $"paxos-node was not found at {string.Join(" or ", places)}; specify it with --node-binary or {Variable}.");
+                $"paxos-node was not found at {string.Join(" or ", candidates)}; specify it with --node-binary or {Variable}.");
     }
 }

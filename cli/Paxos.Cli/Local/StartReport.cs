@@ -12,6 +12,7 @@ internal sealed record StartReport(int Nodes, int Started, IReadOnlyList<StartFa
     /// <summary>The number of acceptors that run and are not members.</summary>
     public int NonMembers { get; init; }
 
+    /// <summary>Whether this start changed the acceptor membership.</summary>
     public bool HasChangedAcceptors { get; init; }
 
     /// <summary>Lists the nodes that are not ready, with the next steps.</summary>
@@ -19,7 +20,7 @@ internal sealed record StartReport(int Nodes, int Started, IReadOnlyList<StartFa
     {
         var lines = Failures
             .GroupBy(failure => failure.Reason)
-            .Select(same => $"\n{string.Join(", ", same.Select(failure => failure.Node.Name))} {same.Key.TrimEnd('.')}.")
+            .Select(group => $"\n{string.Join(", ", group.Select(failure => failure.Node.Name))} {group.Key.TrimEnd('.')}.")
             .Prepend(Nodes == Failures.Count
                 ? "No node is ready."
                 : $"{Nodes - Failures.Count} of {Nodes} nodes are ready and keep running.")
@@ -35,10 +36,10 @@ internal sealed record StartReport(int Nodes, int Started, IReadOnlyList<StartFa
         }
 
         // Only one log is shown. The log of a node that exited explains why others still wait.
-        if (Failures.Where(failure => failure.IsExplainedByLog).OrderBy(failure => failure.ExitCode).FirstOrDefault() is { } logged)
+        if (Failures.Where(failure => failure.IsExplainedByLog).OrderBy(failure => failure.ExitCode).FirstOrDefault() is { } shownFailure)
         {
-            lines.Add($"\nThe end of {directory.LogOf(logged.Node)}:");
-            lines.AddRange(directory.LogTail(logged.Node).Select(line => $"\n  {line}"));
+            lines.Add($"\nThe end of {directory.LogOf(shownFailure.Node)}:");
+            lines.AddRange(directory.LogTail(shownFailure.Node).Select(line => $"\n  {line}"));
         }
 
         return new CommandFailure(Failures.Min(failure => failure.ExitCode), string.Concat(lines));
@@ -53,13 +54,13 @@ internal sealed record StartFailure(LocalNode Node, string Reason, int ExitCode,
     // These conditions from the node's readiness endpoint last until a user or the leader acts.
     private static readonly string[] PermanentConditions = ["Blank:", "Removed:", "Quarantined:", "NameConflict:", "Diverged:"];
 
-    public bool IsBlank => Has("Blank");
+    public bool IsBlank => HasCondition("Blank");
 
     /// <summary>Whether it is an acceptor whose disk is not a member of the cluster.</summary>
-    public bool IsNonMember => IsBlank || Has("Removed");
+    public bool IsNonMember => IsBlank || HasCondition("Removed");
 
     /// <summary>Whether it is an acceptor that can never vote again with its current data folder.</summary>
-    public bool NeedsNewDisk => Has("Quarantined") || Has("Removed");
+    public bool NeedsNewDisk => HasCondition("Quarantined") || HasCondition("Removed");
 
     public static StartFailure Exited(LocalNode node, int exitCode) =>
         new(node, $"exited with code {exitCode}", PaxosctlExitCode.Rejected, IsExplainedByLog: true);
@@ -74,5 +75,5 @@ internal sealed record StartFailure(LocalNode Node, string Reason, int ExitCode,
     private static bool IsPermanent(string reason) =>
         PermanentConditions.Any(condition => reason.StartsWith(condition, StringComparison.Ordinal));
 
-    private bool Has(string condition) => Node.IsAcceptor && Reason.Contains($" {condition}:", StringComparison.Ordinal);
+    private bool HasCondition(string condition) => Node.IsAcceptor && Reason.Contains($" {condition}:", StringComparison.Ordinal);
 }

@@ -14,7 +14,7 @@ internal static class ClusterAdvice
     public static IReadOnlyList<NextStep> FromFindings(ClusterFindings findings)
     {
         var steps = new List<NextStep>();
-        AddOperator(steps, findings);
+        AddOperatorStep(steps, findings);
         foreach (var condition in findings.Problems.Where(ConditionReport.NeedsAction))
         {
             if (NextSteps.For(findings.Cluster, condition.Reason, condition.Message) is { } text && steps.All(step => step.Text != text))
@@ -23,36 +23,36 @@ internal static class ClusterAdvice
             }
         }
 
-        AddFailures(steps, findings);
+        AddRejectionStep(steps, findings);
         return steps;
     }
 
-    private static void AddOperator(List<NextStep> steps, ClusterFindings findings)
+    private static void AddOperatorStep(List<NextStep> steps, ClusterFindings findings)
     {
-        var (isBehind, what) = !findings.HasStatus
+        var (isBehind, staleNote) = !findings.HasStatus
             ? (true, "No operator has reconciled this cluster yet.")
             : (findings.IsOutdated, findings.IsOutdated ? "The operator has not seen the latest spec yet, so this status describes an "
                 + "older one." : "");
-        var runs = findings.Operator.Runs;
+        var isOperatorRunning = findings.Operator.Runs;
         var deployments = findings.Operator.Deployments;
-        if (runs == false && deployments is [var stopped, ..])
+        if (isOperatorRunning == false && deployments is [var stopped, ..])
         {
             steps.Add(new NextStep("OperatorNotReady", Join(
-                what,
+                staleNote,
                 $"The operator's Deployment {OperatorPresence.NameOf(stopped)} has no ready pod, so this status may be stale: kubectl "
                     + $"describe pods -n {stopped["metadata"]?["namespace"]} -l {OperatorPresence.Selector}.")));
         }
-        else if (runs == false)
+        else if (isOperatorRunning == false)
         {
             steps.Add(new NextStep("OperatorMissing", Join(
-                what,
+                staleNote,
                 $"No Deployment labelled {OperatorPresence.Selector} manages this namespace: install the operator, for example with helm "
                     + "install paxos-operator charts/paxos-operator.")));
         }
         else if (isBehind)
         {
             steps.Add(new NextStep("OperatorBehind", Join(
-                what,
+                staleNote,
                 deployments is [var running, ..]
                     ? $"If this persists, read the operator's log: kubectl logs -n {running["metadata"]?["namespace"]} "
                         + $"deploy/{running["metadata"]?["name"]} --tail=50."
@@ -60,17 +60,17 @@ internal static class ClusterAdvice
         }
     }
 
-    // The operator retries requests that Kubernetes rejects, and each rejection is an event. An event older than the current problem is
-    // resolved.
-    private static void AddFailures(List<NextStep> steps, ClusterFindings findings)
+    // The operator emits an event whenever Kubernetes rejects one of its requests. Events from before the cluster became unready are
+    // ignored as resolved.
+    private static void AddRejectionStep(List<NextStep> steps, ClusterFindings findings)
     {
-        var unready = findings.Find(ConditionReport.Ready) is { Status: not "True" } ready ? ready : null;
-        var refused = findings.Events?.LastOrDefault(one => one is { Type: Warning, Reason: Reasons.ActionFailed });
-        if (unready is not null && refused is not null && refused.LastSeen >= unready.LastTransitionTime
-            && steps.All(step => step.Reason != refused.Reason))
+        var notReady = findings.Find(ConditionReport.Ready) is { Status: not "True" } ready ? ready : null;
+        var rejection = findings.Events?.LastOrDefault(entry => entry is { Type: Warning, Reason: Reasons.ActionFailed });
+        if (notReady is not null && rejection is not null && rejection.LastSeen >= notReady.LastTransitionTime
+            && steps.All(step => step.Reason != rejection.Reason))
         {
-            var step = NextSteps.For(findings.Cluster, refused.Reason, refused.Message);
-            steps.Add(new NextStep(refused.Reason, $"{refused.Message.TrimEnd('.')}. {step}"));
+            var step = NextSteps.For(findings.Cluster, rejection.Reason, rejection.Message);
+            steps.Add(new NextStep(rejection.Reason, $"{rejection.Message.TrimEnd('.')}. {step}"));
         }
     }
 

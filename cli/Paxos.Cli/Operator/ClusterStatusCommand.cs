@@ -47,13 +47,13 @@ internal static class ClusterStatusCommand
                     StatusDocument.FromFindings(findings), output => output.Write(StatusText.Format(findings, context.Printer.Wide)));
                 if (parsed.GetValue(check))
                 {
-                    Check(findings);
+                    ThrowIfUnhealthy(findings);
                 }
             }
         });
     }
 
-    private static void Check(ClusterFindings findings)
+    private static void ThrowIfUnhealthy(ClusterFindings findings)
     {
         if (!findings.HasStatus || findings.IsOutdated || findings.Operator.Runs == false)
         {
@@ -68,34 +68,35 @@ internal static class ClusterStatusCommand
 
     private static async Task WatchAsync(CommandContext context, ClusterApi api, string name, CancellationToken cancellationToken)
     {
-        // The first request is not repeated, so that a wrong name is reported at once.
-        var shown = "";
+        // While this is empty, failures are not retried, so that a wrong name is reported at once.
+        var lastOutput = "";
         using var timer = new PeriodicTimer(WatchInterval, context.Environment.Time);
         do
         {
-            shown = await ShowAsync(context, api, name, shown, cancellationToken);
+            lastOutput = await ShowAsync(context, api, name, lastOutput, cancellationToken);
         }
         while (await timer.WaitForNextTickAsync(cancellationToken));
     }
 
+    // Prints the status or a connection error if it differs from the last output, and returns it for the next comparison.
     private static async Task<string> ShowAsync(
-        CommandContext context, ClusterApi api, string name, string shown, CancellationToken cancellationToken)
+        CommandContext context, ClusterApi api, string name, string lastOutput, CancellationToken cancellationToken)
     {
         try
         {
             var findings = await ClusterFindings.ReadAsync(api, name, context.Environment.Time, cancellationToken);
             var document = StatusDocument.FromFindings(findings);
             var text = document.ToJsonString();
-            if (text != shown)
+            if (text != lastOutput)
             {
                 context.Printer.PrintItem(document, StatusText.Format(findings, context.Printer.Wide));
             }
 
             return text;
         }
-        catch (CommandFailure failure) when (shown.Length > 0 && failure.ExitCode == PaxosctlExitCode.Unreachable)
+        catch (CommandFailure failure) when (lastOutput.Length > 0 && failure.ExitCode == PaxosctlExitCode.Unreachable)
         {
-            if (shown != failure.Message)
+            if (lastOutput != failure.Message)
             {
                 await context.Environment.Error.WriteLineAsync($"{failure.Message} Still trying.");
             }

@@ -45,9 +45,9 @@ internal static class ConnectCommand
                 values[ClusterSecrets.UserNameKey] = name!;
             }
 
-            // Without a context this runs in a pod, which reaches the Service.
-            IReadOnlyList<Endpoint>? reachable = api.Target.Context is null ? [service] : null;
-            var endpoints = context.Endpoints is [_, ..] named ? named : reachable;
+            // Without a kubeconfig context, paxosctl is running in a pod and can reach the Service without port forwarding.
+            IReadOnlyList<Endpoint>? inCluster = api.Target.Context is null ? [service] : null;
+            var endpoints = context.Endpoints is [_, ..] specified ? specified : inCluster;
             if (endpoints is null)
             {
                 values[SavedConnection.ForwardKey] = $"{arguments.Kubectl(parsed, api.Target)} port-forward "
@@ -89,13 +89,15 @@ internal static class ConnectCommand
             ?? throw CommandFailure.Usage("Connections are saved under XDG_CONFIG_HOME or HOME. Set one of them to an absolute path."),
         TlsNames.ParseLabel("A PaxosCluster", name));
 
-    private static List<Source> FindSources(PaxosCluster cluster, string? name)
+    private static List<SecretSource> FindSources(PaxosCluster cluster, string? name)
     {
         var auth = cluster.Spec.Auth;
         var secrets = new ClusterSecrets(cluster.Metadata.Name);
-        var user = auth.PresentUsers.FirstOrDefault(one => one.Name == name);
-        string[] known = [AuthSpec.Root, .. auth.PresentUsers.Select(one => one.Name)];
-        List<Source> sources = user switch
+
+        // PresentUsers are the users in the spec that are not marked for deletion.
+        var user = auth.PresentUsers.FirstOrDefault(entry => entry.Name == name);
+        string[] userNames = [AuthSpec.Root, .. auth.PresentUsers.Select(entry => entry.Name)];
+        List<SecretSource> sources = user switch
         {
             { Certificate: true } => FromUserSecret(ClusterSecrets.CertificateKey, ClusterSecrets.PrivateKeyKey),
             { PasswordSecret: { } secret } => [new(ClusterSecrets.PasswordKey, secret.Name, secret.Key)],
@@ -103,21 +105,21 @@ internal static class ConnectCommand
             _ when !auth.Enabled => name is null ? [] : throw CommandFailure.Usage(
                 $"'{secrets.Cluster}' has no Secret for the user '{name}', and spec.auth.enabled is false. Omit --user."),
             _ when name == AuthSpec.Root => [new(ClusterSecrets.PasswordKey, secrets.Root, ClusterSecrets.PasswordKey)],
-            _ => throw CommandFailure.Usage($"--user must be one of the users of '{secrets.Cluster}': {string.Join(", ", known)}. "
-                + (name is null ? "It is missing." : $"It is '{name}'.{WordSuggestion.Suggest(name, known)}")),
+            _ => throw CommandFailure.Usage($"--user must be one of the users of '{secrets.Cluster}': {string.Join(", ", userNames)}. "
+                + (name is null ? "It is missing." : $"It is '{name}'.{WordSuggestion.Suggest(name, userNames)}")),
         };
         return cluster.Spec.Tls.IsEnabled && !sources.Exists(source => source.File == ClusterSecrets.AuthorityKey)
             ? [.. sources, new(ClusterSecrets.AuthorityKey, secrets.Trust, ClusterSecrets.AuthorityKey)]
             : sources;
 
         // The user's Secret also contains the CA, so no other Secret has to be readable.
-        List<Source> FromUserSecret(params string[] keys) =>
-            [.. keys.Append(ClusterSecrets.AuthorityKey).Select(key => new Source(key, secrets.OfUser(name!), key))];
+        List<SecretSource> FromUserSecret(params string[] keys) =>
+            [.. keys.Append(ClusterSecrets.AuthorityKey).Select(key => new SecretSource(key, secrets.OfUser(name!), key))];
     }
 
     // Each Secret is read once, so that a renewal cannot come between a certificate and its key.
     private static async Task<Dictionary<string, string>> ReadAsync(
-        ClusterApi api, List<Source> sources, CancellationToken cancellationToken)
+        ClusterApi api, List<SecretSource> sources, CancellationToken cancellationToken)
     {
         var values = new Dictionary<string, string>();
         foreach (var group in sources.GroupBy(source => source.Secret))
@@ -167,5 +169,5 @@ internal static class ConnectCommand
     }
 
     /// <summary>A file of the saved connection, and the Secret and key that it is copied from.</summary>
-    private sealed record Source(string File, string Secret, string Key);
+    private sealed record SecretSource(string File, string Secret, string Key);
 }

@@ -32,7 +32,7 @@ internal static partial class DashboardCommand
             var cluster = ApiReader.Read(await ClusterFinder.FindAsync(api, arguments.Name(parsed), cancellationToken)).Cluster;
             var kubectl = arguments.KubectlWords(parsed, api.Target);
             await context.FollowAsync(
-                following => KeepForwardingAsync(cluster, kubectl, parsed.GetValue(port), context, following), cancellationToken);
+                token => KeepForwardingAsync(cluster, kubectl, parsed.GetValue(port), context, token), cancellationToken);
         });
     }
 
@@ -40,43 +40,43 @@ internal static partial class DashboardCommand
         PaxosCluster cluster, string[] kubectl, int? port, CommandContext context, CancellationToken cancellationToken)
     {
         var hasForwarded = false;
-        var reported = (string?)null;
+        var lastFailure = (string?)null;
         while (true)
         {
-            string[] words = [.. kubectl, "port-forward", $"service/{ObjectNames.PeerService(cluster)}", $"{port}:{NodeImage.WebPort}"];
-            var failure = await ForwardAsync(words, OnForwarding, cancellationToken);
+            string[] argv = [.. kubectl, "port-forward", $"service/{ObjectNames.PeerService(cluster)}", $"{port}:{NodeImage.WebPort}"];
+            var failure = await ForwardAsync(argv, OnForwarding, cancellationToken);
             if (!hasForwarded)
             {
                 throw CommandFailure.Rejected($"kubectl port-forward failed: {failure}");
             }
 
-            if (failure != reported)
+            if (failure != lastFailure)
             {
-                context.WriteWarning($"The connection was lost; reconnecting: {reported = failure}");
+                context.WriteWarning($"The connection was lost; reconnecting: {lastFailure = failure}");
             }
 
             await Task.Delay(RetryDelay, cancellationToken);
         }
 
-        void OnForwarding(int local)
+        void OnForwarding(int localPort)
         {
             if (!hasForwarded)
             {
                 hasForwarded = true;
-                port = local;
-                Print(cluster, local, kubectl, context.Printer);
+                port = localPort;
+                Print(cluster, localPort, kubectl, context.Printer);
             }
         }
     }
 
     /// <returns>kubectl's last message before it exited.</returns>
-    private static async Task<string> ForwardAsync(string[] words, Action<int> onForwarding, CancellationToken cancellationToken)
+    private static async Task<string> ForwardAsync(string[] argv, Action<int> onForwarding, CancellationToken cancellationToken)
     {
-        using var process = Start(words);
-        var last = "no reason was given";
-        process.ErrorDataReceived += (_, line) => last = line.Data is { Length: > 0 } text ? text : last;
+        using var process = Start(argv);
+        var lastError = "no reason was given";
+        process.ErrorDataReceived += (_, line) => lastError = line.Data is { Length: > 0 } text ? text : lastError;
         process.BeginErrorReadLine();
-        await using var ending = cancellationToken.Register(() => process.Kill(entireProcessTree: true));
+        await using var killOnCancel = cancellationToken.Register(() => process.Kill(entireProcessTree: true));
         while (await process.StandardOutput.ReadLineAsync(CancellationToken.None) is { } line)
         {
             if (ForwardingPattern().Match(line) is { Success: true } match)
@@ -87,14 +87,14 @@ internal static partial class DashboardCommand
 
         await process.WaitForExitAsync(CancellationToken.None);
         cancellationToken.ThrowIfCancellationRequested();
-        return PrintableText.FromText(last);
+        return PrintableText.FromText(lastError);
     }
 
-    private static Process Start(string[] words)
+    private static Process Start(string[] argv)
     {
         try
         {
-            var start = new ProcessStartInfo(words[0], words[1..]) { RedirectStandardOutput = true, RedirectStandardError = true };
+            var start = new ProcessStartInfo(argv[0], argv[1..]) { RedirectStandardOutput = true, RedirectStandardError = true };
             return Process.Start(start)!;
         }
         catch (Win32Exception)

@@ -25,6 +25,8 @@ internal static class OperatorCommands
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {
             var cluster = await ResourceFile.ReadAsync(context, parsed.GetRequiredValue(file), cancellationToken);
+
+            // Registers the JSON serializers that a Native AOT build needs for these objects.
             RenderedJson.Register();
             var objects = DesiredObjects.Build(cluster);
             context.Printer.Print(DesiredObjects.ToList(objects), output => output.Write(DesiredObjects.ToYaml(objects)));

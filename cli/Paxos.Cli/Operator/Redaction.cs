@@ -14,12 +14,12 @@ internal sealed partial class Redaction
     private const string CredentialWords =
         "passw(or)?d|passphrase|secret|token|credential|authorization|(api|access|private|signing)[-_.]?key";
 
-    private readonly SortedSet<string> places = new(StringComparer.Ordinal);
+    private readonly SortedSet<string> redactedLocations = new(StringComparer.Ordinal);
 
     /// <summary>
     /// The JSON paths of removed values, such as <c>spec.containers[0].env[3].value</c>. For plain text, the kinds of credential.
     /// </summary>
-    public IReadOnlyCollection<string> Places => places;
+    public IReadOnlyCollection<string> Places => redactedLocations;
 
     /// <summary>Removes credentials, and the server's own <c>managedFields</c>.</summary>
     public JsonObject Clean(JsonObject value)
@@ -28,7 +28,7 @@ internal sealed partial class Redaction
         (clean["metadata"] as JsonObject)?.Remove("managedFields");
         if ((clean["metadata"]?["annotations"] as JsonObject)?.Remove(LastApplied) == true)
         {
-            places.Add($"metadata.annotations[{LastApplied}]");
+            redactedLocations.Add($"metadata.annotations[{LastApplied}]");
         }
 
         Clean(clean, "");
@@ -38,7 +38,7 @@ internal sealed partial class Redaction
     public string Clean(string text)
     {
         var clean = PrivateKey().Replace(text, _ => Redact("a private key"));
-        clean = UserInAddress().Replace(clean, match => $"{match.Groups["before"]}{Redact("a password in an address")}@");
+        clean = PasswordInUrl().Replace(clean, match => $"{match.Groups["before"]}{Redact("a password in an address")}@");
         clean = Bearer().Replace(clean, match => $"{match.Groups["before"]} {Redact("a bearer token")}");
         clean = WebToken().Replace(clean, _ => Redact("a signed token"));
         return Assignment().Replace(clean, match => match.Groups["value"].Value == Placeholder
@@ -55,17 +55,17 @@ internal sealed partial class Redaction
                 CleanChild(items[i], $"{path}[{i}]", isCredential: false, clean => items[i] = clean);
             }
         }
-        else if (node is JsonObject owner)
+        else if (node is JsonObject fields)
         {
             // The name of an environment variable shows whether its value is a credential.
-            var isVariable = owner["name"] is JsonValue name && name.TryGetValue<string>(out var text) && IsCredential(text);
-            foreach (var (key, child) in owner.ToList())
+            var isCredentialVariable = fields["name"] is JsonValue name && name.TryGetValue<string>(out var text) && IsCredential(text);
+            foreach (var (key, child) in fields.ToList())
             {
                 CleanChild(
                     child,
                     path.Length == 0 ? key : $"{path}.{key}",
-                    (key == "value" && isVariable) || (IsCredential(key) && !IsReference(key)),
-                    clean => owner[key] = clean);
+                    (key == "value" && isCredentialVariable) || (IsCredential(key) && !IsReference(key)),
+                    clean => fields[key] = clean);
             }
         }
     }
@@ -81,15 +81,15 @@ internal sealed partial class Redaction
             var clean = isCredential ? Placeholder : new Redaction().Clean(text);
             if (clean != text)
             {
-                places.Add(path);
+                redactedLocations.Add(path);
                 replace(JsonValue.Create(clean));
             }
         }
     }
 
-    private string Redact(string what)
+    private string Redact(string credentialKind)
     {
-        places.Add(what);
+        redactedLocations.Add(credentialKind);
         return Placeholder;
     }
 
@@ -115,7 +115,7 @@ internal sealed partial class Redaction
     private static partial Regex WebToken();
 
     [GeneratedRegex(@"(?<before>\w://[^\s/:@]*:)[^\s/@]+@", RegexOptions.CultureInvariant)]
-    private static partial Regex UserInAddress();
+    private static partial Regex PasswordInUrl();
 
     [GeneratedRegex("-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(-----END [A-Z ]*PRIVATE KEY-----|$)", RegexOptions.Singleline)]
     private static partial Regex PrivateKey();

@@ -20,19 +20,19 @@ internal sealed class ReportArchive : IAsyncDisposable
     private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
 
     private readonly string path;
-    private readonly string unfinished;
+    private readonly string temporaryPath;
     private readonly string folder;
-    private readonly DateTimeOffset madeAt;
+    private readonly DateTimeOffset createdAt;
     private readonly TarWriter archive;
     private readonly JsonArray files = [];
     private readonly JsonArray missing = [];
     private bool isFinished;
 
-    public ReportArchive(string path, DateTimeOffset madeAt)
+    public ReportArchive(string path, DateTimeOffset createdAt)
     {
         this.path = path;
-        this.madeAt = madeAt;
-        unfinished = $"{path}.unfinished";
+        this.createdAt = createdAt;
+        temporaryPath = $"{path}.unfinished";
         folder = Path.GetFileName(path)[..^ReportCommand.Extension.Length];
         var options = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write };
         if (!OperatingSystem.IsWindows())
@@ -40,9 +40,10 @@ internal sealed class ReportArchive : IAsyncDisposable
             options.UnixCreateMode = OnlyOwner;
         }
 
-        archive = new TarWriter(new GZipStream(new FileStream(unfinished, options), CompressionLevel.Optimal), TarEntryFormat.Pax);
+        archive = new TarWriter(new GZipStream(new FileStream(temporaryPath, options), CompressionLevel.Optimal), TarEntryFormat.Pax);
     }
 
+    /// <summary>The manifest's statement of which resources were deliberately not read.</summary>
     public string NeverRead { get; set; } = "Secrets";
 
     public int Files => files.Count;
@@ -55,6 +56,7 @@ internal sealed class ReportArchive : IAsyncDisposable
         return AddAsync(name, YamlWriter.Write(redaction.Clean(value)), redaction, isCut: false, cancellationToken);
     }
 
+    /// <param name="isCut">Whether the text was truncated.</param>
     public Task AddAsync(string name, string text, bool isCut, CancellationToken cancellationToken)
     {
         var redaction = new Redaction();
@@ -71,7 +73,7 @@ internal sealed class ReportArchive : IAsyncDisposable
     {
         var manifest = new JsonObject
         {
-            ["madeAt"] = madeAt.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ssZ", System.Globalization.CultureInfo.InvariantCulture),
+            ["madeAt"] = createdAt.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ssZ", System.Globalization.CultureInfo.InvariantCulture),
             ["madeBy"] = $"paxosctl {Assembly.GetExecutingAssembly().GetName().Version?.ToString(3)}",
             ["about"] = about,
             ["redaction"] = new JsonObject
@@ -88,7 +90,7 @@ internal sealed class ReportArchive : IAsyncDisposable
         };
         await WriteAsync("manifest.json", manifest.ToJsonString(Indented), cancellationToken);
         await archive.DisposeAsync();
-        File.Move(unfinished, path, overwrite: true);
+        File.Move(temporaryPath, path, overwrite: true);
         isFinished = true;
     }
 
@@ -97,7 +99,7 @@ internal sealed class ReportArchive : IAsyncDisposable
         if (!isFinished)
         {
             await archive.DisposeAsync();
-            File.Delete(unfinished);
+            File.Delete(temporaryPath);
         }
     }
 
@@ -115,7 +117,7 @@ internal sealed class ReportArchive : IAsyncDisposable
         new PaxTarEntry(TarEntryType.RegularFile, $"{folder}/{name}")
         {
             DataStream = new MemoryStream(Encoding.UTF8.GetBytes(text)),
-            ModificationTime = madeAt,
+            ModificationTime = createdAt,
             Mode = OnlyOwner,
         },
         cancellationToken);

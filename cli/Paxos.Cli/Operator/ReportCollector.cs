@@ -33,7 +33,7 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Pro
     /// <summary>
     /// After so many requests without a response the server counts as unreachable: each further one would take its whole timeout.
     /// </summary>
-    private const int UnansweredMax = 3;
+    private const int NoResponseCountMax = 3;
 
     private static readonly EntityType[] Kinds =
     [
@@ -47,11 +47,11 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Pro
         EntityType.Of<V1Pod>(),
     ];
 
-    private readonly SortedSet<string> involved = new(StringComparer.Ordinal) { name };
+    private readonly SortedSet<string> objectNames = new(StringComparer.Ordinal) { name };
     private readonly SortedSet<string> images = new(StringComparer.Ordinal);
     private readonly List<JsonObject> pods = [];
     private Task<(string, string)>? webLogin;
-    private int unanswered;
+    private int noResponseCount;
 
     private string Namespace => api.Target.Namespace;
 
@@ -86,20 +86,21 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Pro
             await AddOperatorAsync(deployment, cancellationToken);
         }
 
+        // Null means that the Deployments could not be listed, and Obstacle is the reason.
         if (findings.Operator.Deployments is null or [])
         {
             archive.AddMissing(
                 "operator", findings.Operator.Deployments is null ? findings.Operator.Obstacle : "the operator's Deployment was not found");
         }
 
-        return await AboutAsync(findings, cancellationToken);
+        return await DescribeClusterAsync(findings, cancellationToken);
     }
 
     /// <summary>Reads one part. If that fails, the manifest records it, and the report continues.</summary>
     /// <param name="part">The file, or the folder of several files, that the part becomes.</param>
     private async Task TryReadAsync(string part, Func<Task> read)
     {
-        if (unanswered >= UnansweredMax)
+        if (noResponseCount >= NoResponseCountMax)
         {
             archive.AddMissing(part, "skipped: the server had stopped responding");
             return;
@@ -109,11 +110,11 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Pro
         try
         {
             await read();
-            unanswered = 0;
+            noResponseCount = 0;
         }
         catch (ApiServerException failure)
         {
-            unanswered = failure.Code is null ? unanswered + 1 : 0;
+            noResponseCount = failure.Code is null ? noResponseCount + 1 : 0;
             archive.AddMissing(part, failure.Message);
         }
     }
@@ -121,6 +122,8 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Pro
     private async Task AddBackupsAsync(CancellationToken cancellationToken)
     {
         await TryReadAsync("objects/cronjobs", () => AddKindAsync(EntityType.Of<V1CronJob>(), ClusterLabels.Cluster, cancellationToken));
+
+        // The Jobs and pods that verify the backup archive carry the cluster's name in a label of their own.
         foreach (var kind in new[] { EntityType.Of<V1Job>(), EntityType.Of<V1Pod>() })
         {
             await TryReadAsync($"objects/{kind.Plural}", () => AddKindAsync(kind, ObjectMetadata.VerifiesLabel, cancellationToken));
@@ -131,7 +134,7 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Pro
         {
             var kind = ClusterApi.Clusters with { Kind = PaxosBackup.KindName, Plural = PaxosBackup.Plural };
             var all = await api.ListAsync(kind, Namespace, null, null, cancellationToken);
-            foreach (var backup in all.Where(one => (string?)one["spec"]?["cluster"] == name))
+            foreach (var backup in all.Where(item => (string?)item["spec"]?["cluster"] == name))
             {
                 await AddObjectAsync($"objects/{kind.Plural}/{NameOf(backup)}.yaml", backup, cancellationToken);
             }
@@ -140,39 +143,39 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Pro
 
     private async Task AddKindAsync(EntityType kind, string label, CancellationToken cancellationToken)
     {
-        foreach (var one in await api.ListAsync(kind, Namespace, $"{label}={name}", null, cancellationToken))
+        foreach (var item in await api.ListAsync(kind, Namespace, $"{label}={name}", null, cancellationToken))
         {
-            await AddObjectAsync($"objects/{kind.Plural}/{NameOf(one)}.yaml", one, cancellationToken);
-            involved.Add(NameOf(one));
+            await AddObjectAsync($"objects/{kind.Plural}/{NameOf(item)}.yaml", item, cancellationToken);
+            objectNames.Add(NameOf(item));
             if (kind.Kind == "Pod")
             {
-                pods.Add(one);
+                pods.Add(item);
             }
         }
     }
 
-    private async Task AddObjectAsync(string file, JsonObject one, CancellationToken cancellationToken)
+    private async Task AddObjectAsync(string file, JsonObject item, CancellationToken cancellationToken)
     {
-        foreach (var container in ContainersOf(one["spec"]?["template"]?["spec"] ?? one["spec"]))
+        foreach (var container in ContainersOf(item["spec"]?["template"]?["spec"] ?? item["spec"]))
         {
             images.Add((string?)container["image"] ?? "");
         }
 
-        await archive.AddAsync(file, one, cancellationToken);
+        await archive.AddAsync(file, item, cancellationToken);
     }
 
     private async Task AddEventsAsync(CancellationToken cancellationToken)
     {
         var events = await api.ListAsync(EntityType.Of<Corev1Event>(), Namespace, null, null, cancellationToken);
-        var own = events
-            .Where(one => involved.Contains((string?)one["involvedObject"]?["name"] ?? ""))
-            .OrderBy(one => (string?)one["lastTimestamp"] ?? (string?)one["eventTime"] ?? "", StringComparer.Ordinal)
+        var clusterEvents = events
+            .Where(item => objectNames.Contains((string?)item["involvedObject"]?["name"] ?? ""))
+            .OrderBy(item => (string?)item["lastTimestamp"] ?? (string?)item["eventTime"] ?? "", StringComparer.Ordinal)
             .TakeLast(EventsMax);
         var list = new JsonObject
         {
             ["apiVersion"] = "v1",
             ["kind"] = "List",
-            ["items"] = new JsonArray([.. own.Select(one => one.DeepClone())]),
+            ["items"] = new JsonArray([.. clusterEvents.Select(item => item.DeepClone())]),
         };
         await archive.AddAsync("events.yaml", list, cancellationToken);
     }
@@ -206,7 +209,7 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Pro
         await archive.AddAsync(file, newest, isCut || newest.Length < text.Length, cancellationToken);
     }
 
-    // The page is read through the API server, so that only that server has to be reachable. RBAC may forbid this, which the manifest
+    // The status is read through the API server, so that only that server has to be reachable. RBAC may forbid this, which the manifest
     // then notes.
     private Task AddNodeStatusAsync(JsonObject pod, CancellationToken cancellationToken)
     {
@@ -236,35 +239,36 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Pro
         var @namespace = (string?)deployment["metadata"]?["namespace"] ?? "";
         var folder = $"operator/{@namespace}";
         await AddObjectAsync($"{folder}/{NameOf(deployment)}.yaml", deployment, cancellationToken);
-        var selected = deployment["spec"]?["selector"]?["matchLabels"] as JsonObject ?? [];
-        var selector = string.Join(',', selected.Select(label => $"{label.Key}={label.Value}"));
-        var own = new List<JsonObject>();
+        var matchLabels = deployment["spec"]?["selector"]?["matchLabels"] as JsonObject ?? [];
+        var selector = string.Join(',', matchLabels.Select(label => $"{label.Key}={label.Value}"));
+        var operatorPods = new List<JsonObject>();
         await TryReadAsync($"{folder}/pods", async () =>
-            own.AddRange(await api.ListAsync(EntityType.Of<V1Pod>(), @namespace, selector, null, cancellationToken)));
-        foreach (var pod in own)
+            operatorPods.AddRange(await api.ListAsync(EntityType.Of<V1Pod>(), @namespace, selector, null, cancellationToken)));
+        foreach (var pod in operatorPods)
         {
             await AddObjectAsync($"{folder}/{NameOf(pod)}/pod.yaml", pod, cancellationToken);
             await AddPodAsync(pod, @namespace, folder, cancellationToken);
         }
     }
 
-    private async Task<JsonObject> AboutAsync(ClusterFindings findings, CancellationToken cancellationToken)
+    private async Task<JsonObject> DescribeClusterAsync(ClusterFindings findings, CancellationToken cancellationToken)
     {
-        string? server = null;
-        await TryReadAsync("versions", async () => server = (string?)(await api.GetAsync("version", cancellationToken))["gitVersion"]);
+        string? serverVersion = null;
+        await TryReadAsync("versions", async () =>
+            serverVersion = (string?)(await api.GetAsync("version", cancellationToken))["gitVersion"]);
         return new JsonObject
         {
             ["cluster"] = name,
             ["namespace"] = Namespace,
             ["server"] = api.Target.Connection.Host,
-            ["kubernetes"] = server,
+            ["kubernetes"] = serverVersion,
             ["nodes"] = findings.Status.Version?.Current,
             ["nodesWanted"] = findings.Cluster.Spec.Version,
             ["images"] = images.ToJsonArray(),
         };
     }
 
-    private static string NameOf(JsonObject one) => (string?)one["metadata"]?["name"] ?? "";
+    private static string NameOf(JsonObject item) => (string?)item["metadata"]?["name"] ?? "";
 
     private static IEnumerable<JsonObject> ContainersOf(JsonNode? podSpec) =>
         (podSpec?["containers"] as JsonArray ?? []).OfType<JsonObject>();

@@ -12,7 +12,7 @@ internal static class ReportCommand
 {
     public const string Extension = ".tar.gz";
 
-    /// <summary>The server may need a while for a log.</summary>
+    /// <summary>The default request timeout. It is long, because the API server may be slow to return a pod's log.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
 
     public static Command Create(CommandBinder binder)
@@ -50,8 +50,8 @@ internal static class ReportCommand
         var findings = await ClusterFindings.ReadAsync(api, name, context.Environment.Time, cancellationToken);
         var progress = new ProgressLine(context.Environment);
         await using var archive = new ReportArchive(path, now);
-        var about = await new ReportCollector(api, archive, progress, name).CollectAsync(findings, cancellationToken);
-        await archive.FinishAsync(about, cancellationToken);
+        var manifestFields = await new ReportCollector(api, archive, progress, name).CollectAsync(findings, cancellationToken);
+        await archive.FinishAsync(manifestFields, cancellationToken);
         progress.End();
         PrintSummary(context, path, archive);
     }

@@ -33,30 +33,31 @@ internal static class RestartCommand
             role);
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {
-            var chosen = ParseRole(parsed.GetValue(role));
+            var selectedRole = ParseRole(parsed.GetValue(role));
             using var api = new ClusterApi(arguments.Target(parsed, context.Environment), context.Timeout);
             var name = arguments.Name(parsed);
             var cluster = ApiReader.Read(await ClusterFinder.FindAsync(api, name, cancellationToken)).Cluster;
-            var time = await RequestRestartAsync(api, name, chosen, context.Environment.Time.GetUtcNow(), cancellationToken);
-            PrintRequest(context, cluster, chosen, time);
+            var time = await RequestRestartAsync(api, name, selectedRole, context.Environment.Time.GetUtcNow(), cancellationToken);
+            PrintRequest(context, cluster, selectedRole, time);
         });
     }
 
-    private static string? ParseRole(string? given) => given is null
+    private static string? ParseRole(string? text) => text is null
         ? null
-        : NodeNames.AllRoles.FirstOrDefault(role => given == role || given == $"{role}s") ?? throw CommandFailure.Usage(
-            $"--role must be acceptors, proposers, learners or clients. It is '{given}'.");
+        : NodeNames.AllRoles.FirstOrDefault(role => text == role || text == $"{role}s") ?? throw CommandFailure.Usage(
+            $"--role must be acceptors, proposers, learners or clients. It is '{text}'.");
 
+    // Sets the restart annotation to the current time. If the local clock is skewed, sets it again to the API server's time.
     private static async Task<DateTimeOffset> RequestRestartAsync(
         ClusterApi api, string name, string? role, DateTimeOffset now, CancellationToken cancellationToken)
     {
         try
         {
-            var changed = await WriteAsync(api, name, role, now, cancellationToken);
-            if (WrittenAt(changed) is { } time && (time - now).Duration() > ClockDifferenceMax)
+            var patched = await AnnotateAsync(api, name, role, now, cancellationToken);
+            if (ServerTimeOf(patched) is { } serverTime && (serverTime - now).Duration() > ClockDifferenceMax)
             {
-                await WriteAsync(api, name, role, time, cancellationToken);
-                return time;
+                await AnnotateAsync(api, name, role, serverTime, cancellationToken);
+                return serverTime;
             }
 
             return now;
@@ -67,7 +68,7 @@ internal static class RestartCommand
         }
     }
 
-    private static Task<JsonObject> WriteAsync(
+    private static Task<JsonObject> AnnotateAsync(
         ClusterApi api, string name, string? role, DateTimeOffset time, CancellationToken cancellationToken)
     {
         var annotation = role is null ? RestartRequests.Annotation : RestartRequests.AnnotationOf(role);
@@ -76,7 +77,7 @@ internal static class RestartCommand
     }
 
     // The server records the time of the change by its own clock.
-    private static DateTimeOffset? WrittenAt(JsonObject changed) => (changed["metadata"]?["managedFields"] as JsonArray ?? [])
+    private static DateTimeOffset? ServerTimeOf(JsonObject patched) => (patched["metadata"]?["managedFields"] as JsonArray ?? [])
         .Where(entry => (string?)entry?["manager"] == ClusterApi.FieldManager)
         .Select(entry => (DateTimeOffset?)DateTimeOffset.Parse((string)entry!["time"]!, CultureInfo.InvariantCulture))
         .Max();

@@ -15,12 +15,14 @@ internal static class StatusDocument
     {
         var cluster = findings.Cluster;
         var status = StatusJson.Write(findings.Status);
+
+        // "service" is the nodes' one-sentence summary of availability. "keptBy" identifies the operator that manages the cluster.
         var document = new JsonObject
         {
             ["name"] = cluster.Metadata.Name,
             ["namespace"] = cluster.Metadata.Namespace,
             ["server"] = findings.Target.Connection.Host,
-            ["createdAt"] = Time(cluster.Metadata.CreationTimestamp),
+            ["createdAt"] = FormatTime(cluster.Metadata.CreationTimestamp),
             ["generation"] = cluster.Metadata.Generation,
             ["observedGeneration"] = findings.Status.ObservedGeneration,
             ["service"] = findings.Status.Service,
@@ -61,35 +63,36 @@ internal static class StatusDocument
         return document;
     }
 
+    // "obstacle" is why the operator's Deployments could not be read. "ready" and "wanted" count replicas.
     private static JsonObject Operator(OperatorPresence presence) => new()
     {
         ["runs"] = presence.Runs,
         ["obstacle"] = presence.Obstacle.Length == 0 ? null : presence.Obstacle,
         ["deployments"] = presence.Deployments is { } deployments
-            ? new JsonArray([.. deployments.Select(one => new JsonObject
+            ? new JsonArray([.. deployments.Select(item => new JsonObject
             {
-                ["namespace"] = (string?)one["metadata"]?["namespace"],
-                ["name"] = (string?)one["metadata"]?["name"],
-                ["ready"] = OperatorPresence.ReadyOf(one),
-                ["wanted"] = OperatorPresence.WantedOf(one),
+                ["namespace"] = (string?)item["metadata"]?["namespace"],
+                ["name"] = (string?)item["metadata"]?["name"],
+                ["ready"] = OperatorPresence.ReadyOf(item),
+                ["wanted"] = OperatorPresence.WantedOf(item),
             })])
             : null,
     };
 
-    private static JsonObject Event(RecentEvent one) => new()
+    private static JsonObject Event(RecentEvent item) => new()
     {
-        ["lastSeen"] = Time(one.LastSeen),
-        ["type"] = one.Type,
-        ["reason"] = one.Reason,
-        ["count"] = one.Count,
-        ["message"] = one.Message,
+        ["lastSeen"] = FormatTime(item.LastSeen),
+        ["type"] = item.Type,
+        ["reason"] = item.Reason,
+        ["count"] = item.Count,
+        ["message"] = item.Message,
     };
 
     private static JsonNode? Copy(JsonObject status, string name) => status[name]?.DeepClone();
 
     private static JsonNode? Copy(JsonObject status, StatusCondition condition) => status["conditions"]!.AsArray()
-        .First(one => (string?)one!["type"] == condition.Type)!.DeepClone();
+        .First(item => (string?)item!["type"] == condition.Type)!.DeepClone();
 
-    private static string? Time(DateTimeOffset? time) =>
+    private static string? FormatTime(DateTimeOffset? time) =>
         time?.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ssZ", System.Globalization.CultureInfo.InvariantCulture);
 }

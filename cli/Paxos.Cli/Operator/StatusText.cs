@@ -26,7 +26,7 @@ internal static class StatusText
         using var output = new StringWriter { NewLine = "\n" };
         output.WriteLine(ToPrintable(Headline(findings)));
         output.WriteLine();
-        Table.WriteFacts(output, [.. Facts(findings).Select(fact => (fact.Name, ToPrintable(fact.Value)))]);
+        Table.WriteFacts(output, [.. SummaryFields(findings).Select(fact => (fact.Name, ToPrintable(fact.Value)))]);
         if (findings.HasStatus)
         {
             WriteTable(output, "", RoleTitles, Roles(findings.Status));
@@ -87,12 +87,12 @@ internal static class StatusText
 
     private static string Progress(RolloutStatus rollout)
     {
-        var waits = rollout.Waiting is { } waiting ? $" Waiting: {waiting}" : "";
+        var waitingText = rollout.Waiting is { } waiting ? $" Waiting: {waiting}" : "";
         var reasons = string.Join(", ", rollout.Reasons);
-        return $"ROLL-OUT   {rollout.Updated} of {rollout.Total} nodes are up to date ({reasons}).{waits}";
+        return $"ROLL-OUT   {rollout.Updated} of {rollout.Total} nodes are up to date ({reasons}).{waitingText}";
     }
 
-    private static (string Name, string Value)[] Facts(ClusterFindings findings)
+    private static (string Name, string Value)[] SummaryFields(ClusterFindings findings)
     {
         var metadata = findings.Cluster.Metadata;
         var status = findings.Status;
@@ -155,18 +155,18 @@ internal static class StatusText
 
     private static string Version(ClusterFindings findings)
     {
-        var wanted = findings.Status.Version?.Target ?? findings.Cluster.Spec.Version;
-        if (findings.Status.Version?.Current is { } current && current == wanted)
+        var desired = findings.Status.Version?.Target ?? findings.Cluster.Spec.Version;
+        if (findings.Status.Version?.Current is { } current && current == desired)
         {
             return current;
         }
 
-        if (findings.Status.Version?.Current is { } other)
+        if (findings.Status.Version?.Current is { } running)
         {
-            return $"{other}, desired {wanted}";
+            return $"{running}, desired {desired}";
         }
 
-        return $"desired {wanted}";
+        return $"desired {desired}";
     }
 
     private static string Quorum(ClusterFindings findings)
@@ -176,18 +176,19 @@ internal static class StatusText
             return "";
         }
 
-        var tolerated = condition.Status == "True" && findings.Status.Acceptors is { } acceptors
+        var faultTolerance = condition.Status == "True" && findings.Status.Acceptors is { } acceptors
             ? $" {acceptors.FaultTolerance} of their hosts may fail."
             : "";
-        return $"{ToYesOrNo(condition)}: {condition.Message}{tolerated}";
+        return $"{ToYesOrNo(condition)}: {condition.Message}{faultTolerance}";
     }
 
+    // Deployments is null if the operator's Deployments could not be read, and Obstacle is the reason.
     private static string Operator(OperatorPresence presence) => presence.Deployments switch
     {
         null => $"unknown: {presence.Obstacle}",
         [] => "none is installed",
-        var deployments => string.Join(", ", deployments.Select(one =>
-            $"{OperatorPresence.NameOf(one)}, {OperatorPresence.ReadyOf(one)} of {OperatorPresence.WantedOf(one)} ready")),
+        var deployments => string.Join(", ", deployments.Select(item =>
+            $"{OperatorPresence.NameOf(item)}, {OperatorPresence.ReadyOf(item)} of {OperatorPresence.WantedOf(item)} ready")),
     };
 
     private static IEnumerable<string[]> Roles(ClusterStatus status) =>
@@ -249,9 +250,9 @@ internal static class StatusText
     {
         if (findings.Events is { } events)
         {
-            WriteTable(output, "EVENTS", EventTitles, events.Select(one => new[]
+            WriteTable(output, "EVENTS", EventTitles, events.Select(item => new[]
             {
-                DurationText.FormatAge(findings.Now - one.LastSeen), one.Type, one.Reason, Number(one.Count), one.Message,
+                DurationText.FormatAge(findings.Now - item.LastSeen), item.Type, item.Reason, Number(item.Count), item.Message,
             }));
         }
         else

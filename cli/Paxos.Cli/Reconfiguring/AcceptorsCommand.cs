@@ -23,7 +23,7 @@ internal sealed class AcceptorsCommand(CommandBinder binder)
         Recursive = true,
     };
 
-    private delegate ChangeAcceptorsRequest Plan(AcceptorsState state, IReadOnlyList<string> names);
+    private delegate ChangeAcceptorsRequest RequestBuilder(AcceptorsState state, IReadOnlyList<string> names);
 
     public static Command Create(CommandBinder binder) => new AcceptorsCommand(binder).Create();
 
@@ -54,16 +54,16 @@ internal sealed class AcceptorsCommand(CommandBinder binder)
         context.Printer.Print(AcceptorsOutput.ToJson(state), output => AcceptorsOutput.Write(output, state));
     }
 
-    private Command CreateChange(string commandName, string description, Plan plan)
+    private Command CreateChange(string commandName, string description, RequestBuilder buildRequest)
     {
-        var words = new Argument<string[]>("NAME") { Description = "Names of acceptors, separated by spaces or commas." };
+        var nameArgument = new Argument<string[]>("NAME") { Description = "Names of acceptors, separated by spaces or commas." };
         var dryRun = new Option<bool>("--dry-run") { Description = "Only says whether the change would be refused, and why." };
-        return binder.Bind(new Command(commandName, description) { words, dryRun }, async (parsed, context, cancellationToken) =>
+        return binder.Bind(new Command(commandName, description) { nameArgument, dryRun }, async (parsed, context, cancellationToken) =>
         {
-            var names = ChangeRequests.ParseNames(commandName, parsed.GetValue(words) ?? []);
+            var names = ChangeRequests.ParseNames(commandName, parsed.GetValue(nameArgument) ?? []);
             var acceptors = new AcceptorsConnection(context.Connection, context.Environment);
             var before = await acceptors.ReadAsync(LeaderTimeout(parsed, context), cancellationToken);
-            var request = plan(before, names);
+            var request = buildRequest(before, names);
             request.DryRun = parsed.GetValue(dryRun);
             var decided = await acceptors.ChangeAsync(before, request, LeaderTimeout(parsed, context), cancellationToken);
             foreach (var warning in AcceptorsOutput.Warnings(before.Epoch, request.Names.Count))
@@ -94,12 +94,14 @@ internal sealed class AcceptorsCommand(CommandBinder binder)
 
     // A long --wait also extends the wait for a leader, and for the previous change to complete.
     private TimeSpan LeaderTimeout(ParseResult parsed, CommandContext context) =>
-        parsed.GetValue(wait) is { } given && given > context.Timeout ? given : context.Timeout;
+        parsed.GetValue(wait) is { } waitTime && waitTime > context.Timeout ? waitTime : context.Timeout;
 
     private async Task<AcceptorsState> WaitAsync(
         ParseResult parsed, AcceptorsConnection acceptors, AcceptorsState state, CancellationToken cancellationToken)
     {
         var timeout = parsed.GetValue(wait) ?? DefaultWait;
+
+        // Started: the new acceptors can elect a leader. Complete: the former acceptors' disks are no longer needed.
         var phase = parsed.GetValue(waitComplete) ? AcceptorsPhase.Complete : AcceptorsPhase.Started;
         return timeout == TimeSpan.Zero && phase == AcceptorsPhase.Started
             ? state

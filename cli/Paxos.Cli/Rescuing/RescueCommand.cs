@@ -72,6 +72,7 @@ internal static class RescueCommand
 
         if (target is not null)
         {
+            // Fails early if the target cluster already has keys.
             await new RestoredKeys(target).FindAsync([], continues: false, cancellationToken);
         }
 
@@ -94,6 +95,7 @@ internal static class RescueCommand
         }
     }
 
+    // Effect.None marks the call as read-only, so it is safe to retry.
     private static Task<RescuePlan> ReadPlanAsync(CommandContext context, CancellationToken cancellationToken) =>
         context.CallAsync(Effect.None, (channel, options) => channel.Rescue.PlanAsync(new(), options), cancellationToken);
 }

@@ -47,13 +47,13 @@ internal static class RescueOutput
             return "The acceptors that respond can elect a leader, so no rescue is needed. See 'paxosctl nodes' and 'paxosctl acceptors'.";
         }
 
-        const string Return = "No leader can be elected. Bring the missing disks back if you can: that loses nothing.";
-        var lost = string.Concat(plan.Acceptors.Where(it => it.Lost).Select(it => $" --lost {it.Name}={it.DiskId}"));
+        const string RecoverDisksAdvice = "No leader can be elected. Bring the missing disks back if you can: that loses nothing.";
+        var lostOptions = string.Concat(plan.Acceptors.Where(it => it.Lost).Select(it => $" --lost {it.Name}={it.DiskId}"));
         return plan.Learners.Count == 0
-            ? $"{Return} A rescue needs a learner: start one that has its data folder, or restore a backup into a new cluster."
-            : $"{Return}\nIf they are permanently lost, this saves what is left for a new cluster:\n\n    paxosctl --endpoints "
+            ? $"{RecoverDisksAdvice} A rescue needs a learner: start one that has its data folder, or restore a backup into a new cluster."
+            : $"{RecoverDisksAdvice}\nIf they are permanently lost, this saves what is left for a new cluster:\n\n    paxosctl --endpoints "
                 + $"{string.Join(',', context.Endpoints)}{context.Endpoints[0].Settings.Options} rescue begin --cluster "
-                + $"{plan.ClusterId}{lost} --from {plan.Learners[0].Name}";
+                + $"{plan.ClusterId}{lostOptions} --from {plan.Learners[0].Name}";
     }
 
     private static JsonObject ToJson(RescuePlan plan) => new()

@@ -67,10 +67,10 @@ internal static class PluginCommand
     private static List<FileInfo> CheckLinks(string folder, string program)
     {
         List<FileInfo> links = [new($"{folder}/{ProgramInvocation.PluginFile}"), new($"{folder}/{ProgramInvocation.PluginCompletionFile}")];
-        var foreign = links.Find(link =>
+        var blocker = links.Find(link =>
             link.LinkTarget is { } target ? target != program && Path.GetFileName(target) != "paxosctl" : Path.Exists(link.FullName));
-        return foreign is null ? links : throw CommandFailure.Rejected(
-            $"'{foreign.FullName}' is not a link to paxosctl, so nothing was changed. Remove it, or name another folder with --directory.");
+        return blocker is null ? links : throw CommandFailure.Rejected(
+            $"'{blocker.FullName}' is not a link to paxosctl, so nothing was changed. Remove it, or name another folder with --directory.");
     }
 
     // Prefer the path that the user invoked, which survives upgrades. The running binary may be in a versioned folder.

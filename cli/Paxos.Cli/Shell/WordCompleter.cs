@@ -20,25 +20,26 @@ internal static class WordCompleter
         Option? awaitingValue = null;
         foreach (var word in words.SkipLast(1).SkipWhile(word => word == "help"))
         {
-            if (awaitingValue is null && command.Subcommands.FirstOrDefault(child => IsNamed(child, word)) is { } next)
+            if (awaitingValue is null && command.Subcommands.FirstOrDefault(child => IsNamed(child, word)) is { } subcommand)
             {
-                command = next;
-                options = [.. next.Options, .. options.Where(option => option.Recursive)];
+                command = subcommand;
+                options = [.. subcommand.Options, .. options.Where(option => option.Recursive)];
             }
 
             awaitingValue = awaitingValue is null && Find(options, word) is { Arity.MinimumNumberOfValues: > 0 } found ? found : null;
         }
 
-        var typed = words is [.., var last] ? last : "";
-        var (candidates, takesPath) = (awaitingValue, typed.Split('=', 2)) switch
+        var partialWord = words is [.., var last] ? last : "";
+        var (candidates, takesPath) = (awaitingValue, partialWord.Split('=', 2)) switch
         {
             ({ } option, _) => Values(option, prefix: ""),
             (_, [var name, _]) when Find(options, name) is { } option => Values(option, $"{name}="),
-            _ when typed.StartsWith('-') => (options.SelectMany(option => Describe(option, option.Aliases.Append(option.Name))), false),
+            _ when partialWord.StartsWith('-') =>
+                (options.SelectMany(option => Describe(option, option.Aliases.Append(option.Name))), false),
             _ => (command.Subcommands.SelectMany(child => Describe(child, [child.Name])), command.Arguments.Any(IsPath)),
         };
         return candidates
-            .Where(line => line.StartsWith(typed, StringComparison.Ordinal))
+            .Where(line => line.StartsWith(partialWord, StringComparison.Ordinal))
             .DistinctBy(line => line.Split('\t')[0])
             .Append(takesPath ? FileNames : NoFileNames);
     }

@@ -19,25 +19,26 @@ internal static class SwarmCommand
         Generate(binder), Deploy(binder, renews: false), Status(binder), Upgrade(binder), Scale(binder), Deploy(binder, renews: true),
     };
 
-    private static Option<string> Stack() => new("--stack")
+    private static Option<string> StackOption() => new("--stack")
     {
         Description = "The stack's name, which is the cluster's metadata.name.",
         HelpName = "NAME",
         DefaultValueFactory = _ => "paxos",
     };
 
-    private static Option<bool> AllowDowntime() => new("--allow-downtime")
+    private static Option<bool> AllowDowntimeOption() => new("--allow-downtime")
     {
         Description = "Restarts all changed nodes at once instead of one by one. Writes fail until they are back.",
     };
 
-    private static Option<string?> Folder() => new("--tls-folder")
+    private static Option<string?> TlsFolderOption() => new("--tls-folder")
     {
         Description =
             "The folder with the stack's CAs and certificates. [default: the folder used last, or NAME.tls next to the resource file]",
         HelpName = "FOLDER",
     };
 
+    // Reads what is needed to connect to the stack's nodes: the TLS folder and the user's credentials.
     private static async Task<AccessOptions> ReadAccessAsync(
         CommandBinder binder, ParseResult parsed, Option<string?> folder, CancellationToken cancellationToken) =>
         new(parsed.GetValue(folder), await binder.ReadCredentialsAsync(parsed, cancellationToken));
@@ -51,7 +52,7 @@ internal static class SwarmCommand
             HelpName = "FILE",
         };
         var images = new Option<bool>("--images") { Description = "Prints only the image that the stack runs." };
-        var folder = Folder();
+        var folder = TlsFolderOption();
         var command = new Command("generate", "Generates a stack file for 'docker stack deploy' from a PaxosCluster.")
         {
             file, outputFile, images, folder,
@@ -68,8 +69,8 @@ internal static class SwarmCommand
     private static Command Deploy(CommandBinder binder, bool renews)
     {
         var file = TypedOptions.Resource();
-        var allowDowntime = AllowDowntime();
-        var folder = Folder();
+        var allowDowntime = AllowDowntimeOption();
+        var folder = TlsFolderOption();
         var (name, description) = renews
             ? ("renew", "Reissues all certificates, and restarts the nodes one by one to load them.")
             : ("deploy", "Deploys a PaxosCluster as a stack, and waits until every node is ready.");
@@ -94,8 +95,8 @@ internal static class SwarmCommand
 
     private static Command Status(CommandBinder binder)
     {
-        var name = Stack();
-        var folder = Folder();
+        var name = StackOption();
+        var folder = TlsFolderOption();
         var command = new Command("status", "Shows each node's status and the state of its Swarm task.") { name, folder };
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {
@@ -108,7 +109,7 @@ internal static class SwarmCommand
 
     private static Command Upgrade(CommandBinder binder)
     {
-        var name = Stack();
+        var name = StackOption();
         var image = new Option<string>("--image")
         {
             Description = "The new image for all nodes.",
@@ -119,7 +120,7 @@ internal static class SwarmCommand
         {
             Description = "Proceeds even if restarting an acceptor interrupts writes, as it does with one or two acceptors.",
         };
-        var folder = Folder();
+        var folder = TlsFolderOption();
         var command = new Command("upgrade", "Performs a rolling upgrade to another image. The leader restarts after the other proposers.")
         {
             name, image, allowDowntime, folder,
@@ -137,12 +138,12 @@ internal static class SwarmCommand
     private static Command Scale(CommandBinder binder)
     {
         var file = TypedOptions.Resource();
-        var allowDowntime = AllowDowntime();
+        var allowDowntime = AllowDowntimeOption();
         var change = new Argument<string>("ROLE=NUMBER")
         {
             Description = "A role (proposers, acceptors, learners or clients) and its new size, such as learners=3.",
         };
-        var folder = Folder();
+        var folder = TlsFolderOption();
         var command = new Command("scale", "Changes the number of nodes of a role.") { change, file, allowDowntime, folder };
         return binder.Bind(command, async (parsed, context, cancellationToken) => await Scaling.RunAsync(
             context,
@@ -175,6 +176,8 @@ internal static class SwarmCommand
         {
             var certificates = new StackCertificates(context, cluster, new StackAccess(stack.Cluster, new(tlsFolder), file).OpenFolder());
             certificates.Ensure(stack, hosts: []);
+
+            // Adds the certificates and the spec's TLS settings to the stack's services.
             stack = certificates.Secure(stack, ServiceTls.StageOf(cluster.Spec.Tls));
         }
 

@@ -24,17 +24,17 @@ internal sealed class TlsCommand(IReadOnlyList<string> defaultNodes)
 
     public Command Create(CommandBinder binder)
     {
-        var shown = new Argument<string>("PATH") { Description = "A folder written by 'tls create', or any PEM file." };
+        var showPath = new Argument<string>("PATH") { Description = "A folder written by 'tls create', or any PEM file." };
         return new("tls", "Creates, shows and renews a cluster's CAs and certificates.")
         {
             CreateCreate(binder),
-            Bind(binder, new("show", "Lists certificates. The exit code is 1 if one cannot be used.") { shown },
-                (parsed, context) => Show(context, parsed.GetRequiredValue(shown))),
+            Bind(binder, new("show", "Lists certificates. The exit code is 1 if one cannot be used.") { showPath },
+                (parsed, context) => Show(context, parsed.GetRequiredValue(showPath))),
             CreateRenew(binder),
         };
     }
 
-    private static Option<string[]> Repeated(string name, string helpName, string description) =>
+    private static Option<string[]> ListOption(string name, string helpName, string description) =>
         new(name) { HelpName = helpName, Description = description };
 
     private static IEnumerable<string> Items(ParseResult parsed, Option<string[]> option) =>
@@ -54,43 +54,46 @@ internal sealed class TlsCommand(IReadOnlyList<string> defaultNodes)
 
     private static TlsFolder OpenExisting(CommandContext context, string root) => Open(context, root) is { Exists: true } folder
         ? folder
-        : throw CommandFailure.Rejected($"'{root}' has no CAs of paxosctl. To create them: paxosctl tls create {ShellWord.Quote(root)}");
+        : throw CommandFailure.Rejected($"'{root}' has no paxosctl CAs. To create them: paxosctl tls create {ShellWord.Quote(root)}");
 
     private static void Show(CommandContext context, string root)
     {
         var folder = Path.Exists(root) && !Directory.Exists(root) ? null : OpenExisting(context, root);
-        var all = Print(context, folder?.Authorities.Select(authority => authority.TrustFile) ?? [root], folder?.Pairs ?? []);
+        var certificates = Print(context, folder?.Authorities.Select(authority => authority.TrustFile) ?? [root], folder?.Pairs ?? []);
+
+        // DueStep is the next step of a CA rotation. It is Trust, the first step, when no rotation is in progress.
         foreach (var authority in folder?.Authorities.Where(authority => authority.DueStep != ReplacementStep.Trust) ?? [])
         {
             context.Printer.PrintMessage(TlsOutput.DescribeReplacement(authority));
         }
 
-        if (all.Find(one => one.Problem is not null) is { } bad)
+        if (certificates.Find(one => one.Problem is not null) is { } unusable)
         {
-            throw CommandFailure.Rejected($"'{bad.File}' is {bad.Problem}. See 'paxosctl help tls renew'.");
+            throw CommandFailure.Rejected($"'{unusable.File}' is {unusable.Problem}. See 'paxosctl help tls renew'.");
         }
     }
 
+    // A bundle is a PEM file of certificates, a pair is a certificate with its key, and Facts are a certificate's parsed fields.
     private static List<ShownCertificate> Print(CommandContext context, IEnumerable<string> bundles, IEnumerable<PairFiles> pairs)
     {
         var now = context.Environment.Time.GetUtcNow();
-        List<ShownCertificate> all =
+        List<ShownCertificate> certificates =
         [
             .. bundles.SelectMany(file => TlsMaterial.ReadCertificates(SecretFile.Read("The file", file))
                 .Select(facts => new ShownCertificate(file, facts, PairFiles.CheckValidity(facts, now)))),
             .. pairs.Select(pair => new ShownCertificate(pair.CertificateFile, pair.Facts, pair.FindProblem(now))),
         ];
-        TlsOutput.Print(context.Printer, all, now);
-        return all;
+        TlsOutput.Print(context.Printer, certificates, now);
+        return certificates;
     }
 
     private Command CreateCreate(CommandBinder binder)
     {
         var cluster = new Option<string?>("--cluster-name") { Description = "The cluster's name. [default: paxos]", HelpName = "NAME" };
-        var nodes = Repeated("--node", "NAME[=ROLE,…]", "A node; repeatable. Without roles, a name such as acceptor1 implies its role, "
+        var nodes = ListOption("--node", "NAME[=ROLE,…]", "A node; repeatable. Without roles, a name such as acceptor1 implies its role, "
             + "and any other name gets all four. [default: the ten nodes of 'local up']");
-        var hosts = Repeated("--host", "HOST,…", "Names and addresses by which applications reach the nodes, besides localhost.");
-        var users = Repeated("--user", "NAME,…", "Users who get a client certificate, besides root.");
+        var hosts = ListOption("--host", "HOST,…", "Names and addresses by which applications reach the nodes, besides localhost.");
+        var users = ListOption("--user", "NAME,…", "Users who get a client certificate, besides root.");
         var command = new Command("create", "Creates two CAs and the certificates, or only those missing from the folder.")
         {
             path, cluster, nodes, hosts, users, days,
@@ -100,20 +103,20 @@ internal sealed class TlsCommand(IReadOnlyList<string> defaultNodes)
             var folder = Open(context, parsed.GetRequiredValue(path));
             var isNew = folder.Cluster is null;
             var fallback = isNew ? defaultNodes : [];
-            var named = parsed.GetValue(nodes) is [_, ..] given ? given : fallback;
+            var nodeSpecs = parsed.GetValue(nodes) is [_, ..] given ? given : fallback;
             var request = new TlsRequest(
                 TlsNames.ParseLabel(cluster.Name, parsed.GetValue(cluster) ?? folder.Cluster ?? TlsFolder.DefaultCluster),
-                [.. named.SelectMany(node => node.Contains('=') ? [node] : node.Split(',')).Select(TlsNames.ParseNode)],
+                [.. nodeSpecs.SelectMany(node => node.Contains('=') ? [node] : node.Split(',')).Select(TlsNames.ParseNode)],
                 [.. Items(parsed, hosts).Select(TlsNames.ParseHost)],
                 [.. Items(parsed, users).Select(TlsNames.ParseUser)]);
-            if (request.Nodes.CountBy(node => node.Name).FirstOrDefault(name => name.Value > 1).Key is { } twice)
+            if (request.Nodes.CountBy(node => node.Name).FirstOrDefault(name => name.Value > 1).Key is { } duplicate)
             {
-                throw CommandFailure.Usage($"--node {twice} is given twice. List its roles in one: --node {twice}=ROLE,ROLE");
+                throw CommandFailure.Usage($"--node {duplicate} is given twice. List its roles in one: --node {duplicate}=ROLE,ROLE");
             }
 
-            var written = folder.Ensure(request with { Lifetime = TimeSpan.FromDays(parsed.GetValue(days)) });
-            Print(context, isNew ? folder.Authorities.Select(authority => authority.TrustFile) : [], written);
-            var summary = written.Count == 0
+            var issued = folder.Ensure(request with { Lifetime = TimeSpan.FromDays(parsed.GetValue(days)) });
+            Print(context, isNew ? folder.Authorities.Select(authority => authority.TrustFile) : [], issued);
+            var summary = issued.Count == 0
                 ? "The folder is up to date; no certificate was issued."
                 : "All other certificates stay as they are.";
             context.Printer.PrintMessage(isNew ? TlsOutput.DescribeUse(folder) : summary);
@@ -122,30 +125,30 @@ internal sealed class TlsCommand(IReadOnlyList<string> defaultNodes)
 
     private Command CreateRenew(CommandBinder binder)
     {
-        var nodes = Repeated("--node", "NAME,…", "Renews only the certificates of these nodes.");
-        var users = Repeated("--user", "NAME,…", "Renews only the certificates of these users.");
+        var nodes = ListOption("--node", "NAME,…", "Renews only the certificates of these nodes.");
+        var users = ListOption("--user", "NAME,…", "Renews only the certificates of these users.");
         var due = new Option<bool>("--due") { Description = "Renews only certificates in the last third of their validity." };
-        var name = TypedOptions.OptionalChoice<AuthorityName>(
+        var ca = TypedOptions.OptionalChoice<AuthorityName>(
             "--ca", [], "nodes|clients", "Rotates this CA in three runs; --step selects which.");
         var step = TypedOptions.OptionalChoice<ReplacementStep>(
             "--step", [], "trust|issue|drop", "trust adds a new CA; issue reissues the certificates from it; drop removes the old CA.");
         var command = new Command("renew", "Issues certificates again with new keys, or replaces a CA. Nodes need no restart.")
         {
-            path, nodes, users, due, name, step, days,
+            path, nodes, users, due, ca, step, days,
         };
         return Bind(binder, command, (parsed, context) =>
         {
             var folder = OpenExisting(context, parsed.GetRequiredValue(path));
             var lifetime = TimeSpan.FromDays(parsed.GetValue(days));
-            PairFiles[] chosen = [.. Items(parsed, nodes).Select(folder.Node), .. Items(parsed, users).Select(folder.User)];
-            if (parsed.GetValue(name) is null && parsed.GetValue(step) is null)
+            PairFiles[] selected = [.. Items(parsed, nodes).Select(folder.Node), .. Items(parsed, users).Select(folder.User)];
+            if (parsed.GetValue(ca) is null && parsed.GetValue(step) is null)
             {
-                Renew(context, folder, chosen, parsed.GetValue(due), lifetime);
+                Renew(context, folder, selected, parsed.GetValue(due), lifetime);
                 return;
             }
 
-            var authority = parsed.GetValue(name) == AuthorityName.Clients ? folder.ClientsAuthority : folder.NodesAuthority;
-            if (parsed.GetValue(name) is null || parsed.GetValue(step) is not { } next || chosen.Length > 0 || parsed.GetValue(due))
+            var authority = parsed.GetValue(ca) == AuthorityName.Clients ? folder.ClientsAuthority : folder.NodesAuthority;
+            if (parsed.GetValue(ca) is null || parsed.GetValue(step) is not { } next || selected.Length > 0 || parsed.GetValue(due))
             {
                 throw CommandFailure.Usage(
                     $"--ca and --step go together, without --node, --user and --due, as in: {authority.CommandFor(authority.DueStep)}");
@@ -157,14 +160,14 @@ internal sealed class TlsCommand(IReadOnlyList<string> defaultNodes)
         });
     }
 
-    private static void Renew(CommandContext context, TlsFolder folder, PairFiles[] chosen, bool onlyDue, TimeSpan lifetime)
+    private static void Renew(CommandContext context, TlsFolder folder, PairFiles[] selected, bool onlyDue, TimeSpan lifetime)
     {
-        if (chosen.Except(folder.Pairs).FirstOrDefault() is { } unknown)
+        if (selected.Except(folder.Pairs).FirstOrDefault() is { } unknown)
         {
             throw CommandFailure.Usage($"'{unknown.CertificateFile}' is not a certificate in the folder. 'paxosctl tls create' adds one.");
         }
 
-        PairFiles[] pairs = [.. (chosen.Length > 0 ? chosen : folder.Pairs).Where(pair => !onlyDue || folder.IsDue(pair.Facts))];
+        PairFiles[] pairs = [.. (selected.Length > 0 ? selected : folder.Pairs).Where(pair => !onlyDue || folder.IsDue(pair.Facts))];
         folder.Renew(pairs, lifetime);
         Print(context, [], pairs);
         context.Printer.PrintMessage(pairs.Length == 0 ? "No certificate is due."

@@ -25,11 +25,11 @@ internal static partial class TlsNames
     {
         var parts = text.Split('=', 2);
         var name = ParseLabel("--node", parts[0]);
-        var stem = name.TrimEnd([.. "-0123456789"]);
+        var baseName = name.TrimEnd([.. "-0123456789"]);
         string[] roles = parts switch
         {
             [_, var list] => [.. list.Split(',', StringSplitOptions.TrimEntries).Distinct()],
-            _ when NodeNames.AllRoles.Contains(stem) => [stem],
+            _ when NodeNames.AllRoles.Contains(baseName) => [baseName],
             _ => [.. NodeNames.AllRoles],
         };
         return roles.Except(NodeNames.AllRoles).FirstOrDefault() is not { } unknown ? (name, roles) : throw CommandFailure.Usage(

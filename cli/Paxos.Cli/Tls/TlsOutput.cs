@@ -6,7 +6,8 @@ using Paxos.Operator.Api.Certificates;
 namespace Paxos.Cli.Tls;
 
 /// <summary>A certificate in a file, and whether it can be used.</summary>
-/// <param name="Problem">Why not; null if it can.</param>
+/// <param name="Facts">The certificate's parsed fields.</param>
+/// <param name="Problem">Why the certificate cannot be used; null if it can.</param>
 internal sealed record ShownCertificate(string File, CertificateFacts Facts, string? Problem)
 {
     public IEnumerable<string> Names => Facts.Profile.Hosts.Concat(Facts.Profile.Uris).DefaultIfEmpty(Facts.Profile.CommonName);
@@ -17,27 +18,29 @@ internal sealed record ShownCertificate(string File, CertificateFacts Facts, str
 /// <summary>Prints certificates and next steps for the <c>tls</c> commands.</summary>
 internal static class TlsOutput
 {
-    public static void Print(Printer printer, IReadOnlyList<ShownCertificate> all, DateTimeOffset now)
+    public static void Print(Printer printer, IReadOnlyList<ShownCertificate> certificates, DateTimeOffset now)
     {
         string[] titles = ["FILE", "STATE", "EXPIRES", "NAMES", "ISSUER", "SERIAL", "SHA-256"];
         var columns = printer.Wide ? titles.Length : 4;
         printer.Print(
-            new JsonObject { ["certificates"] = new JsonArray([.. all.Select(one => ToJson(one, now))]) },
-            output => Table.Write(output, titles[..columns], all.Select(one => ToRow(one, now)[..columns])));
+            new JsonObject { ["certificates"] = new JsonArray([.. certificates.Select(certificate => ToJson(certificate, now))]) },
+            output => Table.Write(output, titles[..columns], certificates.Select(certificate => ToRow(certificate, now)[..columns])));
     }
 
     /// <summary>What must happen after a step of a CA's replacement, and the command that follows.</summary>
     public static string DescribeReplacement(AuthorityFiles authority)
     {
-        var who = authority.Name == "nodes" ? "every node" : "every node and every application";
+        var targets = authority.Name == "nodes" ? "every node" : "every node and every application";
         var file = Path.GetFileName(authority.TrustFile);
+
+        // DueStep is the next step of the rotation, so the step before it has just finished.
         return authority.DueStep switch
         {
-            ReplacementStep.Issue => $"Step 1 of 3 is done: {file} has the old and the new CA. Copy it to {who}. When /status.json of "
+            ReplacementStep.Issue => $"Step 1 of 3 is done: {file} has the old and the new CA. Copy it to {targets}. When /status.json of "
                 + $"each node lists {authority.Trusted[^1].Fingerprint} as trusted:\n  {authority.CommandFor(ReplacementStep.Issue)}",
-            ReplacementStep.Drop => $"Step 2 of 3 is done: the new CA has issued the certificates. When {who} uses its new one "
+            ReplacementStep.Drop => $"Step 2 of 3 is done: the new CA has issued the certificates. When {targets} uses its new one "
                 + $"(/status.json has a node's serial):\n  {authority.CommandFor(ReplacementStep.Drop)}",
-            _ => $"Step 3 of 3 is done: {file} has only the new CA. Copy it to {who}; the old certificates are then rejected.",
+            _ => $"Step 3 of 3 is done: {file} has only the new CA. Copy it to {targets}; the old certificates are then rejected.",
         };
     }
 
@@ -54,23 +57,23 @@ internal static class TlsOutput
             """;
     }
 
-    private static string[] ToRow(ShownCertificate one, DateTimeOffset now) =>
+    private static string[] ToRow(ShownCertificate certificate, DateTimeOffset now) =>
     [
-        PrintableText.FromText(one.File), one.StateAt(now), $"{one.Facts.Validity.NotAfter:u}",
-        PrintableText.FromText(string.Join(',', one.Names)), PrintableText.FromText(one.Facts.Issuer),
-        one.Facts.Serial, one.Facts.Fingerprint,
+        PrintableText.FromText(certificate.File), certificate.StateAt(now), $"{certificate.Facts.Validity.NotAfter:u}",
+        PrintableText.FromText(string.Join(',', certificate.Names)), PrintableText.FromText(certificate.Facts.Issuer),
+        certificate.Facts.Serial, certificate.Facts.Fingerprint,
     ];
 
-    private static JsonObject ToJson(ShownCertificate one, DateTimeOffset now) => new()
+    private static JsonObject ToJson(ShownCertificate certificate, DateTimeOffset now) => new()
     {
-        ["file"] = one.File,
-        ["state"] = one.StateAt(now),
-        ["subject"] = one.Facts.Subject,
-        ["issuer"] = one.Facts.Issuer,
-        ["names"] = one.Names.ToJsonArray(),
-        ["notBefore"] = $"{one.Facts.Validity.NotBefore:s}Z",
-        ["notAfter"] = $"{one.Facts.Validity.NotAfter:s}Z",
-        ["serial"] = one.Facts.Serial,
-        ["fingerprint"] = one.Facts.Fingerprint,
+        ["file"] = certificate.File,
+        ["state"] = certificate.StateAt(now),
+        ["subject"] = certificate.Facts.Subject,
+        ["issuer"] = certificate.Facts.Issuer,
+        ["names"] = certificate.Names.ToJsonArray(),
+        ["notBefore"] = $"{certificate.Facts.Validity.NotBefore:s}Z",
+        ["notAfter"] = $"{certificate.Facts.Validity.NotAfter:s}Z",
+        ["serial"] = certificate.Facts.Serial,
+        ["fingerprint"] = certificate.Facts.Fingerprint,
     };
 }

@@ -22,6 +22,7 @@ public sealed class BackupIndex(Func<byte[], KeyValue> decode)
     private readonly HashSet<long> expiredLeases = [];
     private uint crc = uint.MaxValue;
 
+    /// <summary>The snapshot's header, which includes its revision.</summary>
     public SnapshotHead Head { get; } = new();
 
     /// <summary>The keys that exist at the backup's revision. The comparer's hash is seeded, so no file can make them collide.</summary>
@@ -37,6 +38,7 @@ public sealed class BackupIndex(Func<byte[], KeyValue> decode)
     /// <summary>The leases that had not expired.</summary>
     public IReadOnlyCollection<SnapshotLease> Leases => leases.Values;
 
+    /// <summary>The snapshot's size.</summary>
     public required long Bytes { get; init; }
 
     /// <summary>Users and roles are decoded on demand, so that a damaged entry does not prevent restoring the keys.</summary>
@@ -49,7 +51,9 @@ public sealed class BackupIndex(Func<byte[], KeyValue> decode)
 
     public long AuthRevision { get; set; }
 
-    /// <summary>Whether a key stays when the file lacks its lease, as in etcd. In the legacy format such a lease had expired.</summary>
+    /// <summary>
+    /// Whether keys whose lease is missing from the file are kept, as in etcd. In the legacy format a missing lease had expired.
+    /// </summary>
     public bool KeepsOrphans { get; init; }
 
     /// <summary>Whether there is anything about users to restore.</summary>

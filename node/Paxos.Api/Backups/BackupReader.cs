@@ -18,8 +18,10 @@ public static class BackupReader
     {
         List<SavedChange>? changes = keepsHistory ? [] : null;
         var index = new BackupIndex(SavedPair.Parse) { Bytes = file.Length, KeepsOrphans = true, Changes = changes };
-        using var note = new MemoryStream(file.ReadNote());
-        index.Head.MergeDelimitedFrom(note);
+
+        // The "note" is this store's own snapshot header, kept in unused space of the file's first page.
+        using var header = new MemoryStream(file.ReadNote());
+        index.Head.MergeDelimitedFrom(header);
         index.Head.Revision = 1;
         var hasKeys = false;
         foreach (var bucket in file.ReadBuckets())
@@ -46,7 +48,7 @@ public static class BackupReader
     public static (IReadOnlyList<SnapshotRole> Roles, IReadOnlyList<SnapshotUser> Users) ReadUsers(BackupIndex index)
     {
         var roles = index.Roles.Select(region => Normalize(SnapshotRole.Parser.ParseFrom(region.Read()))).ToList();
-        var known = roles.Select(role => role.Name).Append(EtcdSchema.RootRole).ToHashSet(StringComparer.Ordinal);
+        var roleNames = roles.Select(role => role.Name).Append(EtcdSchema.RootRole).ToHashSet(StringComparer.Ordinal);
         var users = index.Users.Select(region => SnapshotUser.Parser.ParseFrom(region.Read())).Select(user => new SnapshotUser
         {
             Name = user.Name,
@@ -59,7 +61,7 @@ public static class BackupReader
                 { PasswordHash.IsEmpty: true } => LockedHash,
                 _ => user.PasswordHash,
             },
-            Roles = { user.Roles.Where(known.Contains).Distinct() },
+            Roles = { user.Roles.Where(roleNames.Contains).Distinct() },
         }).ToList();
         return !index.RequiresLogin || users.Exists(user => user.Roles.Contains(EtcdSchema.RootRole))
             ? (roles, users)
@@ -102,7 +104,8 @@ public static class BackupReader
                 index.Roles.Add(pair.Value);
                 break;
             case (_, EtcdSchema.FinishedCompaction or EtcdSchema.ScheduledCompaction):
-                // A compaction may have removed the last changes, if they were deletions.
+                // The store's revision is at least the compacted one: compaction may have removed the newest changes, if they were
+                // deletions.
                 index.CompactRevision = Math.Max(index.CompactRevision, EtcdSchema.DecodeRevision(value).Revision);
                 index.Head.Revision = Math.Max(index.Head.Revision, index.CompactRevision);
                 break;

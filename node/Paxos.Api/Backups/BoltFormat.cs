@@ -58,13 +58,13 @@ public readonly record struct BoltMeta(
     public BoltMeta Seal()
     {
         var meta = this with { Magic = KnownMagic, Version = KnownVersion };
-        var sum = 14_695_981_039_346_656_037;
+        var checksum = 14_695_981_039_346_656_037;
         foreach (var next in MemoryMarshal.AsBytes(new ReadOnlySpan<BoltMeta>(in meta))[..^sizeof(ulong)])
         {
-            sum = unchecked((sum ^ next) * 1_099_511_628_211);
+            checksum = unchecked((checksum ^ next) * 1_099_511_628_211);
         }
 
-        return meta with { Sum = sum };
+        return meta with { Sum = checksum };
     }
 }
 

@@ -47,10 +47,10 @@ public sealed class BoltReader
     {
         // A crash may have torn either meta page. Without the first one, the page size has to be guessed.
         var first = ReadMeta(file, 0);
-        for (var size = PageBytesMin; size <= PageBytesMax; size *= 2)
+        for (var pageSize = PageBytesMin; pageSize <= PageBytesMax; pageSize *= 2)
         {
-            if (ReadMeta(file, size) is { } second && second.PageBytes == size
-                && (first is not { } other || (other.PageBytes == size && other.Transaction < second.Transaction)))
+            if (ReadMeta(file, pageSize) is { } second && second.PageBytes == pageSize
+                && (first is not { } other || (other.PageBytes == pageSize && other.Transaction < second.Transaction)))
             {
                 return new BoltReader(file, second);
             }
@@ -62,7 +62,7 @@ public sealed class BoltReader
     /// <summary>Reads this store's own snapshot header, which is kept in unused space of page 0.</summary>
     public byte[] ReadNote() => file.Slice(NoteOffset, NoteBytes).Read();
 
-    public IEnumerable<BoltPair> ReadBuckets() => ReadTree(Visit(meta.Root));
+    public IEnumerable<BoltPair> ReadBuckets() => ReadTree(VisitPage(meta.Root));
 
     public IEnumerable<BoltPair> ReadPairs(BoltPair bucket)
     {
@@ -72,7 +72,7 @@ public sealed class BoltReader
         }
 
         var root = MemoryMarshal.Read<long>(bucket.Value.Slice(0, BucketHeaderBytes).Read());
-        return ReadTree(root == 0 ? bucket.Value.Slice(BucketHeaderBytes, bucket.Value.Length - BucketHeaderBytes) : Visit(root));
+        return ReadTree(root == 0 ? bucket.Value.Slice(BucketHeaderBytes, bucket.Value.Length - BucketHeaderBytes) : VisitPage(root));
     }
 
     private static BoltMeta? ReadMeta(FileRegion file, int offset) => file.Length >= offset + PageHeaderBytes + BoltMeta.Bytes
@@ -85,17 +85,17 @@ public sealed class BoltReader
 
     private static IEnumerable<BoltPair> ReadLeaf(FileRegion page, byte[] elements)
     {
-        long end = PageHeaderBytes + elements.Length;
-        for (var at = 0; at < elements.Length; at += ElementBytes)
+        long previousEnd = PageHeaderBytes + elements.Length;
+        for (var elementOffset = 0; elementOffset < elements.Length; elementOffset += ElementBytes)
         {
-            var element = MemoryMarshal.Read<BoltLeafElement>(elements.AsSpan(at));
-            var start = PageHeaderBytes + at + element.Position;
-            if (start != end)
+            var element = MemoryMarshal.Read<BoltLeafElement>(elements.AsSpan(elementOffset));
+            var start = PageHeaderBytes + elementOffset + element.Position;
+            if (start != previousEnd)
             {
                 throw new InvalidDataException($"the pairs of the page at byte {page.Offset} do not follow each other");
             }
 
-            end = start + element.KeyBytes + element.ValueBytes;
+            previousEnd = start + element.KeyBytes + element.ValueBytes;
             yield return new BoltPair(
                 page.Slice(start, element.KeyBytes).Read(),
                 page.Slice(start + element.KeyBytes, element.ValueBytes),
@@ -124,12 +124,13 @@ public sealed class BoltReader
             _ when depth > DepthMax => throw new InvalidDataException($"a tree is deeper than {DepthMax} pages"),
             BoltPageKind.Leaf => ReadLeaf(page, elements),
             BoltPageKind.Branch when header.Count > 0 => MemoryMarshal.Cast<byte, BoltBranchElement>(elements).ToArray()
-                .SelectMany(element => ReadPage(Visit(element.Child), depth + 1)),
+                .SelectMany(element => ReadPage(VisitPage(element.Child), depth + 1)),
             _ => throw new InvalidDataException($"the page at byte {page.Offset} is neither a branch nor a leaf"),
         };
     }
 
-    private FileRegion Visit(long id)
+    // Returns a page with its overflow pages, and fails if any of them was visited before.
+    private FileRegion VisitPage(long id)
     {
         if (id < 0 || id >= meta.Pages)
         {
@@ -138,11 +139,11 @@ public sealed class BoltReader
 
         var header = ReadHeader(file, id * meta.PageBytes);
         var page = file.Slice(id * meta.PageBytes, (header.Overflow + 1L) * meta.PageBytes);
-        for (var next = id; next <= id + header.Overflow; next++)
+        for (var pageId = id; pageId <= id + header.Overflow; pageId++)
         {
-            if (!visited.Add(next))
+            if (!visited.Add(pageId))
             {
-                throw new InvalidDataException($"page {next} is used twice");
+                throw new InvalidDataException($"page {pageId} is used twice");
             }
         }
 

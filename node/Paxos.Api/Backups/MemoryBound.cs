@@ -7,7 +7,7 @@ namespace Paxos.Api.Backups;
 /// Extra limits, sent in the gRPC trailers of etcd's <c>Status</c> when <c>dbSizeQuota</c> is derived from a learner's memory. That figure
 /// assumes values like those already stored, so it is not enough to tell what fits into an empty store.
 /// </summary>
-/// <param name="QuotaBytes">The limit for all bytes; 0 for none.</param>
+/// <param name="QuotaBytes">The quota on the store's total size, in memory and on disk; 0 for no quota.</param>
 /// <param name="SmallValueBytes">The size of the largest value that is kept in memory.</param>
 public sealed record MemoryBound(long QuotaBytes, long SmallValueBytes)
 {

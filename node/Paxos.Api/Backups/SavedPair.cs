@@ -3,7 +3,9 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Api.Backups;
 
-/// <summary>Parses a snapshot's key-value pair without copying the value, as protobuf would. Values are most of a snapshot.</summary>
+/// <summary>
+/// Parses a snapshot's key-value pair. Unlike protobuf's parser it does not copy the value; values are most of a snapshot.
+/// </summary>
 public static class SavedPair
 {
     private const uint ValueTag = (KeyValue.ValueFieldNumber << 3) | (uint)WireFormat.WireType.LengthDelimited;
@@ -14,24 +16,24 @@ public static class SavedPair
     {
         using var input = new CodedInputStream(bytes);
         var pair = new KeyValue();
-        var field = 0;
+        var fieldStart = 0;
         while (input.ReadTag() is not 0 and var tag)
         {
-            var length = (int)input.Position;
+            var lengthOffset = (int)input.Position;
             input.SkipLastField();
-            var end = (int)input.Position;
+            var fieldEnd = (int)input.Position;
             if (tag == ValueTag)
             {
-                // The last byte of the length is the first one without its high bit.
-                var start = length + bytes.AsSpan(length).IndexOfAnyInRange<byte>(0, 0x7F) + 1;
-                pair.Value = UnsafeByteOperations.UnsafeWrap(bytes.AsMemory(start..end));
+                // Skips the varint length prefix, which ends at the first byte whose high bit is clear.
+                var valueStart = lengthOffset + bytes.AsSpan(lengthOffset).IndexOfAnyInRange<byte>(0, 0x7F) + 1;
+                pair.Value = UnsafeByteOperations.UnsafeWrap(bytes.AsMemory(valueStart..fieldEnd));
             }
             else
             {
-                pair.MergeFrom(bytes.AsSpan(field..end));
+                pair.MergeFrom(bytes.AsSpan(fieldStart..fieldEnd));
             }
 
-            field = end;
+            fieldStart = fieldEnd;
         }
 
         return pair;

@@ -8,7 +8,9 @@ public static class SnapshotTrailer
     private const int BlockBytes = 512;
     private const int ChunkBytes = 1 << 16;
 
-    /// <summary>Whether a hash follows the content, whose length is a multiple of 512. A copy of etcd's database has none.</summary>
+    /// <summary>
+    /// Whether the file ends with a hash. The content's length is a multiple of 512. A plain copy of etcd's database has no hash.
+    /// </summary>
     public static bool IsPresent(FileStream file) => file.Length % BlockBytes == SHA256.HashSizeInBytes;
 
     /// <param name="advance">Receives the number of bytes that were just read.</param>
@@ -17,9 +19,9 @@ public static class SnapshotTrailer
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         var buffer = new byte[ChunkBytes];
         file.Position = 0;
-        for (var left = file.Length - SHA256.HashSizeInBytes; left > 0; left -= ChunkBytes)
+        for (var remaining = file.Length - SHA256.HashSizeInBytes; remaining > 0; remaining -= ChunkBytes)
         {
-            var chunk = buffer.AsSpan(0, (int)Math.Min(left, ChunkBytes));
+            var chunk = buffer.AsSpan(0, (int)Math.Min(remaining, ChunkBytes));
             file.ReadExactly(chunk);
             hash.AppendData(chunk);
             advance(chunk.Length);

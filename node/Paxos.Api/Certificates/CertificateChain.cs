@@ -9,14 +9,14 @@ namespace Paxos.Api.Certificates;
 /// Builds and validates a certificate chain by Go's rules, as etcd and Kubernetes do: any trusted certificate ends a chain, even an
 /// intermediate, and every issuer with the right name is tried. .NET requires a self-signed root, and tries only one issuer.
 /// </summary>
-/// <param name="Certificates">The leaf first; none if no names lead to a trusted certificate.</param>
+/// <param name="Certificates">The leaf first; empty if no sequence of issuer names leads to a trusted certificate.</param>
 /// <param name="Faults">Why it must not be trusted.</param>
 public sealed record CertificateChain(IReadOnlyList<X509Certificate2> Certificates, X509ChainStatusFlags Faults)
 {
     /// <summary>The maximum number of issuers tried for one leaf, as in Go, because the peer controls the intermediates.</summary>
     private const int IssuersMax = 100;
 
-    private const X509ChainStatusFlags LesserFaults = X509ChainStatusFlags.NotTimeValid | X509ChainStatusFlags.NotValidForUsage;
+    private const X509ChainStatusFlags DateOrUsageFaults = X509ChainStatusFlags.NotTimeValid | X509ChainStatusFlags.NotValidForUsage;
 
     public static Oid ServerUsage { get; } = new("1.3.6.1.5.5.7.3.1", "serverAuth");
 
@@ -24,10 +24,10 @@ public sealed record CertificateChain(IReadOnlyList<X509Certificate2> Certificat
 
     public bool IsValid => Faults == X509ChainStatusFlags.NoError;
 
-    /// <summary>Whether nothing is wrong but dates or usages.</summary>
-    public bool IsSigned => (Faults & ~LesserFaults) == X509ChainStatusFlags.NoError;
+    /// <summary>Whether the chain is valid apart from validity dates and key usages.</summary>
+    public bool IsSigned => (Faults & ~DateOrUsageFaults) == X509ChainStatusFlags.NoError;
 
-    /// <summary>A valid chain, or else the one that comes nearest.</summary>
+    /// <summary>Returns a valid chain if there is one; otherwise prefers a chain whose only faults are dates or key usages.</summary>
     /// <param name="usage">Null: any.</param>
     /// <param name="now">Null: dates are not checked.</param>
     public static CertificateChain Find(
@@ -39,7 +39,7 @@ public sealed record CertificateChain(IReadOnlyList<X509Certificate2> Certificat
     {
         var best = new CertificateChain([], X509ChainStatusFlags.PartialChain);
         var paths = new Queue<X509Certificate2[]>([[leaf]]);
-        for (var tried = 0; !best.IsValid && paths.TryDequeue(out var path);)
+        for (var issuersTried = 0; !best.IsValid && paths.TryDequeue(out var path);)
         {
             if (trusted.Any(one => IsSame(one, path[^1])))
             {
@@ -50,7 +50,7 @@ public sealed record CertificateChain(IReadOnlyList<X509Certificate2> Certificat
 
             var issuers = trusted.Concat(intermediates).Where(one =>
                 one.Subject.Equals(path[^1].Issuer, StringComparison.OrdinalIgnoreCase) && !path.Any(used => IsSame(used, one)));
-            foreach (var issuer in issuers.TakeWhile(_ => ++tried <= IssuersMax))
+            foreach (var issuer in issuers.TakeWhile(_ => ++issuersTried <= IssuersMax))
             {
                 paths.Enqueue([.. path, issuer]);
             }
@@ -67,7 +67,9 @@ public sealed record CertificateChain(IReadOnlyList<X509Certificate2> Certificat
         DisableCertificateDownloads = true,
     };
 
-    /// <summary>The same with the system's CAs. A download of a missing certificate would block the thread of the handshake.</summary>
+    /// <summary>
+    /// A policy that trusts the system's CAs. It downloads no missing certificate, which would block the handshake's thread.
+    /// </summary>
     public static X509ChainPolicy CreateSystemPolicy()
     {
         var policy = CreatePolicy();
@@ -75,14 +77,14 @@ public sealed record CertificateChain(IReadOnlyList<X509Certificate2> Certificat
         return policy;
     }
 
-    /// <summary>Makes a client accept only servers that have the dialled name and a valid chain to one of these.</summary>
+    /// <summary>Makes a client accept only servers with a matching host name and a valid chain to a trusted certificate.</summary>
     public static void TrustOnly(SslClientAuthenticationOptions options, X509Certificate2Collection trusted, TimeProvider timeProvider)
     {
         options.CertificateChainPolicy = CreatePolicy();
-        options.RemoteCertificateValidationCallback = (_, shown, chain, errors) =>
+        options.RemoteCertificateValidationCallback = (_, presented, chain, errors) =>
         {
             errors &= ~SslPolicyErrors.RemoteCertificateChainErrors;
-            var faults = shown is X509Certificate2 leaf
+            var faults = presented is X509Certificate2 leaf
                 ? Find(leaf, chain?.ChainPolicy.ExtraStore ?? [], trusted, ServerUsage, timeProvider.GetUtcNow()).Faults
                 : X509ChainStatusFlags.PartialChain;
 

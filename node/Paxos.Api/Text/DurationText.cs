@@ -11,7 +11,7 @@ public static class DurationText
 
     private static readonly SearchValues<char> Digits = SearchValues.Create("0123456789.");
 
-    // Two letters before one: "ms" begins like "m". Go takes both the micro sign and the Greek letter, which look alike.
+    // "ms" must be tried before "m". For microseconds Go accepts both the micro sign and the Greek letter mu.
     private static readonly (string Name, double Milliseconds)[] Units =
         [("ns", 1e-6), ("us", 1e-3), ("\u00B5s", 1e-3), ("\u03BCs", 1e-3), ("ms", 1), ("s", 1_000), ("m", 60_000), ("h", 3_600_000)];
 
@@ -43,7 +43,7 @@ public static class DurationText
         }
         while (rest.Length > 0);
 
-        // Zero switches many things off, so what is shorter than a tick must not become zero.
+        // Zero disables many settings, so a positive duration is rounded up to at least one tick.
         duration = TimeSpan.FromTicks(Math.Max(Math.Sign(milliseconds), (long)Math.Round(milliseconds * TimeSpan.TicksPerMillisecond)));
         return true;
     }

@@ -22,10 +22,10 @@ public static class TextFile
     {
         var encoding = DetectEncoding(bytes);
         text = encoding.GetString(bytes);
-        var wrong = text.AsSpan().IndexOfAny(InvalidCharacter, '\0');
-        if (wrong >= 0)
+        var invalidIndex = text.AsSpan().IndexOfAny(InvalidCharacter, '\0');
+        if (invalidIndex >= 0)
         {
-            fault = CreateError(encoding, bytes, text.AsSpan(0, wrong));
+            fault = CreateError(encoding, bytes, text.AsSpan(0, invalidIndex));
             text = "";
             return false;
         }
@@ -51,15 +51,15 @@ public static class TextFile
         return Encoding.GetEncoding(name, EncoderFallback.ExceptionFallback, new DecoderReplacementFallback($"{InvalidCharacter}"));
     }
 
-    private static TextError CreateError(Encoding encoding, ReadOnlySpan<byte> bytes, ReadOnlySpan<char> before)
+    private static TextError CreateError(Encoding encoding, ReadOnlySpan<byte> bytes, ReadOnlySpan<char> validPrefix)
     {
-        var value = bytes[encoding.GetByteCount(before)];
-        var lines = NormalizeLineEnds(before.TrimStart(ByteOrderMark).ToString());
-        var hint = encoding.WebName == "utf-8" && value != 0 ? " It may have been saved in another code page, such as Windows-1252." : "";
+        var badByte = bytes[encoding.GetByteCount(validPrefix)];
+        var lines = NormalizeLineEnds(validPrefix.TrimStart(ByteOrderMark).ToString());
+        var hint = encoding.WebName == "utf-8" && badByte != 0 ? " It may have been saved in another code page, such as Windows-1252." : "";
         return new TextError(
             lines.Count(character => character == '\n') + 1,
             lines.Length - lines.LastIndexOf('\n'),
-            $"The byte 0x{value:X2} is not valid {encoding.WebName.ToUpperInvariant()} text. {Advice}{hint}");
+            $"The byte 0x{badByte:X2} is not valid {encoding.WebName.ToUpperInvariant()} text. {Advice}{hint}");
     }
 
     private static string NormalizeLineEnds(string text) =>

@@ -12,9 +12,9 @@ public static class WordSuggestion
     /// </summary>
     public static string? FindNearest(string word, IEnumerable<string> known)
     {
-        var longer = word.TrimStart('-').Length < PrefixLengthMin ? null
+        var completion = word.TrimStart('-').Length < PrefixLengthMin ? null
             : known.Where(candidate => candidate.StartsWith(word, StringComparison.OrdinalIgnoreCase)).MinBy(candidate => candidate.Length);
-        return longer ?? known
+        return completion ?? known
             .Select(candidate => (Word: candidate, Edits: CountEdits(word.ToUpperInvariant(), candidate.ToUpperInvariant())))
             .Where(candidate => candidate.Edits * 3 < candidate.Word.TrimStart('-').Length + 2)
             .OrderBy(candidate => candidate.Edits)
@@ -26,8 +26,7 @@ public static class WordSuggestion
     public static string Suggest(string word, IEnumerable<string> known) =>
         FindNearest(word, known) is { } nearest ? $" Did you mean '{nearest}'?" : "";
 
-    // This is Damerau's distance without repeated edits of one place. A swap of two neighbours is the most frequent typo, and counts as one
-    // edit.
+    // The restricted Damerau-Levenshtein distance. Swapping two adjacent letters, the most frequent typo, counts as one edit.
     private static int CountEdits(string left, string right)
     {
         var edits = new int[left.Length + 1, right.Length + 1];

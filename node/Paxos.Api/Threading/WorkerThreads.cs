@@ -4,10 +4,10 @@ namespace Paxos.Api.Threading;
 public static class WorkerThreads
 {
     /// <summary>
-    /// One for every two processors; the threads of sockets and disks need the rest. With one for each, every small continuation wakes
-    /// another thread, and on two processors a single write takes 50% longer.
+    /// One worker per two CPUs; the socket and disk threads need the rest. With one worker per CPU, every small continuation wakes another
+    /// thread, and on two CPUs a single write takes 50% longer.
     /// </summary>
-    private static int Default => Math.Max(1, Environment.ProcessorCount / 2);
+    private static int DefaultCount => Math.Max(1, Environment.ProcessorCount / 2);
 
     /// <summary>How many workers may run at once. The pool starts them when there is work, and adds more only if all are blocked.</summary>
     public static int Count
@@ -19,15 +19,15 @@ public static class WorkerThreads
         }
     }
 
-    /// <summary>To be called first in a process. A size that the runtime's own settings force stays as it is.</summary>
+    /// <summary>Call this first in a process. It does nothing if the runtime's configuration fixes the pool's size.</summary>
     public static void Configure()
     {
-        if (ThreadPool.SetMinThreads(Default, 1))
+        if (ThreadPool.SetMinThreads(DefaultCount, 1))
         {
-            // The pool aims at one thread for each processor. A lower minimum does not lower that aim, but a lower maximum does,
-            // permanently.
+            // The pool's target is one thread per CPU. Lowering the minimum does not lower that target, but briefly lowering the maximum
+            // lowers it permanently.
             ThreadPool.GetMaxThreads(out var workersMax, out var completionsMax);
-            ThreadPool.SetMaxThreads(Default, completionsMax);
+            ThreadPool.SetMaxThreads(DefaultCount, completionsMax);
             ThreadPool.SetMaxThreads(workersMax, completionsMax);
         }
     }

@@ -19,19 +19,19 @@ public sealed class DocumentParser(TextReader text)
 
     private readonly Parser parser = new(text);
     private readonly Dictionary<AnchorName, DocumentNode> anchors = [];
-    private int nodes;
+    private int nodeCount;
     private long lastLine;
 
     /// <summary>Parses the documents of a text.</summary>
     /// <exception cref="YamlException">The text is not YAML, or is too deep or too large. The exception has the position.</exception>
     public static IReadOnlyList<DocumentNode> Parse(string text)
     {
-        var documents = new DocumentParser(new StringReader(text));
+        var reader = new DocumentParser(new StringReader(text));
         try
         {
-            return documents.Documents();
+            return reader.ParseDocuments();
         }
-        catch (YamlException failure) when (InvalidWhitespace.Explain(text, failure, documents.lastLine, TryParse) is { } cause)
+        catch (YamlException failure) when (InvalidWhitespace.Explain(text, failure, reader.lastLine, TryParse) is { } cause)
         {
             throw cause;
         }
@@ -43,7 +43,7 @@ public sealed class DocumentParser(TextReader text)
     {
         try
         {
-            new DocumentParser(new StringReader(text)).Documents();
+            new DocumentParser(new StringReader(text)).ParseDocuments();
             return null;
         }
         catch (YamlException failure)
@@ -52,7 +52,7 @@ public sealed class DocumentParser(TextReader text)
         }
     }
 
-    private List<DocumentNode> Documents()
+    private List<DocumentNode> ParseDocuments()
     {
         var documents = new List<DocumentNode>();
         try
@@ -61,22 +61,22 @@ public sealed class DocumentParser(TextReader text)
             while (!parser.TryConsume<StreamEnd>(out _))
             {
                 parser.Consume<DocumentStart>();
-                documents.Add(Node(depth: 0));
+                documents.Add(ParseNode(depth: 0));
                 parser.Consume<DocumentEnd>();
             }
         }
         catch (ArgumentOutOfRangeException failure)
         {
             // The parser combines the escapes of a surrogate pair without checking the second one.
-            var place = parser.Current?.End ?? Mark.Empty;
+            var errorMark = parser.Current?.End ?? Mark.Empty;
             throw new YamlException(
-                place, place, "an escape such as \\uD83D must be followed by the other half of its character.", failure);
+                errorMark, errorMark, "an escape such as \\uD83D must be followed by the other half of its character.", failure);
         }
 
         return documents;
     }
 
-    private DocumentNode Node(int depth)
+    private DocumentNode ParseNode(int depth)
     {
         var start = parser.Current?.Start ?? Mark.Empty;
         lastLine = start.Line;
@@ -85,20 +85,20 @@ public sealed class DocumentParser(TextReader text)
             throw new YamlException(start, start, $"a value must not be nested more than {DepthMax} levels deep.");
         }
 
-        if (++nodes > NodesMax)
+        if (++nodeCount > NodesMax)
         {
             throw new YamlException(start, start, $"a document must not have more than {NodesMax} values.");
         }
 
         if (parser.TryConsume<AnchorAlias>(out var alias))
         {
-            return anchors.TryGetValue(alias.Value, out var known)
-                ? known with { Position = PositionOf(alias.Start) }
+            return anchors.TryGetValue(alias.Value, out var anchored)
+                ? anchored with { Position = PositionOf(alias.Start) }
                 : throw new YamlException(alias.Start, alias.End, $"the alias '{alias.Value}' has no anchor before it.");
         }
 
         var anchor = (parser.Current as NodeEvent)?.Anchor ?? AnchorName.Empty;
-        var node = Value(depth, PositionOf(start));
+        var node = ParseValue(depth, PositionOf(start));
         if (!anchor.IsEmpty)
         {
             anchors[anchor] = node;
@@ -107,7 +107,7 @@ public sealed class DocumentParser(TextReader text)
         return node;
     }
 
-    private DocumentNode Value(int depth, TextPosition position)
+    private DocumentNode ParseValue(int depth, TextPosition position)
     {
         if (parser.TryConsume<Scalar>(out var scalar))
         {
@@ -119,7 +119,7 @@ public sealed class DocumentParser(TextReader text)
             var items = new List<DocumentNode>();
             while (!parser.TryConsume<SequenceEnd>(out _))
             {
-                items.Add(Node(depth + 1));
+                items.Add(ParseNode(depth + 1));
             }
 
             return new DocumentSequence(position, items);
@@ -129,8 +129,8 @@ public sealed class DocumentParser(TextReader text)
         var entries = new List<(DocumentNode, DocumentNode)>();
         while (!parser.TryConsume<MappingEnd>(out _))
         {
-            var key = Node(depth + 1);
-            entries.Add((key, Node(depth + 1)));
+            var key = ParseNode(depth + 1);
+            entries.Add((key, ParseNode(depth + 1)));
         }
 
         return new DocumentMapping(position, entries);

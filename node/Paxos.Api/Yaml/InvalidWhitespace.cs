@@ -11,23 +11,25 @@ internal static partial class InvalidWhitespace
 {
     /// <summary>An error that points to such a character; null if none caused the failure.</summary>
     /// <param name="fromLine">Where the last value that was read begins.</param>
-    /// <param name="tryParse">Gives the failure of a text, or null.</param>
+    /// <param name="tryParse">Parses a text and returns its error, or null if it is valid.</param>
     public static YamlException? Explain(string text, YamlException failure, long fromLine, Func<string, YamlException?> tryParse)
     {
         var lines = text.Split('\n');
-        var number = Array.FindIndex(lines, (int)Math.Clamp(fromLine - 1, 0, lines.Length - 1), Suspect().IsMatch);
-        if (number < 0 || (tryParse(Suspect().Replace(text, " ")) is { } other && other.Message == failure.Message))
+        var lineIndex = Array.FindIndex(lines, (int)Math.Clamp(fromLine - 1, 0, lines.Length - 1), BadWhitespace().IsMatch);
+
+        // The whitespace is not the cause if the same error remains after replacing it with spaces.
+        if (lineIndex < 0 || (tryParse(BadWhitespace().Replace(text, " ")) is { } retried && retried.Message == failure.Message))
         {
             return null;
         }
 
-        var found = Suspect().Match(lines[number]);
-        var place = new Mark(0, number + 1, found.Index + 1);
-        var what = found.Value == "\t" ? "a tab" : "a no-break space (U+00A0)";
-        return new YamlException(place, place, $"found {what} where YAML allows only spaces. Replace it.");
+        var found = BadWhitespace().Match(lines[lineIndex]);
+        var position = new Mark(0, lineIndex + 1, found.Index + 1);
+        var characterName = found.Value == "\t" ? "a tab" : "a no-break space (U+00A0)";
+        return new YamlException(position, position, $"found {characterName} where YAML allows only spaces. Replace it.");
     }
 
-    // In the indentation, and after the colon of a name or the hyphen of an item. The bounds keep long lines cheap.
+    // Matches in the indentation, and after a key's colon or a list item's hyphen. The length bounds keep long lines cheap.
     [GeneratedRegex(@"[\t\u00A0](?<=^[ \t\u00A0]{1,200})|\u00A0(?<=:.|^ {0,200}-.)", RegexOptions.Multiline)]
-    private static partial Regex Suspect();
+    private static partial Regex BadWhitespace();
 }

@@ -27,7 +27,7 @@ public static class AuthBuckets
         ];
     }
 
-    /// <summary>Reads the users and roles of a snapshot file. The token signing key is a placeholder until the log sets one.</summary>
+    /// <summary>Reads a snapshot file's users and roles. The token signing key is all zeros until the cluster commits a real key.</summary>
     public static BackupAccess Decode(BackupIndex index)
     {
         var (roles, users) = BackupReader.ReadUsers(index);

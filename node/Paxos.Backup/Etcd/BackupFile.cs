@@ -24,6 +24,7 @@ public static class BackupFile
     public static BoltWriter LayOut(StoreView view)
     {
         // Tombstones of the newest revision are kept, so that a watch from that revision receives them.
+        // Listed is a handle for reading a version's value later, and Order is etcd's sub-revision.
         var keys = view.ListNewest().Select(listed => (Key: listed.ReadWithoutValue(), Listed: listed))
             .Where(it => !it.Key.IsTombstone || it.Key.ModRevision == view.Revision)
             .Select(it => (it.Key.ModRevision, it.Key.Order, it.Key.IsTombstone, Listed: (ViewedVersion?)it.Listed)).ToList();
@@ -35,14 +36,14 @@ public static class BackupFile
             keys.Add((view.Revision, 0, IsTombstone: true, Listed: null));
         }
 
-        var mark = new KeyValue(default, default, 0, view.Revision, 0);
+        var revisionMarker = new KeyValue(default, default, 0, view.Revision, 0);
         var bucket = new BoltBucket(
             EtcdSchema.KeyBucket,
             keys.Count,
             index => EtcdSchema.EncodeRevision(keys[index].ModRevision, order: index, keys[index].IsTombstone),
-            index => ToPair(keys[index].Listed?.ReadWithoutValue() ?? mark).CalculateSize()
+            index => ToPair(keys[index].Listed?.ReadWithoutValue() ?? revisionMarker).CalculateSize()
                 + FieldSize(keys[index].Listed?.ValueLength ?? 0),
-            keys.Select(key => (ReadOnlyMemory<byte>)ToPair(key.Listed?.Read() ?? mark).ToByteArray()).ToAsyncEnumerable());
+            keys.Select(key => (ReadOnlyMemory<byte>)ToPair(key.Listed?.Read() ?? revisionMarker).ToByteArray()).ToAsyncEnumerable());
         var users = view.Metadata.Access;
         return LayOut(
             view.Revision,
@@ -95,9 +96,9 @@ public static class BackupFile
         var savedLeases = leases.Keys.Union(attached).OrderBy(id => unchecked((ulong)id))
             .Select(id => EncodeLease(id, leases.GetValueOrDefault(id)));
 
-        string[] marks = revision > 1 ? [EtcdSchema.FinishedCompaction, EtcdSchema.ScheduledCompaction] : [];
+        string[] compactionKeys = revision > 1 ? [EtcdSchema.FinishedCompaction, EtcdSchema.ScheduledCompaction] : [];
         var compacted = EtcdSchema.EncodeRevision(revision, order: 0, isTombstone: false);
-        var meta = marks.Select(mark => (Encoding.UTF8.GetBytes(mark), compacted))
+        var meta = compactionKeys.Select(name => (Encoding.UTF8.GetBytes(name), compacted))
             .Append((Encoding.UTF8.GetBytes(EtcdSchema.StorageVersion), Encoding.UTF8.GetBytes(StorageVersion)));
         var savedQuotas = quotas.Select(quota => (quota.Prefix.ToArray(), quota.ToWire().ToByteArray()));
         return new BoltWriter(
@@ -123,7 +124,7 @@ public static class BackupFile
         Lease = key.Lease,
     };
 
-    // The time left is omitted: an etcd without lease checkpoints would renew the lease for only that long ever after.
+    // The remaining TTL is omitted: an etcd without lease checkpoints would use it instead of the full TTL at every renewal.
     private static (byte[] Key, byte[] Value) EncodeLease(long id, long seconds)
     {
         var key = new byte[sizeof(long)];

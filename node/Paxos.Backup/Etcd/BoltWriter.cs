@@ -15,8 +15,8 @@ public sealed record BoltBucket(
     public static BoltBucket From(string name, params (byte[] Key, byte[] Value)[] pairs) => new(
         name,
         pairs.Length,
-        at => pairs[at].Key,
-        at => pairs[at].Value.Length,
+        index => pairs[index].Key,
+        index => pairs[index].Value.Length,
         pairs.Select(pair => (ReadOnlyMemory<byte>)pair.Value).ToAsyncEnumerable());
 }
 
@@ -31,13 +31,13 @@ public sealed class BoltWriter
     /// </summary>
     private const int LeafPairsMin = 4;
 
-    /// <summary>With etcd's keys of up to 18 bytes, these fill one page.</summary>
+    /// <summary>The maximum children of a branch page. With etcd's keys of up to 18 bytes, that many fill one page.</summary>
     private const int ChildrenMax = 120;
 
     private static readonly byte[] Padding = new byte[PageBytes];
 
     private readonly List<Tree> trees = [];
-    private long pages = FreeListPage + 1;
+    private long pageCount = FreeListPage + 1;
 
     public BoltWriter(IEnumerable<BoltBucket> buckets)
     {
@@ -47,13 +47,13 @@ public sealed class BoltWriter
     }
 
     /// <summary>The file's length in bytes.</summary>
-    public long Length => pages * PageBytes;
+    public long Length => pageCount * PageBytes;
 
     /// <summary>Produces the file in pieces of any size.</summary>
     /// <param name="note">Our own metadata, stored in unused space of the first pages. At most <see cref="NoteBytes"/> bytes.</param>
     public async IAsyncEnumerable<ReadOnlyMemory<byte>> EncodeAsync(byte[] note)
     {
-        yield return EncodeFront(note);
+        yield return EncodeMetaAndFreeList(note);
         foreach (var tree in trees)
         {
             await using var values = tree.Bucket.Values.GetAsyncEnumerator();
@@ -65,8 +65,8 @@ public sealed class BoltWriter
                     yield return tree.Bucket.KeyAt(page.PairAt(index));
                     if (page.Children is null)
                     {
-                        var fits = await values.MoveNextAsync() && values.Current.Length == tree.Bucket.ValueBytesAt(page.PairAt(index));
-                        Invariant.Check(fits, $"Value {page.PairAt(index)} of bucket {tree.Bucket.Name} has an unexpected size.");
+                        var sizeOk = await values.MoveNextAsync() && values.Current.Length == tree.Bucket.ValueBytesAt(page.PairAt(index));
+                        Invariant.Check(sizeOk, $"Value {page.PairAt(index)} of bucket {tree.Bucket.Name} has an unexpected size.");
                         yield return values.Current;
                     }
                 }
@@ -83,31 +83,31 @@ public sealed class BoltWriter
         var bytes = new byte[PageHeaderBytes + (page.Count * ElementBytes)];
         var kind = page.Children is null ? BoltPageKind.Leaf : BoltPageKind.Branch;
         MemoryMarshal.Write(bytes, new BoltPageHeader(page.Id, kind, (ushort)page.Count, (uint)PagesFor(page.Bytes) - 1));
-        var data = (uint)bytes.Length;
+        var dataOffset = (uint)bytes.Length;
         for (var index = 0; index < page.Count; index++)
         {
-            var at = PageHeaderBytes + (index * ElementBytes);
+            var offset = PageHeaderBytes + (index * ElementBytes);
             var keyBytes = (uint)tree.Bucket.KeyAt(page.PairAt(index)).Length;
             if (page.Children is { } children)
             {
-                MemoryMarshal.Write(bytes.AsSpan(at), new BoltBranchElement(data - (uint)at, keyBytes, children[index].Id));
-                data += keyBytes;
+                MemoryMarshal.Write(bytes.AsSpan(offset), new BoltBranchElement(dataOffset - (uint)offset, keyBytes, children[index].Id));
+                dataOffset += keyBytes;
             }
             else
             {
                 var valueBytes = (uint)tree.Bucket.ValueBytesAt(page.PairAt(index));
-                MemoryMarshal.Write(bytes.AsSpan(at), new BoltLeafElement(tree.Flags, data - (uint)at, keyBytes, valueBytes));
-                data += keyBytes + valueBytes;
+                MemoryMarshal.Write(bytes.AsSpan(offset), new BoltLeafElement(tree.Flags, dataOffset - (uint)offset, keyBytes, valueBytes));
+                dataOffset += keyBytes + valueBytes;
             }
         }
 
         return bytes;
     }
 
-    private byte[] EncodeFront(byte[] note)
+    private byte[] EncodeMetaAndFreeList(byte[] note)
     {
         var bytes = new byte[(FreeListPage + 1) * PageBytes];
-        var meta = new BoltMeta { PageBytes = PageBytes, Root = trees[^1].Root, FreeList = FreeListPage, Pages = pages };
+        var meta = new BoltMeta { PageBytes = PageBytes, Root = trees[^1].Root, FreeList = FreeListPage, Pages = pageCount };
         for (var id = 0; id < FreeListPage; id++)
         {
             MemoryMarshal.Write(bytes.AsSpan(id * PageBytes), new BoltPageHeader(id, BoltPageKind.Meta, 0, 0));
@@ -154,14 +154,14 @@ public sealed class BoltWriter
         return leaves;
     }
 
-    // Children are spread evenly, because bbolt panics when it rebalances below a branch that has only one.
-    private List<Page> LayOutBranches(BoltBucket bucket, List<Page> below)
+    // Children are spread evenly, because bbolt panics when it rebalances below a branch with a single child.
+    private List<Page> LayOutBranches(BoltBucket bucket, List<Page> lowerLevel)
     {
         var branches = new List<Page>();
         var first = 0;
-        for (var left = (below.Count + ChildrenMax - 1) / ChildrenMax; left > 0; left--)
+        for (var branchesLeft = (lowerLevel.Count + ChildrenMax - 1) / ChildrenMax; branchesLeft > 0; branchesLeft--)
         {
-            var children = below.GetRange(first, (below.Count - first) / left);
+            var children = lowerLevel.GetRange(first, (lowerLevel.Count - first) / branchesLeft);
             var bytes = PageHeaderBytes + children.Sum(child => ElementBytes + bucket.KeyAt(child.First).Length);
             branches.Add(Allocate(children[0].First, children.Count, bytes, children));
             first += children.Count;
@@ -172,8 +172,8 @@ public sealed class BoltWriter
 
     private Page Allocate(int first, int count, int bytes, List<Page>? children)
     {
-        var page = new Page(pages, first, count, bytes, children);
-        pages += PagesFor(bytes);
+        var page = new Page(pageCount, first, count, bytes, children);
+        pageCount += PagesFor(bytes);
         return page;
     }
 

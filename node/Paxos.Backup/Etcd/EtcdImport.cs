@@ -24,22 +24,24 @@ public sealed record EtcdImport(KeyValueStore Store, ulong Hash, int LargestEntr
     }
 
     /// <exception cref="InvalidDataException">The file is damaged, or its content is invalid.</exception>
+    /// <param name="spill">Writes large values to files on disk.</param>
     public static EtcdImport Load(BackupIndex index, WorkProgress progress, ValueSpill? spill)
     {
         try
         {
-            // A compaction may have been in progress.
-            var sweep = index.CompactRevision > 0 ? new SweepPosition(default, IsRepeated: false) : null;
-            var importer = new StoreImporter(new StoreMetadata(index.Head.Revision, index.CompactRevision) { Sweep = sweep }, spill);
+            // etcd may have been in the middle of a compaction, so the removal of compacted revisions restarts at the first key.
+            var compactionCursor = index.CompactRevision > 0 ? new SweepPosition(default, IsRepeated: false) : null;
+            var importer = new StoreImporter(
+                new StoreMetadata(index.Head.Revision, index.CompactRevision) { Sweep = compactionCursor }, spill);
             var hash = new XxHash3();
-            long[] head = [index.Head.Revision, index.CompactRevision, index.AuthRevision, index.RequiresLogin ? 1 : 0];
-            hash.Append(MemoryMarshal.AsBytes(head.AsSpan()));
+            long[] headerFields = [index.Head.Revision, index.CompactRevision, index.AuthRevision, index.RequiresLogin ? 1 : 0];
+            hash.Append(MemoryMarshal.AsBytes(headerFields.AsSpan()));
             AddLeases(index, importer, hash);
             AddUsers(index, importer, hash);
             index.Quotas.ForEach(quota => importer.Add(quota.FromWire()));
             index.Quotas.ForEach(quota => hash.Append(quota.ToByteArray()));
-            var largest = AddKeys(index, importer, hash, progress);
-            return new EtcdImport(importer.Finish(), hash.GetCurrentHashAsUInt64(), largest);
+            var largestEntry = AddKeys(index, importer, hash, progress);
+            return new EtcdImport(importer.Finish(), hash.GetCurrentHashAsUInt64(), largestEntry);
         }
         catch (EncodingException failure)
         {
@@ -65,6 +67,8 @@ public sealed record EtcdImport(KeyValueStore Store, ulong Hash, int LargestEntr
         }
 
         var access = AuthBuckets.Decode(index);
+
+        // The operation is never executed. It is built only to validate the users and roles against the store's limits.
         if (OperationRules.Check(new LoadBackupOperation(Revision: 1, [], [], IsLast: false) { Access = access }) is { } refusal)
         {
             throw new Storage.BackupException(
@@ -76,60 +80,63 @@ public sealed record EtcdImport(KeyValueStore Store, ulong Hash, int LargestEntr
         var byKey = Comparer<KeyGrant>.Create((one, other) => one.Range.From.Span.SequenceCompareTo(other.Range.From.Span));
         access.Roles.ToList().ForEach(role => importer.Add(role with { Grants = [.. role.Grants.Order(byKey)] }));
         access.Users.ToList().ForEach(user => importer.Add(user with { Roles = [.. user.Roles.Order(StringComparer.Ordinal)] }));
-        index.Roles.Concat(index.Users).ToList().ForEach(place => hash.Append(place.Read()));
+        index.Roles.Concat(index.Users).ToList().ForEach(fileRegion => hash.Append(fileRegion.Read()));
     }
 
     private static int AddKeys(BackupIndex index, StoreImporter importer, XxHash3 hash, WorkProgress progress)
     {
         var changes = index.Changes!;
-        var (byKey, orders) = Sort(index, changes);
-        var largest = 0;
+        var (byKey, subRevisions) = SortChanges(index, changes);
+        var largestEntry = 0;
         progress.Begin("Loading the snapshot", changes.Sum(change => change.Place?.Length ?? 0), "keys");
-        foreach (var at in byKey.Where(at => orders[at] >= 0))
+        foreach (var changeIndex in byKey.Where(changeIndex => subRevisions[changeIndex] >= 0))
         {
-            var (key, revision, place) = changes[at];
-            var bytes = place?.Read() ?? key.ToByteArray();
-            var pair = place is null ? new Pair { Key = key, ModRevision = revision } : SavedPair.Parse(bytes);
-            var isOrphan = index.LacksLease(new(default, pair.Lease)) && index.Keys.GetValueOrDefault(key).Place == place;
+            // A change without a file region (Place) is a deletion.
+            var (key, revision, fileRegion) = changes[changeIndex];
+            var bytes = fileRegion?.Read() ?? key.ToByteArray();
+            var pair = fileRegion is null ? new Pair { Key = key, ModRevision = revision } : SavedPair.Parse(bytes);
+            var isLeaseMissing = index.LacksLease(new(default, pair.Lease)) && index.Keys.GetValueOrDefault(key).Place == fileRegion;
             importer.Add(new KeyValue(key.Memory, pair.Value.Memory, pair.CreateRevision, revision, pair.Version)
             {
-                Lease = isOrphan ? 0 : pair.Lease,
-                Order = orders[at],
+                Lease = isLeaseMissing ? 0 : pair.Lease,
+                Order = subRevisions[changeIndex],
             });
             hash.Append(bytes);
             hash.Append(MemoryMarshal.AsBytes([revision]));
-            largest = Math.Max(largest, key.Length + pair.Value.Length);
-            progress.Add(place?.Length ?? 0, 1);
+            largestEntry = Math.Max(largestEntry, key.Length + pair.Value.Length);
+            progress.Add(fileRegion?.Length ?? 0, 1);
         }
 
-        return largest;
+        return largestEntry;
     }
 
-    /// <returns>The indexes of the changes by key and revision, and each one's order within its revision; -1 if it is left out.</returns>
-    private static (int[] ByKey, int[] Orders) Sort(BackupIndex index, List<SavedChange> changes)
+    /// <returns>The changes' indexes sorted by key and revision, and each change's sub-revision, or -1 if it is skipped.</returns>
+    private static (int[] ByKey, int[] SubRevisions) SortChanges(BackupIndex index, List<SavedChange> changes)
     {
         int[] byKey = [.. Enumerable.Range(0, changes.Count)];
         Array.Sort(byKey, (one, other) =>
             changes[one].Key.Span.SequenceCompareTo(changes[other].Key.Span) is not 0 and var it ? it : one - other);
 
-        // etcd lets a transaction change a key twice, and this store does not (rule M1 in protocol.md). Keys of expired leases are skipped.
-        var orders = new int[changes.Count];
-        foreach (var (place, at) in byKey.Index())
+        // etcd lets a transaction change a key twice. This store allows one change per key and revision (rule M1 in protocol.md), so only
+        // the last is kept. Keys of expired leases are skipped.
+        var subRevisions = new int[changes.Count];
+        foreach (var (sortedIndex, changeIndex) in byKey.Index())
         {
-            var isReplaced = place + 1 < byKey.Length && changes[byKey[place + 1]] is var next
-                && next.Revision == changes[at].Revision && next.Key == changes[at].Key;
-            orders[at] = isReplaced || (index.Keys.TryGetValue(changes[at].Key, out var newest) && index.IsExpired(newest)) ? -1 : 0;
+            var isOverwritten = sortedIndex + 1 < byKey.Length && changes[byKey[sortedIndex + 1]] is var next
+                && next.Revision == changes[changeIndex].Revision && next.Key == changes[changeIndex].Key;
+            subRevisions[changeIndex] = isOverwritten
+                || (index.Keys.TryGetValue(changes[changeIndex].Key, out var newest) && index.IsExpired(newest)) ? -1 : 0;
         }
 
         var revision = 0L;
-        var order = 0;
-        foreach (var at in Enumerable.Range(0, changes.Count).Where(at => orders[at] == 0))
+        var subRevision = 0;
+        foreach (var changeIndex in Enumerable.Range(0, changes.Count).Where(changeIndex => subRevisions[changeIndex] == 0))
         {
-            order = changes[at].Revision == revision ? order + 1 : 0;
-            revision = changes[at].Revision;
-            orders[at] = order;
+            subRevision = changes[changeIndex].Revision == revision ? subRevision + 1 : 0;
+            revision = changes[changeIndex].Revision;
+            subRevisions[changeIndex] = subRevision;
         }
 
-        return (byKey, orders);
+        return (byKey, subRevisions);
     }
 }

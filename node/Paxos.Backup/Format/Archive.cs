@@ -44,25 +44,27 @@ public sealed class Archive(IObjectStore store, ArchiveKeys keys, string url, Ca
 
     public IReadOnlyList<ulong> ListClusters() => [.. ListHistories().Select(id => id.ClusterId).Distinct()];
 
+    /// <summary>Gives access to one history's folder.</summary>
     public ClusterArchive Of(HistoryId id) => new(this, id);
 
     public void Dispose() => store.Dispose();
 
-    internal IEnumerable<string> List(string folder, string after = "") => Store().List(folder, after);
+    internal IEnumerable<string> List(string folder, string after = "") => StoreUnlessCancelled().List(folder, after);
 
-    internal void Delete(string name) => Store().Delete(name);
+    internal void Delete(string name) => StoreUnlessCancelled().Delete(name);
 
     /// <returns>The object's size.</returns>
     internal int Write(string name, ReadOnlySpan<byte> content)
     {
         var encoded = codec.Encode(name, content);
-        Store().Write(name, encoded);
+        StoreUnlessCancelled().Write(name, encoded);
         return encoded.Count;
     }
 
-    internal byte[] Read(string name) => codec.Decode(name, Store().Read(name) ?? throw new DamagedArchiveException($"{name} is missing."));
+    internal byte[] Read(string name) =>
+        codec.Decode(name, StoreUnlessCancelled().Read(name) ?? throw new DamagedArchiveException($"{name} is missing."));
 
-    private IObjectStore Store()
+    private IObjectStore StoreUnlessCancelled()
     {
         cancellationToken.ThrowIfCancellationRequested();
         return store;

@@ -5,7 +5,7 @@ using Paxos.Backup.Storage;
 namespace Paxos.Backup.Format;
 
 /// <summary>The encryption keys of an archive. The first encrypts new objects, and any of them may decrypt.</summary>
-/// <param name="Keys">Null stands for objects that are not encrypted.</param>
+/// <param name="Keys">A null entry means "no encryption". In a key file it is written as <c>none</c>.</param>
 public sealed record ArchiveKeys(IReadOnlyList<byte[]?> Keys)
 {
     public const string NoKeyWord = "none";

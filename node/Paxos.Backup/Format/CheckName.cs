@@ -35,6 +35,7 @@ public sealed record CheckName(Slot From, Slot To, DateTimeOffset Date, CheckKin
 {
     public bool IsGood => Kind == CheckKind.Good;
 
+    /// <summary>Whether this is the outcome of a completed verification.</summary>
     public bool IsResult => Kind is CheckKind.Good or CheckKind.Bad;
 
     public bool IsDamage => Kind is CheckKind.DamagedLog or CheckKind.DamagedBackup;
@@ -42,6 +43,7 @@ public sealed record CheckName(Slot From, Slot To, DateTimeOffset Date, CheckKin
     /// <summary>Whether the record covers all backups and the whole log of a timeline.</summary>
     public bool IsOfEverything => !IsDamage && From < To;
 
+    /// <summary>Parses an object name; null unless it is exactly what <see cref="ToString"/> produces.</summary>
     public static CheckName? Parse(string name) =>
         NameFields.Parse(name) is [var to, var from, var date, var kind and <= (ulong)CheckKind.DamagedBackup]
         && NameFields.ToDate(date) is { } time

@@ -6,7 +6,7 @@ using Paxos.Protocol.Snapshots;
 
 namespace Paxos.Backup.Format;
 
-/// <summary>A batch of the log, and its date.</summary>
+/// <summary>The batch of commands chosen for a log slot, and its wall-clock time.</summary>
 public readonly record struct DatedBatch(Slot Slot, DateTimeOffset Date, Batch Batch);
 
 /// <summary>
@@ -24,7 +24,7 @@ public sealed class ClusterArchive(Archive archive, HistoryId id)
     private const string Checks = "checks/";
     private const string Markers = "marker/";
     private const string Labels = "labels/";
-    private const string Steps = "clock/";
+    private const string ClockJumps = "clock/";
 
     // Listings are sorted by last slot. Only segments of different uploaders overlap, so a short lookahead sorts them by first slot.
     private const int SegmentsAheadMax = 500;
@@ -39,7 +39,7 @@ public sealed class ClusterArchive(Archive archive, HistoryId id)
 
     public static int CountParts(SnapshotManifest manifest) => ((manifest.Chunks.Count - 1) / ChunksPerPart(manifest)) + 1;
 
-    /// <summary>The indexes of the chunks in a part.</summary>
+    /// <summary>The indexes of the snapshot chunks in a part. A base backup is stored as parts: objects of several chunks each.</summary>
     public static IEnumerable<int> ChunksOf(SnapshotManifest manifest, int part) => Enumerable.Range(
         part * ChunksPerPart(manifest), Math.Min(ChunksPerPart(manifest), manifest.Chunks.Count - (part * ChunksPerPart(manifest))));
 
@@ -49,19 +49,19 @@ public sealed class ClusterArchive(Archive archive, HistoryId id)
     /// <summary>The segments that end at or after a slot, ordered by first slot. Segments of different learners may overlap.</summary>
     public IEnumerable<SegmentName> ListSegments(Slot from)
     {
-        var ahead = new PriorityQueue<SegmentName, (Slot First, Slot Last)>();
+        var lookahead = new PriorityQueue<SegmentName, (Slot First, Slot Last)>();
         foreach (var name in List(Log, SegmentName.Parse, after: NameFields.Format(from)))
         {
-            ahead.Enqueue(name, (name.First, name.Last));
-            if (ahead.Count > SegmentsAheadMax)
+            lookahead.Enqueue(name, (name.First, name.Last));
+            if (lookahead.Count > SegmentsAheadMax)
             {
-                yield return ahead.Dequeue();
+                yield return lookahead.Dequeue();
             }
         }
 
-        while (ahead.Count > 0)
+        while (lookahead.Count > 0)
         {
-            yield return ahead.Dequeue();
+            yield return lookahead.Dequeue();
         }
     }
 
@@ -74,20 +74,23 @@ public sealed class ClusterArchive(Archive archive, HistoryId id)
     /// </summary>
     public HistoryMarker? FindMarker() => List(Markers, HistoryMarker.Parse).LastOrDefault();
 
+    /// <summary>The labels: each base backup's metadata, such as its key count and the learner that uploaded it.</summary>
     public List<BackupLabel> ListLabels() => [.. List(Labels, BackupLabel.Parse)];
 
-    public IEnumerable<ClockStep> ListSteps() => List(Steps, ClockStep.Parse);
+    /// <summary>The recorded jumps of the cluster's wall clock.</summary>
+    public IEnumerable<ClockStep> ListSteps() => List(ClockJumps, ClockStep.Parse);
 
     public string PathOf(CheckName name) => folder + Checks + name;
 
     public string PathOf(BackupLabel label) => folder + Labels + label;
 
-    public string PathOf(ClockStep step) => folder + Steps + step;
+    public string PathOf(ClockStep step) => folder + ClockJumps + step;
 
     public string PathOf(BaseName name) => folder + Manifests + name;
 
     public string PathOf(SegmentName name) => folder + Log + name;
 
+    /// <summary>For each part of a base backup, whether it exists in the archive.</summary>
     public bool[] FindParts(SnapshotManifest manifest)
     {
         var names = archive.List(PartsOf(manifest)).ToHashSet(StringComparer.Ordinal);
@@ -112,6 +115,7 @@ public sealed class ClusterArchive(Archive archive, HistoryId id)
         return archive.Write(PathOf(name), scratch.Written);
     }
 
+    // These metadata objects carry their data in their names, so their content is a placeholder.
     public void WriteCheck(CheckName name) => archive.Write(PathOf(name), "backup verify"u8);
 
     public void DeleteCheck(CheckName name) => archive.Delete(PathOf(name));
@@ -135,11 +139,11 @@ public sealed class ClusterArchive(Archive archive, HistoryId id)
         // Each chunk is a copy, because the store keeps slices of it.
         var size = manifest.ChunkBytes;
         var chunks = Enumerable.Range(0, (content.Length + size - 1) / size)
-            .Select(place => new SnapshotChunk(content.AsSpan(place * size, Math.Min(size, content.Length - (place * size))).ToArray()))
+            .Select(inPart => new SnapshotChunk(content.AsSpan(inPart * size, Math.Min(size, content.Length - (inPart * size))).ToArray()))
             .ToList();
-        foreach (var (place, index) in ChunksOf(manifest, part).Index())
+        foreach (var (inPart, index) in ChunksOf(manifest, part).Index())
         {
-            manifest.Check(index, chunks.ElementAtOrDefault(place) ?? new SnapshotChunk(default));
+            manifest.Check(index, chunks.ElementAtOrDefault(inPart) ?? new SnapshotChunk(default));
         }
 
         return chunks;
@@ -151,8 +155,8 @@ public sealed class ClusterArchive(Archive archive, HistoryId id)
         var batches = new List<DatedBatch>();
         for (var slot = name.First; slot <= name.Last; slot = slot.Next)
         {
-            var earlier = TimeSpan.FromMilliseconds((long)Math.Min(reader.Varint(), NameFields.Of(name.Date)));
-            batches.Add(new DatedBatch(slot, name.Date - earlier, Batch.Decode(reader.Bytes().ToArray())));
+            var beforeSegmentEnd = TimeSpan.FromMilliseconds((long)Math.Min(reader.Varint(), NameFields.Of(name.Date)));
+            batches.Add(new DatedBatch(slot, name.Date - beforeSegmentEnd, Batch.Decode(reader.Bytes().ToArray())));
 
             // The batch caches its digest. Computing it here takes that work off the thread that applies it.
             _ = batches[^1].Batch.Digest;
@@ -169,16 +173,16 @@ public sealed class ClusterArchive(Archive archive, HistoryId id)
     /// <summary>Whether two segments have different logs where they overlap, as those of a cluster and its clone do.</summary>
     public bool Contradict(SegmentName earlier, SegmentName later)
     {
-        var shared = Slot.Min(earlier.Last, later.Last);
-        return Slot.Max(earlier.First, later.First) <= shared && ReadHash(earlier, shared) != ReadHash(later, shared);
+        var overlapEnd = Slot.Min(earlier.Last, later.Last);
+        return Slot.Max(earlier.First, later.First) <= overlapEnd && ReadHash(earlier, overlapEnd) != ReadHash(later, overlapEnd);
     }
 
     /// <summary>The paths of the parts of the base backups at the selected slots, complete or not.</summary>
     internal IEnumerable<string> ListPartPaths(Func<Slot, bool> isWanted) =>
-        from parts in archive.List(folder + Parts)
-        where NameFields.Parse(parts.Split('-')[0]) is [var slot] && isWanted(new Slot(slot))
-        from part in archive.List(folder + Parts + parts)
-        select folder + Parts + parts + part;
+        from backupFolder in archive.List(folder + Parts)
+        where NameFields.Parse(backupFolder.Split('-')[0]) is [var slot] && isWanted(new Slot(slot))
+        from part in archive.List(folder + Parts + backupFolder)
+        select folder + Parts + backupFolder + part;
 
     private static int ChunksPerPart(SnapshotManifest manifest) => ObjectBytes / manifest.ChunkBytes;
 

@@ -17,21 +17,21 @@ public sealed record HistoryMarker(HistoryId? Parent, Slot SharedTo, Slot Parent
 {
     public static HistoryMarker? Parse(string name)
     {
-        if (NameFields.Parse(name) is not [var end, var shared, var cluster, var timeline, var date, var clusterTime]
-            || NameFields.ToDate(date) is not { } begun)
+        if (NameFields.Parse(name) is not [var parentEnd, var sharedTo, var cluster, var timeline, var date, var clusterTime]
+            || NameFields.ToDate(date) is not { } startedAt)
         {
             return null;
         }
 
         HistoryId? parent = cluster == 0 ? null : new HistoryId(cluster, (uint)timeline);
-        return NameFields.IfNamed(new HistoryMarker(parent, new(shared), new(end), begun, (long)clusterTime), name);
+        return NameFields.IfNamed(new HistoryMarker(parent, new(sharedTo), new(parentEnd), startedAt, (long)clusterTime), name);
     }
 
     public override string ToString() => NameFields.Format(
         ParentEnd, SharedTo.Number, Parent?.ClusterId ?? 0, Parent?.Timeline ?? 0, NameFields.Of(Date), (ulong)ClusterTime);
 }
 
-/// <summary>Metadata of the base backup at a slot. Backups of versions before 0.6.0 have none.</summary>
+/// <summary>Metadata of the base backup at a slot. Versions before 0.6.0 wrote no labels.</summary>
 /// <param name="ClusterTime">The time from which retention measures the backup's age.</param>
 /// <param name="Keys">The number of keys in the store when the upload started.</param>
 /// <param name="Uploader">The uploading node's name, which helps users recognise the cluster.</param>
@@ -46,8 +46,8 @@ public sealed record BackupLabel(Slot Slot, long ClusterTime, long Keys, string 
 }
 
 /// <summary>Records a jump in the log's wall-clock dates relative to cluster time, caused by an outage or by setting a clock.</summary>
-/// <param name="Before">The date of the batch before it.</param>
-/// <param name="Expected">That date plus the cluster time between the two.</param>
+/// <param name="Before">The date of the last log batch before the jump.</param>
+/// <param name="Expected">The date that this slot would have without the jump: Before plus the elapsed cluster time.</param>
 /// <param name="After">The date of the batch at this slot.</param>
 public sealed record ClockStep(Slot Slot, DateTimeOffset Before, DateTimeOffset Expected, DateTimeOffset After)
 {
@@ -57,7 +57,7 @@ public sealed record ClockStep(Slot Slot, DateTimeOffset Before, DateTimeOffset 
     /// <summary>The largest drift of a working clock, as a fraction of the elapsed time.</summary>
     public const double DriftMax = 0.001;
 
-    /// <summary>Negative for a step back, which only a wrong clock causes.</summary>
+    /// <summary>The size of the jump. It is negative for a backward jump, which only a wrong clock causes.</summary>
     public TimeSpan Size => After - Expected;
 
     public bool IsSignificant => Size.Duration() > Tolerance + ((Expected - Before) * DriftMax);

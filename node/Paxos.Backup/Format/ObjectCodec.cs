@@ -11,13 +11,13 @@ namespace Paxos.Backup.Format;
 public sealed class ObjectCodec(ArchiveKeys keys)
 {
     private const uint Version = 1;
-    private const int VersionAt = 8;
-    private const int LengthAt = 12;
-    private const int KeyAt = 16;
-    private const int NonceAt = 24;
+    private const int VersionOffset = 8;
+    private const int LengthOffset = 12;
+    private const int KeyIdOffset = 16;
+    private const int NonceOffset = 24;
     private const int HeaderBytes = 36;
     private const int TagBytes = 16;
-    private const int SumBytes = 16;
+    private const int ChecksumBytes = 16;
 
     private byte[] buffer = [];
 
@@ -26,27 +26,27 @@ public sealed class ObjectCodec(ArchiveKeys keys)
     /// <returns>Valid until the next call.</returns>
     public ArraySegment<byte> Encode(string name, ReadOnlySpan<byte> content)
     {
-        var most = HeaderBytes + BrotliEncoder.GetMaxCompressedLength(content.Length) + TagBytes + SumBytes;
-        buffer = buffer.Length >= most ? buffer : new byte[most + (most / 8)];
+        var maxBytes = HeaderBytes + BrotliEncoder.GetMaxCompressedLength(content.Length) + TagBytes + ChecksumBytes;
+        buffer = buffer.Length >= maxBytes ? buffer : new byte[maxBytes + (maxBytes / 8)];
         Protocol.Invariant.Check(
             BrotliEncoder.TryCompress(content, buffer.AsSpan(HeaderBytes), out var length, quality: 1, window: 22),
             $"{name} exceeds its buffer");
-        var stored = buffer.AsSpan(0, HeaderBytes + length + TagBytes + SumBytes);
+        var stored = buffer.AsSpan(0, HeaderBytes + length + TagBytes + ChecksumBytes);
         Magic.CopyTo(stored);
-        BinaryPrimitives.WriteUInt32LittleEndian(stored[VersionAt..], Version);
-        BinaryPrimitives.WriteInt32LittleEndian(stored[LengthAt..], content.Length);
-        BinaryPrimitives.WriteUInt64LittleEndian(stored[KeyAt..], ArchiveKeys.IdOf(keys.Keys[0]));
-        RandomNumberGenerator.Fill(stored[NonceAt..HeaderBytes]);
+        BinaryPrimitives.WriteUInt32LittleEndian(stored[VersionOffset..], Version);
+        BinaryPrimitives.WriteInt32LittleEndian(stored[LengthOffset..], content.Length);
+        BinaryPrimitives.WriteUInt64LittleEndian(stored[KeyIdOffset..], ArchiveKeys.IdOf(keys.Keys[0]));
+        RandomNumberGenerator.Fill(stored[NonceOffset..HeaderBytes]);
         var body = stored.Slice(HeaderBytes, length);
         var tag = stored.Slice(HeaderBytes + length, TagBytes);
         tag.Clear();
         if (keys.Keys[0] is { } key)
         {
             using var cipher = new AesGcm(key, TagBytes);
-            cipher.Encrypt(stored[NonceAt..HeaderBytes], body, body, tag, AssociatedData(name, stored));
+            cipher.Encrypt(stored[NonceOffset..HeaderBytes], body, body, tag, AssociatedData(name, stored));
         }
 
-        Sum(name, stored).CopyTo(stored[^SumBytes..]);
+        Checksum(name, stored).CopyTo(stored[^ChecksumBytes..]);
         return new ArraySegment<byte>(buffer, 0, stored.Length);
     }
 
@@ -55,25 +55,26 @@ public sealed class ObjectCodec(ArchiveKeys keys)
     public byte[] Decode(string name, Span<byte> stored)
     {
         // The checksum needs no key and is the same in every format, so damage is never reported as a wrong key or version.
-        if (stored.Length < HeaderBytes + TagBytes + SumBytes || !stored.StartsWith(Magic) || !stored.EndsWith(Sum(name, stored)))
+        if (stored.Length < HeaderBytes + TagBytes + ChecksumBytes || !stored.StartsWith(Magic) || !stored.EndsWith(Checksum(name, stored)))
         {
             throw new DamagedArchiveException($"{name} is damaged: its checksum does not match its content and name.");
         }
 
-        if (BinaryPrimitives.ReadUInt32LittleEndian(stored[VersionAt..]) is not Version and var version)
+        if (BinaryPrimitives.ReadUInt32LittleEndian(stored[VersionOffset..]) is not Version and var version)
         {
             throw new BackupException(
                 $"{name} has format version {version}, and this program supports version {Version}. Use the version that wrote it.");
         }
 
-        var body = stored[HeaderBytes..^(TagBytes + SumBytes)];
-        if (FindKey(name, BinaryPrimitives.ReadUInt64LittleEndian(stored[KeyAt..])) is { } key)
+        var body = stored[HeaderBytes..^(TagBytes + ChecksumBytes)];
+        if (FindKey(name, BinaryPrimitives.ReadUInt64LittleEndian(stored[KeyIdOffset..])) is { } key)
         {
             try
             {
                 using var cipher = new AesGcm(key, TagBytes);
                 cipher.Decrypt(
-                    stored[NonceAt..HeaderBytes], body, stored[^(TagBytes + SumBytes)..^SumBytes], body, AssociatedData(name, stored));
+                    stored[NonceOffset..HeaderBytes], body, stored[^(TagBytes + ChecksumBytes)..^ChecksumBytes], body,
+                        AssociatedData(name, stored));
             }
             catch (AuthenticationTagMismatchException)
             {
@@ -81,7 +82,7 @@ public sealed class ObjectCodec(ArchiveKeys keys)
             }
         }
 
-        var content = new byte[ObjectSize.Check(name, BinaryPrimitives.ReadInt32LittleEndian(stored[LengthAt..]))];
+        var content = new byte[ObjectSize.Check(name, BinaryPrimitives.ReadInt32LittleEndian(stored[LengthOffset..]))];
         return BrotliDecoder.TryDecompress(body, content, out var length) && length == content.Length
             ? content
             : throw new DamagedArchiveException($"{name} is damaged: it cannot be decompressed.");
@@ -91,8 +92,8 @@ public sealed class ObjectCodec(ArchiveKeys keys)
     private static byte[] AssociatedData(string name, ReadOnlySpan<byte> stored) =>
         [.. stored[..HeaderBytes], .. Encoding.UTF8.GetBytes(name)];
 
-    private static byte[] Sum(string name, ReadOnlySpan<byte> stored) =>
-        XxHash128.Hash(stored[..^SumBytes], (long)XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(name)));
+    private static byte[] Checksum(string name, ReadOnlySpan<byte> stored) =>
+        XxHash128.Hash(stored[..^ChecksumBytes], (long)XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(name)));
 
     private byte[]? FindKey(string name, ulong id) =>
         keys.Keys.Where(key => ArchiveKeys.IdOf(key) == id).ToList() is [var found, ..]

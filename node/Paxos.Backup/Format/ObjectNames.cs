@@ -14,7 +14,7 @@ public sealed record BaseName(Slot Slot, long Revision, DateTimeOffset Date, lon
     /// <summary>The name shown to users and in Kubernetes, such as <c>20261218-060000-90000</c>.</summary>
     public string Title => string.Create(CultureInfo.InvariantCulture, $"{Date.UtcDateTime:yyyyMMdd-HHmmss}-{Slot}");
 
-    /// <summary>The result of the last verification that included it; null if none has.</summary>
+    /// <summary>The result of the last verification that covered this backup; null if it was never verified.</summary>
     public CheckName? FindCheck(IEnumerable<CheckName> checks) =>
         checks.Where(check => check.IsResult && check.From <= Slot && Slot <= check.To).OrderBy(check => check.Date).LastOrDefault();
 
@@ -30,15 +30,15 @@ public sealed record BaseName(Slot Slot, long Revision, DateTimeOffset Date, lon
 
 /// <summary>The object name of a log segment: consecutive batches of the log.</summary>
 /// <param name="Date">The date of the last batch.</param>
-/// <param name="Bytes">Their size before compression.</param>
+/// <param name="Bytes">The batches' size before compression.</param>
 /// <param name="Hash">The chain hash at the last batch.</param>
 /// <param name="IsFirst">Whether archiving restarted at this segment, so that a gap before it does not mean a lost object.</param>
 public sealed record SegmentName(Slot First, Slot Last, DateTimeOffset Date, long Bytes, ChainHash Hash, bool IsFirst)
 {
     public static SegmentName? Parse(string name) =>
-        NameFields.Parse(name) is [var last, var first, var date, var bytes, var hash, var mark]
+        NameFields.Parse(name) is [var last, var first, var date, var bytes, var hash, var restartFlag]
         && first > 0 && first <= last && NameFields.ToDate(date) is { } time
-            ? NameFields.IfNamed(new SegmentName(new(first), new(last), time, (long)bytes, new(hash), mark == 1), name)
+            ? NameFields.IfNamed(new SegmentName(new(first), new(last), time, (long)bytes, new(hash), restartFlag == 1), name)
             : null;
 
     public override string ToString() =>
@@ -60,6 +60,7 @@ internal static class NameFields
     public static TName? IfNamed<TName>(TName parsed, string name)
         where TName : class => parsed.ToString() == name ? parsed : null;
 
+    /// <summary>Converts a date to Unix milliseconds.</summary>
     public static ulong Of(DateTimeOffset date) => (ulong)Math.Max(0, date.ToUnixTimeMilliseconds());
 
     public static DateTimeOffset? ToDate(ulong milliseconds) =>

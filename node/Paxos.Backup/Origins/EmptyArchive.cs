@@ -15,7 +15,7 @@ public static class EmptyArchive
     private const string MountTable = "/proc/self/mountinfo";
 
     /// <param name="clusterId">The calling cluster, whose own folders are ignored.</param>
-    /// <exception cref="BackupException">It cannot be listed, or is an empty folder that may lack its volume.</exception>
+    /// <exception cref="BackupException">The archive cannot be listed, or may be an unmounted mount point.</exception>
     public static bool IsEmpty(Archive archive, ArchiveLocation location, ulong clusterId)
     {
         if (archive.List("").Any(name => IsContent(name, clusterId)))
@@ -34,7 +34,8 @@ public static class EmptyArchive
         return true;
     }
 
-    // Any other name may belong to an archive whose URL is one level off. Hidden names come from file systems and file servers.
+    // Unknown names count as content, because the URL may point one level above or below a real archive. Dot files are ignored: file
+    // systems and file servers create them.
     private static bool IsContent(string name, ulong clusterId) =>
         name is not (['.', ..] or "lost+found/") && !name.StartsWith($"cluster-{clusterId:x16}", StringComparison.Ordinal);
 

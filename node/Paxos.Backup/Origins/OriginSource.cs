@@ -14,7 +14,7 @@ namespace Paxos.Backup.Origins;
 /// <summary>
 /// The restore source of a new cluster (its "origin"): a recovery point in an archive, or a snapshot file of etcd or of this store.
 /// </summary>
-/// <param name="Access">Its location is the archive, or the file.</param>
+/// <param name="Access">The location of the archive or snapshot file, and the credentials to read it.</param>
 /// <param name="Bump">How far to raise the revision above the source's highest; 0 keeps the revision and the history.</param>
 public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long Bump)
 {
@@ -31,17 +31,18 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
     public static (ArchiveLocation Location, RestorePoint Point) Parse(string text)
     {
         // A path may have a '#' of its own.
-        var mark = text.LastIndexOf('#') is >= 0 and var at && text.IndexOf('=', at) > 0 ? at : text.Length;
+        var separator = text.LastIndexOf('#') is >= 0 and var index && text.IndexOf('=', index) > 0 ? index : text.Length;
         return (
-            ArchiveLocation.Parse(text[..mark]) ?? throw new BackupException($"'{text[..mark]}' must be a file, {ArchiveLocation.Forms}."),
-            RestorePoint.Parse(text[Math.Min(text.Length, mark + 1)..]));
+            ArchiveLocation.Parse(text[..separator])
+                ?? throw new BackupException($"'{text[..separator]}' must be a file, {ArchiveLocation.Forms}."),
+            RestorePoint.Parse(text[Math.Min(text.Length, separator + 1)..]));
     }
 
     /// <summary>Prepares a restored store for a learner, together with the log command that adopts it.</summary>
     public static OriginLoaded Offer(KeyValueStore store, Origin origin)
     {
-        // Leases from an archive get their full TTL, as they were renewed after the last upload. Leases from etcd keep their checkpointed
-        // TTL.
+        // Leases from an archive get their full TTL, as they were renewed after the last upload. Leases from a snapshot file (cluster ID 0)
+        // keep their checkpointed TTL. BeginFrom is the log command; it also carries a new key for signing auth tokens.
         OriginStep.Prepare(store, origin.NextRevision, keepsTimeLeft: origin.ClusterId == 0);
         return new OriginLoaded(new BeginFrom(origin, RandomNumberGenerator.GetBytes(BeginFrom.TokenKeyBytes)), store);
     }
@@ -58,7 +59,7 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
         Action<string> warn,
         CancellationToken cancellationToken)
     {
-        var decided = request.Decided;
+        var agreed = request.Decided;
         var isFile = Access.Location.Bucket is null && File.Exists(Access.Location.Path);
         if (Access.Location.Bucket is null && !Path.Exists(Access.Location.Path))
         {
@@ -67,15 +68,16 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
                 + "of its parent folders. The Debian package's systemd unit cannot access /home, /root or /tmp.");
         }
 
-        if (IsOptional && !isFile && decided is null && IsEmpty())
+        if (IsOptional && !isFile && agreed is null && IsEmpty())
         {
             return OriginLoaded.CreateEmpty();
         }
 
+        // Spill writes large values to files on disk while the store is loaded.
         var (store, origin) = isFile ? LoadFile(progress, warn, request.Spill) : LoadArchive();
-        return decided is null || decided == origin with { NextRevision = decided.NextRevision }
-            ? Offer(store, decided ?? origin)
-            : throw Mismatch(decided);
+        return agreed is null || agreed == origin with { NextRevision = agreed.NextRevision }
+            ? Offer(store, agreed ?? origin)
+            : throw Mismatch(agreed);
 
         bool IsEmpty()
         {
@@ -86,23 +88,23 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
         (KeyValueStore, Origin) LoadArchive()
         {
             using var archive = Access.Open(readVariable, cancellationToken);
-            var point = decided switch
+            var point = agreed switch
             {
                 null => Point,
-                { ClusterId: not 0 } => RestorePoint.Of(decided),
-                _ => throw Mismatch(decided),
+                { ClusterId: not 0 } => RestorePoint.Of(agreed),
+                _ => throw Mismatch(agreed),
             };
             var plan = RestorePlan.Make(archive, point, DateTimeOffset.UtcNow);
             var state = Replay.Run(plan, progress, warn, request.Spill).State;
             var revision = state.Store.Revision;
-            var id = plan.History.Id.ClusterId;
-            var next = Bump == 0 ? revision : Math.Max(revision, plan.HighestRevision) + Bump;
-            return (state.Store, new Origin(id, state.AppliedTo, revision, state.Hash.Value, next));
+            var clusterId = plan.History.Id.ClusterId;
+            var nextRevision = Bump == 0 ? revision : Math.Max(revision, plan.HighestRevision) + Bump;
+            return (state.Store, new Origin(clusterId, state.AppliedTo, revision, state.Hash.Value, nextRevision));
         }
     }
 
-    private BackupException Mismatch(Origin decided) => new(
-        $"The cluster is being restored from {decided}, but {Access.Location} has another state. Give all learners the same source.");
+    private BackupException Mismatch(Origin agreed) => new(
+        $"The cluster is being restored from {agreed}, but {Access.Location} has another state. Give all learners the same source.");
 
     private (KeyValueStore, Origin) LoadFile(WorkProgress progress, Action<string> warn, ValueSpill? spill)
     {
@@ -123,8 +125,8 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
             }
 
             var index = EtcdImport.ReadIndex(new FileRegion(file.SafeFileHandle, 0, file.Length), progress);
-            string[] unproven = SnapshotTrailer.IsPresent(file) ? [] : [$"{path} has no hash, so a changed value would go unnoticed."];
-            unproven.Concat(index.DescribeOmissions()).ToList().ForEach(warn);
+            string[] warnings = SnapshotTrailer.IsPresent(file) ? [] : [$"{path} has no hash, so a changed value would go unnoticed."];
+            warnings.Concat(index.DescribeOmissions()).ToList().ForEach(warn);
             var (store, hash, _) = EtcdImport.Load(index, progress, spill);
             return (store, new Origin(0, Slot.None, store.Revision, hash, store.Revision + Bump));
         }

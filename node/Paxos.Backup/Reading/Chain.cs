@@ -7,13 +7,14 @@ namespace Paxos.Backup.Reading;
 /// A recovery window: base backups and the continuous log after the first one, with no gap or known damage. Every revision in it can be
 /// restored.
 /// </summary>
-/// <param name="To">The date at its end.</param>
-/// <param name="Gap">What the archive lacks between this chain and a later part; null if nothing follows.</param>
+/// <param name="Bases">The window's base backups, oldest first.</param>
+/// <param name="To">The wall-clock time of the window's last slot.</param>
+/// <param name="Gap">The slots missing between this window and later archived data; null if nothing follows.</param>
 public sealed record Chain(ClusterArchive Archive, IReadOnlyList<BaseName> Bases, Slot End, DateTimeOffset To, LogGap? Gap)
 {
     public DateTimeOffset From => Bases[0].Date;
 
-    /// <summary>The last whole second that can be restored. The one in which a gap begins may have writes that are missing.</summary>
+    /// <summary>The last whole second that can be restored. It is rounded down before a gap, where writes may be missing.</summary>
     public string LastSecond => Gap is null ? Moment.FormatNext(To) : Moment.Format(To);
 
     /// <summary>Such as <c>from 2026-12-04T06:00:01Z to 2026-12-18T14:05:00Z</c>.</summary>
@@ -33,16 +34,16 @@ public sealed record Chain(ClusterArchive Archive, IReadOnlyList<BaseName> Bases
         while (bases is [var first, ..])
         {
             var walk = new LogWalk(archive, first.Slot, damage);
-            var date = first.Date;
+            var endDate = first.Date;
             foreach (var (segment, _) in walk.ListSegments())
             {
-                date = segment.Date;
+                endDate = segment.Date;
                 progress?.Add(segment.Bytes, count: 1);
             }
 
-            var own = bases.FindAll(name => name.Slot <= walk.End);
-            bases = bases[own.Count..];
-            chains.Add(new Chain(archive, own, walk.End, date, walk.FindGap(bases)));
+            var windowBases = bases.FindAll(name => name.Slot <= walk.End);
+            bases = bases[windowBases.Count..];
+            chains.Add(new Chain(archive, windowBases, walk.End, endDate, walk.FindGap(bases)));
         }
 
         return chains;

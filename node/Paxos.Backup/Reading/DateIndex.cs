@@ -18,57 +18,59 @@ public sealed class DateIndex
     // Smaller backward steps are not paired with a forward step, because every leader election causes one of that size.
     private static readonly TimeSpan MatchedStepMin = TimeSpan.FromSeconds(5);
 
-    // The reader's own clock may be a little behind.
-    private static readonly TimeSpan FutureMin = TimeSpan.FromMinutes(1);
+    // This machine's clock may be a little behind the cluster's.
+    private static readonly TimeSpan FutureTolerance = TimeSpan.FromMinutes(1);
 
-    private readonly List<Stretch> stretches = [];
+    private readonly List<MonotonicRun> runs = [];
     private readonly List<(ClockStep Begin, ClockStep End)> wrongClockPeriods = [];
 
+    /// <param name="oldest">The history's oldest base backup.</param>
     /// <param name="steps">In the order of their slots.</param>
     /// <param name="now">A history that ends in the future is assumed to have a clock that is still ahead.</param>
     public DateIndex(IEnumerable<ClockStep> steps, BaseName oldest, Slot end, DateTimeOffset lastWrite, DateTimeOffset? now)
     {
         var all = steps.Where(step => step.Slot <= end).DistinctBy(step => step.Slot).ToList();
-        var isAhead = lastWrite - now > FutureMin;
+        var isAhead = lastWrite - now > FutureTolerance;
         all.AddRange(isAhead ? [new ClockStep(end.Next, lastWrite, lastWrite, now!.Value)] : []);
         foreach (var (index, back) in all.Index().Where(it => -it.Item.Size >= MatchedStepMin))
         {
-            if (all.Take(index).LastOrDefault(forward => Matches(forward, back, back.Before - forward.After, end)) is { } before)
+            if (all.Take(index).LastOrDefault(forward => CancelOut(forward, back, back.Before - forward.After, end)) is { } earlierStep)
             {
-                wrongClockPeriods.Add((before, back));
+                wrongClockPeriods.Add((earlierStep, back));
             }
 
-            if (all.Skip(index).FirstOrDefault(forward => Matches(forward, back, forward.Before - back.After, end)) is { } after)
+            if (all.Skip(index).FirstOrDefault(forward => CancelOut(forward, back, forward.Before - back.After, end)) is { } laterStep)
             {
-                wrongClockPeriods.Add((back, after));
+                wrongClockPeriods.Add((back, laterStep));
             }
         }
 
-        var paired = wrongClockPeriods.SelectMany(it => new[] { it.Begin, it.End }).ToHashSet();
+        // Splits the log into runs. A step's Before and After are the dates around the jump, and Expected is After without the jump.
+        var pairedSteps = wrongClockPeriods.SelectMany(it => new[] { it.Begin, it.End }).ToHashSet();
         ClockStep? begin = null;
-        foreach (var step in all.Where(step => step.Size < TimeSpan.Zero || paired.Contains(step)))
+        foreach (var step in all.Where(step => step.Size < TimeSpan.Zero || pairedSteps.Contains(step)))
         {
             var from = begin?.After ?? (oldest.Slot < step.Slot ? oldest.Date : step.Before);
-            stretches.Add(new Stretch(begin, step, from, step.Expected));
+            runs.Add(new MonotonicRun(begin, step, from, step.Expected));
             begin = step;
         }
 
-        stretches.AddRange(isAhead ? [] : [new Stretch(begin, null, begin?.After ?? oldest.Date, lastWrite)]);
+        runs.AddRange(isAhead ? [] : [new MonotonicRun(begin, null, begin?.After ?? oldest.Date, lastWrite)]);
     }
 
     /// <param name="beyondEnd">How long after its last write a history still covers a point in time.</param>
     public DateLookup Find(DateTimeOffset at, TimeSpan beyondEnd)
     {
-        var covering = stretches.FindAll(it => it.From <= at && at <= it.To + (it.End is null ? beyondEnd : TimeSpan.Zero));
-        var targets = covering.ConvertAll(it => Between(it.Begin, it.End, at));
+        var covering = runs.FindAll(it => it.From <= at && at <= it.To + (it.End is null ? beyondEnd : TimeSpan.Zero));
+        var targets = covering.ConvertAll(it => TargetBetween(it.Begin, it.End, at));
         var ambiguity = covering.Count > 1 ? covering.SelectMany(it => new[] { it.End, it.Begin }).MinBy(step => step?.Size) : null;
         foreach (var (begin, end) in wrongClockPeriods)
         {
             var back = begin.Size < TimeSpan.Zero ? begin : end;
             if (begin.Before < at && at < end.After)
             {
-                // What the wrong clock showed at that time.
-                targets.Add(Between(begin, end, back == begin ? at + back.Size : at - back.Size));
+                // Converts the requested time to what the wrong clock showed then.
+                targets.Add(TargetBetween(begin, end, back == begin ? at + back.Size : at - back.Size));
                 ambiguity = back;
             }
             else if (covering.Exists(it => it.Begin?.Slot >= begin.Slot && it.End?.Slot <= end.Slot))
@@ -80,14 +82,15 @@ public sealed class DateIndex
         return new DateLookup(targets, ambiguity);
     }
 
-    // A restart's outage lengthens a forward step and shortens a backward one. Over a long time, drift can explain a backward step too.
-    private static bool Matches(ClockStep forward, ClockStep back, TimeSpan between, Slot end) =>
-        forward.Size + ClockStep.Tolerance >= -back.Size && between * ClockStep.DriftMax <= -back.Size
+    // Whether a forward and a backward step are the two ends of one wrong-clock period. Their sizes may differ: a restart's outage
+    // lengthens a forward step and shortens a backward one. They are not paired if drift between them could explain the backward step.
+    private static bool CancelOut(ClockStep forward, ClockStep back, TimeSpan timeBetween, Slot end) =>
+        forward.Size + ClockStep.Tolerance >= -back.Size && timeBetween * ClockStep.DriftMax <= -back.Size
         && (forward.Size <= 2 * -back.Size || back.Slot > end);
 
-    private static RecoveryTarget Between(ClockStep? begin, ClockStep? end, DateTimeOffset at) =>
+    private static RecoveryTarget TargetBetween(ClockStep? begin, ClockStep? end, DateTimeOffset at) =>
         new() { SlotMin = begin?.Slot.Previous ?? Slot.None, SlotMax = end?.Slot.Previous, At = at };
 
-    /// <summary>The slots between two steps, whose dates rise.</summary>
-    private sealed record Stretch(ClockStep? Begin, ClockStep? End, DateTimeOffset From, DateTimeOffset To);
+    /// <summary>The slots between two clock steps, within which dates only increase. A null step is the log's start or end.</summary>
+    private sealed record MonotonicRun(ClockStep? Begin, ClockStep? End, DateTimeOffset From, DateTimeOffset To);
 }

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace Paxos.Backup.Reading;
 
 /// <summary>The parts of a date and a time, in whichever order a log or a program prints them.</summary>
-/// <param name="Day">The words that are left for the date, with spaces between.</param>
+/// <param name="Day">The date, not parsed yet, such as <c>18 DEC 2026</c> or <c>YESTERDAY</c>.</param>
 /// <param name="Time">Null if it is not a valid time of day.</param>
 /// <param name="Offset">Such as <c>+01:00</c>; empty without one.</param>
 /// <param name="Zone">A zone's abbreviation; empty without one.</param>
@@ -50,23 +50,23 @@ internal sealed partial record DateTimeParts(string Day, TimeOnly? Time, string 
     public bool IsRelative => Day is "" or "TODAY" or "YESTERDAY";
 
     /// <param name="words">In upper case, with single spaces.</param>
-    /// <returns>Null if it lacks a time or a year, or has anything else.</returns>
+    /// <returns>Null if the text lacks a time or a year, or contains anything unrecognised.</returns>
     public static DateTimeParts? Split(string words)
     {
-        if (Parts().Match(words) is not { Success: true } match)
+        if (DateTimePattern().Match(words) is not { Success: true } match)
         {
             return null;
         }
 
         var clock = $"{Part("hour")}:{Part("minute").PadLeft(2, '0')}:{Part("second").PadLeft(2, '0')}.{Part("fraction").PadLeft(1, '0')}"
             + Part("half").Replace(".", "", StringComparison.Ordinal);
-        var text = new DateTimeParts(
+        var parts = new DateTimeParts(
             $"{Part("day")} {Part("year")}".Replace(",", "", StringComparison.Ordinal).Trim(),
             TimeOnly.TryParseExact(clock, TimeFormats, CultureInfo.InvariantCulture, DateTimeStyles.None, out var time) ? time : null,
             Part("hours").Length == 0 ? "" : $"{Part("hours")}:{Part("minutes").PadLeft(2, '0')}",
             Part("zone"),
             Part("weekday"));
-        return (text.IsRelative ? text.Weekday.Length == 0 : Year().IsMatch(text.Day)) ? text : null;
+        return (parts.IsRelative ? parts.Weekday.Length == 0 : Year().IsMatch(parts.Day)) ? parts : null;
 
         string Part(string name) => match.Groups[name].Value;
     }
@@ -77,7 +77,8 @@ internal sealed partial record DateTimeParts(string Day, TimeOnly? Time, string 
         .Where(date => date.Year is >= 1970 and < 9999 && $"{date.DayOfWeek}".StartsWith(Weekday, StringComparison.OrdinalIgnoreCase))
         .Distinct();
 
-    // "UTC+1" is not accepted: POSIX reads its sign the other way round. After an offset, a zone's name only repeats it.
+    // "UTC+1" is not accepted: POSIX reads its sign the other way round. A zone name after an offset is ignored. The group "half" is AM or
+    // PM, "hours" and "minutes" are the UTC offset, and "M=" is the monotonic reading that Go appends.
     [GeneratedRegex(
         $$"""
         ^({{Weekdays}},?\ )?
@@ -95,7 +96,7 @@ internal sealed partial record DateTimeParts(string Day, TimeOnly? Time, string 
         (\ M=[-+][.0-9]+)?$
         """,
         RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture)]
-    private static partial Regex Parts();
+    private static partial Regex DateTimePattern();
 
     [GeneratedRegex("[0-9]{4}")]
     private static partial Regex Year();

@@ -4,7 +4,8 @@ using Paxos.Protocol.Log;
 namespace Paxos.Backup.Reading;
 
 /// <summary>A summary of one timeline of a cluster in an archive. Reading it takes a few listings, however long the log is.</summary>
-/// <param name="Bases">Oldest first.</param>
+/// <param name="Marker">Records where the timeline branched from its parent; null if that object is missing.</param>
+/// <param name="Bases">The base backups, oldest first.</param>
 /// <param name="End">Its last slot, even after a gap.</param>
 /// <param name="LastWrite">The date of that slot; null if the history is empty.</param>
 public sealed record History(
@@ -15,9 +16,10 @@ public sealed record History(
     public static History Read(ClusterArchive archive)
     {
         var bases = archive.ListBases();
-        var newest = bases.LastOrDefault();
-        var last = archive.ListSegments(newest?.Slot ?? Slot.None).MaxBy(name => name.Last);
-        return new History(archive, archive.FindMarker(), bases, last?.Last ?? newest?.Slot ?? Slot.None, last?.Date ?? newest?.Date);
+        var lastBase = bases.LastOrDefault();
+        var lastSegment = archive.ListSegments(lastBase?.Slot ?? Slot.None).MaxBy(name => name.Last);
+        return new History(
+            archive, archive.FindMarker(), bases, lastSegment?.Last ?? lastBase?.Slot ?? Slot.None, lastSegment?.Date ?? lastBase?.Date);
     }
 
     /// <summary>Whether this history branched from another after that one's last write. It compares slots, not clocks.</summary>
@@ -30,6 +32,7 @@ public sealed record History(
     /// <summary>Describes the history, so that a user can choose among several.</summary>
     public string Describe()
     {
+        // The metadata of the newest base backup.
         var label = Archive.ListLabels().LastOrDefault();
         string?[] facts =
         [

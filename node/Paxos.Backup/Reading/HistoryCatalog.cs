@@ -25,13 +25,14 @@ public sealed class HistoryCatalog
 
     public IReadOnlyList<History> All { get; }
 
-    /// <summary>The histories that no other one supersedes.</summary>
+    /// <summary>The histories that are not superseded, meaning that no other history branched from them after their last write.</summary>
     public static List<History> FindCurrent(IReadOnlyList<History> histories) =>
         [.. histories.Where(history => !histories.Any(other => other.Supersedes(history)))];
 
     /// <summary>The histories that a restore point may refer to.</summary>
     public List<History> Match(RestorePoint point)
     {
+        // Filters by cluster ID and timeline first. Bases are base backups, and Running is the connected cluster's current history.
         var named = All.Where(it => (point.ClusterId ?? it.Id.ClusterId) == it.Id.ClusterId)
             .Where(it => (point.Timeline ?? it.Id.Timeline) == it.Id.Timeline).ToList();
         if (point.Backup is { } title)
@@ -54,12 +55,12 @@ public sealed class HistoryCatalog
     {
         [{ Bases.Count: > 0 } only] => only,
         _ when All.All(history => history.Bases.Count == 0) => throw RestorePlan.NoBackup(archive, point.ClusterId),
-        [var empty] => throw Refuse($"has no backup of cluster {empty.Id}. It has"),
+        [var empty] => throw SelectionError($"has no backup of cluster {empty.Id}. It has"),
         [] when point.Backup is { } title =>
             throw new BackupException($"{archive.Url} has no backup '{title}'. 'paxosctl backup list' shows their names."),
-        [] when point.Timeline is { } timeline => throw Refuse($"has nothing of timeline {timeline:x8}, only of"),
-        [] => throw Refuse($"has nothing of cluster {(point.ClusterId is { } id ? new HistoryId(id) : point.Running)}, only of"),
-        _ => throw Refuse("has several histories, and none continues all others:"),
+        [] when point.Timeline is { } timeline => throw SelectionError($"has nothing of timeline {timeline:x8}, only of"),
+        [] => throw SelectionError($"has nothing of cluster {(point.ClusterId is { } id ? new HistoryId(id) : point.Running)}, only of"),
+        _ => throw SelectionError("has several histories, and none continues all others:"),
     };
 
     /// <summary>A history, its parent, and so on, as far as the archive has them.</summary>
@@ -74,7 +75,7 @@ public sealed class HistoryCatalog
         return lineage;
     }
 
-    private BackupException Refuse(string reason) => new(
+    private BackupException SelectionError(string reason) => new(
         $"{archive.Url} {reason} {string.Join(", and ", All.Select(history => history.Describe()))}. Name one by its id: "
         + "--cluster-id and --timeline, #cluster=ID,timeline=ID in a node's restore source, or clusterId and timeline in a PaxosCluster.");
 }

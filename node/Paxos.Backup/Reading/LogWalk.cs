@@ -21,7 +21,7 @@ internal sealed class LogWalk(ClusterArchive archive, Slot start, IReadOnlyList<
     /// <summary>The last slot of the segments so far.</summary>
     public Slot End { get; private set; } = start;
 
-    /// <summary>Each segment that reaches further than the one before, with the later ones that overlap it.</summary>
+    /// <summary>Yields each segment that extends the contiguous log, together with the later segments that overlap it.</summary>
     public IEnumerable<(SegmentName Name, SegmentName[] Overlaps)> ListSegments()
     {
         using var names = archive.ListSegments(End.Next).GetEnumerator();
@@ -31,6 +31,7 @@ internal sealed class LogWalk(ClusterArchive archive, Slot start, IReadOnlyList<
         {
             if (next.First > End.Next || IsDamaged(next))
             {
+                // IsFirst marks a segment at which archiving restarted, so the slots before it were never uploaded.
                 gap = next.First > End.Next
                     ? new LogGap(new(End.Next, next.First.Previous), IsLoss: !next.IsFirst)
                     : new LogGap(new(End.Next, next.Last), IsLoss: true);
@@ -50,7 +51,10 @@ internal sealed class LogWalk(ClusterArchive archive, Slot start, IReadOnlyList<
         }
     }
 
-    /// <summary>The gap after <see cref="End"/>, once all segments were listed; null if the history ends there.</summary>
+    /// <summary>
+    /// The gap after <see cref="End"/>, up to the next segment or base backup; null if the history ends there. Call this after listing all
+    /// segments.
+    /// </summary>
     public LogGap? FindGap(IEnumerable<BaseName> bases) =>
         bases.FirstOrDefault(name => name.Slot > End) is { } next && !(gap?.Slots.Last <= next.Slot)
             ? new LogGap(new(End.Next, next.Slot), gap?.IsLoss ?? false)

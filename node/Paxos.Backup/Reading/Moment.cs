@@ -14,17 +14,17 @@ public static partial class Moment
     /// <exception cref="BackupException">The text is not a point in time, is ambiguous, or is in the future.</exception>
     public static DateTimeOffset Parse(string text, DateTimeOffset now, TimeZoneInfo? zone)
     {
-        var words = string.Join(' ', text.ToUpperInvariant().Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
-        words = words is ['[', .., ']'] or ['"', .., '"'] ? words[1..^1] : words;
-        var moment = words switch
+        var normalized = string.Join(' ', text.ToUpperInvariant().Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+        normalized = normalized is ['[', .., ']'] or ['"', .., '"'] ? normalized[1..^1] : normalized;
+        var moment = normalized switch
         {
-            _ when zone is not null && Ago().Match(words) is { Success: true } ago => now - ParseAge(ago.Groups[1].Value, text),
-            _ when UnixTime().Match(words) is { Success: true } unix =>
+            _ when zone is not null && Ago().Match(normalized) is { Success: true } ago => now - ParseAge(ago.Groups[1].Value, text),
+            _ when UnixTime().Match(normalized) is { Success: true } unix =>
                 FromUnixTime(unix.Groups["seconds"].Value, unix.Groups["fraction"].Value),
-            _ when DateTimeParts.Split(words) is { } parts => Parse(parts, text, now, zone),
-            _ => throw Refusal(text, $"is not a point in time. Give year, month, day and time, {Forms}"),
+            _ when DateTimeParts.Split(normalized) is { } parts => Parse(parts, text, now, zone),
+            _ => throw Invalid(text, $"is not a point in time. Give year, month, day and time, {Forms}"),
         };
-        return moment <= now ? moment : throw Refusal(text, $"is in the future: it is {Format(now)} now. Check the date and the zone");
+        return moment <= now ? moment : throw Invalid(text, $"is in the future: it is {Format(now)} now. Check the date and the zone");
     }
 
     /// <summary>Whole seconds in UTC, in a form that <see cref="Parse(string, DateTimeOffset, TimeZoneInfo)"/> accepts.</summary>
@@ -46,7 +46,7 @@ public static partial class Moment
 
     private static TimeSpan ParseAge(string age, string text) =>
         ParseDuration(UnitWord().Replace(age, unit => unit.Value[..1]).Replace(" ", "", StringComparison.Ordinal).ToLowerInvariant())
-            ?? throw Refusal(text, "has no duration. Give seconds, minutes, hours or days, such as '10 minutes ago' or '1h30m ago'");
+            ?? throw Invalid(text, "has no duration. Give seconds, minutes, hours or days, such as '10 minutes ago' or '1h30m ago'");
 
     private static DateTimeOffset FromUnixTime(string seconds, string fraction) =>
         DateTimeOffset.UnixEpoch.AddTicks(long.Parse(seconds + fraction.PadRight(7, '0')[..7], CultureInfo.InvariantCulture));
@@ -55,21 +55,21 @@ public static partial class Moment
     {
         if (zone is null && (parts.IsRelative || parts is { Offset: "", Zone: "" }))
         {
-            throw Refusal(text, "must have a date and a zone, so that it means the same everywhere, such as 2026-12-18T14:05:00Z");
+            throw Invalid(text, "must have a date and a zone, so that it means the same everywhere, such as 2026-12-18T14:05:00Z");
         }
 
         var today = DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(now, zone ?? TimeZoneInfo.Utc).Date);
         var local = (parts.ListDates(today).ToList(), parts.Time) switch
         {
             ([var date], { } time) => date.ToDateTime(time),
-            ([var one, var other], _) => throw Refusal(text, $"may be on {one:O} or on {other:O}. Give the date in that form"),
-            _ => throw Refusal(text, $"is not a valid date and time. Give one {Forms}"),
+            ([var one, var other], _) => throw Invalid(text, $"may be on {one:O} or on {other:O}. Give the date in that form"),
+            _ => throw Invalid(text, $"is not a valid date and time. Give one {Forms}"),
         };
         if (parts.Offset.Length > 0)
         {
             return DateTimeOffset.TryParse($"{local:O}{parts.Offset}", CultureInfo.InvariantCulture, DateTimeStyles.None, out var moment)
                 ? moment
-                : throw Refusal(text, "must have an offset from -14:00 to +14:00");
+                : throw Invalid(text, "must have an offset from -14:00 to +14:00");
         }
 
         return new(local, parts.ZoneHours is { } hours ? TimeSpan.FromHours(hours) : FindLocalOffset(local, parts.Zone, text, zone));
@@ -80,24 +80,24 @@ public static partial class Moment
     {
         if (zone is null || (name.Length > 0 && name != (zone.IsDaylightSavingTime(local) ? zone.DaylightName : zone.StandardName)))
         {
-            throw Refusal(text, $"has the time zone {name}, which is unknown or ambiguous. Give an offset in its place, such as -06:00");
+            throw Invalid(text, $"has the time zone {name}, which is unknown or ambiguous. Give an offset in its place, such as -06:00");
         }
 
         if (zone.IsInvalidTime(local))
         {
-            throw Refusal(text, $"does not exist in {zone.Id}: the clocks skipped it. Add a zone, such as Z");
+            throw Invalid(text, $"does not exist in {zone.Id}: the clocks skipped it. Add a zone, such as Z");
         }
 
         if (zone.IsAmbiguousTime(local))
         {
-            throw Refusal(text, $"occurs twice in {zone.Id}. Add the offset that you mean: "
+            throw Invalid(text, $"occurs twice in {zone.Id}. Add the offset that you mean: "
                 + string.Join(" or ", zone.GetAmbiguousTimeOffsets(local).Select(it => $"{new DateTimeOffset(local, it):zzz}")));
         }
 
         return zone.GetUtcOffset(local);
     }
 
-    private static BackupException Refusal(string text, string reason) => new($"'{text}' {reason}.");
+    private static BackupException Invalid(string text, string reason) => new($"'{text}' {reason}.");
 
     [GeneratedRegex("^(.+) AGO$")]
     private static partial Regex Ago();

@@ -17,12 +17,12 @@ internal static class Prefetch
         IEnumerable<TName> names, Func<TName, long> sizeOf, Func<TName, TResult> read)
     {
         var reads = new Queue<(Task<TResult> Result, long Bytes)>();
-        using var rest = names.GetEnumerator();
+        using var unread = names.GetEnumerator();
         try
         {
             while (true)
             {
-                while (reads.Count < ObjectsMax && reads.Sum(it => it.Bytes) < BytesMax && rest.MoveNext() && rest.Current is var name)
+                while (reads.Count < ObjectsMax && reads.Sum(it => it.Bytes) < BytesMax && unread.MoveNext() && unread.Current is var name)
                 {
                     // Uses a dedicated thread: a node's thread pool may have only one, which the S3 SDK's continuations need.
                     reads.Enqueue((Task.Factory.StartNew(

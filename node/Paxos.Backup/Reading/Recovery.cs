@@ -7,25 +7,29 @@ namespace Paxos.Backup.Reading;
 /// <summary>
 /// Executes a <see cref="RestorePlan"/>: returns the requested state, or fails with a message that says what can be restored.
 /// </summary>
+/// <param name="spill">Where large values are stored on disk; null for temporary files.</param>
 internal sealed class Recovery(RestorePlan plan, WorkProgress progress, Action<string> warn, ValueSpill? spill)
 {
     // The most candidate revisions that an error suggests. Finding each takes a replay.
     private const int SuggestionsMax = 3;
 
+    /// <summary>The timeline to restore from: its base backups (Bases) and log.</summary>
     private History History => plan.History;
 
     public Replay Run()
     {
-        if (plan.Ambiguity is { } step)
+        if (plan.Ambiguity is { } clockJump)
         {
-            throw CreateAmbiguousTimeError(step);
+            throw CreateAmbiguousTimeError(clockJump);
         }
 
         var target = plan.Targets[0];
-        var replay = Load(target);
+        var replay = LoadBaseBackup(target);
         var reachedTarget = replay.ApplyTo(target);
-        var isOnShared = !(replay.State.AppliedTo > plan.SharedTo || (replay.State.AppliedTo == plan.SharedTo && target.SlotMax is null));
-        if (!isOnShared)
+
+        // If the target is on an ancestor timeline, SharedTo is the last slot that it shares with the requested timeline.
+        var isBeforeFork = !(replay.State.AppliedTo > plan.SharedTo || (replay.State.AppliedTo == plan.SharedTo && target.SlotMax is null));
+        if (!isBeforeFork)
         {
             throw new BackupException(
                 $"The cluster left timeline {History.Id.Timeline:x8} after slot {plan.SharedTo}, and {plan.Point} is later than that. "
@@ -36,9 +40,9 @@ internal sealed class Recovery(RestorePlan plan, WorkProgress progress, Action<s
         {
             CheckEndOfLog(replay, target);
         }
-        else if (target.At is { } at)
+        else if (target.At is { } targetTime)
         {
-            CheckDatesRise(replay, target, at);
+            CheckClockMonotonic(replay, target, targetTime);
         }
 
         return replay;
@@ -47,11 +51,14 @@ internal sealed class Recovery(RestorePlan plan, WorkProgress progress, Action<s
     private void CheckEndOfLog(Replay replay, RecoveryTarget target)
     {
         var gapText = replay.Gap?.Describe(History.Id, replay.Date);
+
+        // IsLoss: the missing slots were uploaded and then lost, as opposed to never archived.
         if (replay.Gap is { IsLoss: true })
         {
             throw new DamagedArchiveException($"{gapText} {replay.DescribeLastGoodState()}");
         }
 
+        // An empty target requests the newest state, for which a gap is only a warning.
         if (replay.Gap is not null && target != new RecoveryTarget())
         {
             throw new BackupException(
@@ -62,7 +69,7 @@ internal sealed class Recovery(RestorePlan plan, WorkProgress progress, Action<s
         {
             throw new BackupException(
                 $"The log of cluster {History.Id} ends at revision {replay.State.Store.Revision}, before "
-                + $"{(target.Revision is { } revision ? $"{revision}" : $"slot {target.SlotMin}")}. Choose that one or an earlier one.");
+                + $"{(target.Revision is { } revision ? $"{revision}" : $"slot {target.SlotMin}")}. Choose at most its last revision.");
         }
 
         if (replay.Gap is not null)
@@ -75,40 +82,42 @@ internal sealed class Recovery(RestorePlan plan, WorkProgress progress, Action<s
         }
     }
 
-    // Segment names near the target reveal a backward clock step even if the object that records the step is lost.
-    private void CheckDatesRise(Replay replay, RecoveryTarget target, DateTimeOffset at)
+    // Segment names contain dates, so they reveal a backward clock jump near the target even if the archive's record of it is lost.
+    private void CheckClockMonotonic(Replay replay, RecoveryTarget target, DateTimeOffset targetTime)
     {
         var slot = replay.State.AppliedTo;
-        var until = History.Bases.Where(name => name.Slot > slot).Skip(1).FirstOrDefault()?.Slot;
-        var contrary = History.Archive.ListSegments(slot.Next).TakeWhile(name => !(name.Last > target.SlotMax || name.First > until))
-            .FirstOrDefault(name => name.First > slot.Next && name.Date < at - ClockStep.Tolerance);
-        if (contrary is not null)
+        var scanLimit = History.Bases.Where(name => name.Slot > slot).Skip(1).FirstOrDefault()?.Slot;
+        var backdatedSegment = History.Archive.ListSegments(slot.Next)
+            .TakeWhile(name => !(name.Last > target.SlotMax || name.First > scanLimit))
+            .FirstOrDefault(name => name.First > slot.Next && name.Date < targetTime - ClockStep.Tolerance);
+        if (backdatedSegment is not null)
         {
             throw new BackupException(
-                $"{Moment.Format(at)} is ambiguous: it is reached at revision {replay.State.Store.Revision}, and the later slot "
-                + $"{contrary.Last} has an earlier date. Name a revision; 'paxosctl history' shows them.");
+                $"{Moment.Format(targetTime)} is ambiguous: it is reached at revision {replay.State.Store.Revision}, and the later slot "
+                + $"{backdatedSegment.Last} has an earlier date. Name a revision; 'paxosctl history' shows them.");
         }
     }
 
-    private BackupException CreateAmbiguousTimeError(ClockStep step)
+    private BackupException CreateAmbiguousTimeError(ClockStep clockJump)
     {
         var revisions = new SortedSet<long>();
         foreach (var target in plan.Targets.TakeLast(SuggestionsMax))
         {
-            var replay = Load(target);
+            var replay = LoadBaseBackup(target);
             replay.ApplyTo(target);
             revisions.Add(replay.State.Store.Revision);
         }
 
-        var cause = step.Slot > History.End
-            ? $"the archive ends at {Moment.Format(step.Before)}, which is in the future"
-            : $"the cluster's clock went back from {Moment.Format(step.Expected)} to {Moment.Format(step.After)}";
+        var cause = clockJump.Slot > History.End
+            ? $"the archive ends at {Moment.Format(clockJump.Before)}, which is in the future"
+            : $"the cluster's clock went back from {Moment.Format(clockJump.Expected)} to {Moment.Format(clockJump.After)}";
         return new BackupException(
             $"{Moment.Format(plan.Point.At!.Value)} is ambiguous, because {cause}. It may be revision {string.Join(" or ", revisions)}. "
             + "Name a revision; 'paxosctl history' shows them.");
     }
 
-    private Replay Load(RecoveryTarget target)
+    // Loads the newest base backup before the target, and falls back to older ones if it is damaged.
+    private Replay LoadBaseBackup(RecoveryTarget target)
     {
         var bases = target.FindBases(History.Bases);
         for (var index = bases.Count - 1; ; index--)

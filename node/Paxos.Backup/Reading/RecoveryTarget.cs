@@ -12,8 +12,10 @@ public sealed record RecoveryTarget
     /// <summary>No later slot is applied.</summary>
     public Slot? SlotMax { get; init; }
 
+    /// <summary>No batch with a later wall-clock time is applied.</summary>
     public DateTimeOffset? At { get; init; }
 
+    /// <summary>The replay stops when the store reaches this revision.</summary>
     public long? Revision { get; init; }
 
     public static RecoveryTarget Of(Slot slot) => new() { SlotMin = slot, SlotMax = slot };
@@ -24,9 +26,10 @@ public sealed record RecoveryTarget
     /// <summary>The base backups from which a replay can reach this target.</summary>
     public List<BaseName> FindBases(IReadOnlyList<BaseName> bases)
     {
-        // A backup at exactly that revision may have later leases and users, so it is used only if there is no earlier one.
+        // Leases and users can change without a new revision, so a backup at exactly the target revision may be too new. It is used only if
+        // there is no earlier backup.
         var included = bases.Where(name => Includes(name.Slot, name.Date)).ToList();
-        var before = included.FindAll(name => name.Slot <= SlotMin || !(name.Revision >= Revision));
-        return before.Count > 0 || SlotMin > Slot.None ? before : [.. included.Where(name => name.Revision == Revision).Take(1)];
+        var earlier = included.FindAll(name => name.Slot <= SlotMin || !(name.Revision >= Revision));
+        return earlier.Count > 0 || SlotMin > Slot.None ? earlier : [.. included.Where(name => name.Revision == Revision).Take(1)];
     }
 }

@@ -18,6 +18,7 @@ public sealed class Replay
     private readonly ClusterArchive archive;
     private readonly WorkProgress progress;
 
+    /// <param name="history">One timeline of a cluster in the archive: its base backups (Bases) and log segments.</param>
     /// <param name="spill">Where large values are stored on disk; null for temporary files.</param>
     public Replay(History history, BaseName from, WorkProgress progress, ValueSpill? spill = null)
     {
@@ -37,6 +38,7 @@ public sealed class Replay
         }
     }
 
+    /// <summary>The base backup from which the replay started.</summary>
     public BaseName Base { get; }
 
     public ReplayedState State { get; }
@@ -44,7 +46,7 @@ public sealed class Replay
     /// <summary>The date of the last batch that was applied, or is being applied.</summary>
     public DateTimeOffset Date { get; private set; }
 
-    /// <summary>The missing or damaged slots at which it has stopped.</summary>
+    /// <summary>The missing or damaged slots at which the replay stopped; null if it met no gap.</summary>
     public LogGap? Gap { get; private set; }
 
     /// <summary>Restores the state that a plan describes. A damaged base backup is skipped if an older one can be used.</summary>
@@ -56,19 +58,19 @@ public sealed class Replay
     /// <returns>False if the log ends before that, or has a <see cref="Gap"/>.</returns>
     public bool ApplyTo(RecoveryTarget target)
     {
-        if (IsAt(target))
+        if (HasReached(target))
         {
             return true;
         }
 
         var walk = new LogWalk(archive, State.AppliedTo, []);
-        if (TakeNeeded(walk, target).Chunk(SegmentsMax).Any(segments => ApplyTo(target, segments)))
+        if (ListNeededSegments(walk, target).Chunk(SegmentsMax).Any(segments => ApplyTo(target, segments)))
         {
             return true;
         }
 
         Gap = walk.FindGap(history.Bases);
-        return IsAtDate(target);
+        return HasReachedDate(target);
     }
 
     /// <summary>Reads all of a later base backup, and compares it with the state, which must be at its slot.</summary>
@@ -88,20 +90,20 @@ public sealed class Replay
     internal string DescribeLastGoodState() => $"The newest state before it is revision {State.Store.Revision}, of "
         + $"{Date.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss.fff'Z'}: restore that, or a later backup.";
 
-    private bool IsAt(RecoveryTarget target) =>
+    private bool HasReached(RecoveryTarget target) =>
         State.AppliedTo >= target.SlotMax || (State.AppliedTo >= target.SlotMin && State.Store.Revision >= target.Revision);
 
     // If true, any missing slots are after the target.
-    private bool IsAtDate(RecoveryTarget target) => State.AppliedTo >= target.SlotMin && Date == target.At;
+    private bool HasReachedDate(RecoveryTarget target) => State.AppliedTo >= target.SlotMin && Date == target.At;
 
-    private IEnumerable<(SegmentName Name, SegmentName[] Overlaps)> TakeNeeded(LogWalk walk, RecoveryTarget target)
+    private IEnumerable<(SegmentName Name, SegmentName[] Overlaps)> ListNeededSegments(LogWalk walk, RecoveryTarget target)
     {
-        var last = target.SlotMax
+        var lastNeededSlot = target.SlotMax
             ?? history.Bases.FirstOrDefault(name => name.Slot > target.SlotMin && name.Revision >= target.Revision)?.Slot;
         foreach (var segment in walk.ListSegments())
         {
             yield return segment;
-            if (segment.Name.Last >= last || !target.Includes(segment.Name.Last, segment.Name.Date))
+            if (segment.Name.Last >= lastNeededSlot || !target.Includes(segment.Name.Last, segment.Name.Date))
             {
                 yield break;
             }
@@ -116,7 +118,7 @@ public sealed class Replay
             return archive.ReadAhead(segments, it => it.Name.Bytes, it => (it.Name, Batches: Read(it.Name, it.Overlaps)))
                 .Any(it => Apply(it.Name, it.Batches, target));
         }
-        catch (DamagedArchiveException) when (IsAtDate(target))
+        catch (DamagedArchiveException) when (HasReachedDate(target))
         {
             return true;
         }
@@ -128,9 +130,9 @@ public sealed class Replay
     }
 
     private IReadOnlyList<DatedBatch> Read(SegmentName name, SegmentName[] overlaps) =>
-        Array.Find(overlaps, other => archive.Contradict(name, other)) is { } rival
+        Array.Find(overlaps, other => archive.Contradict(name, other)) is { } conflicting
             ? throw new DamagedArchiveException(
-                $"{archive.PathOf(name)} and {rival} have different logs: copies of the cluster have run at the same time.")
+                $"{archive.PathOf(name)} and {conflicting} have different logs: copies of the cluster have run at the same time.")
             : archive.ReadSegment(name);
 
     private IEnumerable<SnapshotChunk> ReadChunks(BaseName name, SnapshotManifest manifest)
@@ -150,20 +152,20 @@ public sealed class Replay
     // Returns whether the target is reached.
     private bool Apply(SegmentName name, IReadOnlyList<DatedBatch> batches, RecoveryTarget target)
     {
-        var fresh = batches.Where(it => it.Slot > State.AppliedTo).ToList();
-        if (fresh.Aggregate(State.Hash, (hash, it) => hash.With(it.Slot, it.Batch)) != name.Hash)
+        var unapplied = batches.Where(it => it.Slot > State.AppliedTo).ToList();
+        if (unapplied.Aggregate(State.Hash, (hash, it) => hash.With(it.Slot, it.Batch)) != name.Hash)
         {
             throw new DamagedArchiveException($"{archive.PathOf(name)} does not continue the log before it.");
         }
 
-        foreach (var (slot, date, batch) in fresh)
+        foreach (var (slot, date, batch) in unapplied)
         {
             if (!target.Includes(slot, date))
             {
                 return true;
             }
 
-            var before = State.Store.Revision;
+            var revisionBefore = State.Store.Revision;
             Date = date;
             try
             {
@@ -174,9 +176,10 @@ public sealed class Replay
                 throw new BackupException($"Slot {slot} cannot be read: {failure.Message} Use the version that wrote it.", failure);
             }
 
+            // Frees the batch's decoded commands.
             batch.ForgetCommands();
-            progress.Add(batch.Bytes.Length, State.Store.Revision - before);
-            if (IsAt(target))
+            progress.Add(batch.Bytes.Length, State.Store.Revision - revisionBefore);
+            if (HasReached(target))
             {
                 return true;
             }

@@ -8,13 +8,13 @@ namespace Paxos.Backup.Reading;
 /// The history and log position that a <see cref="RestorePoint"/> resolves to, computed from listings alone. A history is the base backups
 /// and log of one timeline of a cluster.
 /// </summary>
-/// <param name="Targets">One, unless there is <see cref="Ambiguity"/>.</param>
+/// <param name="Targets">Where the replay stops. There are several candidates only with an <see cref="Ambiguity"/>.</param>
 public sealed record RestorePlan(RestorePoint Point, History History, IReadOnlyList<RecoveryTarget> Targets)
 {
-    // Even an idle cluster logs something every 20 s, so a point this soon after the last write is still accepted.
+    // Even an idle cluster commits a log entry every 20 s, so a point this soon after the last write is still accepted.
     private static readonly TimeSpan IdleTimeMax = TimeSpan.FromMinutes(1);
 
-    /// <inheritdoc cref="DateLookup.Ambiguity"/>
+    /// <summary>The backward clock jump that makes the requested time ambiguous; null if there is none.</summary>
     public ClockStep? Ambiguity { get; init; }
 
     /// <summary>If the point is on an ancestor of the requested timeline: the last slot that both are known to share.</summary>
@@ -37,22 +37,23 @@ public sealed record RestorePlan(RestorePoint Point, History History, IReadOnlyL
             : FindByPosition(lineage, point);
         if (plan is null)
         {
-            var chains = lineage.SelectMany(history => Chain.ListAll(history.Archive)).ToList();
+            var windows = lineage.SelectMany(history => Chain.ListAll(history.Archive)).ToList();
             throw new BackupException(
-                $"{archive.Url} has no state {point}. Choose a point in time {string.Join(", or ", chains.Select(Describe))}."
-                + string.Concat(chains.Where(chain => chain.Gap is not null).Select(chain => $" {chain.GapText}")));
+                $"{archive.Url} has no state {point}. Choose a point in time {string.Join(", or ", windows.Select(Describe))}."
+                + string.Concat(windows.Where(chain => chain.Gap is not null).Select(chain => $" {chain.GapText}")));
         }
 
-        // Timelines reuse revisions for different writes. A date is unambiguous, unless it must be in a given cluster's past.
-        var later = lineage.TakeWhile(it => it != plan.History).Where(it => it.Id.ClusterId == plan.History.Id.ClusterId);
+        // After a fork, timelines reuse revisions for different writes, so a point on an ancestor must precede the fork. That limit does
+        // not apply to a time given without a cluster ID or timeline.
+        var descendants = lineage.TakeWhile(it => it != plan.History).Where(it => it.Id.ClusterId == plan.History.Id.ClusterId);
         return plan with
         {
-            SharedTo = point is { At: not null, ClusterId: null, Timeline: null } ? null : later.Min(it => it.Marker?.SharedTo),
+            SharedTo = point is { At: not null, ClusterId: null, Timeline: null } ? null : descendants.Min(it => it.Marker?.SharedTo),
             HighestRevision = catalog.All.SelectMany(history => history.Bases).Max(name => name.Revision),
         };
     }
 
-    /// <summary>The chains of one cluster or of all, oldest first.</summary>
+    /// <summary>The recovery windows (chains of base backups and gapless log) of one cluster or of all, oldest first.</summary>
     public static List<Chain> ListChains(Archive archive, ulong? clusterId, WorkProgress? progress = null) =>
     [
         .. archive.ListHistories().Where(id => (clusterId ?? id.ClusterId) == id.ClusterId)
@@ -75,29 +76,29 @@ public sealed record RestorePlan(RestorePoint Point, History History, IReadOnlyL
             ? RecoveryTarget.Of(exact)
             : new RecoveryTarget { SlotMin = slot ?? Slot.None, Revision = point.Revision };
 
-        // Each cluster counts its own slots.
+        // Slot numbers are not comparable between clusters, so a slot is looked up only in the selected cluster's timelines.
         return lineage.Where(history => slot is null || history.Id.ClusterId == lineage[0].Id.ClusterId)
             .Where(history => target.FindBases(history.Bases).Count > 0 && target.SlotMin <= history.End)
             .Select(history => new RestorePlan(point, history, [target])).FirstOrDefault();
     }
 
     private static RestorePlan? FindByDate(
-        List<History> lineage, RestorePoint point, DateTimeOffset at, TimeSpan beyondEnd, DateTimeOffset? now)
+        List<History> lineage, RestorePoint point, DateTimeOffset at, TimeSpan endTolerance, DateTimeOffset? now)
     {
         var plans = new List<RestorePlan>();
         foreach (var history in lineage.Where(history => history.Bases.Count > 0))
         {
             var index = new DateIndex(history.Archive.ListSteps(), history.Bases[0], history.End, history.LastWrite!.Value, now);
-            var (targets, ambiguity) = index.Find(at, beyondEnd);
+            var (targets, ambiguity) = index.Find(at, endTolerance);
             if (targets.Where(target => target.FindBases(history.Bases).Count > 0).ToList() is [_, ..] reachable)
             {
                 plans.Add(new RestorePlan(point, history, reachable) { Ambiguity = ambiguity });
             }
         }
 
-        var isNamed = point.Timeline is not null || point.Running is not null;
-        return plans.Count <= 1 || (isNamed && plans[0].History == lineage[0]) ? plans.FirstOrDefault() : throw new BackupException(
-            $"Several histories may have a state {point}. Choose one by cluster ID and timeline: "
+        var hasTimeline = point.Timeline is not null || point.Running is not null;
+        return plans.Count <= 1 || (hasTimeline && plans[0].History == lineage[0]) ? plans.FirstOrDefault() : throw new BackupException(
+            $"The recovery point {point} matches several timelines. Choose one by cluster ID and timeline: "
             + $"{string.Join(", or ", plans.Select(plan => plan.History.Describe()))}.");
     }
 }

@@ -28,9 +28,10 @@ public sealed record RestorePoint
 
     public Slot? Slot { get; init; }
 
-    /// <summary>The <see cref="BaseName.Title"/> of a backup.</summary>
+    /// <summary>The name of a base backup, as in <see cref="BaseName.Title"/>.</summary>
     public string? Backup { get; init; }
 
+    /// <summary>The exact point from which a cluster was restored (its origin).</summary>
     public static RestorePoint Of(Origin origin) =>
         new() { ClusterId = origin.ClusterId, Slot = origin.Slot, Revision = origin.Revision, Hash = new ChainHash(origin.Hash) };
 

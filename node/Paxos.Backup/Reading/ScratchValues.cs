@@ -16,16 +16,20 @@ public sealed class ScratchValues : IValueFiles
 
     private readonly Dictionary<long, SafeFileHandle> files = [];
 
+    /// <summary>The files left by an earlier process: always empty.</summary>
     public IReadOnlyList<(long File, long Bytes)> Found => [];
 
+    /// <summary>Creates storage that moves a store's large values from memory to temporary files.</summary>
     public static ValueSpill CreateSpill() => new(new ValueLog(new ScratchValues(), new ValueLimits().FileBytes), CacheBytes);
 
-    public bool TryRead(long address, Span<byte> value) => Guard(
+    // An address encodes a file number and an offset, which ValuePlace extracts.
+    public bool TryRead(long address, Span<byte> value) => WrapIoErrors(
         value, span => RandomAccess.Read(files[ValuePlace.FileOf(address)], span, ValuePlace.OffsetOf(address)) == span.Length);
 
-    public string Write(long address, IReadOnlyList<ReadOnlyMemory<byte>> values) => Guard(values, all =>
+    // Returns an empty error text, because failures are thrown instead.
+    public string Write(long address, IReadOnlyList<ReadOnlyMemory<byte>> values) => WrapIoErrors(values, buffers =>
     {
-        RandomAccess.Write(Open(ValuePlace.FileOf(address)), all, ValuePlace.OffsetOf(address));
+        RandomAccess.Write(Open(ValuePlace.FileOf(address)), buffers, ValuePlace.OffsetOf(address));
         return string.Empty;
     });
 
@@ -39,7 +43,7 @@ public sealed class ScratchValues : IValueFiles
         handle?.Dispose();
     }
 
-    private static TResult Guard<TArgument, TResult>(TArgument argument, Func<TArgument, TResult> call)
+    private static TResult WrapIoErrors<TArgument, TResult>(TArgument argument, Func<TArgument, TResult> call)
         where TArgument : allows ref struct
     {
         try
@@ -59,7 +63,7 @@ public sealed class ScratchValues : IValueFiles
     {
         if (!files.TryGetValue(file, out var handle))
         {
-            // Only the owner may read such a file.
+            // GetTempFileName creates the file readable only by its owner.
             var path = Path.GetTempFileName();
             files[file] = handle = File.OpenHandle(path, FileMode.Open, FileAccess.ReadWrite, FileShare.Delete);
             File.Delete(path);

@@ -27,9 +27,11 @@ public sealed class Verifier
     private readonly History history;
     private readonly WorkProgress progress;
     private readonly List<(CheckKind Kind, SlotRange Slots, string Sentence)> damage = [];
-    private readonly List<(CheckKind Kind, SlotRange Slots)> intact = [];
+
+    // The slots found intact, each with the kind of damage that this rules out. Earlier records of such damage are deleted.
+    private readonly List<(CheckKind Kind, SlotRange Slots)> ruledOut = [];
     private Replay? replay;
-    private int proven;
+    private int matchedBackups;
     private long revisions;
 
     private Verifier(History history, WorkProgress progress)
@@ -44,14 +46,16 @@ public sealed class Verifier
     public static Verification Run(Archive archive, RestorePoint point, TimeProvider time, WorkProgress progress, Action<string> warn)
     {
         var history = new HistoryCatalog(archive).Choose(point);
-        var only = history.Bases.FirstOrDefault(name => name.Title == point.Backup);
-        var from = only?.Slot ?? history.Bases[0].Slot.Previous;
-        var check = new CheckName(from, only?.Slot ?? history.End, time.GetUtcNow(), CheckKind.Started);
+        var selected = history.Bases.FirstOrDefault(name => name.Title == point.Backup);
+        var from = selected?.Slot ?? history.Bases[0].Slot.Previous;
+
+        // A "check" is a verification record in the archive. It covers a range of slots.
+        var check = new CheckName(from, selected?.Slot ?? history.End, time.GetUtcNow(), CheckKind.Started);
         var verifier = new Verifier(history, progress);
         TryRecord(() => history.Archive.WriteCheck(check), _ => { });
         try
         {
-            verifier.Verify(only);
+            verifier.Verify(selected);
         }
         catch (BackupException)
         {
@@ -60,7 +64,7 @@ public sealed class Verifier
         }
 
         TryRecord(() => verifier.RecordResult(check, time.GetUtcNow()), warn);
-        return new Verification(verifier.proven, verifier.revisions, verifier.damage.ConvertAll(it => it.Sentence))
+        return new Verification(verifier.matchedBackups, verifier.revisions, verifier.damage.ConvertAll(it => it.Sentence))
         {
             History = history.Id,
         };
@@ -79,15 +83,15 @@ public sealed class Verifier
         }
     }
 
-    private void Verify(BaseName? only)
+    private void Verify(BaseName? selected)
     {
-        foreach (var name in only is null ? history.Bases : history.Bases.Where(name => name.Slot <= only.Slot).TakeLast(2))
+        foreach (var name in selected is null ? history.Bases : history.Bases.Where(name => name.Slot <= selected.Slot).TakeLast(2))
         {
             VerifyLog(RecoveryTarget.Of(name.Slot));
             VerifyBase(name);
         }
 
-        if (only is null)
+        if (selected is null)
         {
             VerifyLog(new RecoveryTarget());
         }
@@ -105,9 +109,9 @@ public sealed class Verifier
         try
         {
             replay?.Compare(name);
-            proven += replay is null ? 0 : 1;
+            matchedBackups += replay is null ? 0 : 1;
             replay ??= new Replay(history, name, progress);
-            intact.Add((CheckKind.DamagedBackup, slots));
+            ruledOut.Add((CheckKind.DamagedBackup, slots));
         }
         catch (DamagedArchiveException failure)
         {
@@ -123,7 +127,7 @@ public sealed class Verifier
         }
 
         var first = current.State.AppliedTo.Next;
-        var before = current.State.Store.Revision;
+        var revisionBefore = current.State.Store.Revision;
         try
         {
             replay = current.ApplyTo(target) ? current : null;
@@ -139,20 +143,20 @@ public sealed class Verifier
             replay = null;
         }
 
-        intact.Add((CheckKind.DamagedLog, new SlotRange(first, current.State.AppliedTo)));
-        revisions += current.State.Store.Revision - before;
+        ruledOut.Add((CheckKind.DamagedLog, new SlotRange(first, current.State.AppliedTo)));
+        revisions += current.State.Store.Revision - revisionBefore;
     }
 
     private void RecordResult(CheckName started, DateTimeOffset now)
     {
         var archive = history.Archive;
-        var known = archive.ListChecks().FindAll(check => check.IsDamage);
-        foreach (var (kind, slots, _) in damage.Where(it => !known.Exists(check => check.Kind == it.Kind && check.To == it.Slots.Last)))
+        var recorded = archive.ListChecks().FindAll(check => check.IsDamage);
+        foreach (var (kind, slots, _) in damage.Where(it => !recorded.Exists(check => check.Kind == it.Kind && check.To == it.Slots.Last)))
         {
             archive.WriteCheck(new CheckName(slots.First, slots.Last, now, kind));
         }
 
         archive.WriteCheck(started with { Date = now, Kind = damage.Count == 0 ? CheckKind.Good : CheckKind.Bad });
-        known.FindAll(check => intact.Exists(it => it.Kind == check.Kind && it.Slots.Contains(check.To))).ForEach(archive.DeleteCheck);
+        recorded.FindAll(check => ruledOut.Exists(it => it.Kind == check.Kind && it.Slots.Contains(check.To))).ForEach(archive.DeleteCheck);
     }
 }

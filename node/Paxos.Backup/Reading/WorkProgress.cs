@@ -7,11 +7,11 @@ namespace Paxos.Backup.Reading;
 /// <param name="report">Is called often, and decides itself when to show <see cref="ToString"/>.</param>
 public sealed class WorkProgress(Action<WorkProgress> report)
 {
-    private string step = string.Empty;
+    private string stepName = string.Empty;
     private string unit = string.Empty;
     private long startedAt;
-    private long total;
-    private long done;
+    private long expectedBytes;
+    private long doneBytes;
     private long items;
 
     public static WorkProgress None => new(_ => { });
@@ -20,17 +20,17 @@ public sealed class WorkProgress(Action<WorkProgress> report)
     /// <param name="itemUnit">What is counted beside bytes, such as <c>keys</c>.</param>
     public void Begin(string name, long totalBytes, string itemUnit = "")
     {
-        step = name;
+        stepName = name;
         unit = itemUnit;
         startedAt = TimeProvider.System.GetTimestamp();
-        total = totalBytes;
-        done = 0;
+        expectedBytes = totalBytes;
+        doneBytes = 0;
         items = 0;
     }
 
     public void Add(long bytes, long count = 0)
     {
-        done += bytes;
+        doneBytes += bytes;
         items += count;
         report(this);
     }
@@ -41,10 +41,11 @@ public sealed class WorkProgress(Action<WorkProgress> report)
         var rate = items > 0 ? string.Create(CultureInfo.InvariantCulture, $", {items / elapsed.TotalSeconds:N0} {unit} a second") : "";
 
         // An estimate from the first bytes would be unreliable.
-        var left = done > 0 && done < total && elapsed.TotalSeconds >= 1
-            ? $", {DurationText.FormatAge(elapsed * Math.Min(1e6, (total / (double)done) - 1))} left"
+        var timeLeft = doneBytes > 0 && doneBytes < expectedBytes && elapsed.TotalSeconds >= 1
+            ? $", {DurationText.FormatAge(elapsed * Math.Min(1e6, (expectedBytes / (double)doneBytes) - 1))} left"
             : "";
-        var amount = total == 0 ? $"{done / 1_000_000}" : $"{Math.Min(done, total) / 1_000_000} of {total / 1_000_000}";
-        return $"{step}: {amount} MB{rate}{left}";
+        var amount = expectedBytes == 0 ? $"{doneBytes / 1_000_000}"
+            : $"{Math.Min(doneBytes, expectedBytes) / 1_000_000} of {expectedBytes / 1_000_000}";
+        return $"{stepName}: {amount} MB{rate}{timeLeft}";
     }
 }

@@ -33,13 +33,13 @@ public sealed partial class AwsProfiles(string source)
     public void Add(string text)
     {
         var section = Default;
-        (string Name, int Indent)? outer = null;
+        (string Name, int Indent)? parentSetting = null;
         foreach (var line in text.Split('\n').Select(line => line.TrimEnd()))
         {
             if (Header().Match(line) is { Success: true } header)
             {
                 section = header.Groups["name"].Value.Trim('"', '\'');
-                outer = null;
+                parentSetting = null;
             }
             else if (Export().Matches(line) is { Count: > 0 } exports)
             {
@@ -49,13 +49,13 @@ public sealed partial class AwsProfiles(string source)
             {
                 var name = pair.Groups["name"].Value;
                 var indent = pair.Groups["indent"].Length;
-                if (indent > outer?.Indent)
+                if (indent > parentSetting?.Indent)
                 {
-                    name = $"{outer.Value.Name}.{name}";
+                    name = $"{parentSetting.Value.Name}.{name}";
                 }
                 else
                 {
-                    outer = ValueOf(pair).Length == 0 ? (name, indent) : null;
+                    parentSetting = ValueOf(pair).Length == 0 ? (name, indent) : null;
                 }
 
                 Set(section, name, ValueOf(pair));

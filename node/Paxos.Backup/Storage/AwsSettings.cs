@@ -20,8 +20,8 @@ public sealed class AwsSettings
         Shared = new AwsProfile(ReadShared(), FindVariable("AWS_PROFILE") ?? FindVariable("AWS_DEFAULT_PROFILE") ?? AwsProfiles.Default);
         if (credentials is not null)
         {
-            var given = ReadUserProvided(credentials);
-            Given = new AwsProfile(given, given.Names is [var only] ? only : Shared.Name);
+            var provided = ReadUserProvided(credentials);
+            Given = new AwsProfile(provided, provided.Names is [var only] ? only : Shared.Name);
         }
     }
 
@@ -47,10 +47,10 @@ public sealed class AwsSettings
     /// <exception cref="BackupException">The configured endpoint is not a valid URL.</exception>
     internal string? FindEndpoint(string service)
     {
-        var own = $"AWS_ENDPOINT_URL_{service.ToUpperInvariant()}";
-        var url = FindVariable(own) ?? FindVariable("AWS_ENDPOINT_URL") ?? Given?.FindEndpoint(service) ?? Shared.FindEndpoint(service);
+        var envName = $"AWS_ENDPOINT_URL_{service.ToUpperInvariant()}";
+        var url = FindVariable(envName) ?? FindVariable("AWS_ENDPOINT_URL") ?? Given?.FindEndpoint(service) ?? Shared.FindEndpoint(service);
         return url is null || ArchiveLocation.IsEndpoint(url) ? url : throw new BackupException(
-            $"{own}, AWS_ENDPOINT_URL or a profile's endpoint_url must be http://HOST:PORT or https://HOST:PORT, without a user. It is "
+            $"{envName}, AWS_ENDPOINT_URL or a profile's endpoint_url must be http://HOST:PORT or https://HOST:PORT, without a user. It is "
             + $"'{url}'.");
     }
 
@@ -65,7 +65,8 @@ public sealed class AwsSettings
 
         foreach (var name in new[] { KeyId, Secret, Token }.Where(name => File.Exists(Path.Combine(path, name))))
         {
-            // The only line is the value even if it looks like a comment.
+            // The value is the first line that is not a comment. If there is no such line, it is the first line: a secret may start with
+            // '#'.
             var lines = SecretText.Read(Path.Combine(path, name)).Trim().Split('\n', StringSplitOptions.TrimEntries);
             profiles.Set(AwsProfiles.Default, name, lines.FirstOrDefault(line => line is [not '#', ..], lines[0]));
         }

@@ -9,21 +9,22 @@ namespace Paxos.Backup.Storage;
 /// </summary>
 internal sealed class CredentialChain(AwsSettings settings, TokenService tokens)
 {
-    private const string Keys = $"{AwsSettings.KeyId} and {AwsSettings.Secret}";
+    private const string KeyNames = $"{AwsSettings.KeyId} and {AwsSettings.Secret}";
 
     // Static, so that cached credentials survive reopening the archive during a short outage of their servers.
     private static readonly Lazy<AWSCredentials> Container = new(() => new GenericContainerCredentials());
-    private static readonly InstanceRoleCredentials Instance = new();
+    private static readonly InstanceRoleCredentials InstanceRole = new();
 
     /// <exception cref="BackupException">The selected source is incomplete, or not supported.</exception>
     public AWSCredentials Find()
     {
-        if (settings.Given is { } given)
+        // Given is the profile from the user's credentials file. Shared is the profile from AWS's standard files.
+        if (settings.Given is { } userProvided)
         {
-            return Require(given, []);
+            return Require(userProvided, []);
         }
 
-        return FindKeys(settings.FindVariable) ?? FindWebIdentity() ?? FindIn(settings.Shared, []) ?? FindContainer() ?? Instance;
+        return FindKeys(settings.FindVariable) ?? FindWebIdentity() ?? FindIn(settings.Shared, []) ?? FindContainer() ?? InstanceRole;
     }
 
     private static AWSCredentials? FindKeys(Func<string, string?> find) =>
@@ -53,8 +54,9 @@ internal sealed class CredentialChain(AwsSettings settings, TokenService tokens)
         && settings.FindVariable("AWS_CONTAINER_CREDENTIALS_FULL_URI") is null ? null : Container.Value;
 
     private AWSCredentials Require(AwsProfile profile, string[] referrers) => FindIn(profile, referrers)
-        ?? throw (profile.Exists || profile.All.Names.Count == 0 ? new($"{profile} must have {Keys}. Correct it.") : NotFound(profile));
+        ?? throw (profile.Exists || profile.All.Names.Count == 0 ? new($"{profile} must have {KeyNames}. Correct it.") : NotFound(profile));
 
+    // The referrers are the profiles whose source_profile led to this one. They are used to detect cycles.
     private AWSCredentials? FindIn(AwsProfile profile, string[] referrers)
     {
         if (!profile.Exists)
@@ -62,7 +64,7 @@ internal sealed class CredentialChain(AwsSettings settings, TokenService tokens)
             return profile.Name == AwsProfiles.Default ? null : throw NotFound(profile);
         }
 
-        // A source that has keys ends a chain of roles, so a profile may be its own source.
+        // A source_profile with access keys ends a chain of roles, so a profile may name itself as its source_profile.
         var keys = FindKeys(profile.Find);
         if (profile.Find("role_arn") is { } role && (keys is null || referrers.Length == 0))
         {
@@ -96,9 +98,9 @@ internal sealed class CredentialChain(AwsSettings settings, TokenService tokens)
         {
             ({ } other, null) => Require(profile with { Name = other }, [.. referrers, profile.Name]),
             (null, "Environment") => FindKeys(settings.FindVariable)
-                ?? throw new BackupException($"{profile} has the credential_source Environment. Set {Keys}."),
+                ?? throw new BackupException($"{profile} has the credential_source Environment. Set {KeyNames}."),
             (null, "EcsContainer") => Container.Value,
-            (null, "Ec2InstanceMetadata") => Instance,
+            (null, "Ec2InstanceMetadata") => InstanceRole,
             _ => throw new BackupException(
                 $"{profile} has a role_arn. Give it one of web_identity_token_file, source_profile and credential_source, which is "
                 + "Environment, EcsContainer or Ec2InstanceMetadata."),
@@ -134,7 +136,8 @@ internal sealed class CredentialChain(AwsSettings settings, TokenService tokens)
     // The library's own provider starts a timer which blocks the thread pool.
     private sealed class InstanceRoleCredentials : RefreshingAWSCredentials
     {
-        // Their expiry date is not used: a machine may get another role at any time, and AWS honours expired ones during an outage.
+        // The credentials' expiry is ignored: a machine may get another role at any time, and AWS honours expired credentials during an
+        // outage.
         private static readonly TimeSpan RenewalInterval = TimeSpan.FromMinutes(2);
 
         protected override CredentialsRefreshState GenerateNewCredentials()

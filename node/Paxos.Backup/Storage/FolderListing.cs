@@ -5,7 +5,7 @@ namespace Paxos.Backup.Storage;
 /// <summary>Sorted pages of a folder's names. A file system lists in no order, so each page takes a pass over the whole folder.</summary>
 internal static class FolderListing
 {
-    private static readonly Comparer<string> LastFirst = Comparer<string>.Create((left, right) => string.CompareOrdinal(right, left));
+    private static readonly Comparer<string> Descending = Comparer<string>.Create((left, right) => string.CompareOrdinal(right, left));
 
     private static readonly EnumerationOptions Everything = new() { AttributesToSkip = 0, IgnoreInaccessible = false };
 
@@ -14,10 +14,10 @@ internal static class FolderListing
     /// </summary>
     public static string[] ReadPage(string path, string after, int count)
     {
-        var page = new PriorityQueue<string, string>(LastFirst);
+        var page = new PriorityQueue<string, string>(Descending);
         var candidates = new FileSystemEnumerable<string>(path, NameOf, Everything)
         {
-            ShouldIncludePredicate = (ref entry) => Fits(entry.IsDirectory ? NameOf(ref entry) : entry.FileName),
+            ShouldIncludePredicate = (ref entry) => BelongsInPage(entry.IsDirectory ? NameOf(ref entry) : entry.FileName),
         };
         foreach (var name in candidates)
         {
@@ -32,7 +32,7 @@ internal static class FolderListing
         Array.Sort(names, StringComparer.Ordinal);
         return names;
 
-        bool Fits(ReadOnlySpan<char> name) =>
+        bool BelongsInPage(ReadOnlySpan<char> name) =>
             name.SequenceCompareTo(after) > 0 && (page.Count < count || name.SequenceCompareTo(page.Peek()) < 0);
     }
 

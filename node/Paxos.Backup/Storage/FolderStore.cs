@@ -7,21 +7,22 @@ namespace Paxos.Backup.Storage;
 public sealed partial class FolderStore(string root) : IObjectStore
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-    private const string Unfinished = ".unfinished";
+    private const string TemporaryFolderName = ".unfinished";
 
-    // A node seldom needs more than a day's segments. Pages grow for a reader of the whole log, because each takes a pass over it.
+    // Page sizes of a listing. The first holds a day's log segments, which is usually enough. Later pages grow, because each page takes a
+    // scan of the whole folder.
     private const int FirstPageNames = 10_000;
     private const int PageNamesMax = 160_000;
 
-    private const int ReadOnlyFileSystem = 30;
+    private const int ReadOnlyErrno = 30;
 
     public bool IsFolder => true;
 
-    public void Write(string name, ArraySegment<byte> content) => Run("written", name, path =>
+    public void Write(string name, ArraySegment<byte> content) => WrapIoErrors("written", name, path =>
     {
         var folder = Path.GetDirectoryName(path)!;
         CreateFolder(folder);
-        var draft = $"{CreateFolder(Path.Combine(root, Unfinished))}/{Guid.NewGuid():N}";
+        var temporaryFile = $"{CreateFolder(Path.Combine(root, TemporaryFolderName))}/{Guid.NewGuid():N}";
         try
         {
             var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write, BufferSize = 0 };
@@ -30,24 +31,24 @@ public sealed partial class FolderStore(string root) : IObjectStore
                 options.UnixCreateMode = OwnerOnly;
             }
 
-            using (var file = new FileStream(draft, options))
+            using (var file = new FileStream(temporaryFile, options))
             {
                 file.Write(content);
                 file.Flush(flushToDisk: true);
             }
 
-            File.Move(draft, path, overwrite: true);
+            File.Move(temporaryFile, path, overwrite: true);
             SyncFolder(folder);
         }
         finally
         {
-            File.Delete(draft);
+            File.Delete(temporaryFile);
         }
 
         return true;
     });
 
-    public byte[]? Read(string name) => Run("read", name, path =>
+    public byte[]? Read(string name) => WrapIoErrors("read", name, path =>
     {
         try
         {
@@ -64,15 +65,15 @@ public sealed partial class FolderStore(string root) : IObjectStore
 
     public IEnumerable<string> List(string folder, string after = "")
     {
-        for (var count = FirstPageNames; ; count = Math.Min(2 * count, PageNamesMax))
+        for (var pageSize = FirstPageNames; ; pageSize = Math.Min(2 * pageSize, PageNamesMax))
         {
-            var page = ReadPage(folder, after, count);
+            var page = ReadPage(folder, after, pageSize);
             foreach (var name in page)
             {
                 yield return name;
             }
 
-            if (page.Length < count)
+            if (page.Length < pageSize)
             {
                 yield break;
             }
@@ -81,12 +82,12 @@ public sealed partial class FolderStore(string root) : IObjectStore
         }
     }
 
-    public void Delete(string name) => Run("deleted", name, path =>
+    public void Delete(string name) => WrapIoErrors("deleted", name, path =>
     {
-        // Empty folders are removed to match S3, which has none. Temporary files of killed writers are cleaned up too.
+        // Empty folders are removed, since S3 has no empty folders. Temporary files of killed writers are cleaned up too.
         var folder = new DirectoryInfo(Path.GetDirectoryName(path)!);
-        var drafts = new DirectoryInfo(Path.Combine(root, Unfinished));
-        FileInfo[] files = [new(path), .. drafts.Exists ? drafts.GetFiles().Where(IsAbandoned) : []];
+        var temporaryFolder = new DirectoryInfo(Path.Combine(root, TemporaryFolderName));
+        FileInfo[] files = [new(path), .. temporaryFolder.Exists ? temporaryFolder.GetFiles().Where(IsAbandoned) : []];
         Array.ForEach(Array.FindAll(files, file => file.Exists), file => file.Delete());
         for (var depth = name.Count('/'); depth > 0 && folder.Exists && !folder.EnumerateFileSystemInfos().Any(); depth--)
         {
@@ -101,7 +102,7 @@ public sealed partial class FolderStore(string root) : IObjectStore
     {
     }
 
-    private static bool IsAbandoned(FileInfo draft) => draft.LastWriteTimeUtc < DateTime.UtcNow.AddDays(-1);
+    private static bool IsAbandoned(FileInfo temporaryFile) => temporaryFile.LastWriteTimeUtc < DateTime.UtcNow.AddDays(-1);
 
     private static string CreateFolder(string path)
     {
@@ -126,11 +127,11 @@ public sealed partial class FolderStore(string root) : IObjectStore
         }
     }
 
-    private string[] ReadPage(string folder, string after, int count) => Run("listed", folder, path =>
+    private string[] ReadPage(string folder, string after, int pageSize) => WrapIoErrors("listed", folder, path =>
     {
         try
         {
-            return FolderListing.ReadPage(path, after, count);
+            return FolderListing.ReadPage(path, after, pageSize);
         }
         catch (DirectoryNotFoundException) when (!File.Exists(root))
         {
@@ -142,11 +143,11 @@ public sealed partial class FolderStore(string root) : IObjectStore
     {
         UnauthorizedAccessException =>
             $"Only the owner of an archive's files may use them. Run this as that user, or give {root} to this program's user by chown -R.",
-        { HResult: ReadOnlyFileSystem } => $"Mount it writable. Under systemd, add ReadWritePaths={root} by 'systemctl edit paxos-node'.",
+        { HResult: ReadOnlyErrno } => $"Mount it writable. Under systemd, add ReadWritePaths={root} by 'systemctl edit paxos-node'.",
         _ => $"Check that {root} is a folder that is mounted, has space, and belongs to this program's user.",
     };
 
-    private TResult Run<TResult>(string action, string name, Func<string, TResult> call)
+    private TResult WrapIoErrors<TResult>(string action, string name, Func<string, TResult> call)
     {
         try
         {

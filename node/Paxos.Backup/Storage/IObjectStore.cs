@@ -17,7 +17,7 @@ public interface IObjectStore : IDisposable
 
     /// <summary>The names directly in a folder, in ordinal order, relative to it. Subfolders end with a slash.</summary>
     /// <param name="folder">Ends with a slash, or is empty.</param>
-    /// <param name="after">Only later names.</param>
+    /// <param name="after">Only names that sort after this one are listed.</param>
     /// <returns>Read page by page while it is enumerated.</returns>
     public IEnumerable<string> List(string folder, string after = "");
 

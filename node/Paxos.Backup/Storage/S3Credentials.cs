@@ -16,7 +16,7 @@ internal sealed class S3Credentials(CredentialChain chain) : AWSCredentials
     {
         if (provider is RefreshingAWSCredentials expiring)
         {
-            // This turns off renewal in the background. They are still renewed a minute before they expire.
+            // This turns off renewal in the background. The credentials are still renewed a minute before they expire.
             expiring.PreemptExpiryTime = TimeSpan.Zero;
         }
 
@@ -30,5 +30,5 @@ internal sealed class S3Credentials(CredentialChain chain) : AWSCredentials
     /// <summary>To be called before each request.</summary>
     public void Refresh() => current = Fetch(source.Value);
 
-    public override ImmutableCredentials GetCredentials() => current ?? throw new InvalidOperationException("Refresh must come first.");
+    public override ImmutableCredentials GetCredentials() => current ?? throw new InvalidOperationException("Call Refresh() first.");
 }

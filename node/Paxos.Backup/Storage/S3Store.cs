@@ -38,7 +38,7 @@ public sealed class S3Store : IObjectStore
         var tokens = new TokenService(settings, settings.Region ?? location.Region, transport, cancellationToken);
         credentials = new S3Credentials(new CredentialChain(settings, tokens));
 
-        // Several other stores refuse the newer checksums, and every object has its own.
+        // Several S3-compatible services reject the SDK's newer checksums, and every archive object contains its own checksum.
         var config = new AmazonS3Config
         {
             RequestChecksumCalculation = RequestChecksumCalculation.WHEN_REQUIRED,
@@ -54,7 +54,7 @@ public sealed class S3Store : IObjectStore
         client = new(() => new AmazonS3Client(credentials, config));
     }
 
-    public void Write(string name, ArraySegment<byte> content) => Run("written", name, limit => client.Value.PutObjectAsync(
+    public void Write(string name, ArraySegment<byte> content) => Run("written", name, timeout => client.Value.PutObjectAsync(
         new PutObjectRequest
         {
             BucketName = location.Bucket,
@@ -65,18 +65,18 @@ public sealed class S3Store : IObjectStore
             MD5Digest = Convert.ToBase64String(MD5.HashData(content)),
 #pragma warning restore CA5351
         },
-        limit));
+        timeout));
 
-    public byte[]? Read(string name) => Run("read", name, async limit =>
+    public byte[]? Read(string name) => Run("read", name, async timeout =>
     {
         // The SDK retries a request, but not the reading of a truncated body.
         for (var attempt = 1; ; attempt++)
         {
             try
             {
-                using var response = await client.Value.GetObjectAsync(location.Bucket, location.Path + name, limit);
+                using var response = await client.Value.GetObjectAsync(location.Bucket, location.Path + name, timeout);
                 var content = new byte[ObjectSize.Check(name, response.ContentLength)];
-                await response.ResponseStream.ReadExactlyAsync(content, limit);
+                await response.ResponseStream.ReadExactlyAsync(content, timeout);
                 return content;
             }
             catch (AmazonS3Exception absent) when (absent.ErrorCode == "NoSuchKey")
@@ -104,18 +104,18 @@ public sealed class S3Store : IObjectStore
         var lastKey = "";
         do
         {
-            var page = Run("listed", folder, limit => client.Value.ListObjectsV2Async(request, limit));
+            var page = Run("listed", folder, timeout => client.Value.ListObjectsV2Async(request, timeout));
             var keys = (page.S3Objects ?? []).Select(entry => entry.Key).Order(StringComparer.Ordinal).ToList();
-            if (FindFlaw(page, keys, lastKey) is { } flaw)
+            if (FindListingError(page, keys, lastKey) is { } error)
             {
-                throw new BackupException($"s3://{location.Bucket}/{prefix} cannot be listed: {flaw}");
+                throw new BackupException($"s3://{location.Bucket}/{prefix} cannot be listed: {error}");
             }
 
             lastKey = keys.LastOrDefault(key => Ascii.IsValid(key), lastKey);
             request.ContinuationToken = page.IsTruncated == true ? page.NextContinuationToken : null;
             var names = keys.Union(page.CommonPrefixes ?? []).Where(key => key.Length > prefix.Length).Select(key => key[prefix.Length..]);
 
-            // S3 lists the folder in StartAfter again, because its objects sort after it.
+            // If StartAfter names a subfolder, S3 lists it again, because the objects in it sort after its name.
             foreach (var name in names.Where(name => string.CompareOrdinal(name, after) > 0).Order(StringComparer.Ordinal))
             {
                 yield return name;
@@ -125,7 +125,7 @@ public sealed class S3Store : IObjectStore
     }
 
     public void Delete(string name) =>
-        Run("deleted", name, limit => client.Value.DeleteObjectAsync(location.Bucket, location.Path + name, limit));
+        Run("deleted", name, timeout => client.Value.DeleteObjectAsync(location.Bucket, location.Path + name, timeout));
 
     public void Dispose()
     {
@@ -138,7 +138,7 @@ public sealed class S3Store : IObjectStore
     }
 
     // The SDK parses any XML as an empty listing. A truncated or unordered listing would look like an archive with missing objects.
-    private static string? FindFlaw(ListObjectsV2Response page, List<string> keys, string lastKey) => page switch
+    private static string? FindListingError(ListObjectsV2Response page, List<string> keys, string lastKey) => page switch
     {
         { IsTruncated: null, Name: null } => "the response is not a bucket listing. "
             + "Check that the endpoint is that of S3, and not a web page.",
@@ -151,12 +151,12 @@ public sealed class S3Store : IObjectStore
 
     private TResult Run<TResult>(string action, string name, Func<CancellationToken, Task<TResult>> call)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         try
         {
             credentials.Refresh();
-            limit.CancelAfter(CallTimeout);
-            return call(limit.Token).GetAwaiter().GetResult();
+            timeout.CancelAfter(CallTimeout);
+            return call(timeout.Token).GetAwaiter().GetResult();
         }
         catch (Exception failure) when (failure is not (BackupException or OutOfMemoryException))
         {

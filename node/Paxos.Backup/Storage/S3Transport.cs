@@ -56,8 +56,8 @@ internal sealed class S3Transport(TimeSpan connectTimeout, SslClientAuthenticati
                 .ContinueWith(received => received, CancellationToken.None, TaskContinuationOptions.LongRunning, TaskScheduler.Default)
                 .Unwrap();
 
-        // The library passes an object on unread, so a buffer would only double its memory.
-        private static bool IsObject(HttpRequestMessage request, HttpResponseMessage response) =>
+        // The SDK does not parse the body of a downloaded object, so buffering it would only double its memory.
+        private static bool IsObjectDownload(HttpRequestMessage request, HttpResponseMessage response) =>
             response.IsSuccessStatusCode && request.Method == HttpMethod.Get && request.RequestUri!.Query.Length == 0;
 
         private async Task<HttpResponseMessage> ReceiveAsync(HttpRequestMessage request, CancellationToken cancellationToken)
@@ -65,7 +65,7 @@ internal sealed class S3Transport(TimeSpan connectTimeout, SslClientAuthenticati
             var response = await base.SendAsync(request, cancellationToken);
             try
             {
-                if (!IsObject(request, response))
+                if (!IsObjectDownload(request, response))
                 {
                     await response.Content.LoadIntoBufferAsync(DocumentBytesMax, cancellationToken);
                 }

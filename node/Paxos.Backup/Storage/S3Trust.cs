@@ -6,7 +6,8 @@ using Paxos.Api.Certificates;
 namespace Paxos.Backup.Storage;
 
 /// <summary>
-/// Builds the TLS trust for S3. AWS's bundle replaces the system's CAs, as in its own tools; a private CA adds to either.
+/// Selects the CAs trusted for S3. AWS_CA_BUNDLE (CaBundle) replaces the system's CAs, as in AWS's tools. A private CA (CaFile) is trusted
+/// in addition to either.
 /// </summary>
 internal static class S3Trust
 {
@@ -17,11 +18,12 @@ internal static class S3Trust
         CertificateChain.TrustOnly(options, [.. Read(settings.CaBundle), .. Read(settings.CaFile)], TimeProvider.System);
         if (settings.CaBundle is null)
         {
-            var checkPrivate = options.RemoteCertificateValidationCallback!;
+            var checkPrivateCa = options.RemoteCertificateValidationCallback!;
             options.CertificateChainPolicy = CertificateChain.CreateSystemPolicy();
             options.RemoteCertificateValidationCallback = settings.CaFile is null
                 ? null
-                : (sender, shown, chain, errors) => errors == SslPolicyErrors.None || checkPrivate(sender, shown, chain, errors);
+                : (sender, certificate, chain, errors) =>
+                    errors == SslPolicyErrors.None || checkPrivateCa(sender, certificate, chain, errors);
         }
 
         return options;
@@ -34,17 +36,17 @@ internal static class S3Trust
             return [];
         }
 
-        var refusal = $"{path} must contain complete PEM certificates, each starting with -----BEGIN CERTIFICATE-----. "
+        var errorMessage = $"{path} must contain complete PEM certificates, each starting with -----BEGIN CERTIFICATE-----. "
             + "Give the CA's certificate.";
         try
         {
             var certificates = new X509Certificate2Collection();
             certificates.ImportFromPem(SecretText.Read(path));
-            return certificates.Count > 0 ? certificates : throw new BackupException(refusal);
+            return certificates.Count > 0 ? certificates : throw new BackupException(errorMessage);
         }
         catch (CryptographicException failure)
         {
-            throw new BackupException(refusal, failure);
+            throw new BackupException(errorMessage, failure);
         }
     }
 }

@@ -19,7 +19,7 @@ public static class SecretText
             var length = file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
             return length < bytes.Length && TextFile.TryRead(bytes.AsSpan(0, length), out var text, out _)
                 ? text
-                : throw new BackupException($"{path} must be a text file of at most {BytesMax >> 20} MiB. Give the right file.");
+                : throw new BackupException($"{path} must be a text file of at most {BytesMax >> 20} MiB. Check the path.");
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
         {

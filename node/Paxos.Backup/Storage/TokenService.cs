@@ -7,7 +7,7 @@ namespace Paxos.Backup.Storage;
 /// <summary>A role to assume. Null fields use their defaults.</summary>
 internal sealed record RoleSession(string Role, string? Name, int? DurationSeconds = null);
 
-/// <summary>AWS's Security Token Service, which gives a role's temporary credentials. It is called as S3 is, with the same CAs.</summary>
+/// <summary>Gets a role's temporary credentials from AWS's Security Token Service, with the same HTTP transport and CAs as S3.</summary>
 internal sealed class TokenService(AwsSettings settings, string? region, S3Transport transport, CancellationToken cancellationToken)
 {
     private const string SessionName = "paxos-archive";
@@ -22,8 +22,8 @@ internal sealed class TokenService(AwsSettings settings, string? region, S3Trans
             DurationSeconds = session.DurationSeconds,
             WebIdentityToken = SecretText.Read(tokenFile).Trim(),
         };
-        return Call(session, new AnonymousAWSCredentials(), async (client, limit) =>
-            (await client.AssumeRoleWithWebIdentityAsync(request, limit)).Credentials);
+        return Call(session, new AnonymousAWSCredentials(), async (client, timeout) =>
+            (await client.AssumeRoleWithWebIdentityAsync(request, timeout)).Credentials);
     });
 
     /// <param name="source">The credentials that assume the role.</param>
@@ -37,8 +37,8 @@ internal sealed class TokenService(AwsSettings settings, string? region, S3Trans
             ExternalId = externalId,
         };
         var caller = S3Credentials.Fetch(source);
-        return Call(session, S3Credentials.Of(caller.AccessKey, caller.SecretKey, caller.Token), async (client, limit) =>
-            (await client.AssumeRoleAsync(request, limit)).Credentials);
+        return Call(session, S3Credentials.Of(caller.AccessKey, caller.SecretKey, caller.Token), async (client, timeout) =>
+            (await client.AssumeRoleAsync(request, timeout)).Credentials);
     });
 
     private Credentials Call(
@@ -47,12 +47,12 @@ internal sealed class TokenService(AwsSettings settings, string? region, S3Trans
         var endpoint = settings.FindEndpoint("sts");
         var config = new AmazonSecurityTokenServiceConfig();
         transport.Configure(config, endpoint, region);
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(S3Store.CallTimeout);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        timeout.CancelAfter(S3Store.CallTimeout);
         try
         {
             using var client = new AmazonSecurityTokenServiceClient(caller, config);
-            return call(client, limit.Token).GetAwaiter().GetResult() is { AccessKeyId: not null, Expiration: not null } credentials
+            return call(client, timeout.Token).GetAwaiter().GetResult() is { AccessKeyId: not null, Expiration: not null } credentials
                 ? credentials
                 : throw new InvalidDataException("the response has no credentials");
         }

@@ -11,19 +11,19 @@ namespace Paxos.Backup.Writing;
 internal sealed class ArchiveAudit
 {
     private readonly ClusterArchive history;
-    private readonly IReadOnlySet<(SegmentName, SegmentName)> compared;
+    private readonly IReadOnlySet<(SegmentName, SegmentName)> verifiedOverlaps;
 
-    /// <param name="knownBase">A base backup that the cluster has logged as its own.</param>
-    /// <param name="compared">The <see cref="EqualOverlaps"/> of the audit before, which are not read again.</param>
+    /// <param name="knownBase">A base backup known to be this cluster's, whose hash needs no check.</param>
+    /// <param name="verifiedOverlaps">The <see cref="EqualOverlaps"/> of the audit before, which are not read again.</param>
     /// <exception cref="BackupException">The archive cannot be read.</exception>
-    public ArchiveAudit(ClusterArchive history, BaseName? knownBase, IReadOnlySet<(SegmentName, SegmentName)> compared)
+    public ArchiveAudit(ClusterArchive history, BaseName? knownBase, IReadOnlySet<(SegmentName, SegmentName)> verifiedOverlaps)
     {
         this.history = history;
-        this.compared = compared;
+        this.verifiedOverlaps = verifiedOverlaps;
         Marker = history.FindMarker();
         Checks = history.ListChecks();
         Bases = history.ListBases();
-        Tail = Bases is [.., var newest] ? ArchiveTail.Empty.With(newest) : ArchiveTail.Empty;
+        Tail = Bases is [.., var newestBase] ? ArchiveTail.Empty.With(newestBase) : ArchiveTail.Empty;
         ReadLog(knownBase);
         if (Tail.Base is { } name && !name.IsDamaged(Checks) && !IsReadable(name))
         {
@@ -35,19 +35,25 @@ internal sealed class ArchiveAudit
         AddVerifiedDamage();
     }
 
+    /// <summary>The object that records the history's start and parent; null if it is missing.</summary>
     public HistoryMarker? Marker { get; }
 
+    /// <summary>The records left by <c>paxosctl backup verify</c>.</summary>
     public List<CheckName> Checks { get; }
 
     /// <summary>The base backups without known damage.</summary>
     public List<BaseName> Bases { get; }
 
+    /// <summary>The newest base backup and the last gapless run of the log, as found in the archive.</summary>
     public ArchiveTail Tail { get; private set; }
 
     /// <summary>Whether the history has two different logs for the same slots.</summary>
     public bool IsForked { get; private set; }
 
-    /// <summary>Segments that overlap and agree. They are known by name, because a clone's may arrive long after its slots.</summary>
+    /// <summary>
+    /// Pairs of overlapping log segments whose shared slots are equal. They are remembered by name rather than by slot, because a cloned
+    /// cluster may upload a segment for old slots much later.
+    /// </summary>
     public HashSet<(SegmentName, SegmentName)> EqualOverlaps { get; } = [];
 
     /// <summary>The number of segments listed.</summary>
@@ -56,13 +62,14 @@ internal sealed class ArchiveAudit
     private void ReadLog(BaseName? knownBase)
     {
         SegmentName? furthest = null;
-        var newest = Tail.Base;
-        foreach (var name in history.ListSegments(newest?.Slot ?? Slot.None))
+        var newestBase = Tail.Base;
+        foreach (var name in history.ListSegments(newestBase?.Slot ?? Slot.None))
         {
             try
             {
                 IsForked |= name.First <= furthest?.Last && !Agree(furthest, name);
-                IsForked |= newest != knownBase && name.First <= newest?.Slot.Next && history.ReadHash(name, newest.Slot) != newest.Hash;
+                IsForked |= newestBase != knownBase && name.First <= newestBase?.Slot.Next
+                    && history.ReadHash(name, newestBase.Slot) != newestBase.Hash;
             }
             catch (BackupException failure) when (failure.InnerException is null)
             {
@@ -75,12 +82,12 @@ internal sealed class ArchiveAudit
         }
 
         // No log precedes this backup. The next segment must record that, or the gap before it would look like data loss.
-        Tail = Tail with { IsRestarted = newest is not null && Segments == 0 };
+        Tail = Tail with { IsRestarted = newestBase is not null && Segments == 0 };
     }
 
     private bool Agree(SegmentName earlier, SegmentName later)
     {
-        var agree = compared.Contains((earlier, later)) || !history.Contradict(earlier, later);
+        var agree = verifiedOverlaps.Contains((earlier, later)) || !history.Contradict(earlier, later);
         if (agree)
         {
             EqualOverlaps.Add((earlier, later));
@@ -98,6 +105,7 @@ internal sealed class ArchiveAudit
         }
         catch (BackupException failure) when (failure.InnerException is null)
         {
+            // No inner exception means that the object itself is unusable. I/O and network errors propagate.
             return false;
         }
     }
@@ -110,9 +118,10 @@ internal sealed class ArchiveAudit
         }
 
         // Versions before 0.6.0 do not note which object is damaged.
-        if (Checks.FindLast(check => check.IsResult) is { IsGood: false } bad && bad.To <= Tail.End && !Checks.Exists(it => it.IsDamage))
+        if (Checks.FindLast(check => check.IsResult) is { IsGood: false } failed && failed.To <= Tail.End
+            && !Checks.Exists(it => it.IsDamage))
         {
-            Tail = Tail.WithDamageBefore(bad.To.Next);
+            Tail = Tail.WithDamageBefore(failed.To.Next);
         }
     }
 }

@@ -27,14 +27,15 @@ internal sealed class ArchiveContext(ArchiverHost host, ArchiveOptions options, 
 
     public ArchiveOptions Options => options;
 
+    /// <summary>Replicates <see cref="Record"/> among the learners through the Paxos log.</summary>
     public RecordRegister Register => register;
 
     public ByteWriter Scratch { get; } = new();
 
-    /// <summary>Fallback dates for the batches of a leader before 0.6.0, which have no date.</summary>
+    /// <summary>When this learner applied each slot: the fallback for batches from leaders before 0.6.0, which have no timestamp.</summary>
     public SlotDates ApplyDates { get; } = new();
 
-    /// <inheritdoc cref="ArchiveAudit.EqualOverlaps"/>
+    /// <summary>Pairs of overlapping log segments already found to agree, which need not be read again.</summary>
     public HashSet<(SegmentName, SegmentName)> EqualOverlaps { get; set; } = [];
 
     /// <summary>The learner's position at the start of the current step.</summary>
@@ -46,12 +47,14 @@ internal sealed class ArchiveContext(ArchiverHost host, ArchiveOptions options, 
         set => progress = value;
     }
 
+    /// <summary>The working copy of the replicated archiving state: which learner uploads, to which timeline, and how far it got.</summary>
     public ArchiveRecord Record
     {
         get => progress.Record;
         set => progress = progress with { Record = value };
     }
 
+    /// <summary>The newest base backup and the end of the archived log.</summary>
     public ArchiveTail Tail
     {
         get => Record.Tail;
@@ -60,6 +63,7 @@ internal sealed class ArchiveContext(ArchiverHost host, ArchiveOptions options, 
 
     public Archive Archive => archive ??= host.Open();
 
+    /// <summary>The current timeline's folder in the archive.</summary>
     public ClusterArchive History => Archive.Of(new HistoryId(Position.ClusterId, Record.Timeline));
 
     /// <summary>Closes the archive. Its next use reads keys and credentials again.</summary>
@@ -87,7 +91,10 @@ internal sealed class ArchiveContext(ArchiverHost host, ArchiveOptions options, 
         return null;
     }
 
-    /// <summary>Keeps uploads out of the bare mount point, where they would be hidden once the volume is back.</summary>
+    /// <summary>
+    /// Checks that the archive's volume is mounted, by looking for the timeline's marker file once that was written (IsEstablished).
+    /// Uploads into a bare mount point would be hidden when the volume is back.
+    /// </summary>
     /// <exception cref="BackupException">The archive is a folder, and this timeline's marker file is missing.</exception>
     public void CheckMounted()
     {

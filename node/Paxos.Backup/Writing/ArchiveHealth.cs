@@ -40,7 +40,7 @@ public sealed record ArchiveHealth(
     ArchiveCondition Condition, string Sentence, TimeSpan Lag, VerificationState Verification, string VerificationSentence)
 {
     private static readonly TimeSpan VerificationAgeMax = TimeSpan.FromDays(32);
-    private static readonly TimeSpan VerificationTimeMax = TimeSpan.FromDays(1);
+    private static readonly TimeSpan VerificationTimeout = TimeSpan.FromDays(1);
 
     public bool IsHealthy => Condition == ArchiveCondition.Healthy;
 
@@ -48,16 +48,17 @@ public sealed record ArchiveHealth(
     public static ArchiveHealth Evaluate(
         ArchiveProgress progress, LearnerPosition? position, TimeSpan lag, ArchiveOptions options, DateTimeOffset now)
     {
+        // The replicated archiving state. Its Marker has the timeline's start, and its Tail the newest base backup and the log's end.
         var record = progress.Record;
-        var age = TimeSpan.FromMilliseconds(position?.ClusterTime - record.Marker?.ClusterTime ?? 0);
-        var (verification, verificationText) = EvaluateVerification(record, age, now);
+        var timelineAge = TimeSpan.FromMilliseconds(position?.ClusterTime - record.Marker?.ClusterTime ?? 0);
+        var (verification, verificationText) = EvaluateVerification(record, timelineAge, now);
         var (condition, sentence) = FindProblem(progress, lag, options) switch
         {
             { } problem => (ArchiveCondition.Unhealthy, problem),
             _ when !progress.IsKnown || position is null => (ArchiveCondition.Starting, "The archive has not been read yet."),
             _ when record.Tail.Base is { } newest => (
                 ArchiveCondition.Healthy,
-                $"The archive has the log up to {Moment.Format(record.Tail.Date)}; its newest backup is {newest.Title}."),
+                $"The log is archived up to {Moment.Format(record.Tail.Date)}; the newest backup is {newest.Title}."),
             _ when position.StoreBytes == 0 =>
                 (ArchiveCondition.Healthy, "Nothing was written to the store yet, so there is nothing to archive."),
             _ => (ArchiveCondition.Starting, DescribeMissingBase(progress)),
@@ -70,6 +71,7 @@ public sealed record ArchiveHealth(
         : $"The archive has backups of cluster {record.OtherCluster:x16}, and this cluster was not restored from them. If it should have "
             + "that data, restore it; 'paxosctl backup list' shows it. Otherwise give each cluster its own archive.";
 
+    // Failure: the archive cannot be accessed. Obstacle: the uploading learner has a local problem, such as a damaged disk.
     private static string? FindProblem(ArchiveProgress progress, TimeSpan lag, ArchiveOptions options) => progress.Record switch
     {
         _ when progress.Failure is { } failure => failure.ToString(),
@@ -86,21 +88,22 @@ public sealed record ArchiveHealth(
 
     private static string DescribeMissingBase(ArchiveProgress progress) =>
         "The archive has no backup yet from which the newest writes can be restored"
-        + (progress.BasePercent is { } done ? $"; a new backup is {done}% uploaded." : ".");
+        + (progress.BasePercent is { } percent ? $"; a new backup is {percent}% uploaded." : ".");
 
-    private static (VerificationState, string) EvaluateVerification(ArchiveRecord record, TimeSpan age, DateTimeOffset now) => record switch
+    private static (VerificationState, string) EvaluateVerification(
+        ArchiveRecord record, TimeSpan timelineAge, DateTimeOffset now) => record switch
     {
         { Tail.IsDamaged: true } =>
             (VerificationState.Damaged, "The newest state needs an object that is missing or damaged. "
                 + "The uploader is making a new backup."),
-        { Unfinished: { } it } when it.Kind == CheckKind.Failed || now - it.Date > VerificationTimeMax =>
+        { Unfinished: { } it } when it.Kind == CheckKind.Failed || now - it.Date > VerificationTimeout =>
             (VerificationState.Failed, $"The verification of {Moment.Format(it.Date)} did not complete. Its output has the reason."),
         { Verified: { } it } when now - it.Date > VerificationAgeMax =>
             (VerificationState.Overdue, $"The last verification was at {Moment.Format(it.Date)}. Run 'paxosctl backup verify'."),
         { Verified: { IsGood: true } it } => (VerificationState.Good, $"The archive was verified at {Moment.Format(it.Date)}."),
         { Verified: { } it } => (VerificationState.Good, $"The verification of {Moment.Format(it.Date)} found damage that the newest "
             + "backup does not need. 'paxosctl backup list' shows which times can be restored."),
-        _ when age > VerificationAgeMax =>
+        _ when timelineAge > VerificationAgeMax =>
             (VerificationState.Overdue, "The archive is over a month old, and was never verified. Run 'paxosctl backup verify'."),
         _ => (VerificationState.None, "The archive has not been verified yet."),
     };

@@ -10,10 +10,12 @@ public sealed record ArchiveOptions
     public TimeSpan Keep { get; init; } = TimeSpan.FromDays(14);
 
     /// <summary>
-    /// A base backup is due when the log since the last one reaches both this size and the store's. A smaller log replays in seconds.
+    /// A base backup is due when the log written since the previous backup reaches both this size and the store's size. A smaller log
+    /// replays in seconds.
     /// </summary>
     public long BaseLogBytesMin { get; init; } = 256 << 20;
 
+    /// <summary>The longest time between two base backups.</summary>
     public TimeSpan BaseInterval { get; init; } = TimeSpan.FromDays(1);
 
     /// <summary>The longest time between two checks for missing archive objects. Each also reloads keys and credentials.</summary>

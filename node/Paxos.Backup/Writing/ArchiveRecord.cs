@@ -10,7 +10,7 @@ namespace Paxos.Backup.Writing;
 /// </summary>
 public sealed record ArchiveRecord
 {
-    /// <summary>Incremented with each change; 0 until the first record is logged.</summary>
+    /// <summary>Incremented with each change; 0 until the first record is committed to the Paxos log.</summary>
     public ulong Version { get; init; }
 
     /// <summary>The random ID of the process that wrote this version.</summary>
@@ -19,29 +19,31 @@ public sealed record ArchiveRecord
     /// <summary>The learner that uploads; empty if none is named.</summary>
     public string Uploader { get; init; } = "";
 
+    /// <summary>The timeline being archived. As in PostgreSQL, a new one starts when the log diverges.</summary>
     public uint Timeline { get; init; }
 
     /// <summary>
-    /// The object that records the timeline's start and parent. It is logged before it is written to the archive, so a successor continues
-    /// the same timeline.
+    /// The archive object that records the timeline's start and parent. It is committed to the Paxos log before it is written to the
+    /// archive, so that the next uploader continues the same timeline.
     /// </summary>
     public HistoryMarker? Marker { get; init; }
 
-    /// <summary>Whether the marker was written.</summary>
+    /// <summary>Whether the marker was written to the archive.</summary>
     public bool IsEstablished { get; init; }
 
     /// <summary>The state that the cluster was restored from; null if it started empty, or no learner remembers it.</summary>
     public Origin? RestoredFrom { get; init; }
 
-    /// <summary>A cluster whose backups the archive had when this one began without a restore; 0 for none.</summary>
+    /// <summary>The ID of another cluster whose backups were in the archive when this cluster started empty; 0 if there was none.</summary>
     public ulong OtherCluster { get; init; }
 
+    /// <summary>The newest base backup and the end of the archived log.</summary>
     public ArchiveTail Tail { get; init; } = ArchiveTail.Empty;
 
     /// <summary>The result of the last full verification.</summary>
     public CheckName? Verified { get; init; }
 
-    /// <summary>A later verification that has no result.</summary>
+    /// <summary>A later verification that is still running or did not complete.</summary>
     public CheckName? Unfinished { get; init; }
 
     /// <summary>Why the uploader cannot use the archive; empty if it can.</summary>

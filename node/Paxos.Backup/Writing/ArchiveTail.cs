@@ -4,8 +4,8 @@ using Paxos.Protocol.Log;
 namespace Paxos.Backup.Writing;
 
 /// <summary>The newest part of a timeline in a backup archive: its newest base backup, and the last gapless run of its log.</summary>
-/// <param name="Base">Null if there is none.</param>
-/// <param name="Start">The slot after which that log starts.</param>
+/// <param name="Base">The newest base backup; null if there is none.</param>
+/// <param name="Start">The slot after which the gapless run starts.</param>
 /// <param name="End">The last archived slot; none while the timeline is empty.</param>
 /// <param name="Hash">The running hash of the log at that slot.</param>
 /// <param name="Date">The wall-clock time of that slot.</param>
@@ -30,6 +30,7 @@ public sealed record ArchiveTail(BaseName? Base, Slot Start, Slot End, ChainHash
     public ArchiveTail Restart(Slot slot, ChainHash hash, DateTimeOffset date) =>
         this with { Start = slot, End = slot, Hash = hash, Date = date };
 
+    /// <summary>Adds a completed base backup.</summary>
     public ArchiveTail With(BaseName name) => (name.Slot > End ? Restart(name.Slot, name.Hash, name.Date) : this) with
     {
         Base = name,
@@ -37,7 +38,9 @@ public sealed record ArchiveTail(BaseName? Base, Slot Start, Slot End, ChainHash
         IsDamaged = IsDamaged && name.Slot < Start,
     };
 
-    /// <summary>Adds a segment. They must come in the order of their first slots.</summary>
+    /// <summary>
+    /// Adds a log segment, in order of first slots. A gap before it is damage, unless archiving restarted there (IsFirst).
+    /// </summary>
     public ArchiveTail With(SegmentName name) => name.Last <= End ? this : this with
     {
         Start = name.First > End.Next ? name.First.Previous : Start,

@@ -4,24 +4,27 @@ using Paxos.Protocol.Snapshots;
 
 namespace Paxos.Backup.Writing;
 
-/// <summary>Decides when a base backup is due, gets a snapshot for it, and uploads that.</summary>
+/// <summary>
+/// Decides when a base backup is due, gets a snapshot of the learner's store for it, and uploads that to the backup archive. In the
+/// context, Tail is the archive's newest base backup and log end, and History is the current timeline's folder.
+/// </summary>
 internal sealed class BaseBackups(ArchiveContext context) : IDisposable
 {
-    // Each attempt may read the whole store.
+    // Retries back off, because each attempt may read the whole store.
     private static readonly TimeSpan FirstRetry = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan RetryMax = TimeSpan.FromMinutes(10);
 
     private static readonly TimeSpan SnapshotTimeMax = TimeSpan.FromMinutes(15);
 
     private BaseUpload? upload;
-    private ulong wanted;
+    private ulong requestedSlot;
     private Slot unusableSnapshot;
-    private bool hasMissedSnapshot;
+    private bool lastOpenFailed;
     private long? dueSince;
-    private (long At, TimeSpan Pause, string Reason)? damage;
+    private (long At, TimeSpan Pause, string Reason)? backoff;
 
     /// <summary>The slot that a requested backup must include; none if such a backup already exists.</summary>
-    public Slot Wanted => new Slot(Volatile.Read(ref wanted)) is var slot && !(slot <= context.Tail.Base?.Slot) ? slot : Slot.None;
+    public Slot Wanted => new Slot(Volatile.Read(ref requestedSlot)) is var slot && !(slot <= context.Tail.Base?.Slot) ? slot : Slot.None;
 
     /// <summary>The slot up to which the log must be uploaded before the base backup can be finished; none if nothing waits.</summary>
     public Slot AwaitedLog => upload is { HasAllParts: true } ? upload.Manifest.Slot : Slot.None;
@@ -29,16 +32,16 @@ internal sealed class BaseBackups(ArchiveContext context) : IDisposable
     public int? Percent => upload?.Percent;
 
     /// <summary>Whether backups are paused after damage was found on this learner's disk.</summary>
-    public bool IsBackingOff => damage is var (at, pause, _) && !context.Time.HasPassed(at, pause);
+    public bool IsBackingOff => backoff is var (since, pause, _) && !context.Time.HasPassed(since, pause);
 
     /// <summary>Why this learner cannot make the backup that is due; empty if it can.</summary>
     public string Obstacle
     {
         get
         {
-            if (damage is { } met && IsBackingOff)
+            if (backoff is { } active && IsBackingOff)
             {
-                return $"{context.Position.Name} cannot make a backup until its disk is repaired. {met.Reason}";
+                return $"{context.Position.Name} cannot make a backup until its disk is repaired. {active.Reason}";
             }
 
             if (dueSince is not null && context.Time.HasPassed(dueSince, SnapshotTimeMax))
@@ -52,14 +55,15 @@ internal sealed class BaseBackups(ArchiveContext context) : IDisposable
     }
 
     /// <summary>Requests a base backup that includes a slot. Any thread may call it.</summary>
-    public void Request(Slot least) => Volatile.Write(ref wanted, Math.Max(Volatile.Read(ref wanted), least.Number));
+    public void Request(Slot minimumSlot) =>
+        Volatile.Write(ref requestedSlot, Math.Max(Volatile.Read(ref requestedSlot), minimumSlot.Number));
 
     /// <returns>Whether it made progress.</returns>
     public bool Step()
     {
         try
         {
-            return upload is null ? Begin() : Continue(upload);
+            return upload is null ? StartIfDue() : ContinueUpload(upload);
         }
         catch (EncodingException failure)
         {
@@ -73,7 +77,7 @@ internal sealed class BaseBackups(ArchiveContext context) : IDisposable
         }
     }
 
-    /// <summary>Abandons the backup in progress. A successor with the same snapshot reuses the uploaded parts.</summary>
+    /// <summary>Abandons the backup in progress. A later upload of the same snapshot reuses the uploaded parts.</summary>
     public void Abandon()
     {
         upload?.Dispose();
@@ -87,7 +91,7 @@ internal sealed class BaseBackups(ArchiveContext context) : IDisposable
         || tail.LogBytes >= Math.Max(context.Position.StoreBytes, context.Options.BaseLogBytesMin)
         || (tail.Date - tail.Base!.Date).Duration() >= context.Options.BaseInterval;
 
-    private bool Begin()
+    private bool StartIfDue()
     {
         var tail = context.Tail;
         var position = context.Position;
@@ -97,30 +101,32 @@ internal sealed class BaseBackups(ArchiveContext context) : IDisposable
             return false;
         }
 
-        var least = new[] { tail.Start, Wanted, tail.Base?.Slot.Next ?? Slot.None, unusableSnapshot.Next }.Max();
-        if (position.AppliedTo < least)
+        var minimumSlot = new[] { tail.Start, Wanted, tail.Base?.Slot.Next ?? Slot.None, unusableSnapshot.Next }.Max();
+        if (position.AppliedTo < minimumSlot)
         {
+            // Commits a no-op, so that even an idle cluster reaches that slot.
             context.Register.RequestSlot();
             return false;
         }
 
-        if (position.Snapshot < least)
+        if (position.Snapshot < minimumSlot)
         {
-            context.Disk.RequestSnapshot(least);
+            context.Disk.RequestSnapshot(minimumSlot);
             return false;
         }
 
         var batches = context.Disk.ReadLog(position.Snapshot, 1);
         if (batches is [var batch, ..] && context.FindDate(position.Snapshot, batch) is { } date)
         {
-            return Open(position.Snapshot, date);
+            return OpenSnapshot(position.Snapshot, date);
         }
 
+        // Empty means that the slot is not on disk yet. Otherwise it is trimmed or has no timestamp, so a newer snapshot is needed.
         unusableSnapshot = batches is [] ? unusableSnapshot : position.Snapshot;
         return false;
     }
 
-    private bool Open(Slot slot, DateTimeOffset date)
+    private bool OpenSnapshot(Slot slot, DateTimeOffset date)
     {
         var snapshot = context.Disk.OpenSnapshot(slot);
         if (snapshot is not null)
@@ -128,17 +134,17 @@ internal sealed class BaseBackups(ArchiveContext context) : IDisposable
             upload = new BaseUpload(snapshot, date, context.Position);
             dueSince = null;
         }
-        else if (hasMissedSnapshot)
+        else if (lastOpenFailed)
         {
             BackOff(slot, $"The learner's snapshot of slot {slot} is damaged or missing.");
         }
 
-        // One miss does not mean damage: a newer snapshot may have replaced this one during a slow upload.
-        hasMissedSnapshot = snapshot is null;
+        // One failure to open it does not mean damage: a newer snapshot may have replaced this one during a slow upload.
+        lastOpenFailed = snapshot is null;
         return true;
     }
 
-    private bool Continue(BaseUpload current)
+    private bool ContinueUpload(BaseUpload current)
     {
         context.CheckMounted();
         if (!current.HasAllParts)
@@ -156,15 +162,15 @@ internal sealed class BaseBackups(ArchiveContext context) : IDisposable
         context.CheckMounted();
         context.Tail = context.Tail.Base?.Slot > name.Slot ? context.Tail : context.Tail.With(name);
         context.Progress = context.Progress with { Bases = [.. context.Progress.Bases.Union([name]).OrderBy(it => it.Slot)] };
-        damage = null;
+        backoff = null;
         Abandon();
         return true;
     }
 
     private void BackOff(Slot slot, string reason)
     {
-        var pause = 2 * damage?.Pause ?? FirstRetry;
-        damage = (context.Time.GetTimestamp(), pause < RetryMax ? pause : RetryMax, reason);
+        var pause = 2 * backoff?.Pause ?? FirstRetry;
+        backoff = (context.Time.GetTimestamp(), pause < RetryMax ? pause : RetryMax, reason);
         unusableSnapshot = slot;
         Abandon();
         context.Host.Warn(Obstacle);

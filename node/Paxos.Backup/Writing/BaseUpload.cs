@@ -8,25 +8,26 @@ namespace Paxos.Backup.Writing;
 /// <param name="date">The date of the snapshot's slot.</param>
 internal sealed class BaseUpload(IOpenSnapshot snapshot, DateTimeOffset date, LearnerPosition learner) : IDisposable
 {
-    private bool[]? uploaded;
+    private bool[]? isPartUploaded;
 
     public SnapshotManifest Manifest => snapshot.Manifest;
 
-    public bool HasAllParts => uploaded?.Contains(false) == false;
+    public bool HasAllParts => isPartUploaded?.Contains(false) == false;
 
-    public int Percent => uploaded is null ? 0 : 100 * uploaded.Count(done => done) / uploaded.Length;
+    public int Percent => isPartUploaded is null ? 0 : 100 * isPartUploaded.Count(done => done) / isPartUploaded.Length;
 
     /// <returns>The bytes that were stored.</returns>
     /// <exception cref="EncodingException">The snapshot is damaged.</exception>
     public int WriteNextPart(ClusterArchive archive, ByteWriter scratch)
     {
+        // The snapshot's manifest is computed incrementally, and is needed before the first part.
         if (!snapshot.Prepare())
         {
             return 0;
         }
 
-        uploaded ??= archive.FindParts(Manifest);
-        if (Array.IndexOf(uploaded, false) is not (>= 0 and var part))
+        isPartUploaded ??= archive.FindParts(Manifest);
+        if (Array.IndexOf(isPartUploaded, false) is not (>= 0 and var part))
         {
             return 0;
         }
@@ -38,22 +39,24 @@ internal sealed class BaseUpload(IOpenSnapshot snapshot, DateTimeOffset date, Le
         }
 
         var bytes = archive.WritePart(Manifest, part, scratch.Written);
-        uploaded[part] = true;
+        isPartUploaded[part] = true;
         return bytes;
     }
 
     /// <summary>Writes the manifest, which commits the backup; null if parts have disappeared, which are then sent again.</summary>
     public BaseName? Finish(ClusterArchive archive)
     {
-        uploaded = archive.FindParts(Manifest);
+        isPartUploaded = archive.FindParts(Manifest);
         if (!HasAllParts)
         {
             return null;
         }
 
-        var store = SnapshotHeader.Read(snapshot.ReadChunk(0).Bytes).Metadata;
-        var name = new BaseName(Manifest.Slot, store.Revision, date, Manifest.Length, Manifest.ChainHash);
-        archive.WriteLabel(new BackupLabel(name.Slot, store.ClusterTime, learner.Keys, learner.Name));
+        var metadata = SnapshotHeader.Read(snapshot.ReadChunk(0).Bytes).Metadata;
+        var name = new BaseName(Manifest.Slot, metadata.Revision, date, Manifest.Length, Manifest.ChainHash);
+
+        // The label holds metadata for retention and listings.
+        archive.WriteLabel(new BackupLabel(name.Slot, metadata.ClusterTime, learner.Keys, learner.Name));
         archive.WriteManifest(name, Manifest);
         return name;
     }

@@ -7,7 +7,8 @@ namespace Paxos.Backup.Writing;
 public interface ILearnerDisk
 {
     /// <summary>
-    /// Consecutive batches, up to about <paramref name="bytesMax"/>; none if they are not written yet, null if they never will be.
+    /// Reads consecutive batches, up to about <paramref name="bytesMax"/>. Returns an empty list if they are not on disk yet, and null if
+    /// they are permanently unavailable, as after trimming.
     /// </summary>
     public IReadOnlyList<Batch>? ReadLog(Slot first, int bytesMax);
 
@@ -17,7 +18,7 @@ public interface ILearnerDisk
     /// <summary>The snapshot of a slot, which stays readable while it is open; null if it is gone or damaged.</summary>
     public IOpenSnapshot? OpenSnapshot(Slot slot);
 
-    /// <summary>Makes a snapshot soon, unless the newest one holds this slot.</summary>
+    /// <summary>Requests a snapshot soon, unless the newest one already includes the slot <paramref name="least"/>.</summary>
     public void RequestSnapshot(Slot least);
 
     /// <summary>Makes the learner fetch a damaged value from another learner.</summary>
@@ -48,12 +49,13 @@ public interface IOpenSnapshot : IDisposable
 
 /// <summary>The state of a learner after one of its ticks.</summary>
 /// <param name="Snapshot">The slot of the newest durable snapshot.</param>
-/// <param name="StoreBytes">0 while the store is blank. It may still be restored from a backup, which the log cannot replay.</param>
+/// <param name="StoreBytes">0 if the store was never written. It may then still be restored, which the log cannot replay.</param>
 public sealed record LearnerPosition(string Name, ulong ClusterId, Slot AppliedTo, ChainHash Hash, Slot Snapshot, long StoreBytes)
 {
-    /// <inheritdoc cref="Protocol.Learning.ArchiveFeed.ChangedAt"/>
+    /// <summary>The last slot that needs archiving. The archivers' own coordination entries do not count.</summary>
     public required Slot ChangedAt { get; init; }
 
+    /// <summary>The log's monotonic clock, in milliseconds.</summary>
     public required long ClusterTime { get; init; }
 
     public required long Keys { get; init; }
@@ -61,12 +63,12 @@ public sealed record LearnerPosition(string Name, ulong ClusterId, Slot AppliedT
     /// <summary>The learners that gossip believes to be alive.</summary>
     public required IReadOnlyList<string> Learners { get; init; }
 
-    /// <summary>Whether it knows of no other learner, alive or not.</summary>
+    /// <summary>Whether this learner knows of no other learner, alive or not.</summary>
     public required bool IsAlone { get; init; }
 
-    /// <inheritdoc cref="Protocol.Learning.ArchiveFeed.RestoredFrom"/>
+    /// <summary>The state from which the cluster was restored, if this learner knows of a restore.</summary>
     public Origin? RestoredFrom { get; init; }
 
-    /// <summary>How many of the learners come before it by name. They try to take over in this order.</summary>
+    /// <summary>This learner's index among the live learners by name. They try to take over archiving in this order.</summary>
     public int Rank => Learners.Count(name => string.CompareOrdinal(name, Name) < 0);
 }

@@ -24,22 +24,24 @@ internal sealed class LogUpload(ArchiveContext context)
     /// <param name="urgentTo">Slots up to this one are uploaded without waiting for the interval.</param>
     public Outcome Step(Slot urgentTo)
     {
-        var end = context.Tail.End;
+        // Tail describes the end of the archived log. ChangedAt is the learner's last slot that needs archiving.
+        var archivedTo = context.Tail.End;
         var time = context.Time;
-        var isDue = urgentTo > end || (context.Position.ChangedAt > end
-            && (time.HasPassed(uploadedAt, context.Options.Interval) || context.Disk.MeasureLogAfter(end) >= ClusterArchive.ObjectBytes));
-        if (!isDue || context.Position.AppliedTo <= end)
+        var isDue = urgentTo > archivedTo || (context.Position.ChangedAt > archivedTo
+            && (time.HasPassed(uploadedAt, context.Options.Interval)
+                || context.Disk.MeasureLogAfter(archivedTo) >= ClusterArchive.ObjectBytes));
+        if (!isDue || context.Position.AppliedTo <= archivedTo)
         {
             return Outcome.Nothing;
         }
 
-        var batches = context.Disk.ReadLog(end.Next, ClusterArchive.ObjectBytes);
+        var batches = context.Disk.ReadLog(archivedTo.Next, ClusterArchive.ObjectBytes);
         if (batches is null or [])
         {
             return batches is null ? Outcome.Trimmed : Outcome.Nothing;
         }
 
-        Upload([.. batches.Where((_, index) => end.Plus((ulong)index) < context.Position.AppliedTo)]);
+        Upload([.. batches.Where((_, index) => archivedTo.Plus((ulong)index) < context.Position.AppliedTo)]);
         return Outcome.Uploaded;
     }
 
@@ -51,71 +53,73 @@ internal sealed class LogUpload(ArchiveContext context)
             return false;
         }
 
-        if (context.Tail.End > Slot.None && FindStep(context.Tail, slot, batch, date) is { } step)
+        if (context.Tail.End > Slot.None && FindClockJump(context.Tail, slot, batch, date) is { } jump)
         {
-            context.History.WriteStep(step);
+            context.History.WriteStep(jump);
         }
 
         context.Tail = context.Tail.Restart(slot, hash, date) with { ClusterTime = batch.ClusterTime, IsRestarted = true };
         return true;
     }
 
-    private static ClockStep? FindStep(ArchiveTail tail, Slot slot, Batch batch, DateTimeOffset date)
+    private static ClockStep? FindClockJump(ArchiveTail tail, Slot slot, Batch batch, DateTimeOffset date)
     {
         var elapsed = tail.ClusterTime == 0 ? 0 : Math.Max(0, batch.ClusterTime - tail.ClusterTime);
         var step = new ClockStep(slot, tail.Date, tail.Date.AddMilliseconds(elapsed), date);
         return step.IsSignificant ? step : null;
     }
 
-    // The dates within a segment rise, so a step of the clock begins a new one.
+    // Uploads one segment. Timestamps within a segment never decrease, so a clock jump ends the segment and starts the next.
     private void Upload(List<Batch> batches)
     {
         var startedAt = context.Time.GetTimestamp();
         var tail = WithClusterTime(context.Tail);
-        var dated = new List<DatedBatch>();
-        ClockStep? opening = null;
+        var segment = new List<DatedBatch>();
+        ClockStep? initialJump = null;
         foreach (var batch in batches)
         {
             var slot = tail.End.Next;
             var date = context.FindDate(slot, batch) ?? tail.Date;
-            var step = FindStep(tail, slot, batch, date);
-            if (step is not null && dated.Count > 0)
+            var jump = FindClockJump(tail, slot, batch, date);
+            if (jump is not null && segment.Count > 0)
             {
                 break;
             }
 
-            opening ??= step;
+            initialJump ??= jump;
             tail = tail with
             {
                 End = slot,
                 Hash = tail.Hash.With(slot, batch),
-                Date = step is not null || date > tail.Date ? date : tail.Date,
+                Date = jump is not null || date > tail.Date ? date : tail.Date,
                 ClusterTime = Math.Max(tail.ClusterTime, batch.ClusterTime),
             };
-            dated.Add(new DatedBatch(slot, tail.Date, batch));
+            segment.Add(new DatedBatch(slot, tail.Date, batch));
         }
 
-        var name = new SegmentName(dated[0].Slot, tail.End, tail.Date, dated.Sum(it => it.Batch.Bytes.Length), tail.Hash, tail.IsRestarted);
-        Write(name, dated, opening);
+        var name = new SegmentName(
+            segment[0].Slot, tail.End, tail.Date, segment.Sum(it => it.Batch.Bytes.Length), tail.Hash, tail.IsRestarted);
+        Write(name, segment, initialJump);
         context.Tail = context.Tail.With(name) with { ClusterTime = tail.ClusterTime };
-        uploadedAt = dated.Count == batches.Count ? startedAt : null;
+        uploadedAt = segment.Count == batches.Count ? startedAt : null;
     }
 
-    private void Write(SegmentName name, List<DatedBatch> batches, ClockStep? step)
+    private void Write(SegmentName name, List<DatedBatch> batches, ClockStep? jump)
     {
+        // Checked before and after the write, because a file written to an unmounted folder must not count as archived.
         context.CheckMounted();
-        if (step is not null)
+        if (jump is not null)
         {
-            context.History.WriteStep(step);
+            context.History.WriteStep(jump);
         }
 
         var bytes = context.History.WriteSegment(name, batches, context.Scratch);
         context.CheckMounted();
         context.CountUpload(bytes);
-        if (step?.Size < TimeSpan.Zero)
+        if (jump?.Size < TimeSpan.Zero)
         {
             context.Host.Warn(
-                $"The cluster's clock went back from {Reading.Moment.Format(step.Expected)} to {Reading.Moment.Format(step.After)}. "
+                $"The cluster's clock went back from {Reading.Moment.Format(jump.Expected)} to {Reading.Moment.Format(jump.After)}. "
                 + "To restore to a time at which the clock was wrong, name a revision.");
         }
     }

@@ -6,7 +6,7 @@ namespace Paxos.Backup.Writing;
 /// <summary>
 /// Replicates the <see cref="ArchiveRecord"/> (which learner uploads to the backup archive, and how far it got) through log entries called
 /// notes. The first note with a given version wins, which makes each change a compare-and-set (rule H1 in protocol.md). Snapshots do not
-/// contain the record, so a learner that has skipped slots asks the others to repeat it. Both the learner's thread and the archiver's may
+/// contain the record, so a learner that has skipped slots asks the others to resend it. Both the learner's thread and the archiver's may
 /// use it.
 /// </summary>
 /// <param name="archiveId">A hash of the URL. Notes about another archive are ignored.</param>
@@ -18,9 +18,9 @@ internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider
     private readonly Lock gate = new();
     private volatile ArchiveRecord current = new();
     private ArchiveRecord? proposed;
-    private ulong lastBarrier;
+    private ulong lastSentBarrier;
     private (ulong Number, Slot AppliedTo) appliedBarrier;
-    private bool mustRepeat;
+    private bool mustResend;
     private bool hasVerifiedTail;
     private volatile bool isConfirmed;
     private long? sentAt;
@@ -28,10 +28,12 @@ internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider
     private enum NoteKind : byte
     {
         Change = 1,
-        Repetition = 2,
+
+        /// <summary>The current record again, for learners that have missed it.</summary>
+        Resend = 2,
         Barrier = 3,
 
-        /// <summary>A repetition by an uploader that has verified the archive's end.</summary>
+        /// <summary>A resend by an uploader that has verified that the archive's end (tail) matches its own log.</summary>
         Confirmation = 4,
     }
 
@@ -45,16 +47,16 @@ internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider
     public bool IsConfirmed => isConfirmed;
 
     /// <summary>Sets whether this learner is an uploader that has verified the archive's end.</summary>
-    public void Confirm(bool isProven)
+    public void Confirm(bool isTailVerified)
     {
         lock (gate)
         {
-            mustRepeat |= isProven && !hasVerifiedTail;
-            hasVerifiedTail = isProven;
+            mustResend |= isTailVerified && !hasVerifiedTail;
+            hasVerifiedTail = isTailVerified;
         }
     }
 
-    /// <summary>Proposes the record as the next version, and retries until some record with that version is logged.</summary>
+    /// <summary>Proposes the record as the next version, and retries until some record with that version is committed.</summary>
     public void Propose(ArchiveRecord changed)
     {
         var next = changed with { Version = changed.Version + 1, Author = author };
@@ -65,14 +67,16 @@ internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider
         }
     }
 
-    /// <summary>Sends a note that is applied after all that is chosen now, and to which the others respond with their records.</summary>
-    /// <returns>Its number.</returns>
+    /// <summary>
+    /// Sends a barrier: a no-op note that is applied after everything chosen so far. Other learners then resend their records.
+    /// </summary>
+    /// <returns>The barrier's sequence number.</returns>
     public ulong SendBarrier()
     {
         lock (gate)
         {
             sentAt = null;
-            return ++lastBarrier;
+            return ++lastSentBarrier;
         }
     }
 
@@ -81,13 +85,14 @@ internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider
     {
         lock (gate)
         {
-            if (appliedBarrier.Number == lastBarrier)
+            if (appliedBarrier.Number == lastSentBarrier)
             {
                 SendBarrier();
             }
         }
     }
 
+    /// <summary>Whether the learner had applied this barrier when it was at the given position.</summary>
     public bool HasPassed(ulong barrier, LearnerPosition position)
     {
         lock (gate)
@@ -97,7 +102,7 @@ internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider
     }
 
     /// <summary>A record as it is kept on disk, which <see cref="Apply"/> reads.</summary>
-    public byte[] Encode(ArchiveRecord record) => record.Write(Begin(NoteKind.Repetition)).Finish();
+    public byte[] Encode(ArchiveRecord record) => record.Write(StartNote(NoteKind.Resend)).Finish();
 
     /// <param name="appliedTo">The note's slot, or a later one.</param>
     public void Apply(ReadOnlyMemory<byte> note, Slot appliedTo)
@@ -124,9 +129,9 @@ internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider
     {
         lock (gate)
         {
-            var repetition = hasVerifiedTail ? NoteKind.Confirmation : NoteKind.Repetition;
-            List<ArchiveNote> notes = mustRepeat && current.Version > 0 ? [new(current.Write(Begin(repetition)).Finish())] : [];
-            mustRepeat = false;
+            var resendKind = hasVerifiedTail ? NoteKind.Confirmation : NoteKind.Resend;
+            List<ArchiveNote> notes = mustResend && current.Version > 0 ? [new(current.Write(StartNote(resendKind)).Finish())] : [];
+            mustResend = false;
             if (!time.HasPassed(sentAt, ResendInterval))
             {
                 return notes;
@@ -135,19 +140,19 @@ internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider
             sentAt = time.GetTimestamp();
             if (proposed?.Version > current.Version)
             {
-                notes.Add(new(proposed.Write(Begin(NoteKind.Change)).Finish()));
+                notes.Add(new(proposed.Write(StartNote(NoteKind.Change)).Finish()));
             }
 
-            if (lastBarrier > appliedBarrier.Number)
+            if (lastSentBarrier > appliedBarrier.Number)
             {
-                notes.Add(new(Begin(NoteKind.Barrier).Fixed64(author).Varint(lastBarrier).Finish()));
+                notes.Add(new(StartNote(NoteKind.Barrier).Fixed64(author).Varint(lastSentBarrier).Finish()));
             }
 
             return notes;
         }
     }
 
-    private ByteWriter Begin(NoteKind kind) => new ByteWriter().Fixed64(archiveId).Byte((byte)kind);
+    private ByteWriter StartNote(NoteKind kind) => new ByteWriter().Fixed64(archiveId).Byte((byte)kind);
 
     private void ApplyNote(NoteKind kind, ref ByteReader reader, Slot appliedTo)
     {
@@ -156,15 +161,15 @@ internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider
             var sender = reader.Fixed64();
             var number = reader.Varint();
             appliedBarrier = sender == author && number > appliedBarrier.Number ? (number, appliedTo) : appliedBarrier;
-            mustRepeat |= sender != author;
+            mustResend |= sender != author;
         }
-        else if (kind is NoteKind.Change or NoteKind.Repetition or NoteKind.Confirmation)
+        else if (kind is NoteKind.Change or NoteKind.Resend or NoteKind.Confirmation)
         {
             var record = ArchiveRecord.Read(ref reader);
-            mustRepeat |= kind == NoteKind.Change && record.Version < current.Version;
-            var hasUploaded = kind == NoteKind.Change && record.Version == current.Version + 1 && record.Tail.End > current.Tail.End;
+            mustResend |= kind == NoteKind.Change && record.Version < current.Version;
+            var showsNewUpload = kind == NoteKind.Change && record.Version == current.Version + 1 && record.Tail.End > current.Tail.End;
             isConfirmed |= appliedBarrier.Number > 0 && record.Version >= current.Version
-                && (kind == NoteKind.Confirmation || hasUploaded);
+                && (kind == NoteKind.Confirmation || showsNewUpload);
             current = record.Version > current.Version || current.Version == 0 ? record : current;
         }
     }

@@ -12,19 +12,19 @@ namespace Paxos.Backup.Writing;
 /// </summary>
 public sealed class Retention(Archiver archiver, Func<Archive> open, ArchiveOptions options, TimeProvider time) : IDisposable
 {
-    // The log is listed again after so many deletions, so that a folder's first page is enough.
+    // Log segments are listed again after this many deletions, so that only the first page of a listing is ever read.
     private const int SegmentsPerListing = 9_000;
 
-    // Some expired records of wall-clock jumps (steps) are kept, because a clock may have gone wrong before the oldest backup.
-    private const int ExpiredStepsKept = 100;
+    // Some expired records of wall-clock jumps (ListSteps) are kept, because a clock may have gone wrong before the oldest backup.
+    private const int ExpiredClockJumpsKept = 100;
 
     private static readonly TimeSpan PassInterval = TimeSpan.FromHours(1);
 
     // After this time, an incomplete base backup of a former uploader counts as abandoned.
     private static readonly TimeSpan UploadTimeMax = TimeSpan.FromDays(1);
 
-    private IEnumerator<string>? pass;
-    private long? begunAt;
+    private IEnumerator<string>? deletionPass;
+    private long? passStartedAt;
 
     /// <returns>Whether it has deleted an object.</returns>
     /// <exception cref="BackupException">A request to the archive failed. The next pass starts over.</exception>
@@ -35,30 +35,30 @@ public sealed class Retention(Archiver archiver, Func<Archive> open, ArchiveOpti
             return false;
         }
 
-        if (pass is null && time.HasPassed(begunAt, PassInterval))
+        if (deletionPass is null && time.HasPassed(passStartedAt, PassInterval))
         {
-            begunAt = time.GetTimestamp();
+            passStartedAt = time.GetTimestamp();
             var id = new HistoryId(position.ClusterId, progress.Record.Timeline);
-            pass = Delete(id, new Clocks(time.GetUtcNow(), position.ClusterTime)).GetEnumerator();
+            deletionPass = Delete(id, new Clocks(time.GetUtcNow(), position.ClusterTime)).GetEnumerator();
         }
 
-        // An enumeration that has ended or thrown has closed its archive.
-        var current = pass;
-        pass = null;
-        pass = current?.MoveNext() == true ? current : null;
-        return pass is not null;
+        // The field is cleared first, so that a pass that throws is dropped. A pass that ends or throws closes the archive itself.
+        var current = deletionPass;
+        deletionPass = null;
+        deletionPass = current?.MoveNext() == true ? current : null;
+        return deletionPass is not null;
     }
 
-    public void Dispose() => pass?.Dispose();
+    public void Dispose() => deletionPass?.Dispose();
 
     // Manifests go first, so that no base backup is ever listed without its parts.
-    private static IEnumerable<string> ListBefore(ClusterArchive history, Slot oldest, int stepsKept)
+    private static IEnumerable<string> ListBefore(ClusterArchive history, Slot oldestKept, int clockJumpsKept)
     {
-        var paths = history.ListBases().Where(name => name.Slot < oldest).Select(history.PathOf)
-            .Concat(history.ListPartPaths(slot => slot < oldest))
-            .Concat(history.ListLabels().Where(label => label.Slot < oldest).Select(history.PathOf))
-            .Concat(history.ListSteps().TakeWhile(step => step.Slot < oldest).SkipLast(stepsKept).Select(history.PathOf));
-        return paths.Concat(ListSegmentsTo(history, oldest));
+        var paths = history.ListBases().Where(name => name.Slot < oldestKept).Select(history.PathOf)
+            .Concat(history.ListPartPaths(slot => slot < oldestKept))
+            .Concat(history.ListLabels().Where(label => label.Slot < oldestKept).Select(history.PathOf))
+            .Concat(history.ListSteps().TakeWhile(step => step.Slot < oldestKept).SkipLast(clockJumpsKept).Select(history.PathOf));
+        return paths.Concat(ListSegmentsTo(history, oldestKept));
     }
 
     private static IEnumerable<string> ListSegmentsTo(ClusterArchive history, Slot last)
@@ -86,6 +86,8 @@ public sealed class Retention(Archiver archiver, Func<Archive> open, ArchiveOpti
         }
     }
 
+    // Checks are verification records, and bases are base backups. Parts without a manifest are abandoned uploads if they precede the
+    // "settled" backup: the newest one older than UploadTimeMax.
     private IEnumerable<string> ListExpired(ClusterArchive history, Clocks now)
     {
         var checks = history.ListChecks();
@@ -96,21 +98,22 @@ public sealed class Retention(Archiver archiver, Func<Archive> open, ArchiveOpti
         var unfinished = settled is null ? [] : history.ListPartPaths(slot => slot < settled.Slot && !listed.Exists(it => it.Slot == slot));
 
         // The newest backup before the retention period is needed to restore the start of that period. At least two are kept.
-        if (bases.SkipLast(1).LastOrDefault(name => IsOlder(name, options.Keep)) is not { } oldest)
+        if (bases.SkipLast(1).LastOrDefault(name => IsOlder(name, options.Keep)) is not { } oldestKept)
         {
             return unfinished;
         }
 
-        var verified = checks.FindLast(check => check.IsOfEverything && check.IsResult);
-        var outdated = checks.SkipLast(1).Where(check => check.To < oldest.Slot && check != verified).Select(history.PathOf);
-        return ListBefore(history, oldest.Slot, ExpiredStepsKept).Concat(outdated).Concat(unfinished);
+        var lastFull = checks.FindLast(check => check.IsOfEverything && check.IsResult);
+        var oldChecks = checks.SkipLast(1).Where(check => check.To < oldestKept.Slot && check != lastFull).Select(history.PathOf);
+        return ListBefore(history, oldestKept.Slot, ExpiredClockJumpsKept).Concat(oldChecks).Concat(unfinished);
 
-        // A label stores a base backup's cluster time. A backup without one is at least as old as the next that has one.
+        // A label object stores a base backup's cluster time. An unlabelled backup is at least as old as the next labelled backup.
         bool IsOlder(BaseName name, TimeSpan age) =>
             labels.Find(label => label.Slot >= name.Slot) is { } label && now.AgeOf(name.Date, label.ClusterTime) >= age;
     }
 
-    // A timeline's age counts from the start of the next one, unless a clone has continued it. Its marker is kept for the lineage.
+    // A former timeline's age counts from the start of its child timeline. It does not expire if a cloned cluster has written to it since.
+    // Its marker, the object that names its parent, is kept so that the ancestry stays known.
     private IEnumerable<string> ListExpiredTimelines(Archive archive, HistoryId id, Clocks now)
     {
         if (id.Timeline == 0 || new HistoryCatalog(archive, id.ClusterId) is not { All.Count: > 1 } catalog)
@@ -119,12 +122,12 @@ public sealed class Retention(Archiver archiver, Func<Archive> open, ArchiveOpti
         }
 
         var lineage = catalog.All.Where(history => history.Id == id && history.Bases.Count > 1).SelectMany(catalog.ListLineage).ToList();
-        var everything = new Slot(ulong.MaxValue - 1);
+        var afterAllSlots = new Slot(ulong.MaxValue - 1);
         return lineage.Zip(lineage.Skip(1), (child, parent) => (Child: child, Parent: parent))
             .TakeWhile(it => it.Child.Supersedes(it.Parent))
             .SkipWhile(it => now.AgeOf(it.Child.Marker!.Date, it.Child.Marker.ClusterTime) < options.Keep)
             .Reverse().Select(it => it.Parent.Archive)
-            .SelectMany(old => ListBefore(old, everything, stepsKept: 0).Concat(old.ListChecks().Select(old.PathOf)));
+            .SelectMany(old => ListBefore(old, afterAllSlots, clockJumpsKept: 0).Concat(old.ListChecks().Select(old.PathOf)));
     }
 
     private readonly record struct Clocks(DateTimeOffset Date, long ClusterTime)

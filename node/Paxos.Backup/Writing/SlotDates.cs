@@ -3,35 +3,35 @@ using Paxos.Protocol.Log;
 namespace Paxos.Backup.Writing;
 
 /// <summary>
-/// Records when a learner applied its slots, as samples (marks) of a clock. Dates between samples and before the first are estimated from
+/// Records when a learner applied its slots, as samples of a clock. Dates between samples and before the first are estimated from
 /// cluster time (the log's monotonic clock), which never runs faster than real time, so a date may be late but never early. Thread-safe.
 /// </summary>
 public sealed class SlotDates
 {
-    // Three hours of marks; beyond that, every second one is dropped.
-    private const int MarksMax = 100_000;
+    // Three hours of samples; beyond that, every second one is dropped.
+    private const int SamplesMax = 100_000;
 
-    private static readonly TimeSpan Distance = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan SampleInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly Lock gate = new();
-    private List<Mark> marks = [];
+    private List<Sample> samples = [];
 
     public void Add(Slot appliedTo, long clusterTime, DateTimeOffset now)
     {
         lock (gate)
         {
-            if (marks is [.., var last] && last.Slot >= appliedTo)
+            if (samples is [.., var last] && last.Slot >= appliedTo)
             {
                 return;
             }
 
-            if (marks is [.., var before, _] && now - before.Date < Distance)
+            if (samples is [.., var secondLast, _] && now - secondLast.Date < SampleInterval)
             {
-                marks.RemoveAt(marks.Count - 1);
+                samples.RemoveAt(samples.Count - 1);
             }
 
-            marks = marks.Count < MarksMax ? marks : [.. marks.Where((_, index) => index % 2 == 0)];
-            marks.Add(new Mark(appliedTo, clusterTime, now));
+            samples = samples.Count < SamplesMax ? samples : [.. samples.Where((_, index) => index % 2 == 0)];
+            samples.Add(new Sample(appliedTo, clusterTime, now));
         }
     }
 
@@ -42,31 +42,31 @@ public sealed class SlotDates
         lock (gate)
         {
             var index = IndexOf(slot);
-            if (index == marks.Count)
+            if (index == samples.Count)
             {
                 return null;
             }
 
-            var (_, time, date) = marks[index];
-            var floor = index == 0 ? 0 : Math.Min(marks[index - 1].Date.ToUnixTimeMilliseconds(), date.ToUnixTimeMilliseconds());
-            var estimate = date.ToUnixTimeMilliseconds() - Math.Max(0, time - (clusterTime ?? time));
-            return DateTimeOffset.FromUnixTimeMilliseconds(Math.Max(floor, estimate));
+            var (_, sampleClusterTime, date) = samples[index];
+            var lowerBound = index == 0 ? 0 : Math.Min(samples[index - 1].Date.ToUnixTimeMilliseconds(), date.ToUnixTimeMilliseconds());
+            var estimate = date.ToUnixTimeMilliseconds() - Math.Max(0, sampleClusterTime - (clusterTime ?? sampleClusterTime));
+            return DateTimeOffset.FromUnixTimeMilliseconds(Math.Max(lowerBound, estimate));
         }
     }
 
-    /// <summary>Forgets the marks that no slot from this one on needs.</summary>
+    /// <summary>Drops the samples that are needed only for slots before this one.</summary>
     public void ForgetBefore(Slot slot)
     {
         lock (gate)
         {
-            marks.RemoveRange(0, Math.Max(0, IndexOf(slot) - 1));
+            samples.RemoveRange(0, Math.Max(0, IndexOf(slot) - 1));
         }
     }
 
-    private int IndexOf(Slot slot) => marks.BinarySearch(new Mark(slot, 0, default)) is var found && found >= 0 ? found : ~found;
+    private int IndexOf(Slot slot) => samples.BinarySearch(new Sample(slot, 0, default)) is var found && found >= 0 ? found : ~found;
 
-    private readonly record struct Mark(Slot Slot, long ClusterTime, DateTimeOffset Date) : IComparable<Mark>
+    private readonly record struct Sample(Slot Slot, long ClusterTime, DateTimeOffset Date) : IComparable<Sample>
     {
-        public int CompareTo(Mark other) => Slot.CompareTo(other.Slot);
+        public int CompareTo(Sample other) => Slot.CompareTo(other.Slot);
     }
 }

@@ -3,39 +3,44 @@ using Paxos.Protocol.Log;
 namespace Paxos.Backup.Writing;
 
 /// <summary>
-/// Continuous archiving on a learner that is not the elected uploader. It follows the archiving state replicated through the log (the
-/// record). If the uploader is gone, stalls, or records why it cannot continue (its obstacle),
-/// it checks the archive's end against its own log (<see cref="TailProof"/>), and claims the
-/// role by proposing a record that names itself.
+/// Continuous archiving on a learner that is not the elected uploader. It follows the archiving state replicated through the Paxos log (the
+/// record). If the uploader is gone, stalls, or reports a local problem (Obstacle), the standby checks that the archive's end (tail)
+/// matches its own log (<see cref="TailProof"/>), and claims the role by proposing a record that names itself.
 /// </summary>
 internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups backups)
 {
-    // Gossip finds the uploader within this time after a start, and a restarted uploader may be back.
+    // How long the uploader may be missing from gossip: long enough to discover it after a start, or for it to restart.
     private static readonly TimeSpan AbsenceMax = TimeSpan.FromSeconds(3);
+
+    // Standbys take over in name order (Rank), this far apart, so that they do not compete.
     private static readonly TimeSpan RankDelay = TimeSpan.FromSeconds(2);
 
     // An upload may be slower than any fixed time, so each takeover from a living uploader doubles the wait before the next.
     private static readonly TimeSpan StallMin = TimeSpan.FromSeconds(15);
-    private static readonly TimeSpan TakeoverMemory = TimeSpan.FromHours(1);
-    private const int DoublingsMax = 4;
+    private static readonly TimeSpan BackoffResetTime = TimeSpan.FromHours(1);
+    private const int BackoffExponentMax = 4;
 
+    // The newest record committed to the Paxos log.
     private ArchiveRecord logged = new();
     private TailProof? proof;
     private bool isAppending;
     private bool hasReachedArchive;
-    private long? checkedAt;
+    private long? reachabilityCheckedAt;
     private long? tailVerifiedAt;
     private long? absentSince;
     private long? stalledSince;
-    private (ulong? Version, long? At, int Doublings) claimed;
 
-    private TimeSpan Delay => context.Position.Rank * RankDelay;
+    // This learner's last claim: the record version that it was based on, its time, and the backoff exponent.
+    private (ulong? Version, long? At, int BackoffExponent) claimed;
 
-    private TimeSpan StallMax => ((context.Options.LagMax > StallMin ? context.Options.LagMax : StallMin) * (1 << Doublings)) + Delay;
+    private TimeSpan StaggerDelay => context.Position.Rank * RankDelay;
 
-    private int Doublings => context.Time.HasPassed(claimed.At, TakeoverMemory) ? 0 : claimed.Doublings;
+    private TimeSpan StallMax =>
+        ((context.Options.LagMax > StallMin ? context.Options.LagMax : StallMin) * (1 << BackoffExponent)) + StaggerDelay;
 
-    private bool IsUploaderAbsent => Lasts(absentSince, Delay + (logged.Version == 0 ? TimeSpan.Zero : AbsenceMax));
+    private int BackoffExponent => context.Time.HasPassed(claimed.At, BackoffResetTime) ? 0 : claimed.BackoffExponent;
+
+    private bool IsUploaderAbsent => Lasts(absentSince, StaggerDelay + (logged.Version == 0 ? TimeSpan.Zero : AbsenceMax));
 
     private bool IsTakeoverRequested => logged.Obstacle.Length > 0 && !backups.IsBackingOff;
 
@@ -48,13 +53,14 @@ internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups
             absentSince = null;
         }
 
-        // A claim that lost the race with the uploader's periodic update is retried at once. An interval later it would race with the next.
+        // A claim that lost the race with the uploader's periodic update is retried at once. After a full interval it would collide with
+        // the next update.
         tailVerifiedAt = claimed.Version == logged.Version ? null : tailVerifiedAt;
         logged = record;
         isAppending = false;
     }
 
-    /// <inheritdoc cref="Archiver.Step"/>
+    /// <summary>Takes over if the uploader has failed. Returns whether it made progress, so that more work may be due.</summary>
     /// <param name="isLast">Whether the process is shutting down.</param>
     public bool Step(bool isLast)
     {
@@ -82,7 +88,7 @@ internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups
             context.Progress = context.Progress with { Failure = null };
         }
 
-        return proof is not null && Resolve(proof, isLast);
+        return proof is not null && AdvanceTailCheck(proof, isLast);
     }
 
     public void OnFailure()
@@ -98,9 +104,9 @@ internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups
     // Reports an unreachable archive before a takeover is needed. A bucket is probed only until it has responded once.
     private void CheckArchiveReachable()
     {
-        if (context.Time.HasPassed(checkedAt, context.Options.Interval) && (!hasReachedArchive || context.Archive.IsFolder))
+        if (context.Time.HasPassed(reachabilityCheckedAt, context.Options.Interval) && (!hasReachedArchive || context.Archive.IsFolder))
         {
-            checkedAt = context.Time.GetTimestamp();
+            reachabilityCheckedAt = context.Time.GetTimestamp();
             context.History.FindMarker();
             context.CheckMounted();
             hasReachedArchive = true;
@@ -108,21 +114,23 @@ internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups
         }
     }
 
-    private bool Resolve(TailProof pending, bool isLast)
+    private bool AdvanceTailCheck(TailProof check, bool isLast)
     {
-        var relation = pending.Advance();
+        var relation = check.Advance();
         if (relation == TailRelation.Pending)
         {
-            return pending.IsReading;
+            return check.IsReading;
         }
 
         proof = null;
-        var continues = relation == TailRelation.Continues && pending.Timeline == context.Record.Timeline;
+
+        // Whether the archive's end matches this learner's log, and the learner has every later slot.
+        var continues = relation == TailRelation.Continues && check.Timeline == context.Record.Timeline;
         if (continues)
         {
             // An uploader of a version before 0.6.0 or without a quorum commits no record, but the archive shows its work.
-            stalledSince = pending.Tail.End > context.Tail.End ? null : stalledSince;
-            context.Tail = pending.Tail;
+            stalledSince = check.Tail.End > context.Tail.End ? null : stalledSince;
+            context.Tail = check.Tail;
             context.Progress = context.Progress with { IsKnown = true };
         }
 
@@ -145,15 +153,15 @@ internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups
             return !continues || context.Position.Rank == 0 || backups.Wanted > Slot.None || Lasts(stalledSince, StallMax);
         }
 
-        // An uploader that waits for a learner with the log is not replaced by another one without it.
+        // If this learner also lacks the log after the archive's end, it waits longer, so that a learner with that log takes over first.
         return IsUploaderAbsent || (IsTakeoverRequested && continues)
             || Lasts(stalledSince, StallMax + (continues || logged.Failure.Length > 0 ? TimeSpan.Zero : 2 * context.Options.GapDelay));
     }
 
     private void Claim()
     {
-        var doubles = Lasts(stalledSince, StallMax) && absentSince is null && claimed.Version != logged.Version;
-        claimed = (logged.Version, context.Time.GetTimestamp(), Math.Min(DoublingsMax, Doublings + (doubles ? 1 : 0)));
+        var backsOff = Lasts(stalledSince, StallMax) && absentSince is null && claimed.Version != logged.Version;
+        claimed = (logged.Version, context.Time.GetTimestamp(), Math.Min(BackoffExponentMax, BackoffExponent + (backsOff ? 1 : 0)));
         context.Register.Propose(logged with { Uploader = context.Position.Name, Obstacle = string.Empty });
     }
 }

@@ -10,7 +10,7 @@ internal enum TailRelation
     /// <summary>The learner's log is being read.</summary>
     Pending,
 
-    /// <summary>The history has no slot.</summary>
+    /// <summary>Nothing is archived in this history yet.</summary>
     Empty,
 
     /// <summary>The archive's end matches the learner's log, and the learner has every later slot.</summary>
@@ -19,13 +19,13 @@ internal enum TailRelation
     /// <summary>The archive ends at a slot that the learner has not applied.</summary>
     Ahead,
 
-    /// <summary>The end is the one that the cluster has logged, but the learner lacks what follows.</summary>
+    /// <summary>The archive ends where the replicated archiving state says, but the learner lacks the slots after that.</summary>
     Gap,
 
-    /// <summary>The learner lacks the part of the log needed to compare them.</summary>
+    /// <summary>The learner lacks the part of its log needed for the comparison.</summary>
     Unproven,
 
-    /// <summary>The history has another log, or a later timeline has taken its place.</summary>
+    /// <summary>The archived log differs from the learner's, or a later timeline has superseded this one.</summary>
     Diverged,
 }
 
@@ -38,34 +38,39 @@ internal sealed class TailProof
     private const int ReadBytes = ClusterArchive.ObjectBytes / 2;
 
     private readonly ArchiveContext context;
+
+    // Whether a later timeline has superseded this one.
     private readonly bool isAbandoned;
-    private readonly bool isLogged;
+    private readonly bool matchesRecord;
 
-    // The archive's hash, continued by the learner's batches, must arrive at the learner's hash.
+    // The running hash, started at the archive's end and extended by the learner's batches. It must arrive at the learner's own hash.
     private (Slot Slot, ChainHash Hash) reached;
-    private (Slot Slot, ChainHash Hash)? goal;
+    private (Slot Slot, ChainHash Hash)? learnerEnd;
 
-    /// <param name="isTailProven">Whether the context's tail follows from an earlier proof of this process.</param>
+    /// <param name="isTailProven">Whether this process has already verified the archive's end (tail) held in the context.</param>
     /// <exception cref="Storage.BackupException">The archive cannot be read.</exception>
     public TailProof(ArchiveContext context, bool isTailProven)
     {
         this.context = context;
+
+        // The archive is reopened on its next use, which reloads keys and credentials.
         context.Close();
         context.CheckMounted();
-        isAbandoned = !isTailProven && !FindTimeline();
+        isAbandoned = !isTailProven && !TrySelectTimeline();
         Timeline = context.Record.Timeline;
-        var known = context.Tail;
-        Audit = new ArchiveAudit(context.History, known.Base, context.EqualOverlaps);
+        var recorded = context.Tail;
+        Audit = new ArchiveAudit(context.History, recorded.Base, context.EqualOverlaps);
         context.EqualOverlaps = Audit.EqualOverlaps;
-        Tail = Complete(Audit.Tail, known);
-        isLogged = (Tail.End, Tail.Hash) == (known.End, known.Hash);
-        Tail = Tail with { ClusterTime = isLogged ? known.ClusterTime : 0 };
+        Tail = Reconcile(Audit.Tail, recorded);
+        matchesRecord = (Tail.End, Tail.Hash) == (recorded.End, recorded.Hash);
+        Tail = Tail with { ClusterTime = matchesRecord ? recorded.ClusterTime : 0 };
         reached = (Tail.End, Tail.Hash);
-        goal = isLogged && isTailProven ? reached : null;
+        learnerEnd = matchesRecord && isTailProven ? reached : null;
     }
 
     public uint Timeline { get; }
 
+    /// <summary>The result of the check for missing and damaged objects.</summary>
     public ArchiveAudit Audit { get; }
 
     /// <summary>The tail that uploads would append to.</summary>
@@ -74,7 +79,7 @@ internal sealed class TailProof
     /// <summary>Whether the last call has read some of the log, so that the next one should follow at once.</summary>
     public bool IsReading { get; private set; }
 
-    /// <summary>Does a bounded step.</summary>
+    /// <summary>Hashes a bounded amount of the log. Returns Pending until the comparison is complete.</summary>
     public TailRelation Advance()
     {
         IsReading = false;
@@ -88,12 +93,12 @@ internal sealed class TailProof
             return Tail.End == Slot.None ? TailRelation.Empty : TailRelation.Ahead;
         }
 
-        var (slot, hash) = goal ??= (context.Position.AppliedTo, context.Position.Hash);
+        var (slot, hash) = learnerEnd ??= (context.Position.AppliedTo, context.Position.Hash);
         if (reached.Slot < slot)
         {
             if (context.Disk.ReadLog(reached.Slot.Next, ReadBytes) is not { } batches)
             {
-                return isLogged ? TailRelation.Gap : TailRelation.Unproven;
+                return matchesRecord ? TailRelation.Gap : TailRelation.Unproven;
             }
 
             IsReading = batches.Count > 0;
@@ -111,8 +116,9 @@ internal sealed class TailProof
         return reached.Hash == hash ? TailRelation.Continues : TailRelation.Diverged;
     }
 
-    // A cluster without a record, such as one whose archive has moved, tries its newest timeline. Returns whether that may be continued.
-    private bool FindTimeline()
+    // A cluster without replicated archiving state (Record), as after its archive has moved, selects its newest timeline. Returns false if
+    // the selected timeline has been superseded.
+    private bool TrySelectTimeline()
     {
         var clusterId = context.Position.ClusterId;
         if (!context.Archive.ListHistories().Any(id => id.ClusterId == clusterId && id.Timeline != 0))
@@ -130,19 +136,19 @@ internal sealed class TailProof
         return !timelines.Except(current).Any(history => history.Id.Timeline == context.Record.Timeline);
     }
 
-    // The cluster knows what the archive should have. A lost end is uploaded again if the log still has it, and else needs a new base
-    // backup.
-    private ArchiveTail Complete(ArchiveTail found, ArchiveTail known)
+    // Compares the tail found in the archive with the recorded one. Lost segments at the end are uploaded again if the learner's log still
+    // has them; otherwise a new base backup is needed.
+    private ArchiveTail Reconcile(ArchiveTail found, ArchiveTail recorded)
     {
-        if (found.End < known.End && (known.IsRestarted || found.End == Slot.None || context.Disk.ReadLog(found.End.Next, 1) is null))
+        if (found.End < recorded.End && (recorded.IsRestarted || found.End == Slot.None || context.Disk.ReadLog(found.End.Next, 1) is null))
         {
-            found = found.Restart(known.End, known.Hash, known.Date) with
+            found = found.Restart(recorded.End, recorded.Hash, recorded.Date) with
             {
-                IsRestarted = known.IsRestarted || found.End == Slot.None,
-                IsDamaged = known.IsDamaged || !known.IsRestarted,
+                IsRestarted = recorded.IsRestarted || found.End == Slot.None,
+                IsDamaged = recorded.IsDamaged || !recorded.IsRestarted,
             };
         }
 
-        return known.Base is { } logged && !(found.Base?.Slot >= logged.Slot) ? found.WithDamageBefore(logged.Slot.Next) : found;
+        return recorded.Base is { } backup && !(found.Base?.Slot >= backup.Slot) ? found.WithDamageBefore(backup.Slot.Next) : found;
     }
 }

@@ -10,15 +10,16 @@ namespace Paxos.Backup.Writing;
 /// </summary>
 internal sealed class Timelines(ArchiveContext context)
 {
-    private bool hasSoughtParent;
+    private bool hasSearchedForParent;
 
+    /// <summary>The working copy of the replicated archiving state. The committed copy is <c>context.Register.Current</c>.</summary>
     private ArchiveRecord Record
     {
         get => context.Record;
         set => context.Record = value;
     }
 
-    /// <summary>Switches to a new timeline, and leaves the current one unchanged.</summary>
+    /// <summary>Switches to a new timeline, and leaves the current one unchanged. A Tail's End is the last archived slot.</summary>
     public void Fork(ArchiveAudit audit, string reason)
     {
         var parent = context.History.Id;
@@ -35,10 +36,11 @@ internal sealed class Timelines(ArchiveContext context)
     }
 
     /// <summary>
-    /// Logs the marker, writes it to the archive, and logs that it was written. From then on a successor treats a missing marker as an
-    /// unmounted folder.
+    /// Advances three steps over repeated calls: commit the marker to the Paxos log, write it to the archive, and commit that it was
+    /// written (IsEstablished). After that the marker must exist, so any learner that cannot find it knows that the archive's volume is not
+    /// mounted.
     /// </summary>
-    /// <returns>Whether all that is done.</returns>
+    /// <returns>Whether all three steps are done.</returns>
     public bool Establish()
     {
         Record = Record with { Marker = Record.Marker ?? CreateFirstMarker() };
@@ -48,8 +50,9 @@ internal sealed class Timelines(ArchiveContext context)
             Record = Record with { IsEstablished = true };
         }
 
-        // The only learner that knew of the restore may have been down at first. A marker with a parent sorts after one without.
-        if (!hasSoughtParent && Record is { IsEstablished: true, Marker.Parent: null, RestoredFrom.ClusterId: not 0 })
+        // A restored cluster's marker lacks its parent if the only learner that knew the restore source was down. A second marker is then
+        // written with the parent. Its name sorts last, so readers use it.
+        if (!hasSearchedForParent && Record is { IsEstablished: true, Marker.Parent: null, RestoredFrom.ClusterId: not 0 })
         {
             if (CreateFirstMarker() is { Parent: not null } marker)
             {
@@ -57,7 +60,7 @@ internal sealed class Timelines(ArchiveContext context)
                 Record = Record with { Marker = marker };
             }
 
-            hasSoughtParent = true;
+            hasSearchedForParent = true;
         }
 
         return Record.IsEstablished && context.Register.Current.IsEstablished;
@@ -68,12 +71,12 @@ internal sealed class Timelines(ArchiveContext context)
     /// </summary>
     public void ReviewOtherCluster()
     {
-        var age = TimeSpan.FromMilliseconds(context.Position.ClusterTime - Record.Marker?.ClusterTime ?? 0);
+        var timelineAge = TimeSpan.FromMilliseconds(context.Position.ClusterTime - Record.Marker?.ClusterTime ?? 0);
         if (Record.OtherCluster != 0)
         {
-            var stays = Record.RestoredFrom is null && age < context.Options.Keep
+            var keepsWarning = Record.RestoredFrom is null && timelineAge < context.Options.Keep
                 && context.Archive.ListClusters().Contains(Record.OtherCluster);
-            Record = stays ? Record : Record with { OtherCluster = 0 };
+            Record = keepsWarning ? Record : Record with { OtherCluster = 0 };
         }
         else if (Record is { Marker: null, Tail.Base: null, RestoredFrom: null } && FindOtherCluster() is { } other)
         {

@@ -11,9 +11,9 @@ namespace Paxos.Backup.Writing;
 internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackups backups)
 {
     // Time for the other learners to resend the replicated archiving state, in case this one skipped the slot of an update.
-    private static readonly TimeSpan RepetitionTime = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ResendWait = TimeSpan.FromSeconds(1);
 
-    // Audits add at most a quarter to the requests of the uploads: each takes five, and one for each page of segments.
+    // Audits are spaced so that they add at most 25% to the upload requests. An audit takes five requests, plus one per listing page.
     private const int IntervalsPerAudit = 30;
     private const int SegmentsPerInterval = 250;
 
@@ -25,28 +25,30 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
     private bool isTailProven;
     private long? auditedAt;
     private TimeSpan auditInterval;
-    private Slot auditedBase;
+    private Slot auditedBackupSlot;
+
+    // Since when this learner has lacked the log after the archive's end (tail); null if it has that log.
     private long? lackingSince;
-    private bool mustRestart;
-    private (LearnerPosition Position, ulong Barrier)? restart;
+    private bool needsNewWindow;
+    private (LearnerPosition Position, ulong Barrier)? restartCandidate;
 
     /// <summary>
     /// Whether the cluster has had time to report a different uploader. Until then this one only appends to a verified end.
     /// </summary>
     public bool IsConfirmed => firstBarrierAt is not null
-        && (context.Position.IsAlone || context.Time.HasPassed(firstBarrierAt, RepetitionTime));
+        && (context.Position.IsAlone || context.Time.HasPassed(firstBarrierAt, ResendWait));
 
-    /// <summary>Whether nothing waits for a proof or for the log.</summary>
+    /// <summary>Whether the archive has been audited, no proof is in progress, and this learner is confirmed as the uploader.</summary>
     public bool IsSettled => proof is null && auditedAt is not null && IsConfirmed;
 
-    /// <inheritdoc cref="ArchiveRecord.Obstacle"/>
+    /// <summary>The local problem for which another learner should take over; empty if there is none.</summary>
     public string Obstacle => lackingSince is null ? backups.Obstacle
         : $"{context.Position.Name} lacks the log after the archive's end, and waits for a learner that has it.";
 
-    private bool IsWritten => context.Tail.End > Slot.None;
+    private bool HasArchivedSlots => context.Tail.End > Slot.None;
 
-    /// <inheritdoc cref="Archiver.Step"/>
-    public bool Step(bool isLast)
+    /// <summary>Does one step of auditing or uploading. Returns whether it made progress, so that more work may be due.</summary>
+    public bool Step(bool isShuttingDown)
     {
         firstBarrierAt ??= context.Register.HasPassed(firstBarrier, context.Position) ? context.Time.GetTimestamp() : null;
         if (auditedAt is null || (lackingSince is not null && proof?.IsReading != true && IsAuditOlder(context.Options.Interval)))
@@ -54,15 +56,16 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
             Audit();
         }
 
-        if (proof is { } pending && !Resolve(pending))
+        if (proof is { } pending && !AdvanceProof(pending))
         {
             return pending.IsReading;
         }
 
-        var isBusy = context.Position.StoreBytes > 0 && Upload(isLast);
+        var isBusy = context.Position.StoreBytes > 0 && Upload(isShuttingDown);
 
-        // After the upload, so that the listings fall into the time between two segments.
-        if (!isLast && IsAuditOlder(auditInterval) && (isBusy || context.Position.ChangedAt <= context.Tail.End || !IsWritten))
+        // The periodic audit runs right after an upload, so that it does not delay the next log segment.
+        if (!isShuttingDown && IsAuditOlder(auditInterval)
+            && (isBusy || context.Position.ChangedAt <= context.Tail.End || !HasArchivedSlots))
         {
             Audit();
             return true;
@@ -71,7 +74,10 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
         return isBusy;
     }
 
-    /// <summary>A call has failed, perhaps after it had its effect. The other learners may not have reached the archive either.</summary>
+    /// <summary>
+    /// Forces a new audit, because a failed request may still have taken effect. Also restarts the wait for another learner to take over,
+    /// since the archive may have been unreachable for the others too.
+    /// </summary>
     public void OnFailure()
     {
         auditedAt = null;
@@ -90,7 +96,7 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
     }
 
     // Returns whether the upload may continue.
-    private bool Resolve(TailProof pending)
+    private bool AdvanceProof(TailProof pending)
     {
         var relation = pending.Advance();
         lackingSince = relation switch
@@ -108,12 +114,12 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
         lackingSince = null;
         if (relation is TailRelation.Continues or TailRelation.Empty or TailRelation.Gap)
         {
-            mustRestart = relation != TailRelation.Continues;
-            Accept(pending);
+            needsNewWindow = relation != TailRelation.Continues;
+            AdoptVerifiedTail(pending);
             return true;
         }
 
-        timelines.Fork(pending.Audit, Explain(relation));
+        timelines.Fork(pending.Audit, DescribeForkReason(relation));
         backups.Abandon();
         isTailProven = false;
         auditedAt = null;
@@ -129,7 +135,7 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
         _ => context.Register.HasPassed(proofBarrier ??= context.Register.SendBarrier(), context.Position),
     };
 
-    private static string Explain(TailRelation relation) => relation switch
+    private static string DescribeForkReason(TailRelation relation) => relation switch
     {
         TailRelation.Ahead => "the archive has slots that the cluster has not chosen, as after disks were rolled back",
         TailRelation.Diverged => "the archive's log differs from the cluster's, as after disks were rolled back or cloned",
@@ -137,21 +143,21 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
         _ => throw new UnreachableException($"{relation} is an unexpected archive state for starting a timeline."),
     };
 
-    private void Accept(TailProof proven)
+    private void AdoptVerifiedTail(TailProof proven)
     {
         var audit = proven.Audit;
         var before = context.Record;
-        var last = audit.Checks.FindLast(check => check.IsOfEverything);
+        var lastFullCheck = audit.Checks.FindLast(check => check.IsOfEverything);
         var record = before with
         {
             Tail = proven.Tail,
             Marker = audit.Marker ?? before.Marker,
             IsEstablished = audit.Marker is not null || (before.IsEstablished && context.Archive.IsFolder),
             Verified = audit.Checks.FindLast(check => check.IsOfEverything && check.IsResult),
-            Unfinished = last is { IsResult: false } ? last : null,
+            Unfinished = lastFullCheck is { IsResult: false } ? lastFullCheck : null,
         };
         context.Progress = context.Progress with { Record = record, IsKnown = true, Bases = audit.Bases, Checks = audit.Checks };
-        isTailProven = !mustRestart;
+        isTailProven = !needsNewWindow;
         if (proven.Tail.IsDamaged && !before.Tail.IsDamaged)
         {
             context.ReportGap(
@@ -166,15 +172,16 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
         timelines.ReviewOtherCluster();
     }
 
-    private bool Upload(bool isLast)
+    private bool Upload(bool isShuttingDown)
     {
+        // A timeline is established once its first object, the marker, is in the archive and that fact is committed.
         var isEstablished = IsConfirmed && timelines.Establish();
-        if (mustRestart)
+        if (needsNewWindow)
         {
-            return isEstablished && Restart();
+            return isEstablished && StartNewWindow();
         }
 
-        var outcome = log.Step(urgentTo: isLast ? context.Position.ChangedAt : backups.AwaitedLog);
+        var outcome = log.Step(urgentTo: isShuttingDown ? context.Position.ChangedAt : backups.AwaitedLog);
         if (outcome == LogUpload.Outcome.Trimmed)
         {
             isTailProven = false;
@@ -182,18 +189,19 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
             return false;
         }
 
-        // A base backup must not finish in a history to which a clone of the cluster has written meanwhile.
-        if (!isLast && backups.AwaitedLog > auditedBase)
+        // Audits again before completing a base backup, in case a clone of the cluster has written to this timeline meanwhile.
+        if (!isShuttingDown && backups.AwaitedLog > auditedBackupSlot)
         {
-            auditedBase = backups.AwaitedLog;
+            auditedBackupSlot = backups.AwaitedLog;
             auditedAt = null;
             return true;
         }
 
-        return (!isLast && isEstablished && backups.Step()) || outcome == LogUpload.Outcome.Uploaded;
+        return (!isShuttingDown && isEstablished && backups.Step()) || outcome == LogUpload.Outcome.Uploaded;
     }
 
-    private bool Restart()
+    // Restarts archiving at a later slot, which opens a new recovery window.
+    private bool StartNewWindow()
     {
         var before = context.Tail;
         if (!TryRestartAtSnapshot() && !TryRestartAtPosition())
@@ -201,39 +209,39 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
             return false;
         }
 
-        mustRestart = false;
-        restart = null;
+        needsNewWindow = false;
+        restartCandidate = null;
         isTailProven = true;
         if (before.End > Slot.None)
         {
             context.ReportGap(
                 $"The archive lacks the slots {new SlotRange(before.End.Next, context.Tail.End)}, and so do the learners' logs. A new "
-                + "chain begins.");
+                + "recovery window begins.");
         }
 
         return true;
     }
 
-    // The newest snapshot saves writing another one. A new timeline begins later, so that it shares no slot with its parent.
+    // Starting at the newest snapshot avoids writing another. A forked timeline must start later, to share no slot with its parent.
     private bool TryRestartAtSnapshot()
     {
         var slot = context.Position.Snapshot;
-        var isUsable = restart is null && slot > context.Tail.End && (IsWritten || context.Record.Timeline == 0);
+        var isUsable = restartCandidate is null && slot > context.Tail.End && (HasArchivedSlots || context.Record.Timeline == 0);
         using var snapshot = isUsable ? context.Disk.OpenSnapshot(slot) : null;
         return snapshot is not null && log.TryRestart(slot, snapshot.Manifest.ChainHash);
     }
 
-    // The journal is a little behind the learner, so one position is tried until it is written.
+    // The on-disk journal lags behind the applied slot, so the same position is retried until the journal has it.
     private bool TryRestartAtPosition()
     {
-        var (position, barrier) = restart ??= (context.Position, context.Register.SendBarrier());
+        var (position, barrier) = restartCandidate ??= (context.Position, context.Register.SendBarrier());
         if (position.AppliedTo > context.Tail.End && log.TryRestart(position.AppliedTo, position.Hash))
         {
             return true;
         }
 
-        var isUseless = context.Disk.ReadLog(position.AppliedTo, 1) is not [] && context.Register.HasPassed(barrier, context.Position);
-        restart = isUseless ? null : restart;
+        var isUnusable = context.Disk.ReadLog(position.AppliedTo, 1) is not [] && context.Register.HasPassed(barrier, context.Position);
+        restartCandidate = isUnusable ? null : restartCandidate;
         return false;
     }
 }

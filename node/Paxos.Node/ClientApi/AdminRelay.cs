@@ -55,6 +55,8 @@ internal sealed class AdminRelay(INodeStatusSource status, AddressBook addresses
         var leader = current.Leader ?? throw new RpcException(new Status(
             StatusCode.FailedPrecondition,
                 $"The leadership cannot be moved because no leader is known: the cluster {current.Service.Sentence}."));
+
+        // Pin keeps the leadership at a user-chosen target, even if another proposer is nearer to the acceptors.
         var request = new HandOverRequest { Target = target, Pin = target.Length > 0 };
         var response = await CallAsync(
             leader, (channel, options) => new Admin.AdminClient(channel).HandOverAsync(request, options), cancellationToken);
@@ -65,12 +67,12 @@ internal sealed class AdminRelay(INodeStatusSource status, AddressBook addresses
     /// <exception cref="RpcException">The member is unknown, does not respond, or cannot prove its name.</exception>
     public async Task<PeerConnection> ConnectAsync(string name, CancellationToken cancellationToken)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var timeout = TimeoutFor(name);
-        limit.CancelAfter(timeout);
+        deadline.CancelAfter(timeout);
         var address = status.Current.Members.FirstOrDefault(member => member.Name == name)?.PeerAddress ?? addresses.Find(name);
         return address is { Length: > 0 }
-            ? await dialler.ConnectAsync(name, address, timeout, limit.Token)
+            ? await dialler.ConnectAsync(name, address, timeout, deadline.Token)
             : throw new RpcException(new Status(StatusCode.NotFound, $"{status.Current.Name} knows no member '{name}'."));
     }
 
@@ -88,6 +90,7 @@ internal sealed class AdminRelay(INodeStatusSource status, AddressBook addresses
         catch (RpcException failure) when (failure.Status.DebugException is HttpRequestException or SocketException or IOException
             || failure.StatusCode == StatusCode.DeadlineExceeded)
         {
+            // If the peer was authenticated and the connection then broke, the peer has rejected this node.
             throw connection.Identity is not null && failure.StatusCode != StatusCode.DeadlineExceeded
                 ? new PeerRefusedException(connection.ExplainClose(name, status.Current.Name))
                 : new RpcException(

@@ -8,11 +8,11 @@ namespace Paxos.Node.ClientApi;
 /// </summary>
 internal sealed class ChunkedBody
 {
-    private static readonly ChunkedBody Marker = new();
+    private static readonly ChunkedBody ManualChunkingFeature = new();
 
     public static ReadOnlyMemory<byte> ChunkEnd { get; } = "\r\n"u8.ToArray();
 
-    /// <summary>Takes the framing over, before the response starts. <see cref="EndAsync"/> must follow.</summary>
+    /// <summary>Switches a response to manual chunking before it starts. <see cref="EndAsync"/> must follow.</summary>
     /// <returns>False if the response has no chunks, as on a WebSocket.</returns>
     public static bool TryBegin(HttpContext http)
     {
@@ -22,13 +22,13 @@ internal sealed class ChunkedBody
         }
 
         http.Response.Headers.TransferEncoding = "chunked";
-        http.Features.Set(Marker);
+        http.Features.Set(ManualChunkingFeature);
         return true;
     }
 
     public static byte[] FormatChunkStart(long length) => Encoding.ASCII.GetBytes($"{length:x}\r\n");
 
-    /// <summary>Ends any response with a last text, which may be empty.</summary>
+    /// <summary>Writes a response's final text, which may be empty, and the terminating chunk if it is chunked manually.</summary>
     public static Task EndAsync(HttpContext http, string last)
     {
         var text = last;

@@ -13,14 +13,18 @@ internal sealed class ClientApiLifetime : ITickObserver
     private readonly Client? client;
     private readonly ClientRequests requests;
     private readonly ClientConnections connections;
-    private readonly LeaderRequirement leaders;
 
-    public ClientApiLifetime(HostedRoles roles, ClientRequests requests, ClientConnections connections, LeaderRequirement leaders)
+    // Implements etcd's require-leader option, and cancels long-running calls at shutdown.
+    private readonly LeaderRequirement leaderCheck;
+
+    public ClientApiLifetime(HostedRoles roles, ClientRequests requests, ClientConnections connections, LeaderRequirement leaderCheck)
     {
         client = roles.Find<Client>();
         this.requests = requests;
         this.connections = connections;
-        this.leaders = leaders;
+        this.leaderCheck = leaderCheck;
+
+        // Recovery from disk is complete by now. This restarts the startup timer, so that it excludes the recovery.
         requests.OnDisksRead();
     }
 
@@ -31,7 +35,7 @@ internal sealed class ClientApiLifetime : ITickObserver
             return;
         }
 
-        leaders.Observe(client.Leader.Length > 0);
+        leaderCheck.Observe(client.Leader.Length > 0);
         if (client.NotReadyReason.Length == 0)
         {
             requests.Open();
@@ -42,7 +46,7 @@ internal sealed class ClientApiLifetime : ITickObserver
     public async Task DrainAsync(CancellationToken cancellationToken)
     {
         await connections.BeginCloseAsync(cancellationToken);
-        await leaders.StopAsync();
+        await leaderCheck.StopAsync();
         await connections.WaitForCloseAsync(cancellationToken);
         await requests.DrainAsync(requests.DrainTimeout, cancellationToken);
     }

@@ -47,7 +47,9 @@ internal static class ClientApiServices
         return services.AddEtcd(options);
     }
 
-    /// <summary>Serves small key-value calls and lease renewals before routing, which would cost more than they do.</summary>
+    /// <summary>
+    /// Serves small key-value calls and lease renewals ahead of ASP.NET routing, which costs more than the calls themselves.
+    /// </summary>
     public static void UseFastPaths(this WebApplication app, NodeOptions options)
     {
         if (options.Roles.Contains(Role.Client))

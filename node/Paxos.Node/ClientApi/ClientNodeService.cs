@@ -10,6 +10,7 @@ namespace Paxos.Node.ClientApi;
 internal sealed class ClientNodeService(INodeStatusSource status, ResponseLog responses, AdminRelay relay, PeerRefusals refusals)
     : ClientNode.ClientNodeBase
 {
+    /// <summary>Lists this node's recent responses to callers.</summary>
     public override Task<ResponsesResponse> Responses(ResponsesRequest request, ServerCallContext context) =>
         Task.FromResult(new ResponsesResponse { Responses = { responses.Read().Select(ToWire) } });
 
@@ -31,6 +32,7 @@ internal sealed class ClientNodeService(INodeStatusSource status, ResponseLog re
         });
     }
 
+    /// <summary>Lists the members, the cluster's availability (Service), and why peer connections were refused (Refusals).</summary>
     public override Task<NodesResponse> Nodes(NodesRequest request, ServerCallContext context)
     {
         var current = status.Current;
@@ -68,6 +70,7 @@ internal sealed class ClientNodeService(INodeStatusSource status, ResponseLog re
         }
     }
 
+    // MayFail is the number of node failures tolerated, and Sentence is the summary for users.
     private static ServiceHealth ToWire(ClusterHealth health) => new()
     {
         State = health.State.ToString(),
@@ -84,6 +87,7 @@ internal sealed class ClientNodeService(INodeStatusSource status, ResponseLog re
         LatencyMilliseconds = response.Duration.TotalMilliseconds,
     };
 
+    // Away is the time since an unresponsive member was last heard from. Behind is a learner's replication lag.
     private static NodeRecord ToWire(ClusterMember member) => new()
     {
         Name = member.Name,

@@ -21,14 +21,14 @@ internal sealed class HealthService(INodeStatusSource status, TimeProvider timeP
     public override async Task Watch(
         HealthCheckRequest request, IServerStreamWriter<HealthCheckResponse> responseStream, ServerCallContext context)
     {
-        var sent = ServingStatus.Unknown;
+        var lastSent = ServingStatus.Unknown;
         while (!context.CancellationToken.IsCancellationRequested)
         {
-            var now = request.Service.Length == 0 ? Current : new HealthCheckResponse { Status = ServingStatus.ServiceUnknown };
-            if (now.Status != sent)
+            var response = request.Service.Length == 0 ? Current : new HealthCheckResponse { Status = ServingStatus.ServiceUnknown };
+            if (response.Status != lastSent)
             {
-                sent = now.Status;
-                await responseStream.WriteAsync(now);
+                lastSent = response.Status;
+                await responseStream.WriteAsync(response);
             }
 
             await Task.Delay(CheckInterval, timeProvider, context.CancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

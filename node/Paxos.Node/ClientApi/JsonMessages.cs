@@ -20,11 +20,11 @@ internal static class JsonMessages
 
     private static readonly JsonFormatter Formatter = new(JsonFormatter.Settings.Default.WithPreserveProtoFieldNames(true));
 
-    // Above the depth of the deepest message that the parser takes, whose lists count too.
+    // Above the JSON depth of any message that the protobuf parser accepts; arrays add a level too.
     private const int DepthMax = 256;
 
-    // Scripts search etcd's responses as text, so these have no spaces either, and "+" and quotes are not written as \u escapes.
-    private static readonly JsonWriterOptions Compact = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    // Scripts grep etcd's responses, so the output matches etcd's: no spaces, and no \u escapes for "+" and quotes.
+    private static readonly JsonWriterOptions CompactOutput = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     public static string Format(IMessage message) =>
         Format(JsonNode.Parse(Formatter.Format(message), documentOptions: new() { MaxDepth = DepthMax })!);
@@ -32,7 +32,7 @@ internal static class JsonMessages
     public static string Format(JsonNode json)
     {
         var bytes = new ArrayBufferWriter<byte>();
-        using (var writer = new Utf8JsonWriter(bytes, Compact))
+        using (var writer = new Utf8JsonWriter(bytes, CompactOutput))
         {
             json.WriteTo(writer);
         }
@@ -41,7 +41,7 @@ internal static class JsonMessages
     }
 
     /// <summary>Parses a message; an empty text is a message without fields.</summary>
-    /// <exception cref="RpcException">The text is no such message.</exception>
+    /// <exception cref="RpcException">The text is not valid JSON for this message type.</exception>
     public static IMessage Parse(ReadOnlySequence<byte> json, MessageDescriptor type)
     {
         try
@@ -57,7 +57,7 @@ internal static class JsonMessages
     }
 
     /// <summary>Takes the first complete value from a stream of values; returns false when there is none yet.</summary>
-    /// <exception cref="RpcException">The text is no JSON.</exception>
+    /// <exception cref="RpcException">The text is not valid JSON.</exception>
     public static bool TryTake(ref ReadOnlySequence<byte> stream, bool isCompleted, out ReadOnlySequence<byte> value)
     {
         var spaces = new SequenceReader<byte>(stream);
@@ -92,22 +92,22 @@ internal static class JsonMessages
     private static string QuoteLongIntegers(ReadOnlySequence<byte> json)
     {
         var text = new StringBuilder();
-        var copied = 0;
+        var copiedUntil = 0;
         ReadOnlySpan<byte> bytes = json.ToArray();
         var reader = new Utf8JsonReader(bytes, new JsonReaderOptions { MaxDepth = DepthMax });
         while (reader.Read())
         {
             if (reader is { TokenType: JsonTokenType.Number, ValueSpan.Length: > 15 } && !reader.ValueSpan.ContainsAny(".eE"u8))
             {
-                text.Append(Encoding.UTF8.GetString(bytes[copied..(int)reader.TokenStartIndex]));
+                text.Append(Encoding.UTF8.GetString(bytes[copiedUntil..(int)reader.TokenStartIndex]));
                 text.Append('"').Append(Encoding.UTF8.GetString(reader.ValueSpan)).Append('"');
-                copied = (int)reader.BytesConsumed;
+                copiedUntil = (int)reader.BytesConsumed;
             }
         }
 
-        return text.Append(Encoding.UTF8.GetString(bytes[copied..])).ToString();
+        return text.Append(Encoding.UTF8.GetString(bytes[copiedUntil..])).ToString();
     }
 
-    private static RpcException Malformed(string what, string error) =>
-        new(new Status(StatusCode.InvalidArgument, $"The body must be a {what} as JSON, keys and values in base64. {error}"));
+    private static RpcException Malformed(string typeName, string error) =>
+        new(new Status(StatusCode.InvalidArgument, $"The body must be a {typeName} as JSON, keys and values in base64. {error}"));
 }

@@ -11,8 +11,8 @@ namespace Paxos.Node.ClientApi;
 /// </summary>
 internal sealed class MemberCalls(INodeStatusSource status, AdminRelay relay, TimeProvider timeProvider) : IDisposable
 {
-    /// <summary>Longer than any call.</summary>
-    private static readonly TimeSpan IdleTime = TimeSpan.FromSeconds(45);
+    /// <summary>Longer than any call, so that a connection is never closed while in use.</summary>
+    private static readonly TimeSpan IdleTimeout = TimeSpan.FromSeconds(45);
 
     private readonly Lock gate = new();
     private readonly Dictionary<string, (Task<PeerConnection> Opening, long UsedAt)> connections = new(StringComparer.Ordinal);
@@ -26,17 +26,17 @@ internal sealed class MemberCalls(INodeStatusSource status, AdminRelay relay, Ti
     public CallOptions OptionsFor(string name) => new(deadline: DateTime.UtcNow + relay.TimeoutFor(name));
 
     /// <summary>Sends a request to all selected members in parallel.</summary>
-    /// <param name="own">This node's response.</param>
+    /// <param name="own">Produces this node's response locally, without a call.</param>
     public async Task<(IReadOnlyList<(string Name, T Response)> Responses, IReadOnlyList<string> Missing)> CallAllAsync<T>(
         Func<ClusterMember, bool> isWanted, Func<T> own, Call<T> call)
         where T : class
     {
         var current = status.Last;
-        var all =
+        var results =
             await Task.WhenAll(current.Members.Where(isWanted).Select(async member => (member.Name, Response: await CallOneAsync(member))));
         return (
-            [.. all.Where(one => one.Response is not null).Select(one => (one.Name, one.Response!))],
-            [.. all.Where(one => one.Response is null).Select(one => one.Name)]);
+            [.. results.Where(result => result.Response is not null).Select(result => (result.Name, result.Response!))],
+            [.. results.Where(result => result.Response is null).Select(result => result.Name)]);
 
         async Task<T?> CallOneAsync(ClusterMember member)
         {
@@ -67,7 +67,7 @@ internal sealed class MemberCalls(INodeStatusSource status, AdminRelay relay, Ti
     {
         for (var attempt = 1; ; attempt++)
         {
-            var opening = Open(name);
+            var opening = GetOrConnect(name);
             var wasOpen = opening.IsCompletedSuccessfully;
             try
             {
@@ -79,7 +79,7 @@ internal sealed class MemberCalls(INodeStatusSource status, AdminRelay relay, Ti
             {
                 Close(name, opening);
 
-                // The member may have restarted since the last call.
+                // Retry once if a cached connection broke, because the member may have restarted since the last call.
                 if (attempt > 1 || !wasOpen || failure is RpcException { StatusCode: StatusCode.DeadlineExceeded })
                 {
                     throw failure is RpcException { StatusCode: StatusCode.NotFound } unknown
@@ -96,12 +96,12 @@ internal sealed class MemberCalls(INodeStatusSource status, AdminRelay relay, Ti
         CloseUnusedFor(TimeSpan.Zero);
     }
 
-    private Task<PeerConnection> Open(string name)
+    private Task<PeerConnection> GetOrConnect(string name)
     {
         lock (gate)
         {
-            timer ??= timeProvider.CreateTimer(_ => CloseUnusedFor(IdleTime), null, IdleTime, IdleTime);
-            var opening = connections.TryGetValue(name, out var known) ? known.Opening : relay.ConnectAsync(name, CancellationToken.None);
+            timer ??= timeProvider.CreateTimer(_ => CloseUnusedFor(IdleTimeout), null, IdleTimeout, IdleTimeout);
+            var opening = connections.TryGetValue(name, out var cached) ? cached.Opening : relay.ConnectAsync(name, CancellationToken.None);
             connections[name] = (opening, timeProvider.GetTimestamp());
             return opening;
         }
@@ -122,7 +122,7 @@ internal sealed class MemberCalls(INodeStatusSource status, AdminRelay relay, Ti
     {
         lock (gate)
         {
-            if (connections.TryGetValue(name, out var known) && known.Opening == opening && connections.Remove(name)
+            if (connections.TryGetValue(name, out var cached) && cached.Opening == opening && connections.Remove(name)
                 && opening.IsCompletedSuccessfully)
             {
                 opening.Result.Dispose();

@@ -16,7 +16,7 @@ internal sealed partial class FormerClusterGuard(
     NodeOptions options, FormerCluster former, ClientRequests requests, TimeProvider timeProvider, ILogger<FormerClusterGuard> logger)
 {
     /// <summary>While this file exists, a restart repeats the check before the new cluster serves.</summary>
-    private const string UnconfirmedName = "unconfirmed";
+    private const string MarkerName = "unconfirmed";
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
@@ -24,28 +24,30 @@ internal sealed partial class FormerClusterGuard(
     private static readonly TimeSpan RoundTripMax = TimeSpan.FromMilliseconds(700);
 
     /// <summary>The longest time until a former member connects: its last refused attempt, its backoff, and the TCP handshake.</summary>
-    private static readonly TimeSpan ConnectionTime = PeerTimes.BackoffMaximum + (2 * RoundTripMax);
+    private static readonly TimeSpan ReconnectTimeMax = PeerTimes.BackoffMaximum + (2 * RoundTripMax);
 
-    /// <summary>Until its first frame arrives, after two round trips for TLS 1.2 and one for the stream.</summary>
-    private static readonly TimeSpan FrameTime = ConnectionTime + (3 * RoundTripMax);
+    /// <summary>
+    /// The longest time until a former member's first frame arrives: two more round trips for TLS 1.2, and one for the stream.
+    /// </summary>
+    private static readonly TimeSpan FirstFrameTimeMax = ReconnectTimeMax + (3 * RoundTripMax);
 
     private readonly TaskCompletionSource cleared = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private bool isAlone;
+    private bool isNewSoleMember;
 
     /// <summary>Completes when a one-member cluster may serve.</summary>
     public Task Cleared => cleared.Task;
 
-    private TimeSpan ListeningTime => former.HasHadConnection ? FrameTime : ConnectionTime;
+    private TimeSpan DetectionWindow => former.HasHadConnection ? FirstFrameTimeMax : ReconnectTimeMax;
 
-    private string UnconfirmedPath => $"{options.Data}/{UnconfirmedName}";
+    private string MarkerPath => $"{options.Data}/{MarkerName}";
 
     /// <summary>Called when the data folder is open, before the node runs.</summary>
-    /// <param name="wasEmpty">Whether no node had used it.</param>
+    /// <param name="wasEmpty">Whether the data folder had never been used.</param>
     public void Prepare(bool wasEmpty)
     {
-        isAlone = !former.IsRestoring && options.Acceptors is [var only] && only.Name == options.Name && !options.Protocol.JoinOnly
-            && options.Roles.Contains(Role.Acceptor) && options.Roles.Contains(Role.Client) && (wasEmpty || File.Exists(UnconfirmedPath));
-        if (isAlone && (options.ExpectsPeers || !wasEmpty))
+        isNewSoleMember = !former.IsRestoring && options.Acceptors is [var only] && only.Name == options.Name && !options.Protocol.JoinOnly
+            && options.Roles.Contains(Role.Acceptor) && options.Roles.Contains(Role.Client) && (wasEmpty || File.Exists(MarkerPath));
+        if (isNewSoleMember && (options.ExpectsPeers || !wasEmpty))
         {
             BlockRequests("it started with an empty folder, and waits briefly in case members of an existing cluster connect");
         }
@@ -57,23 +59,25 @@ internal sealed partial class FormerClusterGuard(
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
+        // former.Callers are the former members that still connect. former.Obstacle is the reported reason why this node does not serve, or
+        // null. While requests.IsHeld is set, client requests are refused.
         while (former.IsRestoring)
         {
-            Report(former.Callers is [_, ..] callers ? DescribeRestore(callers) : null);
+            SetObstacle(former.Callers is [_, ..] oldMembers ? DescribeRestore(oldMembers) : null);
             await Task.Delay(Interval, timeProvider, cancellationToken);
         }
 
-        former.Obstacle = isAlone ? former.Obstacle : null;
+        former.Obstacle = isNewSoleMember ? former.Obstacle : null;
         var start = timeProvider.GetTimestamp();
-        while (isAlone)
+        while (isNewSoleMember)
         {
-            if (former.Callers is [_, ..] callers)
+            if (former.Callers is [_, ..] oldMembers)
             {
-                BlockRequests(Report(DescribeLoss(callers))!);
+                BlockRequests(SetObstacle(DescribeLostData(oldMembers))!);
             }
-            else if (requests.IsHeld && timeProvider.GetElapsedTime(start) >= ListeningTime)
+            else if (requests.IsHeld && timeProvider.GetElapsedTime(start) >= DetectionWindow)
             {
-                File.Delete(UnconfirmedPath);
+                File.Delete(MarkerPath);
                 former.Obstacle = null;
                 requests.IsHeld = false;
                 cleared.TrySetResult();
@@ -83,25 +87,26 @@ internal sealed partial class FormerClusterGuard(
         }
     }
 
-    private static string NamesOf(IEnumerable<FormerMember> callers) => Remedy.JoinNames([.. callers.Select(caller => caller.Name)], "and");
+    private static string NamesOf(IEnumerable<FormerMember> oldMembers) =>
+        Remedy.JoinNames([.. oldMembers.Select(caller => caller.Name)], "and");
 
-    private static string DescribeRestore(IReadOnlyList<FormerMember> callers) =>
-        $"this member has a restored folder, and the cluster from before the restore still runs at {NamesOf(callers)}; stop each, and "
+    private static string DescribeRestore(IReadOnlyList<FormerMember> oldMembers) =>
+        $"this member has a restored folder, and the cluster from before the restore still runs at {NamesOf(oldMembers)}; stop each, and "
         + "start it on a new folder that is restored from the same snapshot";
 
-    private string DescribeLoss(IReadOnlyList<FormerMember> callers)
+    private string DescribeLostData(IReadOnlyList<FormerMember> oldMembers)
     {
         var scheme = options.Tls.Peer is null ? "http://" : "https://";
-        var members = callers.Select(caller => (caller.Name, caller.Address))
+        var members = oldMembers.Select(caller => (caller.Name, caller.Address))
             .Append((Name: options.MemberName ?? options.Name, Address: options.PeerAddress));
         var list = string.Join(',', members.Select(member => $"{member.Name}={(options.IsEtcd ? scheme : "")}{member.Address}"));
         var settings = options.IsEtcd ? $"--initial-cluster-state=existing --initial-cluster={list}" : $"--join-only --acceptors {list}";
         return $"{options.Name} has formed a cluster of its own with an empty folder, "
-            + $"but is a member of cluster {callers[0].ClusterId:x16} according to {NamesOf(callers)}; to rejoin it, "
+            + $"but is a member of cluster {oldMembers[0].ClusterId:x16} according to {NamesOf(oldMembers)}; to rejoin it, "
             + $"move {options.Data} aside and start with {settings}; if a new cluster is intended, stop the former members";
     }
 
-    private string? Report(string? obstacle)
+    private string? SetObstacle(string? obstacle)
     {
         if (obstacle is not null && obstacle != former.Obstacle)
         {
@@ -117,7 +122,7 @@ internal sealed partial class FormerClusterGuard(
         {
             requests.IsHeld = true;
             MarkerFiles.Write(
-                options.Data!, UnconfirmedName, "The node started here with an empty folder, and may belong to another cluster.");
+                options.Data!, MarkerName, "The node started here with an empty folder, and may belong to another cluster.");
         }
 
         former.Obstacle = obstacle;

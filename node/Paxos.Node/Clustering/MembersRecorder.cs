@@ -29,7 +29,7 @@ internal sealed partial class MembersRecorder(
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
 
-    private string saved = "";
+    private string savedFingerprint = "";
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
@@ -42,15 +42,15 @@ internal sealed partial class MembersRecorder(
 
     private async Task SaveAsync(CancellationToken cancellationToken)
     {
-        var (configuration, processes) = await reader.ReadAsync(
-            all => (all.FirstOrDefault(role => role is Client { NotReadyReason: "" })?.Configuration,
+        var (configuration, gossipDetails) = await reader.ReadAsync(
+            localRoles => (localRoles.FirstOrDefault(role => role is Client { NotReadyReason: "" })?.Configuration,
                 string.Concat(roles.Membership.Members.Select(member => member.Details))),
             cancellationToken);
         string[] members = [.. (configuration?.Acceptors.Select(acceptor => acceptor.Name) ?? [])
             .Where(name => FindAddress(name) is not null)
             .Select(name => $"{name}={FindAddress(name)}")];
-        var state = string.Join(',', members) + processes;
-        if (members.Length == 0 || state == saved)
+        var fingerprint = string.Join(',', members) + gossipDetails;
+        if (members.Length == 0 || fingerprint == savedFingerprint)
         {
             return;
         }
@@ -63,10 +63,12 @@ internal sealed partial class MembersRecorder(
             }
 
             await status.ReadFreshAsync(cancellationToken);
+
+            // Called for its side effect: it refreshes the cached member names and URLs that are saved next.
             await attributes.DescribeAsync(store.Cluster.Members);
             var path = Path.Combine(options.Data!, MemberAttributes.FileName);
             await WriteAsync(() => MembersFile.Replace(path, attributes.Serialize()), cancellationToken);
-            saved = state;
+            savedFingerprint = fingerprint;
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
@@ -77,7 +79,7 @@ internal sealed partial class MembersRecorder(
         }
     }
 
-    // The pool may have a single thread, which must not wait for a disk.
+    // Uses a dedicated thread, because the thread pool may have only one, which must not block on the disk.
     private static Task WriteAsync(Action write, CancellationToken cancellationToken) =>
         Task.Factory.StartNew(write, cancellationToken, TaskCreationOptions.LongRunning, TaskScheduler.Default);
 

@@ -29,18 +29,19 @@ internal sealed partial class RemovalMonitor(
         {
             await Task.Delay(options.IsEtcd ? Interval : Timeout.InfiniteTimeSpan, timeProvider, cancellationToken);
         }
-        while (!await IsRemovedForGoodAsync(cancellationToken));
+        while (!await IsRemovalCompleteAsync(cancellationToken));
 
-        // The call that removed the member may have come to this node, and is served first.
+        // This node may be serving the MemberRemove call itself, so leave time for its response.
         await Task.Delay(Interval, timeProvider, cancellationToken);
         LogRemoved(options.Name, options.Data);
     }
 
-    private async Task<bool> IsRemovedForGoodAsync(CancellationToken cancellationToken)
+    private async Task<bool> IsRemovalCompleteAsync(CancellationToken cancellationToken)
     {
-        var removedIn = await roles.ReadAsync(
+        // The epoch (version of the acceptor set) in which the local acceptor was removed; null while it is a member.
+        var removalEpoch = await roles.ReadAsync(
             all => all.FirstOrDefault(role => role is Acceptor { Disk.IsRemoved: true })?.Configuration?.Epoch, cancellationToken);
-        if (removedIn is null || status.Current.Leader is not { } leader)
+        if (removalEpoch is null || status.Current.Leader is not { } leader)
         {
             return false;
         }
@@ -49,11 +50,11 @@ internal sealed partial class RemovalMonitor(
         {
             var state = await relay.CallAsync(
                 leader, (channel, call) => new Acceptors.AcceptorsClient(channel).GetAcceptorsAsync(new(), call), cancellationToken);
-            return state.Epoch == removedIn && state.Phase == AcceptorsPhase.Complete;
+            return state.Epoch == removalEpoch && state.Phase == AcceptorsPhase.Complete;
         }
         catch (RpcException)
         {
-            return false; // The next leader will know.
+            return false; // Retried at the next poll.
         }
     }
 

@@ -26,7 +26,7 @@ internal interface IDisk
 
     public void Delete(string name);
 
-    /// <summary>Deletes a file whose space is not needed at once. The name goes now; the space may follow bit by bit.</summary>
+    /// <summary>Unlinks a file now, but may free its space in steps. For files whose space is not needed at once.</summary>
     public void DeleteGradually(string name) => Delete(name);
 
     /// <summary>Makes every creation, renaming and deletion so far durable.</summary>
@@ -78,7 +78,7 @@ internal static class DiskExtensions
         }
         catch (DiskException failure) when (failure.Errno == Errno.EIO)
         {
-            return false; // This is damage, as a wrong checksum is: the caller does without these bytes, and the node continues.
+            return false; // Treated like a checksum mismatch: the bytes count as corrupt, and the node continues.
         }
     }
 

@@ -32,6 +32,7 @@ internal sealed partial class AcceptorDiskReporter(Inbox inbox, ILogger<Acceptor
             inbox.PostFromHost(acceptor.Id, new DiskSpaceChanged(hasSpace));
         }
 
+        // A journal position is the sequence number of a group commit. NewestGroup is the last position that the acceptor knows of.
         if (statistics.JournalPosition > Math.Max(reportedPosition, acceptor.Disk.NewestGroup))
         {
             reportedPosition = statistics.JournalPosition;

@@ -21,17 +21,17 @@ internal sealed class Inbox(int envelopesMax, long bytesMax) : IThreadPoolWorkIt
     private readonly Lock gate = new();
     private readonly WakeSignal wakeSignal = new();
     private List<Item> incoming = [];
-    private List<Item> taken = [];
-    private int nextTaken;
-    private long bytes;
+    private List<Item> draining = [];
+    private int drainIndex;
+    private long queuedBytes;
     private int count;
-    private bool isAnnouncing;
+    private bool isAnnounceQueued;
 
     public int Count => Volatile.Read(ref count);
 
     /// <summary>
-    /// Called by a writer, on its own thread, when it has added all its messages. Until the host sets it, <see cref="Announce"/> wakes the
-    /// waiting thread.
+    /// Called by <see cref="Announce"/> on the writer's thread, so that the writer can run the event loop itself. While it is null,
+    /// <see cref="Announce"/> wakes the loop's thread instead.
     /// </summary>
     public Action? OnArrival { get; set; }
 
@@ -42,7 +42,7 @@ internal sealed class Inbox(int envelopesMax, long bytesMax) : IThreadPoolWorkIt
     {
         lock (gate)
         {
-            if (count >= envelopesMax || (bytes + size > bytesMax && count > 0))
+            if (count >= envelopesMax || (queuedBytes + size > bytesMax && count > 0))
             {
                 return false;
             }
@@ -62,7 +62,9 @@ internal sealed class Inbox(int envelopesMax, long bytesMax) : IThreadPoolWorkIt
         Announce();
     }
 
-    /// <summary>As <see cref="PostFromHost"/>, but without running the roles: the calling thread is a disk's and has other work.</summary>
+    /// <summary>
+    /// Like <see cref="PostFromHost"/>, but only wakes the loop's thread, because a disk thread must not run the loop itself.
+    /// </summary>
     public void PostFromDisk(NodeId to, Message message)
     {
         AddFromHost(to, message);
@@ -83,12 +85,12 @@ internal sealed class Inbox(int envelopesMax, long bytesMax) : IThreadPoolWorkIt
     }
 
     /// <summary>
-    /// As <see cref="Announce"/>, but behind the work that waits in the thread pool. The web server queues each request of a packet there,
-    /// so the roles get all of them in one run, and send one frame for them.
+    /// Like <see cref="Announce"/>, but deferred behind the thread pool's queued work. The web server queues each request of a packet
+    /// there, so the loop handles them all in one batch and sends one network frame.
     /// </summary>
     public void AnnounceSoon()
     {
-        if (!Interlocked.Exchange(ref isAnnouncing, true))
+        if (!Interlocked.Exchange(ref isAnnounceQueued, true))
         {
             ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
         }
@@ -96,7 +98,7 @@ internal sealed class Inbox(int envelopesMax, long bytesMax) : IThreadPoolWorkIt
 
     void IThreadPoolWorkItem.Execute()
     {
-        Interlocked.Exchange(ref isAnnouncing, false);
+        Interlocked.Exchange(ref isAnnounceQueued, false);
         Announce();
     }
 
@@ -110,43 +112,43 @@ internal sealed class Inbox(int envelopesMax, long bytesMax) : IThreadPoolWorkIt
     /// Moves up to <paramref name="max"/> messages into <paramref name="target"/>. Two threads must not call it at the same time.
     /// </summary>
     /// <param name="target">Receives them in the order of their arrival.</param>
-    /// <param name="max">How many at most, so that effects and ticks never wait for long.</param>
+    /// <param name="max">The batch limit, so that outgoing messages and timers are not delayed for long.</param>
     public void Take(List<Envelope> target, int max)
     {
-        if (nextTaken == taken.Count)
+        if (drainIndex == draining.Count)
         {
-            Swap();
+            SwapBuffers();
         }
 
         var size = 0L;
-        var end = Math.Min(taken.Count, nextTaken + max);
-        var moved = end - nextTaken;
-        for (; nextTaken < end; nextTaken++)
+        var end = Math.Min(draining.Count, drainIndex + max);
+        var moved = end - drainIndex;
+        for (; drainIndex < end; drainIndex++)
         {
-            target.Add(taken[nextTaken].Envelope);
-            size += taken[nextTaken].Size;
+            target.Add(draining[drainIndex].Envelope);
+            size += draining[drainIndex].Size;
         }
 
         lock (gate)
         {
             count -= moved;
-            bytes -= size;
+            queuedBytes -= size;
         }
     }
 
-    private void Swap()
+    private void SwapBuffers()
     {
         // The list keeps its capacity for the next time, unless a burst has made it so large that it would waste memory.
-        taken.Clear();
-        if (taken.Capacity > 8_192)
+        draining.Clear();
+        if (draining.Capacity > 8_192)
         {
-            taken = [];
+            draining = [];
         }
 
-        nextTaken = 0;
+        drainIndex = 0;
         lock (gate)
         {
-            (taken, incoming) = (incoming, taken);
+            (draining, incoming) = (incoming, draining);
         }
     }
 
@@ -161,7 +163,7 @@ internal sealed class Inbox(int envelopesMax, long bytesMax) : IThreadPoolWorkIt
     private void Add(Item item)
     {
         incoming.Add(item);
-        bytes += item.Size;
+        queuedBytes += item.Size;
         count++;
     }
 

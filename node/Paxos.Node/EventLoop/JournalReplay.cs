@@ -16,9 +16,10 @@ internal static class JournalReplay
     /// <summary>Call it after the role has recovered its superblock and its snapshot.</summary>
     public static void Run(BaseNode role, IEnumerable<DurableRecord> records)
     {
-        if (role is Learner { AppliedTo: var covered })
+        if (role is Learner { AppliedTo: var snapshotSlot })
         {
-            records = Split(records).SelectAhead(part => WithDigests(part, covered)).SelectMany(part => part);
+            // SelectAhead hashes the next part on another thread while the current part is applied.
+            records = Split(records).SelectAhead(part => PrecomputeDigests(part, snapshotSlot)).SelectMany(part => part);
         }
 
         foreach (var record in records)
@@ -47,9 +48,9 @@ internal static class JournalReplay
     }
 
     // Computes each batch's cached digest in advance, so that the applying thread need not.
-    private static List<DurableRecord> WithDigests(List<DurableRecord> records, Slot covered)
+    private static List<DurableRecord> PrecomputeDigests(List<DurableRecord> records, Slot snapshotSlot)
     {
-        foreach (var chosen in records.OfType<ChosenRecord>().Where(chosen => chosen.Slot > covered))
+        foreach (var chosen in records.OfType<ChosenRecord>().Where(chosen => chosen.Slot > snapshotSlot))
         {
             _ = chosen.Batch.Digest;
         }

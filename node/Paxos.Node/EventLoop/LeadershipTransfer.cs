@@ -12,7 +12,7 @@ internal sealed class LeadershipTransfer(Inbox inbox, NodeId? proposer, TimeProv
     /// <summary>The proposer chooses its successor in its next step; only a node that is too busy takes longer.</summary>
     private static readonly TimeSpan ResponseTimeout = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long a process that stops waits for another leader, also after its proposer has given the transfer up.</summary>
+    /// <summary>How long a shutdown waits for another leader while no transfer is in flight, as after a failed one.</summary>
     private static readonly TimeSpan StepDownTimeout = TimeSpan.FromMilliseconds(1_500);
 
     /// <summary>The same timeout while a transfer is in flight, for slow links or disks. It must fit into a pod's grace period.</summary>
@@ -21,7 +21,7 @@ internal sealed class LeadershipTransfer(Inbox inbox, NodeId? proposer, TimeProv
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
 
     private readonly Lock gate = new();
-    private TaskCompletionSource<string>? pending;
+    private TaskCompletionSource<string>? pendingSuccessor;
     private volatile bool isLeading;
     private volatile bool isTransferring;
 
@@ -42,9 +42,9 @@ internal sealed class LeadershipTransfer(Inbox inbox, NodeId? proposer, TimeProv
     public void Observe(bool leads) => isLeading = leads;
 
     /// <summary>The host reports each event of the roles.</summary>
-    public void Observe(Event fact)
+    public void Observe(Event roleEvent)
     {
-        var target = fact switch
+        var target = roleEvent switch
         {
             HandOverStarted started => started.Target,
             HandOverFailed => string.Empty,
@@ -52,25 +52,25 @@ internal sealed class LeadershipTransfer(Inbox inbox, NodeId? proposer, TimeProv
         };
         if (target is not null)
         {
-            isTransferring = fact is HandOverStarted;
+            isTransferring = roleEvent is HandOverStarted;
             lock (gate)
             {
-                pending?.TrySetResult(target);
+                pendingSuccessor?.TrySetResult(target);
             }
         }
     }
 
     /// <summary>Asks the proposer to transfer the leadership.</summary>
     /// <param name="target">The next leader; empty: the proposer chooses.</param>
-    /// <param name="isPinned">Whether a user has chosen it.</param>
+    /// <param name="isPinned">Whether a user chose the target explicitly, as opposed to an automatic transfer.</param>
     /// <returns>Who was asked to take over; empty when nobody can, null when the proposer did not respond in time.</returns>
     public async Task<string?> TransferAsync(string target, bool isPinned, CancellationToken cancellationToken)
     {
-        var result = BeginTransfer();
+        var successor = BeginTransfer();
         inbox.PostFromHost(proposer!.Value, new TransferLeadership(target) { IsPinned = isPinned });
         try
         {
-            return await result.WaitAsync(ResponseTimeout, timeProvider, cancellationToken);
+            return await successor.WaitAsync(ResponseTimeout, timeProvider, cancellationToken);
         }
         catch (TimeoutException)
         {
@@ -81,19 +81,19 @@ internal sealed class LeadershipTransfer(Inbox inbox, NodeId? proposer, TimeProv
     /// <summary>Tells the proposer that the process stops, and waits until it no longer leads or has found no successor.</summary>
     public async Task StepDownAsync(CancellationToken cancellationToken)
     {
-        if (proposer is not { } address)
+        if (proposer is not { } proposerId)
         {
             return;
         }
 
-        var result = BeginTransfer();
-        inbox.PostFromHost(address, new Stopping());
+        var successor = BeginTransfer();
+        inbox.PostFromHost(proposerId, new Stopping());
         var start = timeProvider.GetTimestamp();
         var hasNoSuccessor = false;
         while (isLeading && !hasNoSuccessor && timeProvider.GetElapsedTime(start) < (isTransferring ? StepDownTimeoutMax : StepDownTimeout))
         {
             await Task.Delay(PollInterval, timeProvider, cancellationToken);
-            hasNoSuccessor = result is { IsCompletedSuccessfully: true, Result.Length: 0 };
+            hasNoSuccessor = successor is { IsCompletedSuccessfully: true, Result.Length: 0 };
         }
     }
 
@@ -102,8 +102,10 @@ internal sealed class LeadershipTransfer(Inbox inbox, NodeId? proposer, TimeProv
         lock (gate)
         {
             // Two callers at the same time ask for one transfer and get the same result.
-            pending = pending is { Task.IsCompleted: false } ? pending : new(TaskCreationOptions.RunContinuationsAsynchronously);
-            return pending.Task;
+            pendingSuccessor = pendingSuccessor is { Task.IsCompleted: false }
+                ? pendingSuccessor
+                : new(TaskCreationOptions.RunContinuationsAsynchronously);
+            return pendingSuccessor.Task;
         }
     }
 }

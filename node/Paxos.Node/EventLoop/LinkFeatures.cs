@@ -9,10 +9,10 @@ namespace Paxos.Node.EventLoop;
 /// </summary>
 internal static class LinkFeatures
 {
-    /// <summary>The response header of a stream that announces them.</summary>
+    /// <summary>The response header by which the receiver of a peer stream announces that it supports both.</summary>
     public const string Header = "paxos-features";
 
-    /// <summary>The message at <paramref name="index"/> in the form for its receiver.</summary>
+    /// <summary>Returns the message at <paramref name="index"/>, using only the optimizations that its receiver supports.</summary>
     public static Envelope Adapt(IReadOnlyList<Envelope> envelopes, int index, IPeerSender peers)
     {
         var envelope = envelopes[index];
@@ -29,12 +29,12 @@ internal static class LinkFeatures
     // Whether the last Accept to the same process has the same batches. The messages of one proposal are adjacent.
     private static bool FollowsItsAccept(IReadOnlyList<Envelope> envelopes, int index, Learn learn)
     {
-        for (var before = index - 1; before >= 0; before--)
+        for (var earlierIndex = index - 1; earlierIndex >= 0; earlierIndex--)
         {
-            switch (envelopes[before].Message)
+            switch (envelopes[earlierIndex].Message)
             {
                 case Accept accept when ReferenceEquals(accept.Batches, learn.Batches):
-                    if (string.Equals(envelopes[before].To.Name, envelopes[index].To.Name, StringComparison.Ordinal))
+                    if (string.Equals(envelopes[earlierIndex].To.Name, envelopes[index].To.Name, StringComparison.Ordinal))
                     {
                         return true;
                     }

@@ -13,7 +13,7 @@ internal sealed class LoopThread(NodeHost host, HostedRoles roles, Inbox inbox, 
             hosted.Disk?.Start();
         }
 
-        // The ports are open already, but no sender may run the roles before the disks' threads exist.
+        // From here on, a thread that delivers a message runs the event loop. That must not happen before the disk threads have started.
         Action runPending = host.RunPending;
         inbox.OnArrival = () => failure.ExitOnException(runPending);
         thread = new Thread(() => failure.ExitOnException(Run)) { Name = "node", IsBackground = true };

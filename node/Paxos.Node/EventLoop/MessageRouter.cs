@@ -23,7 +23,7 @@ internal sealed class MessageRouter(string ownName, Inbox inbox, IPeerSender pee
     public void Deliver(IReadOnlyList<Envelope> envelopes, RoleDisk? disk)
     {
         // A role that sends one message to several others sends the same object, which is encoded once.
-        Message? encoded = null;
+        Message? lastEncoded = null;
         ReadOnlyMemory<byte> bytes = default;
         for (var index = 0; index < envelopes.Count; index++)
         {
@@ -42,17 +42,17 @@ internal sealed class MessageRouter(string ownName, Inbox inbox, IPeerSender pee
             }
 
             envelope = LinkFeatures.Adapt(envelopes, index, peers);
-            if (!ReferenceEquals(envelope.Message, encoded))
+            if (!ReferenceEquals(envelope.Message, lastEncoded))
             {
-                encoded = envelope.Message;
-                bytes = MessageCodec.Encode(encoded);
+                lastEncoded = envelope.Message;
+                bytes = MessageCodec.Encode(lastEncoded);
             }
 
             peers.Send(envelope, bytes);
         }
     }
 
-    /// <summary>Brings a role the result of its request about its files; called on the thread that reads or writes them.</summary>
+    /// <summary>Delivers the result of a file I/O request to the role that made it. Called on the I/O thread.</summary>
     public void PostFromDisk(NodeId role, Message message) => inbox.PostFromDisk(role, message);
 
     /// <summary>Sends the queued messages to other processes.</summary>

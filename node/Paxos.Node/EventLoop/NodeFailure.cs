@@ -14,7 +14,7 @@ namespace Paxos.Node.EventLoop;
 internal sealed partial class NodeFailure(ConsoleLog console, ILogger<NodeFailure> logger)
 {
     /// <summary>Terminates the process because a call to the disk has failed, on the thread that made the call.</summary>
-    public void ExitForDisk(DiskException failure) => End(Report(failure));
+    public void ExitForDisk(DiskException failure) => ExitImmediately(Report(failure));
 
     /// <summary>Logs what has failed and what to do about it.</summary>
     /// <returns>The exit code; only that of a broken disk tells an operator to replace it.</returns>
@@ -49,7 +49,7 @@ internal sealed partial class NodeFailure(ConsoleLog console, ILogger<NodeFailur
             LogUnexpected(failure);
         }
 
-        End(NodeExitCode.BugFound);
+        ExitImmediately(NodeExitCode.BugFound);
     }
 
     /// <summary>Exits if the action throws anything, because the roles' state can no longer be trusted then.</summary>
@@ -67,12 +67,12 @@ internal sealed partial class NodeFailure(ConsoleLog console, ILogger<NodeFailur
         }
     }
 
-    private void End(int exitCode)
+    private void ExitImmediately(int exitCode)
     {
         console.Dispose();
 
         // No finally block, no handler and no flush runs, because any of them might send what depends on a record that is not durable.
-        // (Environment.FailFast would end with 134.)
+        // (Environment.FailFast would always exit with code 134.)
         LibC.Exit(exitCode);
         throw new System.Diagnostics.UnreachableException($"_exit({exitCode}) returned.");
     }

@@ -6,8 +6,8 @@ namespace Paxos.Node.EventLoop;
 
 /// <summary>
 /// The event loop of all roles in the process. One thread at a time owns it. A run takes a bounded number of messages from the inbox,
-/// moves time forward if a tick is due, and handles the effects of every role: messages that promise nothing leave first, and messages
-/// that depend on records when these are durable (rule D1 in protocol.md).
+/// advances time if a tick is due, and handles every role's effects (its output: events, messages and journal records). A message that
+/// depends on a record is sent only when that record is durable (rule D1 in protocol.md); other messages are sent at once.
 /// </summary>
 /// <remarks>
 /// The thread that delivers a message runs the loop itself, because waking another thread costs more than most messages do. If another
@@ -15,7 +15,7 @@ namespace Paxos.Node.EventLoop;
 /// over.
 /// </remarks>
 /// <param name="router">Delivers what the roles send.</param>
-/// <param name="heartbeat">The shortest interval that the roles must keep; at least two ticks come in it.</param>
+/// <param name="heartbeat">The roles' shortest timer interval. The loop ticks at least twice per interval.</param>
 internal sealed class NodeHost(
     HostedRoles hostedRoles,
     Inbox inbox,
@@ -46,11 +46,11 @@ internal sealed class NodeHost(
     private readonly long startedAt = timeProvider.GetTimestamp();
     private readonly RoleClock clock = new(start: default);
 
-    // By the monotonic clock, because every thread may ask whether it is due.
-    private long nextTick;
-    private int ownership;
+    // In milliseconds of the monotonic clock, which any thread may read to check whether a tick is due.
+    private long nextTickAt;
+    private int isLoopOwned;
 
-    private bool HasWork => inbox.Count > 0 || Now().Milliseconds >= Volatile.Read(ref nextTick);
+    private bool HasWork => inbox.Count > 0 || Now().Milliseconds >= Volatile.Read(ref nextTickAt);
 
     /// <summary>
     /// Runs the loop until <paramref name="cancellationToken"/> is cancelled; to be called on a thread of its own. It keeps the ownership
@@ -64,14 +64,14 @@ internal sealed class NodeHost(
             RunRepeatedly(int.MaxValue);
 
             // At least a millisecond: another thread may own the loop just when a tick is due, and handles it.
-            var untilTick = Volatile.Read(ref nextTick) - Now().Milliseconds;
+            var untilTick = Volatile.Read(ref nextTickAt) - Now().Milliseconds;
             inbox.Wait(TimeSpan.FromMilliseconds(Math.Clamp(untilTick, 1, tickMilliseconds)));
         }
 
         SpinWait.SpinUntil(TryTakeOwnership);
     }
 
-    /// <summary>Handles what waits on the calling thread, unless another thread owns the loop.</summary>
+    /// <summary>Processes pending messages on the calling thread, unless another thread owns the loop.</summary>
     public void RunPending()
     {
         if (RunRepeatedly(PendingRunsMax) == PendingRunsMax)
@@ -91,7 +91,7 @@ internal sealed class NodeHost(
         }
 
         var monotonic = Now();
-        var isTick = monotonic.Milliseconds >= nextTick;
+        var isTick = monotonic.Milliseconds >= nextTickAt;
         var now = isTick ? clock.Tick(monotonic) : clock.Read(monotonic);
         for (var index = 0; index < roles.Count; index++)
         {
@@ -100,7 +100,7 @@ internal sealed class NodeHost(
 
         if (isTick)
         {
-            Volatile.Write(ref nextTick, monotonic.Milliseconds + tickMilliseconds);
+            Volatile.Write(ref nextTickAt, monotonic.Milliseconds + tickMilliseconds);
             foreach (var hosted in roles)
             {
                 hosted.Role.Tick(now);
@@ -132,27 +132,29 @@ internal sealed class NodeHost(
             }
 
             router.Deliver(effects.AtOnce, hosted.Disk);
+
+            // The barrier appends the records to the journal, and holds these messages back until the records are durable.
             hosted.Barrier.Pass(effects.Records, effects.AfterDurable);
         }
 
         router.Flush();
     }
 
-    private int RunRepeatedly(int max)
+    private int RunRepeatedly(int runsMax)
     {
         // A message that arrives while another thread owns the loop is seen by that thread: it looks again after it has given up ownership.
         var runs = 0;
-        while (runs < max && HasWork && TryTakeOwnership())
+        while (runs < runsMax && HasWork && TryTakeOwnership())
         {
             runs++;
             RunOnce();
-            Interlocked.Exchange(ref ownership, 0);
+            Interlocked.Exchange(ref isLoopOwned, 0);
         }
 
         return runs;
     }
 
-    private bool TryTakeOwnership() => Interlocked.Exchange(ref ownership, 1) == 0;
+    private bool TryTakeOwnership() => Interlocked.Exchange(ref isLoopOwned, 1) == 0;
 
     /// <summary>
     /// Gossip runs once per process, in the first role. A message for a role that is not here is dropped, and so are messages from the

@@ -13,10 +13,10 @@ namespace Paxos.Node.EventLoop;
 /// </summary>
 internal static class OutOfMemoryExit
 {
-    /// <summary>Kubernetes copies this file into the pod's status, where the operator looks for the first words.</summary>
+    /// <summary>Kubernetes copies this file into the pod's status, where the operator matches the start of the message.</summary>
     private const string TerminationLog = "/dev/termination-log";
 
-    private static int endingThread;
+    private static int exitingThreadId;
 
     public static string MessageFor(MemoryShares memory) =>
         $"Out of memory: the node stops. Its limit is {memory.Limit}"
@@ -26,29 +26,29 @@ internal static class OutOfMemoryExit
     public static void Install(MemoryShares memory)
     {
         var line = Encoding.UTF8.GetBytes($"paxos-node: {MessageFor(memory)}\n");
-        var termination = OpenTerminationLog();
+        var terminationLog = OpenTerminationLog();
         AppDomain.CurrentDomain.FirstChanceException += (_, thrown) =>
         {
             if (thrown.Exception is OutOfMemoryException)
             {
-                End(line, termination);
+                ReportAndExit(line, terminationLog);
             }
         };
     }
 
-    private static void End(byte[] line, SafeFileHandle? termination)
+    private static void ReportAndExit(byte[] line, SafeFileHandle? terminationLog)
     {
-        var own = Environment.CurrentManagedThreadId;
-        var first = Interlocked.CompareExchange(ref endingThread, own, 0);
-        if (first == 0)
+        var currentThreadId = Environment.CurrentManagedThreadId;
+        var firstThreadId = Interlocked.CompareExchange(ref exitingThreadId, currentThreadId, 0);
+        if (firstThreadId == 0)
         {
             StandardError.Write(line);
-            if (termination is not null)
+            if (terminationLog is not null)
             {
-                LibC.Write(termination, ref line[0], (nuint)line.Length, 0);
+                LibC.Write(terminationLog, ref line[0], (nuint)line.Length, 0);
             }
         }
-        else if (first != own)
+        else if (firstThreadId != currentThreadId)
         {
             // Other threads run out too, and must not terminate the process before the first one has said why.
             Thread.Sleep(2 * StandardError.Timeout);

@@ -11,6 +11,8 @@ internal sealed class RoleEventLogger(EventLog eventLog, AuditLog audit) : IRole
     public void OnEvent(NodeId role, Event roleEvent)
     {
         eventLog.Write(role, roleEvent);
+
+        // ValuesLost reports stored values that cannot be recovered; Names lists their keys and revisions.
         foreach (var (key, revision) in (roleEvent as ValuesLost)?.Names ?? [])
         {
             // Only the audit log may name keys.

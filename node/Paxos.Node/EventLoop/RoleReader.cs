@@ -7,10 +7,10 @@ namespace Paxos.Node.EventLoop;
 /// <summary>Lets any thread read the roles, which only the owner of the event loop may touch. A read runs after the next tick.</summary>
 internal sealed class RoleReader : ITickObserver
 {
-    private const int ReadsMax = 16;
+    private const int QueuedReadsMax = 16;
 
     // When it is full, callers wait.
-    private readonly Channel<Action<IEnumerable<BaseNode>>> reads = Channel.CreateBounded<Action<IEnumerable<BaseNode>>>(ReadsMax);
+    private readonly Channel<Action<IEnumerable<BaseNode>>> reads = Channel.CreateBounded<Action<IEnumerable<BaseNode>>>(QueuedReadsMax);
 
     /// <param name="read">Must return a copy or an immutable value.</param>
     public async Task<T> ReadAsync<T>(Func<IEnumerable<BaseNode>, T> read, CancellationToken cancellationToken)
@@ -22,7 +22,7 @@ internal sealed class RoleReader : ITickObserver
 
     public void AfterTick(HostedRoles roles, Instant now)
     {
-        for (var count = 0; count < ReadsMax && reads.Reader.TryRead(out var read); count++)
+        for (var count = 0; count < QueuedReadsMax && reads.Reader.TryRead(out var read); count++)
         {
             read(roles.All.Select(hosted => hosted.Role));
         }

@@ -8,15 +8,15 @@ namespace Paxos.Node.EventLoop;
 /// </summary>
 internal static class SliceBuffers
 {
-    /// <summary>A little more than a slice in any message, so that no other array is mistaken for one of these.</summary>
+    /// <summary>Slightly larger than any slice. <see cref="Return"/> recognizes pooled buffers by this unusual length.</summary>
     public const int BufferBytes = 81 << 10;
 
     // Enough for the prefetching of eight callers.
-    private const int KeptMax = 64;
+    private const int PooledBuffersMax = 64;
 
-    private static readonly Stack<byte[]> Free = new(KeptMax);
+    private static readonly Stack<byte[]> FreeBuffers = new(PooledBuffersMax);
 
-    /// <summary>Returns uninitialized memory. Returning it is optional, and is skipped for slices sent to another process.</summary>
+    /// <summary>Rents uninitialized memory. Calling <see cref="Return"/> is optional; slices sent to another process skip it.</summary>
     public static Memory<byte> Rent(int length)
     {
         if (length is <= BufferBytes / 4 or > BufferBytes)
@@ -24,9 +24,9 @@ internal static class SliceBuffers
             return new byte[length];
         }
 
-        lock (Free)
+        lock (FreeBuffers)
         {
-            if (Free.TryPop(out var buffer))
+            if (FreeBuffers.TryPop(out var buffer))
             {
                 return buffer.AsMemory(0, length);
             }
@@ -40,11 +40,11 @@ internal static class SliceBuffers
     {
         if (MemoryMarshal.TryGetArray(slice, out var segment) && segment.Array is { Length: BufferBytes } buffer)
         {
-            lock (Free)
+            lock (FreeBuffers)
             {
-                if (Free.Count < KeptMax)
+                if (FreeBuffers.Count < PooledBuffersMax)
                 {
-                    Free.Push(buffer);
+                    FreeBuffers.Push(buffer);
                 }
             }
         }

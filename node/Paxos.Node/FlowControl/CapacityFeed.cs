@@ -17,7 +17,7 @@ internal sealed class CapacityFeed(NodeOptions options, WriteGate writes) : ITic
     private const int MeasureIntervalMilliseconds = 1_000;
 
     private readonly LearnerSpace space = new();
-    private readonly CapacityReport constant = new(options.Name, RoleSet.Of([.. options.Roles]))
+    private readonly CapacityReport baseReport = new(options.Name, RoleSet.Of([.. options.Roles]))
     {
         Memory = options.Memory is { StoreBytes: > 0 } it ? CapacityText.MemoryOf(options.Name, it.StoreBytes, it.Limit.Source) : null,
     };
@@ -44,22 +44,23 @@ internal sealed class CapacityFeed(NodeOptions options, WriteGate writes) : ITic
         }
     }
 
+    /// <summary>Passes this node's capacity, and the capacities that other nodes gossip, to the write gate.</summary>
     public void Observe(HostedRoles roles)
     {
         var learner = roles.Find<Learner>();
         var hasAlarm = learner?.Store.Read(new StatisticsOperation()) is StatisticsResult statistics
             && statistics.Alarms.Any(alarm => alarm.Kind == AlarmKind.StoreFull);
-        var own = constant with
+        var ownReport = baseReport with
         {
             // Rounded to MiB, so that this node uses the same figure as it gossips.
             DiskBytes = space.CapacityBytes >> 20 << 20,
             HasAlarm = hasAlarm,
-            IsBeyondMemory = hasAlarm && learner!.Store.IndexBytes > constant.Memory?.Bytes,
+            IsBeyondMemory = hasAlarm && learner!.Store.IndexBytes > baseReport.Memory?.Bytes,
             IsAcceptorFull = roles.Find<Acceptor>() is { HasSpace: false },
         };
-        var others = roles.Membership.Members.Where(member => member.Name != options.Name).Select(CapacityText.Parse).ToList();
+        var peerReports = roles.Membership.Members.Where(member => member.Name != options.Name).Select(CapacityText.Parse).ToList();
         var configuration = roles.All.Select(hosted => hosted.Role.Configuration).MaxBy(known => known?.Epoch);
         var acceptors = configuration?.Acceptors.Select(acceptor => acceptor.Name).ToList() ?? [];
-        writes.Update(control => control.Observe(own, others, acceptors, configuration?.Phase2Quorum ?? 0));
+        writes.Update(control => control.Observe(ownReport, peerReports, acceptors, configuration?.Phase2Quorum ?? 0));
     }
 }

@@ -16,24 +16,29 @@ internal sealed class LearnerSpace
     private const int DiskPerStoreByte = 3;
 
     // Gossip discovers every running node well within this time.
-    private static readonly TimeSpan GossipTime = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan GossipDiscoveryTime = TimeSpan.FromSeconds(10);
 
     private Instant? leaderKnownSince;
 
-    /// <summary>How large the store may be; 0 if the reserve is reached, null if it is not known or the store is all in memory.</summary>
+    /// <summary>
+    /// The largest store that the disk can hold; 0 if only the disk's reserve is free, null if unknown or without value files.
+    /// </summary>
     public long? CapacityBytes { get; private set; }
 
     /// <summary>Whether every node supports key-value separation. After a start, gossip may not know the older ones yet.</summary>
-    /// <param name="versions">Those of the members that gossip knows, by name.</param>
-    /// <param name="expected">The nodes that the learner knows by other means.</param>
-    public static bool KnowsNoOlderNode(IReadOnlyDictionary<string, string> versions, IEnumerable<string> expected, TimeSpan ledFor) =>
+    /// <param name="versions">The program version of each member that gossip knows, by node name.</param>
+    /// <param name="expected">The acceptors and the leader, whose versions are required until gossip has settled.</param>
+    public static bool KnowsNoOlderNode(
+        IReadOnlyDictionary<string, string> versions, IEnumerable<string> expected, TimeSpan leaderKnownFor) =>
         !versions.Values.Any(version => ProgramVersion.IsOlder(version, FeatureVersions.KeyValueSeparation))
-        && (ledFor >= GossipTime || expected.All(name => versions.GetValueOrDefault(name, "").Length > 0));
+        && (leaderKnownFor >= GossipDiscoveryTime || expected.All(name => versions.GetValueOrDefault(name, "").Length > 0));
 
     /// <summary>Called after each tick by the owner of the event loop.</summary>
     public void AfterTick(Learner learner, Membership membership, Instant now)
     {
         leaderKnownSince = learner.Leader.Length > 0 ? leaderKnownSince ?? now : null;
+
+        // WantsValuesApart: the learner wants to enable key-value separation, which moves large values to value files on disk.
         var maySeparateValues = learner.WantsValuesApart && leaderKnownSince is { } since && KnowsNoOlderNode(
             membership.Members.ToDictionary(member => member.Name, member => member.Version),
             learner.Configuration!.Acceptors.Select(acceptor => acceptor.Name).Append(learner.Leader),
@@ -44,18 +49,20 @@ internal sealed class LearnerSpace
     /// <summary>Updates <see cref="CapacityBytes"/>. Called once a second on the event loop.</summary>
     public void MeasureDisk(Learner learner)
     {
-        var left = learner.Headroom?.WritableBytes / DiskPerStoreByte;
+        // How much the store can still grow. Headroom is the latest measurement of the learner's disk.
+        var growthBytes = learner.Headroom?.WritableBytes / DiskPerStoreByte;
         var storeBytes = learner.Headroom?.StoreBytes;
 
         // Gossip sends each change to every node, so the reported capacity is kept while it is roughly right.
-        var isNear = CapacityBytes - storeBytes is var reported && reported > left / 2 && reported <= left;
-        if (left <= 0)
+        var isCloseEnough =
+            CapacityBytes - storeBytes is var reportedGrowth && reportedGrowth > growthBytes / 2 && reportedGrowth <= growthBytes;
+        if (growthBytes <= 0)
         {
             CapacityBytes = 0;
         }
-        else if (!isNear)
+        else if (!isCloseEnough)
         {
-            CapacityBytes = storeBytes + (left * 3 / 4);
+            CapacityBytes = storeBytes + (growthBytes * 3 / 4);
         }
     }
 }

@@ -6,7 +6,7 @@ namespace Paxos.Node.FlowControl;
 internal sealed class ResponsePool(long capacity, TimeProvider timeProvider)
 {
     private static readonly TimeSpan CheckInterval = ResponseMemory.StallTime / 4;
-    private static readonly TimeSpan ShortageTime = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan ShortageWindow = TimeSpan.FromSeconds(5);
 
     private readonly Lock gate = new();
     private readonly ResponseMemory memory = new(capacity);
@@ -24,14 +24,14 @@ internal sealed class ResponsePool(long capacity, TimeProvider timeProvider)
         {
             lock (gate)
             {
-                return memory.HasWaiting || Now - refusedAt < ShortageTime;
+                return memory.HasWaiting || Now - refusedAt < ShortageWindow;
             }
         }
     }
 
     private TimeSpan Now => timeProvider.GetElapsedTime(startedAt);
 
-    /// <summary>Null unless the memory is free now.</summary>
+    /// <summary>Reserves memory without waiting; null if not enough is free.</summary>
     public Grant? TryTake(ResponseReservation response)
     {
         lock (gate)
@@ -50,7 +50,7 @@ internal sealed class ResponsePool(long capacity, TimeProvider timeProvider)
     public async Task<Grant?> TakeAsync(ResponseReservation response, TimeSpan timeout, CancellationToken cancellationToken)
     {
         var granted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var end = Now + timeout;
+        var deadline = Now + timeout;
         lock (gate)
         {
             memory.Reserve(response, granted.SetResult);
@@ -58,7 +58,7 @@ internal sealed class ResponsePool(long capacity, TimeProvider timeProvider)
 
         while (true)
         {
-            var left = end - Now;
+            var timeLeft = deadline - Now;
             lock (gate)
             {
                 if (response.IsGranted)
@@ -66,7 +66,7 @@ internal sealed class ResponsePool(long capacity, TimeProvider timeProvider)
                     return new(this, response);
                 }
 
-                if (left <= TimeSpan.Zero || cancellationToken.IsCancellationRequested || memory.IsBlockedByStalled(response, Now))
+                if (timeLeft <= TimeSpan.Zero || cancellationToken.IsCancellationRequested || memory.IsBlockedByStalled(response, Now))
                 {
                     memory.Release(response);
                     cancellationToken.ThrowIfCancellationRequested();
@@ -75,7 +75,7 @@ internal sealed class ResponsePool(long capacity, TimeProvider timeProvider)
                 }
             }
 
-            await granted.Task.WaitAsync(left < CheckInterval ? left : CheckInterval, timeProvider, cancellationToken)
+            await granted.Task.WaitAsync(timeLeft < CheckInterval ? timeLeft : CheckInterval, timeProvider, cancellationToken)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
@@ -99,7 +99,7 @@ internal sealed class ResponsePool(long capacity, TimeProvider timeProvider)
             }
         }
 
-        /// <summary>Records whether the response is waiting for its caller or for the cluster.</summary>
+        /// <summary>Records whether the response waits for its caller to read (which may count as a stall) or for the cluster.</summary>
         public void SetWaiting(bool forCaller)
         {
             lock (pool.gate)

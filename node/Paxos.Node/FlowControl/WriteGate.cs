@@ -13,12 +13,13 @@ internal sealed class WriteGate(TimeProvider timeProvider)
 
     private readonly Lock gate = new();
     private readonly WriteControl control = new();
-    private TaskCompletionSource demand = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private long ended;
+    private TaskCompletionSource sizeCheckDue = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private long finishedBytes;
 
     /// <summary>Completes when the store's size should be checked ahead of schedule.</summary>
-    public Task Demand => Volatile.Read(ref demand).Task;
+    public Task Demand => Volatile.Read(ref sizeCheckDue).Task;
 
+    /// <summary>Whether writes are currently accepted and, if not, which limit refuses them.</summary>
     public WriteVerdict Verdict => Read(it => it.Verdict);
 
     public StoreCapacity Capacity => Read(it => it.Credit.Capacity);
@@ -33,14 +34,14 @@ internal sealed class WriteGate(TimeProvider timeProvider)
     }
 
     /// <summary>Updates the <see cref="WriteControl"/> under the lock.</summary>
-    public void Update(Action<WriteControl> input)
+    public void Update(Action<WriteControl> update)
     {
         lock (gate)
         {
-            input(control);
-            if (!control.Credit.IsCheckDue && demand.Task.IsCompleted)
+            update(control);
+            if (!control.Credit.IsCheckDue && sizeCheckDue.Task.IsCompleted)
             {
-                Volatile.Write(ref demand, new(TaskCreationOptions.RunContinuationsAsynchronously));
+                Volatile.Write(ref sizeCheckDue, new(TaskCreationOptions.RunContinuationsAsynchronously));
             }
         }
     }
@@ -48,14 +49,14 @@ internal sealed class WriteGate(TimeProvider timeProvider)
     /// <summary>Takes credit for a write, which must then be followed by <see cref="End"/>.</summary>
     /// <returns>Null, or why the write is refused.</returns>
     /// <exception cref="TimeoutException">No credit came within the deadline.</exception>
-    public Task<WriteVerdict?> TakeAsync(long bytes, Operation called, TimeSpan deadline, CancellationToken cancellationToken)
+    public Task<WriteVerdict?> TakeAsync(long bytes, Operation wrapped, TimeSpan deadline, CancellationToken cancellationToken)
     {
         lock (gate)
         {
-            var decision = control.Credit.TryTake(bytes) ? Granted : WaitAsync(bytes, called, deadline, cancellationToken);
+            var decision = control.Credit.TryTake(bytes) ? Granted : WaitAsync(bytes, wrapped, deadline, cancellationToken);
             if (control.Credit.IsCheckDue)
             {
-                demand.TrySetResult();
+                sizeCheckDue.TrySetResult();
             }
 
             return decision;
@@ -63,9 +64,10 @@ internal sealed class WriteGate(TimeProvider timeProvider)
     }
 
     /// <summary>Records that a write has completed or was abandoned.</summary>
-    public void End(long bytes) => Interlocked.Add(ref ended, bytes);
+    public void End(long bytes) => Interlocked.Add(ref finishedBytes, bytes);
 
-    public SizeCheck BeginCheck() => Read(it => it.Credit.BeginCheck(Interlocked.Read(ref ended)));
+    /// <summary>Starts a check of the store's actual size, which covers the writes that have finished so far.</summary>
+    public SizeCheck BeginCheck() => Read(it => it.Credit.BeginCheck(Interlocked.Read(ref finishedBytes)));
 
     /// <summary>Records a refusal by the store, and returns the error for the caller.</summary>
     public FailedResult OnRefusal(FailedResult failed)
@@ -77,25 +79,28 @@ internal sealed class WriteGate(TimeProvider timeProvider)
                 return failed with { Message = control.AlarmVerdict.Sentence };
             }
 
+            // Prefix tracks the quotas of key prefixes.
             control.Prefix.OnRefusal(failed);
             return failed;
         }
     }
 
     // Runs under the lock until its first await.
-    private async Task<WriteVerdict?> WaitAsync(long bytes, Operation called, TimeSpan deadline, CancellationToken cancellationToken)
+    private async Task<WriteVerdict?> WaitAsync(long bytes, Operation wrapped, TimeSpan deadline, CancellationToken cancellationToken)
     {
         var decision = new TaskCompletionSource<WriteVerdict?>(TaskCreationOptions.RunContinuationsAsynchronously);
-        var (_, operation) = Caller.Unwrap(called);
-        var write = control.Credit.Wait(
-            bytes, WriteGrowth.Known(operation), isTaken => decision.SetResult(isTaken ? null : control.Verdict));
+        var (_, operation) = Caller.Unwrap(wrapped);
+
+        // Known is the write's growth without the part that is only a guess.
+        var waitingWrite = control.Credit.Wait(
+            bytes, WriteGrowth.Known(operation), isGranted => decision.SetResult(isGranted ? null : control.Verdict));
         await ((Task)decision.Task).WaitAsync(deadline, timeProvider, cancellationToken)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
         // Granting and timing out both happen under the lock, so an abandoned write never takes credit.
         lock (gate)
         {
-            if (control.Credit.TryWithdraw(write))
+            if (control.Credit.TryWithdraw(waitingWrite))
             {
                 cancellationToken.ThrowIfCancellationRequested();
                 throw new TimeoutException();

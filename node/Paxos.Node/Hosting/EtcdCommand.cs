@@ -12,13 +12,13 @@ internal static class EtcdCommand
 {
     private const string Name = "etcd";
 
-    // .NET reports only the path with symbolic links resolved.
-    private const string CommandLine = "/proc/self/cmdline";
+    // Read for argv[0]: .NET resolves symbolic links, and so would hide a link named etcd.
+    private const string CommandLinePath = "/proc/self/cmdline";
 
     /// <summary>etcd's arguments; null when the program is not invoked as etcd.</summary>
     public static string[]? FindArguments(string[] arguments)
     {
-        var program = File.Exists(CommandLine) ? File.ReadAllText(CommandLine).Split('\0')[0] : Environment.ProcessPath;
+        var program = File.Exists(CommandLinePath) ? File.ReadAllText(CommandLinePath).Split('\0')[0] : Environment.ProcessPath;
 
         // The image's entry point comes before a container's command, which may be a path such as /usr/local/bin/etcd.
         if (arguments is [[not '-', ..] first, .. var rest] && Path.GetFileName(first) == Name)
@@ -50,7 +50,7 @@ internal static class EtcdCommand
         var discovery = DiscoveryOptions.Read(flags);
         var options = EtcdOptionsReader.Read(flags, environment);
 
-        // Without OpenSSL the start below says what is missing.
+        // Use the discovery service only if the data folder has no member list yet. Skip it without OpenSSL; RunAsync reports that error.
         if (options is not null && discovery is not null && MembersFile.Read(options.Data!, []).Count == 0 && OpenSsl.IsAvailable
             && EtcdFolder.ReadMembers(options.Data!) is not { Count: > 1 })
         {

@@ -76,16 +76,16 @@ internal static class HealthCheck
     {
         var isTls = settings.Has(SecuritySettings.CertFile);
         var uri = $"{(isTls ? "https" : "http")}://{endpoint}{path}";
-        using var limit = new CancellationTokenSource(Timeout);
+        using var deadline = new CancellationTokenSource(Timeout);
         try
         {
             // In HTTP/1.0 the response ends with the connection, and its body comes in one piece.
             var request = $"GET {path} HTTP/1.0\r\nHost: {endpoint}\r\n{ReadAuthorization(settings)}\r\n";
-            var response = await SendAsync(endpoint, request, isTls, limit.Token);
+            var response = await SendAsync(endpoint, request, isTls, deadline.Token);
 
-            // An image's check lacks the node's command line, which may be what names the certificate.
-            var triesTls = response.Length == 0 && !isTls && OpenSsl.IsAvailable;
-            var (status, body) = Parse(triesTls ? await SendAsync(endpoint, request, isTls: true, limit.Token) : response);
+            // The node may have TLS enabled by its command line, which an image's health check cannot see. So retry with TLS.
+            var shouldRetryWithTls = response.Length == 0 && !isTls && OpenSsl.IsAvailable;
+            var (status, body) = Parse(shouldRetryWithTls ? await SendAsync(endpoint, request, isTls: true, deadline.Token) : response);
             if (status == HttpStatusCode.OK)
             {
                 await output.WriteLineAsync(body);
@@ -116,7 +116,7 @@ internal static class HealthCheck
         }
         catch (TlsFileException)
         {
-            // The password only adds the reason to the response.
+            // The probe also works without the password; the response then only omits the reason.
             return "";
         }
     }

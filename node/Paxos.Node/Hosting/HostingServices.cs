@@ -7,7 +7,7 @@ namespace Paxos.Node.Hosting;
 /// <summary>Registers the settings, the roles and the lifetime of the process.</summary>
 internal static class HostingServices
 {
-    private const int SmallHeapBytes = 32 << 20;
+    private const int StartupGcThresholdBytes = 32 << 20;
 
     /// <summary>How long open calls may take to end once everything else has stopped; the other nodes' streams end at once.</summary>
     private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(1);
@@ -31,7 +31,7 @@ internal static class HostingServices
         var roles = factory.Create(provider.GetRequiredService<MessageRouter>(), provider.GetRequiredService<NodeFailure>().ExitForDisk);
 
         // Replaying the journals leaves much garbage, which an idle node would never collect. No caller waits yet.
-        if (GC.GetTotalMemory(forceFullCollection: false) > SmallHeapBytes)
+        if (GC.GetTotalMemory(forceFullCollection: false) > StartupGcThresholdBytes)
         {
             GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
         }

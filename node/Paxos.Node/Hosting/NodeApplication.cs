@@ -28,7 +28,7 @@ internal static partial class NodeApplication
     /// <returns>The process's exit code.</returns>
     public static async Task<int> RunAsync(NodeOptions options)
     {
-        // Also without TLS: hashes and random numbers come from it.
+        // OpenSSL is required even without TLS, for hashes and random numbers.
         if (!OpenSsl.IsAvailable)
         {
             return Refuse([OpenSsl.Missing("The node")]);
@@ -61,7 +61,7 @@ internal static partial class NodeApplication
             }
             catch (DataFolderException failure)
             {
-                LogFolder(logger, failure.Message);
+                LogUnusableFolder(logger, failure.Message);
                 return NodeExitCode.WrongSettings;
             }
             catch (DiskException failure)
@@ -98,7 +98,7 @@ internal static partial class NodeApplication
         app.Services.GetRequiredService<CertificateWatcher>().Start(app.Lifetime.ApplicationStopping);
         foreach (var warning in options.Warnings.Concat(restored?.Warnings ?? []))
         {
-            LogSetting(logger, warning);
+            LogSettingWarning(logger, warning);
         }
 
         LogMemory(logger, options.MemoryLimit);
@@ -107,7 +107,7 @@ internal static partial class NodeApplication
         MapEndpoints(app, options);
         await app.StartAsync();
         var ports = string.Join(", ", options.Listeners.Select(listener => listener.Describe()));
-        LogPorts(logger, ports);
+        LogListening(logger, ports);
         runtime.Start();
         try
         {
@@ -123,6 +123,8 @@ internal static partial class NodeApplication
     private static NodeRuntime OpenDataFolder(IServiceProvider services, NodeOptions options, RestoredFolder? restored)
     {
         var wasEmpty = options.Data is { } data && !StartChecks.WasUsed(data);
+
+        // For a folder from etcd's snapshot restore: record that its import has started, and refuse client requests until it is done.
         restored?.Claim();
         services.GetRequiredService<ClientRequests>().IsHeld = restored is not null;
         services.GetRequiredService<FormerCluster>().IsRestoring = restored is not null;
@@ -130,6 +132,7 @@ internal static partial class NodeApplication
         services.GetRequiredService<FormerClusterGuard>().Prepare(wasEmpty);
         if (options.IsEtcd)
         {
+            // Prevents a real etcd from being started on this data folder.
             MarkerFiles.BlockEtcd(options.Data!);
         }
 
@@ -139,17 +142,17 @@ internal static partial class NodeApplication
     /// <summary>Runs the background tasks until a shutdown is requested.</summary>
     private static async Task ServeAsync(IServiceProvider services, RestoredFolder? restored)
     {
-        using var serving = new CancellationTokenSource();
-        var removal = RunUntilRemovedAsync(services, restored, serving.Token);
-        var work = Task.WhenAll(
+        using var stopBackground = new CancellationTokenSource();
+        var removal = RunUntilRemovedAsync(services, restored, stopBackground.Token);
+        var backgroundTasks = Task.WhenAll(
             removal,
-            services.GetRequiredService<FormerClusterGuard>().RunAsync(serving.Token),
-            services.GetRequiredService<MembersRecorder>().RunAsync(serving.Token));
+            services.GetRequiredService<FormerClusterGuard>().RunAsync(stopBackground.Token),
+            services.GetRequiredService<MembersRecorder>().RunAsync(stopBackground.Token));
         await Task.WhenAny(services.GetRequiredService<SignalLifetime>().Requested, removal);
-        await serving.CancelAsync();
+        await stopBackground.CancelAsync();
         try
         {
-            await work;
+            await backgroundTasks;
         }
         catch (OperationCanceledException)
         {
@@ -166,6 +169,7 @@ internal static partial class NodeApplication
             services.GetRequiredService<FormerCluster>().IsRestoring = false;
         }
 
+        // A new one-member cluster may serve only after the check for running members of a previous cluster has passed.
         await services.GetRequiredService<FormerClusterGuard>().Cleared.WaitAsync(cancellationToken);
 
         // A removed member may never become ready.
@@ -212,7 +216,7 @@ internal static partial class NodeApplication
     }
 
     [LoggerMessage(3201, LogLevel.Critical, "The data folder cannot be used and the node does not start: {Reason}")]
-    private static partial void LogFolder(ILogger logger, string reason);
+    private static partial void LogUnusableFolder(ILogger logger, string reason);
 
     [LoggerMessage(3219, LogLevel.Information, "The memory limit is {Limit}.")]
     private static partial void LogMemory(ILogger logger, MemoryLimit limit);
@@ -221,10 +225,10 @@ internal static partial class NodeApplication
     private static partial void LogWorkers(ILogger logger, int processors, int workers);
 
     [LoggerMessage(3221, LogLevel.Information, "The node listens on {Ports}.")]
-    private static partial void LogPorts(ILogger logger, string ports);
+    private static partial void LogListening(ILogger logger, string ports);
 
     [LoggerMessage(3210, LogLevel.Warning, "{Warning}")]
-    private static partial void LogSetting(ILogger logger, string warning);
+    private static partial void LogSettingWarning(ILogger logger, string warning);
 
     [LoggerMessage(3203, LogLevel.Critical, "A port cannot be opened and the node does not start: {Reason}")]
     private static partial void LogPort(ILogger logger, string reason);

@@ -17,20 +17,20 @@ internal sealed partial class ReadyAnnouncer(
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
     /// <summary>
-    /// How long a node that serves clients waits for its vote and for the other members' addresses. A member that was added as a learner
-    /// gets no vote, and one that is down gives no address.
+    /// Once the node can serve clients, how long the announcement waits for it to become a voter and to learn all acceptors' addresses. The
+    /// wait is bounded because an etcd learner member does not vote, and a member that is down reports no address.
     /// </summary>
     private static readonly TimeSpan SettleTimeout = TimeSpan.FromSeconds(2);
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        long? servesSince = null;
-        while (!IsSettled(status.Current) && !(servesSince is { } since && timeProvider.GetElapsedTime(since) > SettleTimeout))
+        long? servingSince = null;
+        while (!IsFullyReady(status.Current) && !(servingSince is { } since && timeProvider.GetElapsedTime(since) > SettleTimeout))
         {
             await Task.Delay(PollInterval, timeProvider, cancellationToken);
-            var serves = status.Current.Ready
+            var canServeClients = status.Current.Ready
                 || await roles.ReadAsync(all => all.Any(role => role is Client { NotReadyReason: "" }), cancellationToken);
-            servesSince = serves ? servesSince ?? timeProvider.GetTimestamp() : null;
+            servingSince = canServeClients ? servingSince ?? timeProvider.GetTimestamp() : null;
         }
 
         var clientPorts = options.Listeners.Where(listener => listener.Serves(PortServices.Grpc)).Select(listener => listener.EndPoint);
@@ -42,7 +42,7 @@ internal sealed partial class ReadyAnnouncer(
         await systemd.AnnounceReadyAsync(cancellationToken);
     }
 
-    private static bool IsSettled(NodeStatus current) => current.Ready
+    private static bool IsFullyReady(NodeStatus current) => current.Ready
         && current.Acceptors.All(acceptor => current.Members.Any(member => member.Name == acceptor.Name && member.PeerAddress.Length > 0));
 
     [LoggerMessage(3211, LogLevel.Information, "{Name} is ready to serve client requests on {Addresses}.")]

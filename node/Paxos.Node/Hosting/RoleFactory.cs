@@ -18,16 +18,18 @@ using Paxos.Protocol.Roles;
 
 namespace Paxos.Node.Hosting;
 
-/// <summary>Creates the process's roles from its settings, with their disks and what these hold.</summary>
+/// <summary>Creates the process's roles from its settings, opens their disks, and recovers their stored state.</summary>
 internal sealed class RoleFactory
 {
     private readonly NodeOptions options;
     private readonly TimeProvider timeProvider;
-    private readonly Func<string, DiskStallMonitor> newMonitor;
+    private readonly Func<string, DiskStallMonitor> createStallMonitor;
     private readonly bool hasRestoreSource;
     private readonly Membership membership;
     private readonly NodeMeters meters;
     private readonly LocalRoles localRoles = new();
+
+    // A random id for this run of the process.
     private readonly ulong incarnation = RandomSeeds.Next() & 0xFFFF_FFFF_FFFF;
 
     /// <summary>A factory for one start of the process.</summary>
@@ -46,7 +48,7 @@ internal sealed class RoleFactory
         this.hasRestoreSource = hasRestoreSource;
         this.meters = meters;
         this.timeProvider = timeProvider;
-        newMonitor = folder => new DiskStallMonitor(folder, timeProvider, throttle, diskLogger);
+        createStallMonitor = folder => new DiskStallMonitor(folder, timeProvider, throttle, diskLogger);
         membership = new Membership(
             options.Name,
             new MemberDetails(
@@ -68,7 +70,7 @@ internal sealed class RoleFactory
     /// <exception cref="DiskException">A disk fails.</exception>
     public HostedRoles Create(MessageRouter router, Action<DiskException> onFailure)
     {
-        var roles = Open(router, onFailure);
+        var roles = OpenRoles(router, onFailure);
         foreach (var (role, _, disk) in roles)
         {
             JournalReplay.Run(role, disk?.JournalRecords ?? []);
@@ -81,17 +83,18 @@ internal sealed class RoleFactory
         return new HostedRoles(roles, membership);
     }
 
-    private List<HostedRole> Open(MessageRouter router, Action<DiskException> onFailure)
+    private List<HostedRole> OpenRoles(MessageRouter router, Action<DiskException> onFailure)
     {
         try
         {
             var hosted = new List<HostedRole>();
             foreach (var role in options.Roles)
             {
+                // Gossip runs once per process, in its first role.
                 var isFirst = hosted.Count == 0;
                 hosted.Add(role is Role.Acceptor or Role.Learner
                     ? CreateWithDisk(role, carriesGossip: isFirst, router, onFailure)
-                    : new HostedRole(CreateRole(role, FreshDisk(), carriesGossip: isFirst), new NoDiskBarrier(router.Deliver), null));
+                    : new HostedRole(CreateRole(role, NewDiskId(), carriesGossip: isFirst), new NoDiskBarrier(router.Deliver), null));
             }
 
             return hosted;
@@ -115,7 +118,7 @@ internal sealed class RoleFactory
                 SyncEachGroup = role == Role.Acceptor,
                 NextRandom = RandomSeeds.Next,
             },
-            newMonitor,
+            createStallMonitor,
             timeProvider,
             new JournalCallbacks(
                 envelopes => router.Deliver(envelopes, disk),
@@ -129,11 +132,11 @@ internal sealed class RoleFactory
                 $"The data folder {path} is damaged: {damage} Empty it: a learner fetches everything from the others again.");
         }
 
-        var values = role == Role.Learner ? new ValueFolder(disk!.SharedFiles) : null;
-        var node = CreateRole(role, disk?.Id ?? FreshDisk(), carriesGossip, values);
+        var valueFolder = role == Role.Learner ? new ValueFolder(disk!.SharedFiles) : null;
+        var node = CreateRole(role, disk?.Id ?? NewDiskId(), carriesGossip, valueFolder);
         if (node is Learner learner)
         {
-            disk!.Values = new ValueThreads(values!, message => router.PostFromDisk(learner.Id, message), onFailure);
+            disk!.Values = new ValueThreads(valueFolder!, message => router.PostFromDisk(learner.Id, message), onFailure);
             RecoverLearner(learner, recovered.Records, disk, router, onFailure);
         }
         else
@@ -141,6 +144,7 @@ internal sealed class RoleFactory
             Recover(node, recovered.Records);
         }
 
+        // An acceptor with a damaged disk starts in quarantine: it runs, but does not vote.
         if (recovered.QuarantineReason is { } reason)
         {
             node.Recover(new QuarantineRecord(reason));
@@ -157,7 +161,8 @@ internal sealed class RoleFactory
         }
     }
 
-    // The identity comes first, then the newest snapshot that is intact, then the rest of the superblock. The log follows later.
+    // The records come from the superblock (the role's metadata file). Recovery order: the disk's identity, the newest intact snapshot, the
+    // other records. Create replays the log afterwards.
     private void RecoverLearner(
         Learner learner, IReadOnlyList<DurableRecord> records, RoleDisk disk, MessageRouter router, Action<DiskException> onFailure)
     {
@@ -168,7 +173,7 @@ internal sealed class RoleFactory
         disk.Snapshots = new SnapshotThread(folder, message => router.PostFromDisk(learner.Id, message), onFailure);
     }
 
-    private BaseNode CreateRole(Role role, DiskId disk, bool carriesGossip, ValueFolder? values = null)
+    private BaseNode CreateRole(Role role, DiskId disk, bool carriesGossip, ValueFolder? valueFolder = null)
     {
         var context = new NodeContext(
             options.Name,
@@ -180,7 +185,7 @@ internal sealed class RoleFactory
             options.Memory.ApplyTo(options.Protocol) with { HasOrigin = hasRestoreSource })
         {
             LocalRoles = localRoles,
-            ValueFiles = values,
+            ValueFiles = valueFolder,
             ReadDate = meters.Clock.ReadDate,
             ReadLearnerRoundTrip = member => LearnerRoundTrip.Find(member, meters),
         };
@@ -195,5 +200,5 @@ internal sealed class RoleFactory
         };
     }
 
-    private static DiskId FreshDisk() => new(RandomSeeds.Next(), RandomSeeds.Next());
+    private static DiskId NewDiskId() => new(RandomSeeds.Next(), RandomSeeds.Next());
 }

@@ -13,11 +13,11 @@ namespace Paxos.Node.Hosting;
 /// </summary>
 internal static class StartChecks
 {
-    // Files of other kinds are no obstacle: people keep a node's settings and its log beside its data.
+    // Paths that identify another database's folder. Other files are allowed: users keep settings and logs beside the data.
     private static readonly (string Store, string Path)[] OtherStores =
         [("ZooKeeper", "version-2"), ("Consul", "raft"), ("PostgreSQL", "PG_VERSION")];
 
-    /// <param name="restored">Null unless etcd's files are from a restore.</param>
+    /// <param name="restored">The output of etcd's snapshot restore in the data folder; null if there is none.</param>
     /// <exception cref="DataFolderException">The data folder is another store's.</exception>
     /// <exception cref="IOException">A port cannot be opened.</exception>
     public static void Run(NodeOptions options, RestoredFolder? restored)
@@ -32,7 +32,8 @@ internal static class StartChecks
             return;
         }
 
-        // With etcd's flags this is checked at every start: etcd or a restore may have come in between, and then has the newer data.
+        // With etcd's flags, check at every start: etcd or a restore may have written newer data since the last run. IsClaimed means that
+        // this node has already started to import the restored files.
         var hasEtcdData = Path.Exists($"{data}/member/snap") || Path.Exists($"{data}/member/wal");
         if (options.IsEtcd && hasEtcdData && WasUsed(data) && restored?.IsClaimed != true)
         {
@@ -70,6 +71,7 @@ internal static class StartChecks
         }
     }
 
+    /// <summary>Whether a node has already initialized this data folder.</summary>
     public static bool WasUsed(string data) =>
         new[] { data, $"{data}/acceptor", $"{data}/learner" }.Any(folder => File.Exists($"{folder}/{SuperblockFile.Name}"));
 

@@ -15,42 +15,42 @@ internal static partial class YoungGeneration
     /// <summary>The default size of generation 0; it must match the project file.</summary>
     private const long DefaultBytes = 8 << 20;
 
-    /// <summary>Beyond this, pauses grow longer and their sum falls little.</summary>
+    /// <summary>Above this size, each GC pause gets longer while the total pause time barely falls.</summary>
     private const long BytesMax = 32 << 20;
 
     private const long BytesPerWorker = 4 << 20;
     private const int MemoryLimitDivisor = 64;
-    private const nuint ExecutedPath = 31; // AT_EXECFN
-    private const string CommandLine = "/proc/self/cmdline";
+    private const nuint ExecutablePathKey = 31; // AT_EXECFN
+    private const string CommandLinePath = "/proc/self/cmdline";
 
-    private static readonly string[] Variables = ["DOTNET_GCgen0size", "DOTNET_GCGen0MaxBudget"];
+    private static readonly string[] GcVariables = ["DOTNET_GCgen0size", "DOTNET_GCGen0MaxBudget"];
 
     public static long ChooseBytes(int workers, long memoryLimit) =>
         Math.Clamp(Math.Min(workers * BytesPerWorker, memoryLimit / MemoryLimitDivisor), DefaultBytes, BytesMax);
 
     /// <summary>
-    /// Returns if the size is right, was set by the user, or cannot be changed. To be called before the settings are read, which may come
-    /// from a pipe. The process keeps its id, name, arguments and standard streams.
+    /// Re-executes the process with the chosen size, keeping its id, name, arguments and standard streams. Does nothing if the size is
+    /// right, was set by the user, or cannot be changed. Call it before reading the settings, which may come from a pipe.
     /// </summary>
     public static void Resize()
     {
         // Only the native (AOT) build re-executes: a JIT build would pay for a second runtime start, and is not meant to be fast.
-        if (RuntimeFeature.IsDynamicCodeSupported || Variables.Any(name => Environment.GetEnvironmentVariable(name) is not null))
+        if (RuntimeFeature.IsDynamicCodeSupported || GcVariables.Any(name => Environment.GetEnvironmentVariable(name) is not null))
         {
             return;
         }
 
         var bytes = ChooseBytes(WorkerThreads.Count, ProcessMemory.FindLimit(setting: null).Bytes);
-        if (bytes == DefaultBytes || !File.Exists(CommandLine))
+        if (bytes == DefaultBytes || !File.Exists(CommandLinePath))
         {
             return;
         }
 
-        // The counts differ where a loader or an emulator runs the program.
-        var words = File.ReadAllText(CommandLine).Split('\0')[..^1];
-        if (words.Length == Environment.GetCommandLineArgs().Length && Variables.All(name => SetVariable(name, $"{bytes:x}", 1) == 0))
+        // Do not re-execute under a loader or an emulator, which adds its own arguments to the command line.
+        var argv = File.ReadAllText(CommandLinePath).Split('\0')[..^1];
+        if (argv.Length == Environment.GetCommandLineArgs().Length && GcVariables.All(name => SetVariable(name, $"{bytes:x}", 1) == 0))
         {
-            _ = Execute(GetAuxiliaryValue(ExecutedPath), [.. words, null]);
+            _ = Execute(GetAuxiliaryValue(ExecutablePathKey), [.. argv, null]);
         }
     }
 

@@ -35,11 +35,11 @@ internal static class ObservabilityServices
 
     public static void MapObservability(this WebApplication app, NodeOptions options)
     {
-        var pages = app.Services.GetRequiredService<PageGuard>();
+        var pageGuard = app.Services.GetRequiredService<PageGuard>();
 
         // Where a port serves both these pages and etcd's, /metrics and /readyz are etcd's.
         var web = WebEndpoints.Map(
-            pages.Guard(app, isOn: options.Tls.GuardsPage),
+            pageGuard.Guard(app, isOn: options.Tls.GuardsPage),
             app.Services.GetRequiredService<INodeStatusSource>(),
             app.Services.GetRequiredService<LogRing>(),
             app.Services.GetRequiredService<EventCounters>(),
@@ -52,9 +52,10 @@ internal static class ObservabilityServices
             ((IEndpointConventionBuilder)web).Add(ActivatorUtilities.CreateInstance<AuditGuard>(app.Services).Guard);
             app.MapGrpcService<ActivityService>().WithMetadata(new ServedPorts(PortServices.Grpc));
 
-            // With etcd's flags, collectors read a plaintext URL for metrics beside client URLs that demand certificates.
-            var guardsMetrics = options.IsEtcd ? options.Tls.WebPasswordFile is not null : options.Tls.GuardsPage;
-            ClientPortPages.Map(pages.Guard(app, isOn: guardsMetrics), new ServedPorts(PortServices.Health));
+            // With etcd's flags only a password protects the metrics: collectors often scrape a plaintext metrics URL even though the
+            // client URLs require certificates.
+            var metricsNeedAuth = options.IsEtcd ? options.Tls.WebPasswordFile is not null : options.Tls.GuardsPage;
+            ClientPortPages.Map(pageGuard.Guard(app, isOn: metricsNeedAuth), new ServedPorts(PortServices.Health));
         }
     }
 }

@@ -82,7 +82,7 @@ internal static class ArchiveSettings
         "URL or file",
         null,
         new($"a snapshot file or an archive ({ArchiveLocation.Forms}), and after a # {RestorePoint.Forms}; "
-            + "a time needs a time zone", IsSource),
+            + "a time needs a time zone", IsValidRestoreSource),
         "The snapshot or archive that a new cluster is restored from; ignored if the store has data")
     {
         DefaultText = "an empty store",
@@ -157,11 +157,11 @@ internal static class ArchiveSettings
         return new OriginSource(access, point, settings.Number(Bump)) { AllowsEmpty = settings.Text(BeginAllowEmpty) == "true" };
     }
 
-    // Other roles take the settings too, so that all nodes can share a file.
+    // Nodes without the learner role accept but ignore these settings, so that all nodes can share one settings file.
     private static string? ReadForLearner(GivenSettings settings, Setting setting) =>
         settings.HasRole(Protocol.Role.Learner) ? settings.Optional(setting) : null;
 
-    private static bool IsSource(string text)
+    private static bool IsValidRestoreSource(string text)
     {
         try
         {

@@ -46,9 +46,9 @@ internal sealed class CommandLineSettings
         var values = new List<SettingValue>();
         foreach (var (setting, option) in options)
         {
-            if (result.GetResult(option) is { } given)
+            if (result.GetResult(option) is { } parsed)
             {
-                string[] texts = [.. given.Tokens.Select(token => token.Value)];
+                string[] texts = [.. parsed.Tokens.Select(token => token.Value)];
                 Add(setting, setting.IsSwitch && texts.Length == 0 ? ["true"] : texts, values, errors);
             }
         }

@@ -7,7 +7,7 @@ namespace Paxos.Node.Settings;
 /// <summary>Settings from a YAML file: one mapping, its keys the settings' names in camel case.</summary>
 internal static class FileSettings
 {
-    /// <summary>A settings file has some lines; this bounds what a wrong path can make us read.</summary>
+    /// <summary>The file size limit, in case the path points to a large file by accident.</summary>
     private const int BytesMax = 1 << 20;
 
     /// <summary>Null if the file cannot be read as a mapping.</summary>

@@ -45,10 +45,10 @@ internal sealed class GivenSettings
     /// <summary>The setting's only value, or null.</summary>
     public string? Optional(Setting setting) => Items(setting) is [var text, ..] ? text : null;
 
-    /// <summary>The value of a setting that has one.</summary>
+    /// <summary>The value of a setting that is known to be set or to have a default.</summary>
     public string Text(Setting setting) => Items(setting)[0];
 
-    /// <summary>The same as a number.</summary>
+    /// <summary>Like <see cref="Text"/>, parsed as an integer.</summary>
     public int Number(Setting setting) => int.Parse(Text(setting), NumberStyles.None, CultureInfo.InvariantCulture);
 
     /// <summary>The setting's values as nodes with their addresses.</summary>
@@ -67,12 +67,10 @@ internal sealed class GivenSettings
         Merge([value], errors);
     }
 
-    /// <summary>
-    /// Adds the values that no stronger source has. All are checked: a wrong one is an error even where it is overridden.
-    /// </summary>
-    private void Merge(IEnumerable<SettingValue> given, SettingErrors errors)
+    /// <summary>Adds the values that no source of higher precedence has set. All values are validated, even overridden ones.</summary>
+    private void Merge(IEnumerable<SettingValue> sourceValues, SettingErrors errors)
     {
-        foreach (var value in given)
+        foreach (var value in sourceValues)
         {
             foreach (var item in value.Items.Where(item => !value.Setting.Rule.IsValid(item)))
             {

@@ -32,7 +32,7 @@ internal sealed record NodeOptions
     /// <summary>host:port where applications reach this node; empty without the role client, or with only a Unix socket.</summary>
     public required string ClientAddress { get; init; }
 
-    /// <summary>The URLs that etcd's member list gives for this node; none: the one of <see cref="ClientAddress"/>.</summary>
+    /// <summary>This node's URLs in etcd's member list; if empty, a URL is derived from <see cref="ClientAddress"/>.</summary>
     public IReadOnlyList<string> AdvertiseClientUrls { get; init; } = [];
 
     /// <summary>How long an HTTP/2 connection may be silent before it is pinged; zero: no pings.</summary>
@@ -53,7 +53,7 @@ internal sealed record NodeOptions
     /// <summary>The only cluster to belong to; 0 for whichever the acceptors form.</summary>
     public required ulong ClusterId { get; init; }
 
-    /// <summary>Null without etcd's flags.</summary>
+    /// <summary>etcd's initial cluster token; null without etcd's flags.</summary>
     public ClusterToken? Token { get; init; }
 
     public required ProtocolOptions Protocol { get; init; }
@@ -69,7 +69,7 @@ internal sealed record NodeOptions
     /// <summary>The effective memory limit, determined at startup from that setting and the system; unlimited until then.</summary>
     public MemoryLimit MemoryLimit { get; init; } = new(1L << 44, MemorySource.Machine);
 
-    /// <summary>How the roles divide it.</summary>
+    /// <summary>How the memory limit is divided among the roles.</summary>
     public MemoryShares Memory => MemoryShares.For(MemoryLimit, Roles, archives: Archive is not null);
 
     /// <summary>The continuous archive; null if none is configured, or the node is not a learner.</summary>
@@ -104,7 +104,7 @@ internal sealed record NodeOptions
 
     public TlsOptions Tls { get; init; } = new();
 
-    /// <summary>Whether calls of applications, or their way to other nodes, may be unencrypted.</summary>
+    /// <summary>Whether any client or peer port accepts unencrypted connections.</summary>
     public bool TakesPlaintext => Listeners.Any(listener => listener is { TakesPlaintext: true, Kind: not PortKind.Web });
 
     /// <summary>How long the token of a login is valid.</summary>
@@ -135,7 +135,7 @@ internal sealed record NodeOptions
     /// <summary>The address that connections to other nodes come from; null: the system chooses.</summary>
     public IPAddress? LocalAddress { get; init; }
 
-    /// <summary>Whether the peer port is meant for other machines or members, and not only there by default.</summary>
+    /// <summary>Whether the user has configured the peer port for other members, as opposed to leaving it at its local default.</summary>
     public bool ExpectsPeers { get; init; }
 
     /// <summary>Whether the peer address of every member is the name of a Unix socket.</summary>
@@ -144,7 +144,7 @@ internal sealed record NodeOptions
     /// <summary>Maps node names to the member names in etcd's flags, which need not be DNS labels.</summary>
     public IReadOnlyDictionary<string, string> MemberNames { get; init; } = new Dictionary<string, string>();
 
-    /// <summary>This node's own name among them; null without etcd's flags.</summary>
+    /// <summary>This node's etcd member name; null without etcd's flags.</summary>
     public string? MemberName => MemberNames.GetValueOrDefault(Name);
 
     /// <summary>Sentences about settings that are not used as they were given, for the log.</summary>

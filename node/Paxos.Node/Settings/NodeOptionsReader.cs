@@ -154,12 +154,12 @@ internal static class NodeOptionsReader
         SuspicionMultiplier = settings.Number(SettingTable.GossipSuspicionMultiplier),
     };
 
-    // While plaintext is allowed the list stays as it was: clients that take their endpoints from it may have no CA yet.
+    // Advertise https only once plaintext is disallowed: clients that take their endpoints from the member list may have no CA yet.
     private static IReadOnlyList<string> ClientUrls(GivenSettings settings, string host, TlsOptions tls)
     {
-        if (settings.Items(SettingTable.AdvertiseClientUrls) is [_, ..] given)
+        if (settings.Items(SettingTable.AdvertiseClientUrls) is [_, ..] configured)
         {
-            return given;
+            return configured;
         }
 
         if (settings.HasRole(Role.Client) && tls.Server is not null && !tls.AllowsPlain(PortKind.Client))
@@ -203,8 +203,8 @@ internal static class NodeOptionsReader
         throw new FormatException(text);
     }
 
-    // A node that knows no other node is a cluster by itself, so there is one learner at most. Gossip may find others one day, but how
-    // much is deleted must not depend on gossip.
+    // How many learners' snapshots must cover a slot before the log is trimmed: 1 if the settings name no other node, otherwise 2. Nodes
+    // found later by gossip do not count, because deleting data must not depend on gossip.
     private static int DefaultTrimCopies(GivenSettings settings)
     {
         var name = settings.Text(SettingTable.Name);

@@ -10,6 +10,6 @@ internal static class ProgramVersion
         typeof(ProgramVersion).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!
             .InformationalVersion.Split('+')[0];
 
-    /// <summary>Whether a member's version, as gossip gives it, is known to be below another one.</summary>
-    public static bool IsOlder(string text, Version than) => Version.TryParse(text.Split('-', '+')[0], out var runs) && runs < than;
+    /// <summary>Whether the version in <paramref name="text"/> is below <paramref name="than"/>; false if it cannot be parsed.</summary>
+    public static bool IsOlder(string text, Version than) => Version.TryParse(text.Split('-', '+')[0], out var parsed) && parsed < than;
 }

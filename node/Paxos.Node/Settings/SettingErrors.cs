@@ -11,7 +11,7 @@ internal sealed class SettingErrors
 
     public void Add(string message) => messages.Add(message);
 
-    /// <summary>A name that no setting has, with the one that was probably meant.</summary>
+    /// <summary>Reports an unknown name, and suggests the closest known name.</summary>
     public void AddUnknown(string what, string name, IEnumerable<string> known, string source)
     {
         var nearest = WordSuggestion.FindNearest(name, known);

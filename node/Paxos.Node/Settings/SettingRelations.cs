@@ -5,7 +5,7 @@ namespace Paxos.Node.Settings;
 
 /// <summary>The rules between settings. Each setting's own rule is in <see cref="SettingTable"/>.</summary>
 /// <param name="settings">The settings, each of them valid.</param>
-/// <param name="errors">Takes what is wrong.</param>
+/// <param name="errors">Collects the violations.</param>
 internal sealed class SettingRelations(GivenSettings settings, SettingErrors errors)
 {
     /// <summary>A vote must fit into one group commit of the journal, which is at most half a segment.</summary>
@@ -26,12 +26,12 @@ internal sealed class SettingRelations(GivenSettings settings, SettingErrors err
 
     private void CheckRequestSize()
     {
-        var request = settings.Number(SettingTable.MaxRequestBytes);
+        var requestBytes = settings.Number(SettingTable.MaxRequestBytes);
         var segment = settings.Number(SettingTable.JournalSegment);
-        if (request > NodeOptions.DefaultMaxRequestBytes && segment < LargeRequestSegmentMebibytes)
+        if (requestBytes > NodeOptions.DefaultMaxRequestBytes && segment < LargeRequestSegmentMebibytes)
         {
             errors.Add($"journal-segment-mebibytes must be at least {LargeRequestSegmentMebibytes}, here and on every acceptor, while "
-                + $"max-request-bytes is above {NodeOptions.DefaultMaxRequestBytes}. They are {segment} and {request}.");
+                + $"max-request-bytes is above {NodeOptions.DefaultMaxRequestBytes}. They are {segment} and {requestBytes}.");
         }
     }
 

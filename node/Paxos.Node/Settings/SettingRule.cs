@@ -9,7 +9,7 @@ namespace Paxos.Node.Settings;
 /// <param name="IsValid">Whether a value fits.</param>
 internal sealed record SettingRule(string Requirement, Func<string, bool> IsValid)
 {
-    /// <summary>A process name is a DNS label, because in a container it is one.</summary>
+    /// <summary>The length limit of a DNS label, because a node's name is also its host name in a container.</summary>
     public const int NameCharactersMax = 63;
 
     public static SettingRule NotEmpty { get; } = new("a text that is not empty", text => text.Length > 0);

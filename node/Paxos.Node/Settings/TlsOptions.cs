@@ -38,6 +38,7 @@ internal sealed record TlsOptions
 
     public bool AllowsPlain(PortKind port) => AllowPlain.Contains(port);
 
+    /// <summary>The certificate and key pair that a port uses; null for plaintext.</summary>
     public PairOptions? PairOf(PortKind port) => port == PortKind.Peer ? Peer : Server;
 }
 
@@ -48,10 +49,12 @@ internal sealed record PairOptions(SettingFile Certificate, SettingFile Key)
 
     public SettingFile? CrlFile { get; init; }
 
-    /// <summary>Whether a caller without a certificate is refused. The web port never demands one: probes have none.</summary>
+    /// <summary>
+    /// Whether a caller without a certificate is refused. The web port never requires one, so that Kubernetes probes work.
+    /// </summary>
     public bool RequiresCertificate { get; init; }
 
-    /// <summary>If there are any, a caller's certificate must be valid for one of them.</summary>
+    /// <summary>If not empty, a caller's certificate must be valid for one of these host names.</summary>
     public IReadOnlyList<string> AllowedHostnames { get; init; } = [];
 
     /// <summary>

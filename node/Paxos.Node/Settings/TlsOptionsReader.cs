@@ -7,7 +7,8 @@ namespace Paxos.Node.Settings;
 /// <summary>Validates the combination of <see cref="SecuritySettings"/>, and builds <see cref="TlsOptions"/> from them.</summary>
 internal static class TlsOptionsReader
 {
-    private static readonly (Setting Given, Setting Needed)[] Needs =
+    // If the first setting of a pair is set, the second must be set too.
+    private static readonly (Setting Given, Setting Needed)[] Requires =
     [
         (CertFile, KeyFile), (KeyFile, CertFile), (TrustedCaFile, CertFile), (ClientCertAuth, TrustedCaFile),
         (AllowedHostname, ClientCertAuth), (ClientCrlFile, TrustedCaFile), (PeerCertFile, PeerKeyFile), (PeerCertFile, PeerTrustedCaFile),
@@ -20,8 +21,8 @@ internal static class TlsOptionsReader
 
     public static void Check(GivenSettings settings, SettingErrors errors)
     {
-        bool IsOn(Setting setting) => settings.Optional(setting) != setting.Default;
-        foreach (var (given, needed) in Needs.Where(rule => IsOn(rule.Given) && !IsOn(rule.Needed)).DistinctBy(rule => rule.Needed))
+        bool IsSet(Setting setting) => settings.Optional(setting) != setting.Default;
+        foreach (var (given, needed) in Requires.Where(rule => IsSet(rule.Given) && !IsSet(rule.Needed)).DistinctBy(rule => rule.Needed))
         {
             settings.TryGet(given, out var value);
             errors.Add($"{needed.Name} is missing: {given.Name} needs it, and is \"{string.Join(',', value!.Items)}\" ({value.Source}). "
@@ -33,7 +34,7 @@ internal static class TlsOptionsReader
             errors.Add($"tls-min-version must not be above tls-max-version. They are {Tls13} and {Tls12}.");
         }
 
-        if (settings.Text(MinVersion) == Tls13 && IsOn(CipherSuites))
+        if (settings.Text(MinVersion) == Tls13 && IsSet(CipherSuites))
         {
             errors.Add($"cipher-suites must not be given while tls-min-version is {Tls13}: it chooses among the suites of TLS 1.2.");
         }
@@ -41,21 +42,21 @@ internal static class TlsOptionsReader
 
     public static TlsOptions Bind(GivenSettings settings)
     {
-        SettingFile? File(Setting setting) => settings.Optional(setting) is { } path ? new SettingFile(setting.Name, path) : null;
+        SettingFile? FileOf(Setting setting) => settings.Optional(setting) is { } path ? new SettingFile(setting.Name, path) : null;
         var clientCertAuth = settings.Text(ClientCertAuth) == "true";
         return new TlsOptions
         {
-            Server = File(CertFile) is not { } server ? null : new PairOptions(server, File(KeyFile)!)
+            Server = FileOf(CertFile) is not { } server ? null : new PairOptions(server, FileOf(KeyFile)!)
             {
-                CaFile = File(TrustedCaFile),
-                CrlFile = File(ClientCrlFile),
+                CaFile = FileOf(TrustedCaFile),
+                CrlFile = FileOf(ClientCrlFile),
                 RequiresCertificate = clientCertAuth && settings.Text(ClientCertOptional) == "false",
                 AllowedHostnames = settings.Items(AllowedHostname),
             },
-            Peer = File(PeerCertFile) is not { } peer ? null : new PairOptions(peer, File(PeerKeyFile)!)
+            Peer = FileOf(PeerCertFile) is not { } peer ? null : new PairOptions(peer, FileOf(PeerKeyFile)!)
             {
-                CaFile = File(PeerTrustedCaFile),
-                CrlFile = File(PeerCrlFile),
+                CaFile = FileOf(PeerTrustedCaFile),
+                CrlFile = FileOf(PeerCrlFile),
                 RequiresCertificate = true,
             },
             ClientCertAuth = clientCertAuth,

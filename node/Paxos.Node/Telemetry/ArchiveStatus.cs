@@ -24,19 +24,21 @@ internal sealed record ArchiveStatus
     /// <summary>The age of the oldest slot that the archive lacks; 0 if it lacks none.</summary>
     public required long LagMilliseconds { get; init; }
 
-    /// <summary>The date of the newest backup; null without one.</summary>
+    /// <summary>When the newest base backup was taken; null if there is no backup.</summary>
     public required DateTimeOffset? BackupAt { get; init; }
 
-    /// <summary>The start of the newest recovery window without a gap. Null without one, and on a learner that does not upload.</summary>
+    /// <summary>
+    /// The start of the newest gapless point-in-time recovery window. Null if there is none, or this learner is not the uploader.
+    /// </summary>
     public DateTimeOffset? RestorableFrom { get; init; }
 
-    /// <summary>The end of that window; null without one.</summary>
+    /// <summary>The end of that window; null if there is no window.</summary>
     public DateTimeOffset? RestorableTo { get; init; }
 
     /// <summary>When the archive was last verified; null if never.</summary>
     public required DateTimeOffset? VerifiedAt { get; init; }
 
-    /// <summary>Whether the newest state needs an object that is damaged or missing.</summary>
+    /// <summary>Whether restoring the newest state needs an archive object that is damaged or missing.</summary>
     public required bool Damaged { get; init; }
 
     /// <summary>The bytes uploaded since the process started.</summary>
@@ -45,7 +47,7 @@ internal sealed record ArchiveStatus
     /// <summary>Gaps, damage and new timelines that this learner has encountered since it started.</summary>
     public required int Gaps { get; init; }
 
-    /// <summary>The id of the archive's current timeline, as 8 hexadecimal digits.</summary>
+    /// <summary>The id of the archive's current timeline (a branch of history, as in PostgreSQL), as 8 hexadecimal digits.</summary>
     public required string Timeline { get; init; }
 
     /// <summary>A warning if the cluster started empty while the archive has another cluster's backups; otherwise empty.</summary>
@@ -68,8 +70,10 @@ internal sealed record ArchiveStatus
         Healthy = health.IsHealthy,
         NeedsAttention = health.Condition == ArchiveCondition.Unhealthy,
         Sentence = health.Sentence,
+        // Tail is the newest gapless range of archived slots. ChangedAt is the last slot that needs an upload.
         ArchivedSlot = (learner?.ChangedAt <= progress.Tail?.End ? learner.AppliedTo : progress.Tail?.End)?.Number ?? 0,
         LagMilliseconds = (long)health.Lag.TotalMilliseconds,
+        // Record is the archiving state that the learners share through the log. A Base is a base backup.
         BackupAt = progress.Record.Tail.Base?.Date,
         RestorableFrom = progress.Bases.FirstOrDefault(backup => backup.Slot >= progress.Tail?.Start)?.Date,
         RestorableTo = progress.Tail is { NeedsBase: false } tail ? tail.Date : null,

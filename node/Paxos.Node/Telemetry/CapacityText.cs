@@ -11,12 +11,15 @@ namespace Paxos.Node.Telemetry;
 /// </summary>
 internal static class CapacityText
 {
+    /// <summary>The entry for etcd's alarm NOSPACE.</summary>
     public const string Alarm = "StoreFull";
 
     /// <summary>Follows <see cref="Alarm"/> on a learner whose memory is used up.</summary>
     public const string BeyondMemory = "memory";
 
     private const string AcceptorFull = "NoSpace";
+
+    // "Room" is capacity: the largest store that fits into a learner's memory, or on its disk.
     private const string MemoryEntry = "Room";
     private const string DiskEntry = "DiskRoom";
     private const string LimitEntry = "Limit";
@@ -48,19 +51,20 @@ internal static class CapacityText
         {
             AwayMilliseconds = member.State is MemberState.Alive or MemberState.Suspect ? null : member.StateMilliseconds,
         };
-        return member.Hints.Condition.Split(", ").Aggregate(report, Add);
+        return member.Hints.Condition.Split(", ").Aggregate(report, ApplyEntry);
     }
 
+    /// <summary>A learner's memory capacity as a store limit. The source says where the process's memory limit comes from.</summary>
     public static SizeLimit MemoryOf(string learner, long bytes, MemorySource source) =>
         new(LimitKind.Memory, learner, bytes, MemoryLimit.NameOf(source));
 
     public static MemorySource SourceOf(SizeLimit memory) =>
         Enum.GetValues<MemorySource>().First(source => MemoryLimit.NameOf(source) == memory.Setting);
 
-    private static CapacityReport Add(CapacityReport report, string entry) => entry.Split(' ') switch
+    private static CapacityReport ApplyEntry(CapacityReport report, string entry) => entry.Split(' ') switch
     {
-        [MemoryEntry, var size, "MiB", var origin, ..] when Number(size) is > 0 and <= int.MaxValue and long mebibytes
-            && Enum.TryParse<MemorySource>(origin, out var source) =>
+        [MemoryEntry, var size, "MiB", var sourceName, ..] when Number(size) is > 0 and <= int.MaxValue and long mebibytes
+            && Enum.TryParse<MemorySource>(sourceName, out var source) =>
             report with { Memory = MemoryOf(report.Node, mebibytes << 20, source) },
         [DiskEntry, var size, "MiB"] when Number(size) is <= int.MaxValue and long mebibytes => report with { DiskBytes = mebibytes << 20 },
         [LimitEntry, var name, var size, ..] when Enum.TryParse<LimitKind>(name, out var kind) && Number(size) is { } bytes =>

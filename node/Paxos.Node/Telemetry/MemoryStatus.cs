@@ -13,17 +13,18 @@ internal sealed record MemoryStatus(long LimitBytes, MemorySource Source, long H
     /// <summary>The memory budget for client connections; null without the client role.</summary>
     public CallerMemory? Callers { get; init; }
 
+    /// <summary>Measures the heap. <paramref name="shares"/> says how the process's memory limit is divided among its uses.</summary>
     public static MemoryStatus Read(MemoryShares shares, CallerMemory? callers)
     {
-        // After any other collection the heap still has its old garbage, and a healthy node would seem full.
+        // Only full collections count: after a partial one the heap still contains old garbage, and a healthy node would seem full.
         var blocking = GC.GetGCMemoryInfo(GCKind.FullBlocking);
         var background = GC.GetGCMemoryInfo(GCKind.Background);
         var collection = blocking.Index > background.Index ? blocking : background;
-        var held = collection.HeapSizeBytes - collection.FragmentedBytes;
-        return new(shares.LimitBytes, shares.Limit.Source, shares.Limit.HeapBytes, held, shares.StoreBytes) { Callers = callers };
+        var liveBytes = collection.HeapSizeBytes - collection.FragmentedBytes;
+        return new(shares.LimitBytes, shares.Limit.Source, shares.Limit.HeapBytes, liveBytes, shares.StoreBytes) { Callers = callers };
     }
 }
 
 /// <summary>The largest store that fits into a learner's memory.</summary>
-/// <param name="IsDisk">Always false; a released field of the status document.</param>
+/// <param name="IsDisk">Always false; kept for compatibility of the status JSON.</param>
 internal sealed record LearnerMemory(string Learner, long Bytes, MemorySource Source, bool IsDisk = false);

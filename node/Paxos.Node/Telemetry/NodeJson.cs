@@ -31,15 +31,15 @@ internal sealed partial class NodeJson : JsonSerializerContext
 }
 
 /// <summary>
-/// The fields of another node's <see cref="NodeStatus"/> that etcd's list of members shows. Only these are read, because that node may be
-/// of another version, and an old one has neither.
+/// The fields of another node's <see cref="NodeStatus"/> that etcd's member list shows. Only these are parsed, because that node may run
+/// another version. Both are null for old versions.
 /// </summary>
 internal sealed record AdvertisedMember(string? MemberName, IReadOnlyList<string>? ClientUrls);
 
 /// <summary>A member's last known name and URLs, cached for etcd's member list.</summary>
 internal sealed record KnownMember(string Name, IReadOnlyList<string> PeerUrls, IReadOnlyList<string> ClientUrls)
 {
-    /// <summary>When this process last asked the member itself.</summary>
+    /// <summary>When this process last fetched these fields from the member.</summary>
     [JsonIgnore]
     public long? ReadAt { get; set; }
 }

@@ -65,7 +65,7 @@ internal enum NodeCondition
     /// <summary>A sync of the acceptor's disk has been in flight for too long; the acceptor does not vote until it ends.</summary>
     DiskStalled = 12,
 
-    /// <summary>A change of the acceptors has taken the acceptor's disk out.</summary>
+    /// <summary>A reconfiguration has removed this acceptor's disk from the cluster.</summary>
     Removed = 13,
 }
 
@@ -87,7 +87,7 @@ internal sealed record NodeStatus
     /// <summary>The quota of the store in this node's settings; 0: none.</summary>
     public long QuotaBytes { get; init; }
 
-    /// <summary>How large a store the smallest learner's memory holds; null while none reports it.</summary>
+    /// <summary>The largest store that fits into the memory of the smallest learner; null until a learner reports its capacity.</summary>
     [JsonIgnore]
     public SizeLimit? StoreMemory { get; init; }
 
@@ -97,7 +97,7 @@ internal sealed record NodeStatus
     [JsonIgnore]
     public EffectiveQuota EffectiveQuota => new(QuotaBytes, StoreMemory);
 
-    /// <summary>Whether the store has capacity for writes. <see cref="Service"/> has it in words.</summary>
+    /// <summary>Whether the store has capacity for writes (<c>Taken</c>: it has). <see cref="Service"/> describes it as text.</summary>
     [JsonIgnore]
     public WriteVerdict Writes { get; init; } = WriteVerdict.Taken;
 
@@ -155,10 +155,14 @@ internal sealed record NodeStatus
     /// <summary>Whether the web UI asks for neither a password nor a certificate.</summary>
     public bool PageIsOpen { get; init; }
 
-    /// <summary>Sentences about certificates, passwords and space that an administrator should act on. They make no node unready.</summary>
+    /// <summary>
+    /// Warnings about certificates, passwords and space that an administrator should act on. They do not affect readiness.
+    /// </summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
-    /// <summary>How far this node's wall clock is ahead of the median of the nodes' clocks; 0 within half a second.</summary>
+    /// <summary>
+    /// How far this node's wall clock is ahead of the median of the nodes' clocks; 0 if the offset is within half a second.
+    /// </summary>
     public long ClockOffsetMilliseconds { get; init; }
 
     /// <summary>When the process started, UTC.</summary>
@@ -204,7 +208,9 @@ internal sealed record NodeStatus
     [JsonIgnore]
     public ulong ClusterNumber => ulong.Parse(ClusterId, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture);
 
-    /// <summary>A node's id in etcd's API: equal on all nodes, another one in another cluster, and never 0, which means nobody.</summary>
+    /// <summary>
+    /// A node's member id in etcd's API. All nodes compute the same id, it differs between clusters, and it is never 0 ("no member").
+    /// </summary>
     public ulong MemberIdOf(string name) => Expected.Members.FirstOrDefault(member => member.Name == name)?.Id
         ?? Math.Max(1, XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(name), (long)ClusterNumber));
 
@@ -261,10 +267,10 @@ internal sealed record ClusterMember
     /// <summary>Milliseconds since the cluster passed the slot that this learner is at; 0 while it keeps up.</summary>
     public long BehindMilliseconds { get; init; }
 
-    /// <summary>Milliseconds that its acceptor's syncs take at present; null if it reports none, as when it is idle.</summary>
+    /// <summary>Its acceptor's current fsync latency in milliseconds; null if not reported, as when it is idle.</summary>
     public double? SyncMilliseconds { get; init; }
 
-    /// <summary>Milliseconds from it to the leader and back at present; null for the leader, and if it reports none.</summary>
+    /// <summary>Its current round-trip time to the leader in milliseconds; null for the leader itself, or if not reported.</summary>
     public double? RoundTripMilliseconds { get; init; }
 }
 

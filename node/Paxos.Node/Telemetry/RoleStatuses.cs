@@ -21,7 +21,7 @@ internal sealed record ProposerStatus
     /// <summary>The slot that its next batch gets; 0 unless it leads.</summary>
     public required ulong NextSlot { get; init; }
 
-    /// <summary>Milliseconds from the first Prepare of its last election to Leading; 0 before its first.</summary>
+    /// <summary>The duration of its last election in milliseconds, from the first Prepare to Leading; 0 if it has never led.</summary>
     public required long LastElectionMs { get; init; }
 
     /// <summary>The last slot whose votes acceptors may delete; 0 unless it leads and enough learners hold a snapshot.</summary>
@@ -49,10 +49,10 @@ internal sealed record AcceptorStatus
     /// <summary>Slots that it has a vote for.</summary>
     public required long Votes { get; init; }
 
-    /// <summary>The last slot that it knows to be chosen, with all before it.</summary>
+    /// <summary>Its commit index: all slots up to this one are known to be chosen.</summary>
     public required ulong ChosenTo { get; init; }
 
-    /// <summary>The last slot whose votes were deleted; 0 before the first.</summary>
+    /// <summary>The last slot whose votes were deleted; 0 if the journal was never trimmed.</summary>
     public required ulong TrimmedTo { get; init; }
 
     /// <summary>Bytes of its journal on disk.</summary>
@@ -92,7 +92,7 @@ internal sealed record LearnerStatus
     /// <summary>The last slot that it applied.</summary>
     public required ulong AppliedTo { get; init; }
 
-    /// <summary>The last slot that it knows to be chosen, with all before it.</summary>
+    /// <summary>Its commit index: all slots up to this one are known to be chosen.</summary>
     public required ulong ChosenTo { get; init; }
 
     public required long Revision { get; init; }
@@ -106,7 +106,9 @@ internal sealed record LearnerStatus
     /// <summary>Client sessions that the replicated state remembers.</summary>
     public required long Sessions { get; init; }
 
-    /// <summary>Milliseconds by which a lease's expiry is overdue on this learner's clock while cluster time is stalled; else 0.</summary>
+    /// <summary>
+    /// How long a lease's expiry is overdue by this learner's clock, because the replicated clock has stalled; otherwise 0.
+    /// </summary>
     public long LeaseOverdueMilliseconds { get; init; }
 
     /// <summary>Bytes of keys and values, old revisions included.</summary>
@@ -120,7 +122,7 @@ internal sealed record LearnerStatus
     /// <summary>A hash over everything applied: equal between learners that applied the same slots.</summary>
     public required string ChainHash { get; init; }
 
-    /// <summary>The last slot in its newest durable snapshot; 0 before the first.</summary>
+    /// <summary>The last slot in its newest durable snapshot; 0 if it has no snapshot.</summary>
     public required ulong SnapshotSlot { get; init; }
 
     /// <summary>Bytes of that snapshot.</summary>
@@ -161,7 +163,7 @@ internal sealed record ClientStatus
 /// <param name="Bytes">Their total size, including old revisions.</param>
 /// <param name="Missing">Values that are damaged, or have not come from another learner yet.</param>
 /// <param name="Unwritten">Values that predate key-value separation and are not in a value file yet.</param>
-/// <param name="BlockingReads">Values for which the event loop has waited since the store was loaded.</param>
+/// <param name="BlockingReads">The number of disk reads of values that blocked the event loop since the store was loaded.</param>
 internal sealed record ValuesStatus(
     long Count, long Bytes, long CachedBytes, long Missing, long Unwritten, long BlockingReads, ValueStatus Files);
 

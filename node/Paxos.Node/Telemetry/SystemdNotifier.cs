@@ -6,7 +6,7 @@ namespace Paxos.Node.Telemetry;
 /// <summary>Reports startup progress to systemd by sd_notify(3). Does nothing if the node is not a systemd service.</summary>
 internal sealed partial class SystemdNotifier(ILogger<SystemdNotifier> logger)
 {
-    private static readonly TimeSpan Extension = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan TimeoutExtension = TimeSpan.FromSeconds(90);
 
     private string? path = Environment.GetEnvironmentVariable("NOTIFY_SOCKET");
 
@@ -14,7 +14,7 @@ internal sealed partial class SystemdNotifier(ILogger<SystemdNotifier> logger)
 
     /// <summary>Extends the unit's start timeout, so that systemd does not kill a slow startup that is making progress.</summary>
     public Task ExtendTimeoutAsync(string progress, CancellationToken cancellationToken) =>
-        SendAsync($"EXTEND_TIMEOUT_USEC={(long)Extension.TotalMicroseconds}\nSTATUS={progress}", cancellationToken);
+        SendAsync($"EXTEND_TIMEOUT_USEC={(long)TimeoutExtension.TotalMicroseconds}\nSTATUS={progress}", cancellationToken);
 
     private async Task SendAsync(string message, CancellationToken cancellationToken)
     {

@@ -15,7 +15,7 @@ public sealed class AcceptorDisk
     private readonly ClusterFormation formation;
     private readonly RollbackDetection rollback;
     private Instant nextIdentityRequest;
-    private string reportedWait = string.Empty;
+    private string reportedAwaitedNames = string.Empty;
 
     internal AcceptorDisk(BaseNode node)
     {
@@ -31,7 +31,9 @@ public sealed class AcceptorDisk
     /// <summary>The conflict that blocks cluster formation until an administrator acts; null if there is none.</summary>
     public string? FormingContradiction => formation.Contradiction;
 
-    /// <summary>Whether it waits to be admitted to a formed cluster (rule F3 in protocol.md).</summary>
+    /// <summary>
+    /// Whether the disk is not a member of the formed cluster. It must not vote until it is admitted (rule F3 in protocol.md).
+    /// </summary>
     public bool IsForeign => node.Configuration is null
         && (formation.ForeignConfiguration is not null || (node.Options.JoinOnly && Identity?.State == DiskState.Blank));
 
@@ -107,7 +109,7 @@ public sealed class AcceptorDisk
         }
     }
 
-    // It is admitted and knows the configurations, and is still blank on disk.
+    // The disk was admitted and the configurations are known in memory, but its stored state is still Blank.
     private bool IsJoining => node.Configuration is not null && !formation.IsActive;
 
     private string AdmissionReason => formation.ForeignConfiguration switch
@@ -126,7 +128,7 @@ public sealed class AcceptorDisk
         return MayVote && known.Find(epoch) is { } own && rollback.IsConfirmedIn(own.Contains(Id) ? own : known.Previous);
     }
 
-    /// <summary>Newer configurations are known. They are durable before any later promise (rule E6).</summary>
+    /// <summary>Persists newly learned configurations, so that they are durable before any later promise (rule E6).</summary>
     internal void OnReconfigured()
     {
         if (QuarantineReason.Length > 0)
@@ -150,11 +152,11 @@ public sealed class AcceptorDisk
                 formation.Restore(identity);
                 node.Configurations = identity.FindConfigurations();
                 break;
-            case KnownPositionsRecord written:
-                rollback.Recover(written);
+            case KnownPositionsRecord positions:
+                rollback.Recover(positions);
                 break;
-            case NewestGroupRecord found:
-                rollback.Recover(found);
+            case NewestGroupRecord newestCommit:
+                rollback.Recover(newestCommit);
                 break;
             case QuarantineRecord quarantine:
                 QuarantineReason = quarantine.Reason;
@@ -188,7 +190,7 @@ public sealed class AcceptorDisk
         rollback.Tick();
     }
 
-    /// <returns>Whether the message was about the disk.</returns>
+    /// <returns>Whether this class handled the message.</returns>
     internal bool OnMessage(NodeId from, Message message)
     {
         switch (message)
@@ -232,11 +234,11 @@ public sealed class AcceptorDisk
             node.RequestIdentity(new NodeId(other, Role.Acceptor), node.Context.IncarnationId);
         }
 
-        var waits = string.Join(", ", formation.WaitsFor);
-        if (waits != reportedWait && waits.Length > 0 && !IsForeign)
+        var awaitedNames = string.Join(", ", formation.WaitsFor);
+        if (awaitedNames != reportedAwaitedNames && awaitedNames.Length > 0 && !IsForeign)
         {
-            reportedWait = waits;
-            node.Report(new FormingWaits(waits));
+            reportedAwaitedNames = awaitedNames;
+            node.Report(new FormingWaits(awaitedNames));
         }
     }
 
@@ -244,7 +246,7 @@ public sealed class AcceptorDisk
     {
         if (request.Configurations is { } known)
         {
-            OnChangedCluster(known);
+            JoinIfMember(known);
         }
 
         var (state, disk, newest, previous) = formation.Identity!;
@@ -252,7 +254,7 @@ public sealed class AcceptorDisk
         node.Send(from, new IdentityResponse(request.Nonce, state, disk, newest, previous, mayVote));
     }
 
-    private void OnChangedCluster(Configurations known)
+    private void JoinIfMember(Configurations known)
     {
         if (node.Configuration is not null || QuarantineReason.Length > 0 || !formation.BelongsTo(known))
         {
@@ -278,7 +280,7 @@ public sealed class AcceptorDisk
     {
         if (response is { Configuration: { } newest, Previous: { } previous })
         {
-            OnChangedCluster(new Configurations(newest, previous));
+            JoinIfMember(new Configurations(newest, previous));
         }
 
         if (node.Configuration is not null)

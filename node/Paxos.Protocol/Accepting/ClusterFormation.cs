@@ -8,8 +8,8 @@ namespace Paxos.Protocol.Accepting;
 /// configuration) to Active. It never moves back, and only a reconfiguration may change what it recorded (rules F1 to F3 in protocol.md).
 /// </summary>
 /// <param name="initialNames">The names that the cluster is to be formed of, this one among them.</param>
-/// <param name="pinnedClusterId">The only cluster id to record, or 0.</param>
-/// <param name="joinOnly">Whether a blank disk never records a first configuration.</param>
+/// <param name="pinnedClusterId">If not 0, the only cluster id that this disk may accept.</param>
+/// <param name="joinOnly">Whether a blank disk may only join an existing cluster, never form a new one.</param>
 internal sealed class ClusterFormation(string name, IReadOnlyList<string> initialNames, ulong pinnedClusterId, bool joinOnly = false)
 {
     private const string Remedy =
@@ -78,9 +78,9 @@ internal sealed class ClusterFormation(string name, IReadOnlyList<string> initia
             // This disk takes no part in forming a cluster, so changes of other blank disks are not conflicts.
             return;
         }
-        else if (identities.TryGetValue(from, out var before) && before.Disk != response.Disk)
+        else if (identities.TryGetValue(from, out var earlierResponse) && earlierResponse.Disk != response.Disk)
         {
-            Contradiction ??= $"{from} reported disk {before.Disk} and later disk {response.Disk}: its disk was emptied, or "
+            Contradiction ??= $"{from} reported disk {earlierResponse.Disk} and later disk {response.Disk}: its disk was emptied, or "
                 + $"two processes have this name. {Remedy}";
         }
         else if (response.Disk == Identity.Disk || identities.Any(other => other.Key != from && other.Value.Disk == response.Disk))
@@ -118,8 +118,8 @@ internal sealed class ClusterFormation(string name, IReadOnlyList<string> initia
         return next;
     }
 
-    // F3: a disk that the formed cluster does not know never votes in it, whatever its name. A formed cluster also settles every
-    // contradiction.
+    // Rule F3: a disk that is not in the formed cluster's configuration never votes in it, whatever its name. Once a cluster is formed,
+    // earlier conflicts no longer matter.
     private void OnFormedCluster(Configuration formed)
     {
         Contradiction = null;

@@ -10,27 +10,28 @@ namespace Paxos.Protocol.Accepting;
 /// </summary>
 internal sealed class LeaderContact(BaseNode node, VoteLog votes)
 {
+    // An adaptive election timeout: it grows with the gaps between leader messages that are passed to Observe.
     private readonly SilenceTimeout timeout = new(node, node.Options.ElectionMinimumMilliseconds);
     private Instant? lastContact;
-    private string name = string.Empty;
+    private string leaderName = string.Empty;
     private Ballot ballot;
-    private ulong counter;
-    private Instant heardAt;
-    private (Ballot Ballot, Instant HeardAt)? deposed;
+    private ulong highestCounter;
+    private Instant lastMessageAt;
+    private (Ballot Ballot, Instant HeardAt)? previousLeader;
     private NominateSuccessor? nomination;
     private Instant nominationEndsAt;
 
     /// <summary>The leader's name; empty after the maximum election timeout without contact.</summary>
     public string Name =>
-        lastContact is { } last && node.Now.Since(last) < NameMilliseconds ? name : string.Empty;
+        lastContact is { } last && node.Now.Since(last) < LeaderExpiryMilliseconds ? leaderName : string.Empty;
 
-    private long NameMilliseconds => Math.Max(node.Options.ElectionMaximumMilliseconds, timeout.Milliseconds);
+    private long LeaderExpiryMilliseconds => Math.Max(node.Options.ElectionMaximumMilliseconds, timeout.Milliseconds);
 
     /// <summary>Restarts the election timeout, so that a candidate that was promised a ballot has time to use it.</summary>
     public void Record(string leader)
     {
         lastContact = node.Now;
-        name = leader;
+        leaderName = leader;
     }
 
     /// <summary>
@@ -45,15 +46,15 @@ internal sealed class LeaderContact(BaseNode node, VoteLog votes)
 
         if (leaderBallot == ballot)
         {
-            timeout.Observe(node.Now.Since(heardAt));
+            timeout.Observe(node.Now.Since(lastMessageAt));
         }
         else
         {
-            deposed = (ballot, heardAt);
+            previousLeader = (ballot, lastMessageAt);
         }
 
-        heardAt = node.Now;
-        counter = leaderBallot == ballot ? Math.Max(counter, messageCounter) : messageCounter;
+        lastMessageAt = node.Now;
+        highestCounter = leaderBallot == ballot ? Math.Max(highestCounter, messageCounter) : messageCounter;
         ballot = leaderBallot;
         votes.RaiseChosenTo(chosenTo);
         Record(leader);
@@ -66,26 +67,27 @@ internal sealed class LeaderContact(BaseNode node, VoteLog votes)
     {
         if (rejected == ballot)
         {
-            timeout.Observe(node.Now.Since(heardAt));
-            heardAt = node.Now;
+            timeout.Observe(node.Now.Since(lastMessageAt));
+            lastMessageAt = node.Now;
         }
-        else if (deposed is { } former && former.Ballot == rejected)
+        else if (previousLeader is { } former && former.Ballot == rejected)
         {
             timeout.Observe(node.Now.Since(former.HeardAt));
-            deposed = null;
+            previousLeader = null;
         }
     }
 
     /// <summary>
-    /// The highest counter received at the ballot of <paramref name="accept"/>. A later ballot's Confirm may have come while the promise
-    /// still allows this one, and counters of two ballots must not mix.
+    /// The message counter to echo in the response to <paramref name="accept"/>: the highest received at its ballot. A leader numbers its
+    /// messages per ballot. A heartbeat (Confirm) of a later ballot may have arrived while the promise still allows this one, and counters
+    /// of two ballots must not mix.
     /// </summary>
-    public ulong CounterFor(Accept accept) => accept.Ballot == ballot ? counter : accept.Counter;
+    public ulong CounterFor(Accept accept) => accept.Ballot == ballot ? highestCounter : accept.Counter;
 
     /// <summary>A closed connection to the leader ends the contact at once.</summary>
     public void OnLinkLost(LinkLost lost)
     {
-        if (string.Equals(lost.Name, name, StringComparison.Ordinal))
+        if (string.Equals(lost.Name, leaderName, StringComparison.Ordinal))
         {
             lastContact = null;
         }
@@ -104,7 +106,7 @@ internal sealed class LeaderContact(BaseNode node, VoteLog votes)
     {
         var isNominated = nomination is { } nominated && nominated.Ballot == promised && nominated.Successor == request.Owner
             && !node.Now.HasReached(nominationEndsAt);
-        var silenceMax = name.Length == 0 ? node.Options.FirstElectionMilliseconds : timeout.Milliseconds;
+        var silenceMax = leaderName.Length == 0 ? node.Options.FirstElectionMilliseconds : timeout.Milliseconds;
         var isLeaderless = lastContact is not { } last || node.Now.Since(last) >= silenceMax;
         var response = new PreElectionResponse(request.Nonce, disk, isNominated || isLeaderless, promised);
         node.SendAtOnce(from, response);

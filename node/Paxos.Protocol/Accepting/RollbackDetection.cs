@@ -12,17 +12,17 @@ namespace Paxos.Protocol.Accepting;
 /// </summary>
 internal sealed class RollbackDetection(BaseNode node, ClusterFormation formation)
 {
-    // The newest position of each other disk. They are bounded, because each disk is looked up in the configurations first.
+    // The newest journal position of each other disk. Only disks of the known configurations are added, which bounds the size.
     private readonly SortedDictionary<DiskId, JournalPosition> positions = [];
 
-    // Of each other acceptor that has confirmed this disk in this incarnation: the newest group of this disk that it knows.
+    // For each acceptor that has confirmed this disk since startup: the newest group commit of this disk that it knows.
     private readonly SortedDictionary<DiskId, ulong> confirmedGroups = [];
     private bool hasUnsavedPositions;
     private ulong groupAtStart;
-    private Instant nextReport;
-    private Instant nextWrite;
+    private Instant nextReportAt;
+    private Instant nextSaveAt;
 
-    /// <summary>Whether it is confirmed in one of the two newest configurations.</summary>
+    /// <summary>Whether a quorum of one of the two newest configurations has confirmed that this disk was not rolled back.</summary>
     public bool IsDiskConfirmed => IsConfirmedIn(node.Configuration) || IsConfirmedIn(node.Configurations?.Previous);
 
     /// <summary>
@@ -40,8 +40,8 @@ internal sealed class RollbackDetection(BaseNode node, ClusterFormation formatio
         .Select(acceptor => acceptor.Name);
 
     /// <summary>
-    /// Whether enough other acceptors of a configuration have sent this incarnation what they know of its disk: as many as make a quorum
-    /// with it. With fewer this acceptor would be of no use anyway.
+    /// Whether the acceptors that have confirmed this disk since startup form a quorum of the configuration together with it. Waiting for
+    /// them costs no availability, because nothing can be chosen without a quorum.
     /// </summary>
     public bool IsConfirmedIn(Configuration? configuration)
     {
@@ -62,12 +62,12 @@ internal sealed class RollbackDetection(BaseNode node, ClusterFormation formatio
             confirmedGroups.Remove(disk);
         }
 
-        nextReport = node.Now;
+        nextReportAt = node.Now;
     }
 
     public void SavePositions()
     {
-        nextWrite = node.Now.Plus(node.Options.KnownPositionsMilliseconds);
+        nextSaveAt = node.Now.Plus(node.Options.KnownPositionsMilliseconds);
         hasUnsavedPositions = false;
         node.Persist(new KnownPositionsRecord(KnownPositions));
     }
@@ -89,7 +89,7 @@ internal sealed class RollbackDetection(BaseNode node, ClusterFormation formatio
         NewestGroup = durable.NewestGroup;
     }
 
-    /// <summary>Reports this disk's position to the others, and writes down theirs.</summary>
+    /// <summary>Periodically reports this disk's position to the other acceptors, and persists their positions.</summary>
     public void Tick()
     {
         if (node.Configurations is not { } known || !known.Contains(formation.Disk))
@@ -97,14 +97,14 @@ internal sealed class RollbackDetection(BaseNode node, ClusterFormation formatio
             return;
         }
 
-        if (node.Now.HasReached(nextReport))
+        if (node.Now.HasReached(nextReportAt))
         {
             var isSettled = IsConfirmedIn(known.Newest.Contains(formation.Disk) ? known.Newest : known.Previous);
-            nextReport = node.Now.Plus(isSettled ? node.Options.JournalPositionMilliseconds : node.Options.ResendMilliseconds);
+            nextReportAt = node.Now.Plus(isSettled ? node.Options.JournalPositionMilliseconds : node.Options.ResendMilliseconds);
             ReportPosition(known, isSettled);
         }
 
-        if (hasUnsavedPositions && node.Now.HasReached(nextWrite) && formation.IsActive)
+        if (hasUnsavedPositions && node.Now.HasReached(nextSaveAt) && formation.IsActive)
         {
             SavePositions();
         }
@@ -116,7 +116,7 @@ internal sealed class RollbackDetection(BaseNode node, ClusterFormation formatio
     /// </summary>
     public void OnReport(NodeId from, JournalPositionReport report)
     {
-        if (Remember(report.Position) && formation.IsActive)
+        if (RecordIfOtherDisk(report.Position) && formation.IsActive)
         {
             node.SendAtOnce(from, new JournalPositionResponse(formation.Disk, report.Position.IncarnationId, KnownPositions));
         }
@@ -134,7 +134,7 @@ internal sealed class RollbackDetection(BaseNode node, ClusterFormation formatio
         var confirmedGroup = confirmedGroups.GetValueOrDefault(response.Acceptor);
         foreach (var position in response.Positions)
         {
-            if (Remember(position) || position.Disk != formation.Disk)
+            if (RecordIfOtherDisk(position) || position.Disk != formation.Disk)
             {
                 continue;
             }
@@ -171,9 +171,10 @@ internal sealed class RollbackDetection(BaseNode node, ClusterFormation formatio
         return count;
     }
 
-    // Of one incarnation the higher position counts. Another incarnation counts only if it started at or above the known position: one that
-    // started lower is an earlier one, received late, or that of a disk that was restored. Neither may lower what is known.
-    private bool Remember(JournalPosition position)
+    // Returns whether the position is that of another acceptor's disk. Within one incarnation, the higher position wins. A different
+    // incarnation wins only if it started at or above the known position. If it started lower, the message is delayed or the disk was
+    // rolled back, and neither may lower the known position.
+    private bool RecordIfOtherDisk(JournalPosition position)
     {
         if (!IsOtherAcceptor(position.Disk))
         {
@@ -213,14 +214,14 @@ internal sealed class RollbackDetection(BaseNode node, ClusterFormation formatio
     // if the machine's memory was restored as well. A delayed message can only report a lower position, so it causes no false alarm.
     private string? FindRollback(NodeId from, JournalPosition position)
     {
-        var isOwn = position.IncarnationId == node.Context.IncarnationId;
-        if (position.NewestGroup <= (isOwn ? NewestGroup : groupAtStart))
+        var isThisRun = position.IncarnationId == node.Context.IncarnationId;
+        if (position.NewestGroup <= (isThisRun ? NewestGroup : groupAtStart))
         {
             return null;
         }
 
         return $"This disk was restored to an older state: {from.Name} saw its journal at commit {position.NewestGroup}, but "
-            + (isOwn ? $"it ends at commit {NewestGroup}. " : $"it ended at commit {groupAtStart} at startup. ")
+            + (isThisRun ? $"it ends at commit {NewestGroup}. " : $"it ended at commit {groupAtStart} at startup. ")
             + "The acceptor's promises and votes since that older state are lost. If its newest data folder "
             + "still exists, restore that; else start the acceptor with an empty data folder, and it will be replaced.";
     }

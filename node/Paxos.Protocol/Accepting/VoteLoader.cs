@@ -17,10 +17,12 @@ internal sealed class VoteLoader(BaseNode node, VoteLog votes)
 
     private int PageBytes => node.Options.ChunkBytesMax * node.Options.FetchResponsesMax;
 
-    /// <summary>Calls <paramref name="resume"/> after the next read; it waits again if that has not brought its slot.</summary>
-    /// <param name="slot">The first slot that it lacks.</param>
+    /// <summary>
+    /// Queues <paramref name="resume"/> to run after the next journal read. It must queue itself again if its slot is still not loaded.
+    /// </summary>
+    /// <param name="slot">The first slot whose vote is needed and not in memory.</param>
     /// <param name="requester">If set, this request replaces the same sender's earlier one.</param>
-    /// <param name="bytes">The size of the batches that wait with it.</param>
+    /// <param name="bytes">The size of the batches that the waiting message keeps in memory.</param>
     /// <returns>False if the queue is full. The sender will retry.</returns>
     public bool TryWait(Slot slot, NodeId? requester, long bytes, Action resume)
     {

@@ -10,13 +10,13 @@ namespace Paxos.Protocol.Accepting;
 internal sealed record VoteChunk(SlotRange Covers, IReadOnlyList<Vote> Votes, IReadOnlyList<SlotRange> Faulty);
 
 /// <summary>
-/// An acceptor's votes: the newest of each slot above <see cref="TrimmedTo"/>, and the slots whose vote is damaged on its disk. Memory
-/// holds those that are not known to be chosen and a bounded tail of the others (rule V1 in protocol.md). Of older ones it knows only that
-/// they exist; they are <i>loaded</i> for a while after a read of the journal.
+/// An acceptor's votes: the newest of each slot above <see cref="TrimmedTo"/>, and the slots whose vote is damaged ("faulty") on disk. The
+/// "tail" is the part in memory: all votes not known to be chosen, and a bounded number of chosen ones (rule V1 in protocol.md). For older
+/// votes only the slot numbers are kept. A journal read loads them into a temporary cache of pages.
 /// </summary>
 internal sealed class VoteLog(ProtocolOptions options)
 {
-    // What the objects of a vote take beside the bytes of its batch.
+    // The memory overhead of a vote, in addition to the bytes of its batch.
     private const int VoteOverheadBytes = 256;
 
     private readonly SlotMap<Vote> tail = new();
@@ -27,8 +27,8 @@ internal sealed class VoteLog(ProtocolOptions options)
     // Votes up to this slot are not in the tail.
     private Slot evictedTo;
 
-    // The slots of the last read, and the highest of them that has got a new record since it started.
-    private SlotRange reading;
+    // The slots of the latest journal read, and the highest of them that was rewritten since that read started.
+    private SlotRange readRange;
     private Slot outdatedTo;
 
     /// <summary>Slots up to it are chosen, and their votes forgotten.</summary>
@@ -37,14 +37,14 @@ internal sealed class VoteLog(ProtocolOptions options)
     /// <summary>Slots up to it are chosen; never below <see cref="TrimmedTo"/>.</summary>
     public Slot ChosenTo { get; private set; }
 
-    /// <summary>The memory that the votes of the tail take, and those that are not known to be chosen.</summary>
+    /// <summary>The memory used by the tail, including the votes that are not known to be chosen.</summary>
     public long TailBytes { get; private set; }
 
     public int Count => int.CreateSaturating(voted.Count);
     public int FaultyCount => int.CreateSaturating(faulty.Count);
     public Slot Highest => voted.Highest;
 
-    /// <summary>Takes over a watermark (commit index); a lower one changes nothing.</summary>
+    /// <summary>Raises the commit index; a lower value is ignored.</summary>
     public void RaiseChosenTo(Slot chosenTo) => ChosenTo = Slot.Max(ChosenTo, chosenTo);
 
     /// <summary>The lowest damaged slots, as one range of at most <paramref name="countMax"/> slots; null when none is damaged.</summary>
@@ -63,12 +63,12 @@ internal sealed class VoteLog(ProtocolOptions options)
         {
             for (var slot = first; slot <= last;)
             {
-                if ((faulty.FindRange(slot) ?? pages.FindCovered(slot)) is not { } known)
+                if ((faulty.FindRange(slot) ?? pages.FindCovered(slot)) is not { } loadedRange)
                 {
                     return slot;
                 }
 
-                slot = known.Last.Next;
+                slot = loadedRange.Last.Next;
             }
         }
 
@@ -101,13 +101,13 @@ internal sealed class VoteLog(ProtocolOptions options)
         faulty.Remove(slot);
         if (slot > evictedTo)
         {
-            TailBytes += SizeOf(vote) - (tail.Find(slot) is { } before ? SizeOf(before) : 0);
+            TailBytes += SizeOf(vote) - (tail.Find(slot) is { } replaced ? SizeOf(replaced) : 0);
             tail.Set(slot, vote);
         }
         else
         {
             pages.Outdate(slot);
-            outdatedTo = reading.Contains(slot) ? Slot.Max(outdatedTo, slot) : outdatedTo;
+            outdatedTo = readRange.Contains(slot) ? Slot.Max(outdatedTo, slot) : outdatedTo;
         }
     }
 
@@ -154,11 +154,11 @@ internal sealed class VoteLog(ProtocolOptions options)
     /// <summary>Frees the votes that were loaded some time ago.</summary>
     public void Tick(Instant now) => pages.RemoveBefore(now.Plus(-options.VotePageMilliseconds));
 
-    /// <summary>The slots that a read of the journal is to load, from one on that was not loaded.</summary>
+    /// <summary>Starts a journal read at an unloaded slot, and returns the range of slots to read.</summary>
     public SlotRange BeginRead(Slot first)
     {
         outdatedTo = first.Previous;
-        return reading = new SlotRange(first, Slot.Min(evictedTo, first.Plus((ulong)options.FetchSlotsMax - 1)));
+        return readRange = new SlotRange(first, Slot.Min(evictedTo, first.Plus((ulong)options.FetchSlotsMax - 1)));
     }
 
     /// <summary>

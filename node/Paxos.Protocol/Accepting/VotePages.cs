@@ -6,7 +6,7 @@ namespace Paxos.Protocol.Accepting;
 /// Caches the last few journal reads. A learner that timed out on a slow disk requests the same slots again, and must then be served at
 /// once.
 /// </summary>
-/// <param name="pagesMax">How many are kept.</param>
+/// <param name="pagesMax">The maximum number of pages. A page holds the votes that one read returned.</param>
 internal sealed class VotePages(int pagesMax)
 {
     private readonly List<Page> pages = [];
@@ -16,14 +16,16 @@ internal sealed class VotePages(int pagesMax)
 
     public Vote? Find(Slot slot) => FindPage(slot)?.Votes.Find(slot);
 
-    /// <summary>Adds a page in place of the oldest.</summary>
+    /// <summary>Adds a page, and evicts the oldest one if the cache is full.</summary>
     public void Add(SlotRange covers, SlotMap<Vote> votes, Instant now)
     {
         pages.Add(new Page(covers, votes, now));
         pages.RemoveRange(0, Math.Max(0, pages.Count - pagesMax));
     }
 
-    /// <summary>Invalidates a slot that has a newer record. Slots are read in ascending order, so a page keeps the later ones.</summary>
+    /// <summary>
+    /// Invalidates a slot whose vote was rewritten. A page that contains it keeps only the slots after it, because reads ascend.
+    /// </summary>
     public void Outdate(Slot slot)
     {
         pages.RemoveAll(page => page.Covers.Last == slot);

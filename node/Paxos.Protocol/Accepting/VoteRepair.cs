@@ -7,17 +7,17 @@ namespace Paxos.Protocol.Accepting;
 /// <summary>Repairs an acceptor's damaged votes by fetching the chosen batches of those slots from learners.</summary>
 internal sealed class VoteRepair(BaseNode node, VoteLog votes)
 {
-    private Instant nextRequest;
+    private Instant nextRequestAt;
 
-    /// <summary>Asks a random learner for the lowest damaged slots.</summary>
+    /// <summary>Requests the lowest damaged ("faulty") slots from a random learner.</summary>
     public void Tick()
     {
-        if (votes.FaultyCount == 0 || !node.Now.HasReached(nextRequest))
+        if (votes.FaultyCount == 0 || !node.Now.HasReached(nextRequestAt))
         {
             return;
         }
 
-        nextRequest = node.Now.Plus(node.Options.ResendMilliseconds);
+        nextRequestAt = node.Now.Plus(node.Options.ResendMilliseconds);
         var learners = node.Membership.AliveWith(Role.Learner);
         if (learners.Count > 0 && votes.FirstFaulty(node.Options.FetchSlotsMax) is { } slots)
         {

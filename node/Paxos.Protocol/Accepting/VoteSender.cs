@@ -5,8 +5,8 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Accepting;
 
 /// <summary>
-/// Sends votes to candidates and to learners that catch up, in messages of bounded size. Each waits for the disk, so every vote in it is
-/// durable when it is read.
+/// Sends an acceptor's votes to candidates and to learners that catch up, in messages of bounded size. Each message is held until the
+/// journal is synced, so the receiver sees only durable votes.
 /// </summary>
 internal sealed class VoteSender(BaseNode node, VoteLog votes)
 {
@@ -28,17 +28,18 @@ internal sealed class VoteSender(BaseNode node, VoteLog votes)
     }
 
     /// <summary>
-    /// Sends the votes of the requested slots, up to the first that is not loaded. The first requested slot must be loaded.
+    /// Sends the votes of the requested slots, stopping before the first vote that is only on disk. The caller must have loaded the first
+    /// requested slot into memory.
     /// </summary>
     public void OnVotesRequest(NodeId from, VotesRequest request, DiskId disk, Ballot promised)
     {
         var slots = new SlotRange(request.Slots.First, votes.FindUnloaded(request.Slots)?.Previous ?? request.Slots.Last);
-        int left = Math.Min(request.ResponsesMax, node.Options.FetchResponsesMax);
-        foreach (var chunk in votes.Read(slots, node.Options.ChunkBytesMax).Take(left))
+        int responsesLeft = Math.Min(request.ResponsesMax, node.Options.FetchResponsesMax);
+        foreach (var chunk in votes.Read(slots, node.Options.ChunkBytesMax).Take(responsesLeft))
         {
-            left--;
-            var isLast = left == 0 || chunk.Covers.Last == slots.Last;
-            var response = new VotesResponse(request.Nonce, disk, votes.TrimmedTo, chunk.Covers, chunk.Votes, chunk.Faulty, isLast)
+            responsesLeft--;
+            var isLastResponse = responsesLeft == 0 || chunk.Covers.Last == slots.Last;
+            var response = new VotesResponse(request.Nonce, disk, votes.TrimmedTo, chunk.Covers, chunk.Votes, chunk.Faulty, isLastResponse)
             {
                 PromisedEpoch = promised.Epoch,
             };

@@ -10,18 +10,20 @@ namespace Paxos.Protocol.Electing;
 internal sealed class PromiseCollector(Slot from)
 {
     private readonly SlotMap<Vote> votes = new();
-    private readonly List<SlotRange> faulty = [];
+    private readonly List<SlotRange> damagedSlots = [];
     private Slot chosenTo;
     private Slot trimmedTo;
-    private Slot next = from;
+    private Slot nextExpectedSlot = from;
 
     /// <summary>The whole promise; null until every chunk has arrived.</summary>
     public CompletePromise? Complete { get; private set; }
 
-    /// <summary>Handles a chunk. One that leaves a gap is dropped: Prepare is repeated, and then the promise comes whole.</summary>
+    /// <summary>
+    /// Adds a chunk. A chunk after a gap is dropped: the proposer resends Prepare, and the acceptor then resends all chunks.
+    /// </summary>
     public void Add(Promise chunk)
     {
-        if (Complete is not null || chunk.Covers.First > next || chunk.Covers.Last < next)
+        if (Complete is not null || chunk.Covers.First > nextExpectedSlot || chunk.Covers.Last < nextExpectedSlot)
         {
             return;
         }
@@ -33,13 +35,15 @@ internal sealed class PromiseCollector(Slot from)
             votes.Set(vote.Slot, vote);
         }
 
-        faulty.AddRange(chunk.Faulty);
+        damagedSlots.AddRange(chunk.Faulty);
+
+        // A promise covers all future slots, so its last chunk ends at the highest possible slot.
         if (chunk.Covers.Last.Number == ulong.MaxValue)
         {
-            Complete = new CompletePromise(chunk.Acceptor, trimmedTo, chosenTo, votes, faulty);
+            Complete = new CompletePromise(chunk.Acceptor, trimmedTo, chosenTo, votes, damagedSlots);
             return;
         }
 
-        next = chunk.Covers.Last.Next;
+        nextExpectedSlot = chunk.Covers.Last.Next;
     }
 }

@@ -61,7 +61,7 @@ internal static class Recovery
     /// <summary>Decides from complete promises of one ballot.</summary>
     /// <param name="knownChosenTo">The last slot that a learner has applied.</param>
     /// <param name="promises">Promises of different acceptors.</param>
-    /// <param name="electorate">Whose undamaged promises a slot needs.</param>
+    /// <param name="electorate">The acceptors of which each slot needs a quorum of undamaged promises.</param>
     public static RecoveryPlan Decide(Slot knownChosenTo, IReadOnlyList<CompletePromise> promises, Electorate electorate)
     {
         var chosenTo = knownChosenTo;

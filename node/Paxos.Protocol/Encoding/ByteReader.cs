@@ -12,7 +12,7 @@ public delegate TItem ItemReader<out TItem>(ref ByteReader reader);
 /// <param name="source">Byte strings that are read are slices of it, not copies.</param>
 public ref struct ByteReader(ReadOnlyMemory<byte> source)
 {
-    // An array for a longer list is only allocated as its items are read, so that a false count costs no more than the bytes received.
+    // Caps a list's initial capacity, so that a corrupt count cannot allocate more memory than the bytes received.
     private const int ListCapacityMax = 1_024;
 
     private readonly ReadOnlyMemory<byte> source = source;
@@ -27,7 +27,7 @@ public ref struct ByteReader(ReadOnlyMemory<byte> source)
     public byte Byte() => (uint)position < (uint)bytes.Length ? bytes[position++] : throw TooShort(1);
 
     /// <summary>Reads a byte that is 0 or 1.</summary>
-    /// <exception cref="EncodingException">The source ends, or the byte is another one.</exception>
+    /// <exception cref="EncodingException">The source ends, or the byte is neither 0 nor 1.</exception>
     public bool Boolean() => Byte() switch
     {
         0 => false,
@@ -68,8 +68,8 @@ public ref struct ByteReader(ReadOnlyMemory<byte> source)
     /// <exception cref="EncodingException">The source ends, or the number has more than 64 bits.</exception>
     public long SignedVarint()
     {
-        var folded = Varint();
-        return (long)(folded >> 1) ^ -(long)(folded & 1);
+        var zigZag = Varint();
+        return (long)(zigZag >> 1) ^ -(long)(zigZag & 1);
     }
 
     /// <summary>

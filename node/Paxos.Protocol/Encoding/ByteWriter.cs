@@ -152,9 +152,9 @@ public sealed class ByteWriter(int capacity = 256)
         return buffer.AsSpan(length);
     }
 
-    private void Grow(int least)
+    private void Grow(int minimumCapacity)
     {
-        var larger = ArrayPool<byte>.Shared.Rent(Math.Max(least, (int)Math.Min(2L * buffer.Length, Array.MaxLength)));
+        var larger = ArrayPool<byte>.Shared.Rent(Math.Max(minimumCapacity, (int)Math.Min(2L * buffer.Length, Array.MaxLength)));
         Written.CopyTo(larger);
         ArrayPool<byte>.Shared.Return(buffer);
         buffer = larger;

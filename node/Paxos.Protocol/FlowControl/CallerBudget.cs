@@ -9,15 +9,15 @@ public sealed class CallerBudget(long capacity)
     /// <summary>What a connection may still use after its address has reached its limit: enough for a watch, a lease and a lock.</summary>
     public const long GuaranteedBytes = 128 << 10;
 
-    // A caller may hold N times the free memory. So a lone connection gets 3/4 of the capacity, and a lone address 15/16.
-    private const int ConnectionTimesFree = 3;
-    private const int AddressTimesFree = 15;
-    private const int GuaranteedTimesFree = 63;
+    // A caller may hold up to factor × the free memory. So a lone connection gets 3/4 of the capacity, and a lone address 15/16.
+    private const int ConnectionFactor = 3;
+    private const int AddressFactor = 15;
+    private const int GuaranteedFactor = 63;
 
-    private readonly Dictionary<string, long> byAddress = [];
+    private readonly Dictionary<string, long> bytesByAddress = [];
 
-    // Oldest first, without those that are being shed.
-    private readonly LinkedList<CallerAccount> open = [];
+    // Oldest first. Connections that are being closed are removed from it, and counted in closingBytes.
+    private readonly LinkedList<CallerAccount> openAccounts = [];
     private long closingBytes;
 
     /// <summary>The limit of <see cref="UsedBytes"/>.</summary>
@@ -27,16 +27,16 @@ public sealed class CallerBudget(long capacity)
     public long UsedBytes { get; private set; }
 
     /// <summary>Admits a connection; null if it does not fit.</summary>
-    /// <param name="owner">See <see cref="CallerAccount.Owner"/>.</param>
+    /// <param name="owner">The web server's object for the connection.</param>
     public CallerAccount? TryOpen(string address, long bytes, object owner)
     {
-        if (!Fits(byAddress.GetValueOrDefault(address), bytes, AddressTimesFree))
+        if (!Fits(bytesByAddress.GetValueOrDefault(address), bytes, AddressFactor))
         {
             return null;
         }
 
         var account = new CallerAccount(address, bytes, owner);
-        open.AddLast(account.Place);
+        openAccounts.AddLast(account.ListNode);
         Add(account, bytes);
         return account;
     }
@@ -44,10 +44,10 @@ public sealed class CallerBudget(long capacity)
     /// <summary>Admits a stream or a watch of a connection.</summary>
     public bool TryCharge(CallerAccount account, long bytes)
     {
-        var ofAddress = byAddress.GetValueOrDefault(account.Address);
-        var fits = account.Bytes - account.OwnBytes + bytes <= GuaranteedBytes
-            ? Fits(ofAddress, bytes, GuaranteedTimesFree)
-            : Fits(ofAddress, bytes, AddressTimesFree) && Fits(account.Bytes, bytes, ConnectionTimesFree);
+        var addressBytes = bytesByAddress.GetValueOrDefault(account.Address);
+        var fits = account.Bytes - account.BaseBytes + bytes <= GuaranteedBytes
+            ? Fits(addressBytes, bytes, GuaranteedFactor)
+            : Fits(addressBytes, bytes, AddressFactor) && Fits(account.Bytes, bytes, ConnectionFactor);
         if (fits)
         {
             Add(account, bytes);
@@ -63,38 +63,39 @@ public sealed class CallerBudget(long capacity)
     public void Close(CallerAccount account)
     {
         MarkClosing(account);
-        Add(account, -account.OwnBytes);
+        Add(account, -account.BaseBytes);
     }
 
     /// <summary>Sets the capacity, which depends on how much memory the store leaves.</summary>
     /// <returns>The newest connections, which must be closed for the rest to fit. A small excess is tolerated.</returns>
     public IReadOnlyList<CallerAccount> Resize(long bytes)
     {
-        var tolerated = bytes + (bytes / 8);
-        var shed = new List<CallerAccount>();
-        if (UsedBytes - closingBytes > tolerated)
+        var toleratedBytes = bytes + (bytes / 8);
+        var toClose = new List<CallerAccount>();
+        if (UsedBytes - closingBytes > toleratedBytes)
         {
-            // Addresses that hold little come last.
-            var candidates = open.Reverse().OrderBy(account => byAddress.GetValueOrDefault(account.Address) <= 2 * GuaranteedBytes);
-            foreach (var account in candidates.ToList().TakeWhile(_ => UsedBytes - closingBytes > tolerated))
+            // Close the newest connections first, and those of addresses that use little memory last.
+            var candidates =
+                openAccounts.Reverse().OrderBy(account => bytesByAddress.GetValueOrDefault(account.Address) <= 2 * GuaranteedBytes);
+            foreach (var account in candidates.ToList().TakeWhile(_ => UsedBytes - closingBytes > toleratedBytes))
             {
-                shed.Add(account);
+                toClose.Add(account);
                 MarkClosing(account);
             }
         }
 
-        // The capacity follows the usage down and leaves a little free, or the tolerated excess would lock every new caller out.
+        // Lower the capacity only as usage falls, and keep 1/64 free. Otherwise usage above the new limit would block all new callers.
         Capacity = Math.Max(bytes, Math.Min(Capacity, UsedBytes + (bytes / 64)));
-        return shed;
+        return toClose;
     }
 
-    private bool Fits(long held, long bytes, int timesFree) => held + bytes <= timesFree * (Capacity - UsedBytes - bytes);
+    private bool Fits(long heldBytes, long bytes, int factor) => heldBytes + bytes <= factor * (Capacity - UsedBytes - bytes);
 
     private void MarkClosing(CallerAccount account)
     {
-        if (account.Place.List is not null)
+        if (account.ListNode.List is not null)
         {
-            open.Remove(account.Place);
+            openAccounts.Remove(account.ListNode);
             closingBytes += account.Bytes;
         }
     }
@@ -103,11 +104,11 @@ public sealed class CallerBudget(long capacity)
     {
         account.Bytes += bytes;
         UsedBytes += bytes;
-        closingBytes += account.Place.List is null ? bytes : 0;
-        byAddress.Remove(account.Address, out var held);
-        if (held + bytes > 0)
+        closingBytes += account.ListNode.List is null ? bytes : 0;
+        bytesByAddress.Remove(account.Address, out var heldBytes);
+        if (heldBytes + bytes > 0)
         {
-            byAddress[account.Address] = held + bytes;
+            bytesByAddress[account.Address] = heldBytes + bytes;
         }
     }
 }
@@ -115,12 +116,12 @@ public sealed class CallerBudget(long capacity)
 /// <summary>One connection's usage of a <see cref="CallerBudget"/>.</summary>
 public sealed class CallerAccount
 {
-    internal CallerAccount(string address, long ownBytes, object owner)
+    internal CallerAccount(string address, long baseBytes, object owner)
     {
         Address = address;
-        OwnBytes = ownBytes;
+        BaseBytes = baseBytes;
         Owner = owner;
-        Place = new(this);
+        ListNode = new(this);
     }
 
     /// <summary>The remote address.</summary>
@@ -132,7 +133,8 @@ public sealed class CallerAccount
     /// <summary>The memory of the connection, including its streams and watches.</summary>
     public long Bytes { get; internal set; }
 
-    internal long OwnBytes { get; }
+    /// <summary>The memory of the connection itself, without its streams and watches.</summary>
+    internal long BaseBytes { get; }
 
-    internal LinkedListNode<CallerAccount> Place { get; }
+    internal LinkedListNode<CallerAccount> ListNode { get; }
 }

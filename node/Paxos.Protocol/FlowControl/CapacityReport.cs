@@ -66,10 +66,10 @@ public sealed record CapacityReport(string Node, RoleSet Roles)
     /// <summary>Whether its acceptor cannot vote for lack of disk space.</summary>
     public bool IsAcceptorFull { get; init; }
 
-    /// <summary>The limit for which it refuses writes as a client node.</summary>
+    /// <summary>The limit because of which this node, as a client node (API front end), refuses writes.</summary>
     public ReachedLimit Reached { get; init; }
 }
 
 /// <summary>A limit that a client node has found reached.</summary>
-/// <param name="QuotaBytes">The size of a quota. Other limits are in the learners' reports.</param>
+/// <param name="QuotaBytes">The quota, if the limit is one. The sizes of memory and disk limits are in the learners' reports.</param>
 public readonly record struct ReachedLimit(LimitKind Kind, long QuotaBytes = 0);

@@ -9,40 +9,41 @@ namespace Paxos.Protocol.FlowControl;
 public sealed class FullPrefix
 {
     // One oversized write must not mark a nearly empty prefix forever.
-    private static readonly TimeSpan RememberedTime = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan RefusalLifetime = TimeSpan.FromMinutes(1);
 
-    private string? refusal;
+    private string? refusalMessage;
     private bool isRefusalNew;
     private TimeSpan refusedAt;
-    private long usedBytes;
+    private long bytesAtRefusal;
 
     /// <summary>Whether a prefix is being tracked, so that quota usage must be polled.</summary>
-    public bool IsFollowed => refusal is not null;
+    public bool IsFollowed => refusalMessage is not null;
 
-    /// <summary>What this node reports to the others.</summary>
+    /// <summary>The reached quota, which this node gossips to the others; the default value if no prefix is full.</summary>
     public ReachedLimit Reached { get; private set; }
 
     /// <summary>Records a refusal. Only the first full prefix is tracked, because gossip sends each change to every node.</summary>
     public void OnRefusal(FailedResult failed)
     {
-        refusal ??= failed.Message;
-        isRefusalNew |= refusal == failed.Message;
+        refusalMessage ??= failed.Message;
+        isRefusalNew |= refusalMessage == failed.Message;
     }
 
     /// <summary>Updates the state from the current quota usage.</summary>
     public void OnQuotas(IReadOnlyList<QuotaUse> uses, TimeSpan now)
     {
-        // Matched by text: a refusal's encoding is replicated state, and names the quota only in its message.
-        var use = uses.FirstOrDefault(it => Store.Engine.QuotaCheck.Refuse(it.Quota).Message == refusal);
+        // Find the quota by comparing error messages. A refusal has no field for its quota, and its encoding is replicated state.
+        var usage = uses.FirstOrDefault(it => Store.Engine.QuotaCheck.Refuse(it.Quota).Message == refusalMessage);
         if (isRefusalNew)
         {
             refusedAt = now;
-            usedBytes = use?.Bytes ?? 0;
+            bytesAtRefusal = usage?.Bytes ?? 0;
             isRefusalNew = false;
         }
 
-        var isFull = use?.Bytes >= usedBytes && (now - refusedAt < RememberedTime || use.Bytes >= use.Quota.BytesMax / 10 * 9);
-        Reached = isFull ? new(LimitKind.PrefixQuota, use!.Quota.BytesMax) : default;
-        refusal = isFull ? refusal : null;
+        // The prefix counts as full while its usage has not dropped, and either the refusal is recent or 90% of the quota is used.
+        var isFull = usage?.Bytes >= bytesAtRefusal && (now - refusedAt < RefusalLifetime || usage.Bytes >= usage.Quota.BytesMax / 10 * 9);
+        Reached = isFull ? new(LimitKind.PrefixQuota, usage!.Quota.BytesMax) : default;
+        refusalMessage = isFull ? refusalMessage : null;
     }
 }

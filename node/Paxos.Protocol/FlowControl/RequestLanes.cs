@@ -25,7 +25,10 @@ public interface ILaneRequest
     public TimeSpan? Queued { get; set; }
 }
 
-/// <summary>The queued and in-flight requests of one kind (write or type of read) and one priority class.</summary>
+/// <summary>
+/// The queued and in-flight requests of one kind (write or type of read) and one priority class. An adaptive window limits the bytes in
+/// flight, using the lowest observed latency (<paramref name="fastest"/>) as its baseline.
+/// </summary>
 public sealed class Lane(FastestAnswer fastest)
 {
     /// <summary>When a request last completed.</summary>
@@ -59,12 +62,13 @@ public sealed class RequestLanes
     public const int ReservedPlaces = 1_024;
 
     private const int LightBytesMax = 4 << 10;
-    private const int Classes = (int)RequestClass.Liveness + 1;
+    private const int ClassCount = (int)RequestClass.Liveness + 1;
 
+    // One lane per class for each of the kinds 1 to 3: write, linearizable read and serializable read.
     private readonly Lane[] lanes =
     [
         .. Enumerable.Range(0, (int)RequestKind.SerializableRead)
-            .SelectMany(_ => Enumerable.Repeat(new FastestAnswer(), Classes), (_, ofKind) => new Lane(ofKind)),
+            .SelectMany(_ => Enumerable.Repeat(new FastestAnswer(), ClassCount), (_, lowestLatency) => new Lane(lowestLatency)),
     ];
 
     /// <summary>Every request that waits.</summary>
@@ -73,7 +77,9 @@ public sealed class RequestLanes
     /// <summary>Takes a request out of its queue; false if it does not wait.</summary>
     public static bool TryWithdraw(ILaneRequest request) => request.Place is { } place && request.Lane!.Waiting.Remove(place);
 
-    /// <summary>Records that a sent request has finished. Call <see cref="TakeDue"/> next.</summary>
+    /// <summary>
+    /// Records that a sent request has finished, successfully if <paramref name="isDone"/>. Call <see cref="TakeDue"/> next.
+    /// </summary>
     public static void Finish(ILaneRequest request, bool isDone, TimeSpan now)
     {
         var lane = request.Lane!;
@@ -85,7 +91,7 @@ public sealed class RequestLanes
         }
     }
 
-    /// <summary>The next request that the caller must send; null for none.</summary>
+    /// <summary>Dequeues the next request to send; null if the queue is empty or the in-flight window is full.</summary>
     public static ILaneRequest? TakeDue(Lane lane, TimeSpan now)
     {
         if (lane.Waiting.Count == 0 || !lane.Window.HasRoom)
@@ -105,9 +111,9 @@ public sealed class RequestLanes
     /// <param name="isNodeFull">Whether only the capacity reserved for urgent requests is left.</param>
     public Arrival Add(ILaneRequest added, RequestKind kind, RequestClass given, bool isAlone, bool isNodeFull)
     {
-        var effective = given == RequestClass.Bulk && isAlone && added.Bytes <= LightBytesMax ? RequestClass.Light : given;
-        var lane = lanes[(((int)kind - 1) * Classes) + (int)effective];
-        if (isNodeFull && (effective == RequestClass.Bulk || lane.Waiting.Count >= ReservedPlaces))
+        var effectiveClass = given == RequestClass.Bulk && isAlone && added.Bytes <= LightBytesMax ? RequestClass.Light : given;
+        var lane = lanes[(((int)kind - 1) * ClassCount) + (int)effectiveClass];
+        if (isNodeFull && (effectiveClass == RequestClass.Bulk || lane.Waiting.Count >= ReservedPlaces))
         {
             return Arrival.Refused;
         }

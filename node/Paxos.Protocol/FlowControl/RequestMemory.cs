@@ -13,7 +13,7 @@ public abstract class RequestReservation(RequestClass requestClass)
     /// <summary>Shared by the calls of a connection.</summary>
     public abstract ConnectionUsage Usage { get; set; }
 
-    /// <summary>Bytes that were taken without waiting.</summary>
+    /// <summary>The bytes reserved without waiting: a small request, or the HTTP/2 stream window of a large request that waits.</summary>
     public long SmallBytes { get; internal set; }
 
     /// <summary>Bytes of a request that is larger than a stream's window.</summary>
@@ -24,14 +24,19 @@ public abstract class RequestReservation(RequestClass requestClass)
 
     internal RequestClass Class => requestClass;
 
+    /// <summary>Whether the call counts against the regular limit of calls.</summary>
     internal bool IsCounted { get; set; }
 
+    /// <summary>Whether the call uses the capacity that is reserved for urgent classes.</summary>
     internal bool IsInReserve { get; set; }
 
+    /// <summary>Whether it is a large request whose body is not read until memory is granted.</summary>
     internal bool IsUnread { get; set; }
 
+    /// <summary>Its entry in the queue of large requests; null if it was never queued.</summary>
     internal FairQueue<(RequestReservation Call, Action Grant)>.Place? Place { get; set; }
 
+    /// <summary>Adds these amounts to the connection's usage.</summary>
     internal void Count(int calls = 0, int unread = 0, long bytes = 0)
     {
         var before = Usage;
@@ -58,31 +63,31 @@ public sealed class RequestMemory(long bytesMax, int streamsMax)
     /// <summary>The number of calls of each urgent class (cleanup, liveness) that are admitted beyond all other limits.</summary>
     public const int ReservedCalls = 512;
 
-    private const int TimesFree = 4;
+    private const int FreeMemoryFactor = 4;
 
     private readonly FairQueue<(RequestReservation Call, Action Grant)> waiting = new();
-    private readonly int[] reserved = new int[(int)RequestClass.Liveness + 1];
+    private readonly int[] urgentCallsByClass = new int[(int)RequestClass.Liveness + 1];
     private int calls;
-    private long small;
-    private long large;
+    private long smallTotal;
+    private long largeTotal;
 
     /// <summary>
     /// The maximum number of calls, at about 8 KiB each plus the request. It is capped at what lets one connection use all its streams.
     /// </summary>
-    public int CallsMax { get; } = (int)Math.Clamp(bytesMax / (8 << 10), 2_048, streamsMax * (TimesFree + 1) / TimesFree);
+    public int CallsMax { get; } = (int)Math.Clamp(bytesMax / (8 << 10), 2_048, streamsMax * (FreeMemoryFactor + 1) / FreeMemoryFactor);
 
     /// <summary>Whether large requests wait.</summary>
     public bool HasWaiting => waiting.Count > 0;
 
     /// <summary>The bytes that calls hold.</summary>
-    public long HeldBytes => small + large;
+    public long HeldBytes => smallTotal + largeTotal;
 
     /// <summary>Counts a call; false if there are too many.</summary>
     public bool TryEnter(RequestReservation call)
     {
-        if (call.Usage.Calls is > 0 and var own && own >= TimesFree * (CallsMax - calls - 1))
+        if (call.Usage.Calls is > 0 and var connectionCalls && connectionCalls >= FreeMemoryFactor * (CallsMax - calls - 1))
         {
-            return TryReserve(call);
+            return TryUseUrgentReserve(call);
         }
 
         call.IsCounted = true;
@@ -94,9 +99,10 @@ public sealed class RequestMemory(long bytesMax, int streamsMax)
     /// <summary>Resizes a call's reservation without waiting; false if it does not fit.</summary>
     public bool TryResize(RequestReservation call, long bytes)
     {
-        var more = bytes - call.SmallBytes;
-        var free = bytesMax - Math.Max(large, bytesMax / 4) - small - more;
-        if (more > 0 && call.Usage.Bytes + more > Math.Max(OwnBytes, TimesFree * free) && !(bytes <= OwnBytes && TryReserve(call)))
+        var growth = bytes - call.SmallBytes;
+        var free = bytesMax - Math.Max(largeTotal, bytesMax / 4) - smallTotal - growth;
+        if (growth > 0 && call.Usage.Bytes + growth > Math.Max(OwnBytes, FreeMemoryFactor * free)
+            && !(bytes <= OwnBytes && TryUseUrgentReserve(call)))
         {
             return false;
         }
@@ -110,7 +116,7 @@ public sealed class RequestMemory(long bytesMax, int streamsMax)
     {
         var fits = waiting.Count == 0 && FitsLarge(bytes);
         call.LargeBytes = fits ? bytes : 0;
-        large += call.LargeBytes;
+        largeTotal += call.LargeBytes;
         return fits;
     }
 
@@ -127,7 +133,7 @@ public sealed class RequestMemory(long bytesMax, int streamsMax)
     public void Wait(RequestReservation call, ulong connection, long bytes, Action grant)
     {
         call.Place = waiting.Enqueue(new FlowId(string.Empty, connection), (call, grant), bytes);
-        Serve();
+        GrantWaiting();
     }
 
     /// <summary>Releases everything that a call has reserved (rule S6).</summary>
@@ -142,24 +148,25 @@ public sealed class RequestMemory(long bytesMax, int streamsMax)
         var counted = call.IsCounted ? 1 : 0;
         ReleaseSmall(call, counted);
         calls -= counted;
-        large -= call.LargeBytes;
-        reserved[(int)call.Class] -= call.IsInReserve ? 1 : 0;
+        largeTotal -= call.LargeBytes;
+        urgentCallsByClass[(int)call.Class] -= call.IsInReserve ? 1 : 0;
         call.IsCounted = false;
         call.IsInReserve = false;
         call.LargeBytes = 0;
-        Serve();
+        GrantWaiting();
     }
 
     // Large requests may use a quarter of the memory, or up to half if small ones leave it free. Each is in memory twice until it
     // completes.
-    private bool FitsLarge(long bytes) => large == 0 || large + bytes <= Math.Clamp((bytesMax * 3 / 4) - small, bytesMax / 4, bytesMax / 2);
+    private bool FitsLarge(long bytes) =>
+        largeTotal == 0 || largeTotal + bytes <= Math.Clamp((bytesMax * 3 / 4) - smallTotal, bytesMax / 4, bytesMax / 2);
 
-    private bool TryReserve(RequestReservation call)
+    private bool TryUseUrgentReserve(RequestReservation call)
     {
-        if (!call.IsInReserve && call.Class >= RequestClass.Cleanup && reserved[(int)call.Class] < ReservedCalls)
+        if (!call.IsInReserve && call.Class >= RequestClass.Cleanup && urgentCallsByClass[(int)call.Class] < ReservedCalls)
         {
             call.IsInReserve = true;
-            reserved[(int)call.Class]++;
+            urgentCallsByClass[(int)call.Class]++;
         }
 
         return call.IsInReserve;
@@ -167,27 +174,27 @@ public sealed class RequestMemory(long bytesMax, int streamsMax)
 
     private void SetSmall(RequestReservation call, long bytes)
     {
-        small += bytes - call.SmallBytes;
+        smallTotal += bytes - call.SmallBytes;
         call.Count(bytes: bytes - call.SmallBytes);
         call.SmallBytes = bytes;
     }
 
     private void ReleaseSmall(RequestReservation call, int endedCalls)
     {
-        small -= call.SmallBytes;
+        smallTotal -= call.SmallBytes;
         call.Count(-endedCalls, call.IsUnread ? -1 : 0, -call.SmallBytes);
         call.IsUnread = false;
         call.SmallBytes = 0;
     }
 
-    private void Serve()
+    private void GrantWaiting()
     {
         while (waiting.Count > 0 && waiting.Next!.Bytes is var bytes && FitsLarge(bytes))
         {
             var (call, grant) = waiting.Dequeue();
             ReleaseSmall(call, endedCalls: 0);
             call.LargeBytes = bytes;
-            large += bytes;
+            largeTotal += bytes;
             grant();
         }
     }

@@ -21,7 +21,7 @@ public sealed class ResponseReservation(ulong connection, long responseBytes, lo
 
     internal Action? Grant { get; set; }
 
-    internal LinkedListNode<ResponseReservation>? Place { get; set; }
+    internal LinkedListNode<ResponseReservation>? ListNode { get; set; }
 }
 
 /// <summary>
@@ -33,12 +33,13 @@ public sealed class ResponseMemory(long capacity)
     /// <summary>A caller counts as stalled if it does not read at least one chunk of a response in this time.</summary>
     public static readonly TimeSpan StallTime = TimeSpan.FromSeconds(2);
 
+    // For each size class: its largest response, and how many sixteenths of the capacity may be in use after granting one.
     private static readonly (long ResponseBytesMax, int Sixteenths)[] Classes =
         [(32 << 10, 16), (256 << 10, 15), (1 << 20, 14), (long.MaxValue, 12)];
 
-    private readonly Dictionary<ulong, Account> accounts = [];
+    private readonly Dictionary<ulong, ConnectionAccount> accounts = [];
     private readonly LinkedList<ResponseReservation>[] waiting = [[], [], [], []];
-    private readonly LinkedList<ResponseReservation>[] holding = [[], [], [], []];
+    private readonly LinkedList<ResponseReservation>[] granted = [[], [], [], []];
 
     /// <summary>The reserved bytes. An oversized response counts as the limit of the largest class.</summary>
     public long UsedBytes { get; private set; }
@@ -60,8 +61,8 @@ public sealed class ResponseMemory(long capacity)
 
         response.Grant = grant;
         response.Bytes = ChargeOf(response.Bytes);
-        response.Place = account.Waiting.AddLast(response);
-        Serve(account);
+        response.ListNode = account.Waiting.AddLast(response);
+        GrantWaiting(account);
     }
 
     /// <summary>Adds bytes to a granted reservation while half of the memory is free.</summary>
@@ -77,29 +78,29 @@ public sealed class ResponseMemory(long capacity)
     public void Resize(ResponseReservation response, long responseBytes, long bytes)
     {
         var account = accounts[response.Connection];
-        var more = ChargeOf(bytes) - response.Bytes;
-        account.Bytes += more;
-        response.Bytes += more;
-        UsedBytes += more;
+        var growth = ChargeOf(bytes) - response.Bytes;
+        account.Bytes += growth;
+        response.Bytes += growth;
+        UsedBytes += growth;
         response.SizeClass = ClassOf(responseBytes);
-        Move(response, holding[response.SizeClass]);
-        Serve(account);
+        Move(response, granted[response.SizeClass]);
+        GrantWaiting(account);
     }
 
     /// <summary>Releases the memory, or cancels the wait for it. A second call does nothing.</summary>
     public void Release(ResponseReservation response)
     {
-        if (response.Place?.List is not { } list)
+        if (response.ListNode?.List is not { } list)
         {
             return;
         }
 
         var account = accounts[response.Connection];
-        list.Remove(response.Place);
+        list.Remove(response.ListNode);
         account.Bytes -= list == account.Waiting ? 0 : response.Bytes;
         UsedBytes -= response.IsGranted ? response.Bytes + response.ExtraBytes : 0;
         response.IsGranted = false;
-        Serve(account);
+        GrantWaiting(account);
         if (account.Bytes == 0)
         {
             accounts.Remove(response.Connection);
@@ -109,19 +110,20 @@ public sealed class ResponseMemory(long capacity)
     /// <summary>Whether a response that waits should be refused, because callers that do not read hold the memory that it needs.</summary>
     public bool IsBlockedByStalled(ResponseReservation response, TimeSpan now)
     {
-        var stalled = holding.SelectMany(list => list).Where(holder => now - holder.UnreadSince >= StallTime).ToList();
-        var own = stalled.Where(holder => holder.Connection == response.Connection).Sum(holder => holder.Bytes);
-        var all = stalled.Sum(holder => holder.Bytes + holder.ExtraBytes);
-        return !FitsConnection(own, response)
-            || (stalled.Exists(holder => holder.SizeClass == response.SizeClass) && all + response.Bytes > LimitOf(response.SizeClass));
+        var stalled = granted.SelectMany(list => list).Where(holder => now - holder.UnreadSince >= StallTime).ToList();
+        var stalledOnConnection = stalled.Where(holder => holder.Connection == response.Connection).Sum(holder => holder.Bytes);
+        var stalledBytes = stalled.Sum(holder => holder.Bytes + holder.ExtraBytes);
+        return !FitsConnection(stalledOnConnection, response)
+            || (stalled.Exists(holder => holder.SizeClass == response.SizeClass)
+                && stalledBytes + response.Bytes > LimitOf(response.SizeClass));
     }
 
     internal static int ClassOf(long responseBytes) => Array.FindIndex(Classes, it => responseBytes <= it.ResponseBytesMax);
 
     private static void Move(ResponseReservation response, LinkedList<ResponseReservation> target)
     {
-        response.Place!.List!.Remove(response.Place);
-        target.AddLast(response.Place);
+        response.ListNode!.List!.Remove(response.ListNode);
+        target.AddLast(response.ListNode);
     }
 
     private long LimitOf(int sizeClass) => capacity / 16 * Classes[sizeClass].Sixteenths;
@@ -130,8 +132,9 @@ public sealed class ResponseMemory(long capacity)
 
     private bool FitsConnection(long held, ResponseReservation response) => held == 0 || held + response.Bytes <= ConnectionBytesMax;
 
-    // A connection's quarter also bounds what it has in the common queues, so nobody waits behind its whole backlog.
-    private void Serve(Account account)
+    // A response first waits in its connection's queue until it fits into that connection's quarter of the capacity, and then in the shared
+    // queue of its size class. So other connections never wait behind one connection's whole backlog.
+    private void GrantWaiting(ConnectionAccount account)
     {
         while (account.Waiting.First?.Value is { } next && FitsConnection(account.Bytes, next))
         {
@@ -141,9 +144,9 @@ public sealed class ResponseMemory(long capacity)
 
         for (var size = 0; size < Classes.Length; size++)
         {
-            while (waiting[size].First?.Value is { } next && (holding[size].Count == 0 || UsedBytes + next.Bytes <= LimitOf(size)))
+            while (waiting[size].First?.Value is { } next && (granted[size].Count == 0 || UsedBytes + next.Bytes <= LimitOf(size)))
             {
-                Move(next, holding[size]);
+                Move(next, granted[size]);
                 UsedBytes += next.Bytes;
                 next.IsGranted = true;
                 next.Grant!();
@@ -151,7 +154,7 @@ public sealed class ResponseMemory(long capacity)
         }
     }
 
-    private sealed class Account
+    private sealed class ConnectionAccount
     {
         public long Bytes { get; set; }
 

@@ -6,11 +6,11 @@ namespace Paxos.Protocol.FlowControl;
 /// </summary>
 /// <param name="Memory">Null while no learner reports it.</param>
 /// <param name="Disk">Null if no disk limit is known.</param>
-/// <param name="ClientNodes">The number of nodes that accept writes, each with its own write credit.</param>
+/// <param name="ClientNodes">The number of nodes that accept writes. They divide the free capacity among themselves.</param>
 public sealed record StoreCapacity(SizeLimit? Memory, SizeLimit? Disk, int ClientNodes)
 {
-    // A restarting learner still counts, because it must apply what is written meanwhile. But one that was removed for being too small must
-    // not limit the store for the day that gossip remembers it.
+    // How long the memory limit of a stopped learner still applies. A restarting learner must apply what is written meanwhile. But a
+    // learner that was removed for being too small must not limit the store for the 24 hours that gossip remembers it.
     private const long AwayMillisecondsMax = 5 * 60_000;
 
     /// <summary>The capacity before any node has reported.</summary>
@@ -23,11 +23,12 @@ public sealed record StoreCapacity(SizeLimit? Memory, SizeLimit? Disk, int Clien
     {
         var running = reports.Where(report => report.AwayMilliseconds is null).ToList();
         var learners = running.Where(report => report.Roles.Has(Role.Learner)).OrderBy(it => it.DiskBytes ?? long.MaxValue).ToList();
-        var memories = reports.Where(report => report.AwayMilliseconds is null or < AwayMillisecondsMax).Select(report => report.Memory);
-        var median = learners.ElementAtOrDefault(learners.Count / 2);
+        var memoryLimits =
+            reports.Where(report => report.AwayMilliseconds is null or < AwayMillisecondsMax).Select(report => report.Memory);
+        var medianLearner = learners.ElementAtOrDefault(learners.Count / 2);
         return new(
-            memories.OfType<SizeLimit>().MinBy(memory => memory.Bytes),
-            median?.DiskBytes is { } bytes ? new(LimitKind.LearnerDisk, median.Node, bytes) : null,
+            memoryLimits.OfType<SizeLimit>().MinBy(memory => memory.Bytes),
+            medianLearner?.DiskBytes is { } bytes ? new(LimitKind.LearnerDisk, medianLearner.Node, bytes) : null,
             Math.Max(1, running.Count(report => report.Roles.Has(Role.Client))));
     }
 

@@ -2,7 +2,9 @@ using Paxos.Protocol.Scheduling;
 
 namespace Paxos.Protocol.FlowControl;
 
-/// <summary>A write that waits for credit.</summary>
+/// <summary>
+/// A write that waits for credit. <c>Bytes</c> is its estimated growth of the store, and <c>KnownBytes</c> the part that is certain.
+/// </summary>
 /// <param name="Number">A sequence number, in order of arrival.</param>
 /// <param name="Decide">Receives whether the write is accepted. It must not call the <see cref="WriteCredit"/>.</param>
 public sealed record WaitingWrite(long Number, long Bytes, long KnownBytes, Action<bool> Decide);
@@ -18,17 +20,17 @@ public readonly record struct SizeCheck(long EndedBytes, long LastWaiting);
 /// </summary>
 public sealed class WriteCredit
 {
-    // A small part of what a learner keeps free on its disk.
-    private const long DiskExcessMax = 16 << 20;
+    // How far writes may overshoot the disk limit: a small part of the reserve that a learner keeps free.
+    private const long DiskOvershootBytesMax = 16 << 20;
 
     private readonly LinkedList<WaitingWrite> waiting = [];
     private long credit = InFlightWindow.BytesMax;
-    private long dueAt = 1 << 20;
-    private long lastWaiting;
+    private long nextCheckAtBytes = 1 << 20;
+    private long lastWaitingNumber;
     private bool wasChecked;
     private bool isDiskFull;
 
-    // Running totals: the bytes of all admitted writes, and of those that the last check included.
+    // Running totals: "taken" is the bytes of all admitted writes, and "counted" those that the last size check included.
     private long taken;
     private long counted;
 
@@ -47,13 +49,15 @@ public sealed class WriteCredit
     /// <summary>The bytes of the write that waits for a compaction or the alarm; 0 if none does.</summary>
     public long NeededBytes { get; private set; }
 
-    /// <summary>Whether history must be compacted, or else the alarm raised.</summary>
+    /// <summary>
+    /// Whether a limit is reached and the alarm NOSPACE is not active yet. The caller must compact history or raise the alarm.
+    /// </summary>
     public bool NeedsAlarm => AlarmCause is not null && Size is { HasAlarm: false };
 
     /// <summary>Whether the store's size should be checked ahead of schedule.</summary>
-    public bool IsCheckDue => waiting.Count > 0 || taken >= dueAt;
+    public bool IsCheckDue => waiting.Count > 0 || taken >= nextCheckAtBytes;
 
-    /// <summary>What this node reports to the others.</summary>
+    /// <summary>The limit, if any, because of which this node refuses writes. It is gossiped to the other nodes.</summary>
     public ReachedLimit Reached => AlarmCause is { } cause && !NeedsAlarm
         ? new(cause.Kind, cause.Kind == LimitKind.Quota ? cause.Bytes : 0)
         : new(isDiskFull ? LimitKind.LearnerDisk : LimitKind.None);
@@ -64,7 +68,7 @@ public sealed class WriteCredit
         QuotaBytes = quotaBytes;
         Capacity = capacity;
         credit = ComputeCredit();
-        dueAt = Math.Min(dueAt, taken + ComputeStep());
+        nextCheckAtBytes = Math.Min(nextCheckAtBytes, taken + BytesUntilNextCheck());
     }
 
     /// <summary>Takes credit for a write; false if it must <see cref="Wait"/>.</summary>
@@ -77,7 +81,7 @@ public sealed class WriteCredit
 
     /// <summary>Queues a write with its sizes from <see cref="WriteGrowth"/>. Admission control bounds the queue.</summary>
     public LinkedListNode<WaitingWrite> Wait(long bytes, long knownBytes, Action<bool> decide) =>
-        waiting.AddLast(new WaitingWrite(++lastWaiting, bytes, knownBytes, decide));
+        waiting.AddLast(new WaitingWrite(++lastWaitingNumber, bytes, knownBytes, decide));
 
     /// <summary>Takes a write out of the queue; false if it has been decided.</summary>
     public bool TryWithdraw(LinkedListNode<WaitingWrite> write)
@@ -92,7 +96,7 @@ public sealed class WriteCredit
     }
 
     /// <summary>Call it before requesting the store's size.</summary>
-    public SizeCheck BeginCheck(long endedBytes) => new(endedBytes, lastWaiting);
+    public SizeCheck BeginCheck(long endedBytes) => new(endedBytes, lastWaitingNumber);
 
     /// <summary>Applies the result of a size check, and admits or refuses waiting writes.</summary>
     /// <param name="size">
@@ -100,22 +104,22 @@ public sealed class WriteCredit
     /// </param>
     public void EndCheck(SizeCheck check, StoreSize? size)
     {
-        var standingCause = size?.HasAlarm ?? !NeedsAlarm ? AlarmCause : null;
+        var previousCause = size?.HasAlarm ?? !NeedsAlarm ? AlarmCause : null;
         Size = size;
         wasChecked = true;
         counted = check.EndedBytes;
         credit = ComputeCredit();
-        AlarmCause = FindExceeded(0) ?? standingCause;
+        AlarmCause = FindExceeded(0) ?? previousCause;
         isDiskFull = size?.Bytes >= Capacity.Disk?.Bytes;
         NeededBytes = 0;
-        while (waiting.First?.Value is { } next && Evaluate(next, check) is { } isTaken)
+        while (waiting.First?.Value is { } next && Evaluate(next, check) is { } isAdmitted)
         {
             waiting.RemoveFirst();
-            taken += isTaken ? next.Bytes : 0;
-            next.Decide(isTaken);
+            taken += isAdmitted ? next.Bytes : 0;
+            next.Decide(isAdmitted);
         }
 
-        dueAt = taken + ComputeStep();
+        nextCheckAtBytes = taken + BytesUntilNextCheck();
     }
 
     private bool Fits(long bytes) => taken - counted + bytes <= credit;
@@ -150,7 +154,8 @@ public sealed class WriteCredit
         return taken == counted ? true : null;
     }
 
-    // As in etcd, a write must fit into the quota. What it takes of a learner's memory is known only afterwards.
+    // As in etcd, a write must fit into the quota. Its memory use is known only afterwards, so the memory limit is compared with the
+    // store's current in-memory size (IndexBytes).
     private SizeLimit? FindExceeded(long bytes)
     {
         if (Size?.IndexBytes > Capacity.Memory?.Bytes)
@@ -168,7 +173,7 @@ public sealed class WriteCredit
 
     private long ComputeCredit()
     {
-        // A learner may report its memory a moment after it has started to serve.
+        // Start with a small credit, because a learner may report its memory limit only shortly after it has started to serve.
         var total = wasChecked || Capacity.Memory is not null ? long.MaxValue : InFlightWindow.BytesMax * Capacity.ClientNodes;
         if (QuotaBytes > 0)
         {
@@ -178,19 +183,20 @@ public sealed class WriteCredit
         // Near these limits the nodes together may overshoot slightly, which the learners' headroom absorbs.
         if (Capacity.Memory is { Bytes: var memory })
         {
-            total = Math.Min(total, PartOf(memory - Size?.IndexBytes, least: memory / 16));
+            total = Math.Min(total, QuarterOf(memory - Size?.IndexBytes, minimum: memory / 16));
         }
 
         if (Capacity.Disk is { Bytes: var disk })
         {
-            total = Math.Min(total, PartOf(disk - Size?.Bytes, least: Math.Min(disk / 16, DiskExcessMax)));
+            total = Math.Min(total, QuarterOf(disk - Size?.Bytes, minimum: Math.Min(disk / 16, DiskOvershootBytesMax)));
         }
 
         return total / Capacity.ClientNodes;
 
-        static long PartOf(long? free, long least) => free <= 0 ? 0 : Math.Max(least, (free ?? 0) / 4);
+        static long QuarterOf(long? free, long minimum) => free <= 0 ? 0 : Math.Max(minimum, (free ?? 0) / 4);
     }
 
     // The next check starts early enough that steady writes do not wait for it.
-    private long ComputeStep() => Math.Max(1, Math.Min(credit / 2, (Capacity.Memory?.Bytes ?? long.MaxValue) / 32 / Capacity.ClientNodes));
+    private long BytesUntilNextCheck() =>
+        Math.Max(1, Math.Min(credit / 2, (Capacity.Memory?.Bytes ?? long.MaxValue) / 32 / Capacity.ClientNodes));
 }

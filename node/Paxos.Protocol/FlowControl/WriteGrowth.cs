@@ -12,12 +12,12 @@ public static class WriteGrowth
     private const int NewKeyOverheadBytes = KeySpace.StoredKeyOverheadBytes + KeySpace.VersionOverheadBytes;
 
     // A guess for a put with ignore_value, which copies a value whose size is unknown here.
-    private const int KeptValueBytes = 1 << 20;
+    private const int CopiedValueBytesGuess = 1 << 20;
 
-    /// <summary>The write credit that the operation needs.</summary>
+    /// <summary>The estimated growth in bytes, which flow control reserves before it admits the write.</summary>
     public static long Estimate(Operation operation) => operation switch
     {
-        PutOperation put => NewKeyOverheadBytes + put.Key.Length + (put.KeepsValue ? KeptValueBytes : put.Value.Length),
+        PutOperation put => NewKeyOverheadBytes + put.Key.Length + (put.KeepsValue ? CopiedValueBytesGuess : put.Value.Length),
         CompareAndSetOperation compare => NewKeyOverheadBytes + compare.Key.Length + compare.Value.Length,
         AppendOperation append => NewKeyOverheadBytes + append.Value.Length,
         GrantLeaseOperation => NewKeyOverheadBytes,

@@ -1,7 +1,8 @@
 namespace Paxos.Protocol.FlowControl;
 
 /// <summary>
-/// Whether the store has capacity for writes, and if not, why. Refusals and every status print this (rule S2 in protocol.md).
+/// Whether the store has capacity for writes, and if not, why. Write errors and all status output use this one result, so that they agree
+/// (rule S2 in protocol.md).
 /// </summary>
 /// <param name="Node">The node that has the limit, or the first of several; empty if no node has it.</param>
 /// <param name="Reason">The limit and its remedy, as a sentence fragment.</param>
@@ -10,7 +11,7 @@ public sealed record WriteVerdict(LimitKind Limit, string Node, string Reason)
     private const string AlarmReason =
         "the store is full (alarm NOSPACE); compact old revisions or delete keys, then clear the alarm with paxosctl alarm disarm";
 
-    /// <summary>No limit is reached.</summary>
+    /// <summary>Writes are accepted: no limit is reached.</summary>
     public static WriteVerdict Taken { get; } = new(LimitKind.None, "", "");
 
     /// <summary>Whether all writes that grow the store are refused.</summary>
@@ -37,8 +38,8 @@ public sealed record WriteVerdict(LimitKind Limit, string Node, string Reason)
 
         if (running.Exists(report => report.HasAlarm))
         {
-            var isMemory = Find(LimitKind.Memory) is not null || running.Exists(report => report.IsBeyondMemory);
-            return ((isMemory ? capacity.Memory : null) ?? Find(LimitKind.Quota)) is { } cause
+            var isMemoryFull = Find(LimitKind.Memory) is not null || running.Exists(report => report.IsBeyondMemory);
+            return ((isMemoryFull ? capacity.Memory : null) ?? Find(LimitKind.Quota)) is { } cause
                 ? new(cause.Kind, cause.Node, $"{AlarmReason}; {cause.Describe()}")
                 : new(LimitKind.Alarm, "", AlarmReason);
         }
@@ -59,17 +60,17 @@ public sealed record WriteVerdict(LimitKind Limit, string Node, string Reason)
     {
         var voters = running.FindAll(report => acceptors.Contains(report.Node));
         var full = voters.Where(report => report.IsAcceptorFull).Select(report => report.Node).ToList();
-        var writing = voters.Count - full.Count;
-        if (full.Count == 0 || writing >= quorum)
+        var writableCount = voters.Count - full.Count;
+        if (full.Count == 0 || writableCount >= quorum)
         {
             return null;
         }
 
-        var conjunction = quorum - writing < full.Count ? "or" : "and";
+        var conjunction = quorum - writableCount < full.Count ? "or" : "and";
         var names = full.Count == 1 ? full[0] : $"{string.Join(", ", full.SkipLast(1))} {conjunction} {full[^1]}";
         return new(
             LimitKind.AcceptorDisk,
             full[0],
-            $"{writing} of {acceptors.Count} acceptors can write, {quorum} needed; free space on the disk of {names}");
+            $"{writableCount} of {acceptors.Count} acceptors can write, {quorum} needed; free space on the disk of {names}");
     }
 }

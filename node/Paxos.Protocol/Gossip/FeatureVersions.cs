@@ -55,6 +55,6 @@ public static class FeatureVersions
     /// <summary>The votes that a leader forwards to learners.</summary>
     public static readonly Version VoteForwarding = new(0, 6, 0);
 
-    /// <summary>The messages that move the leadership to a nearer proposer.</summary>
+    /// <summary>The messages that move the leadership to a proposer with lower latency to the acceptors.</summary>
     public static readonly Version LeaderPlacement = new(0, 6, 0);
 }

@@ -4,8 +4,9 @@ using Paxos.Protocol.Encoding;
 namespace Paxos.Protocol.Gossip;
 
 /// <summary>
-/// The binary encoding of gossip's messages: one byte for the kind, then the fields, the target of a ping request first. Reading checks
-/// every limit of <see cref="GossipLimits"/>, so that no other class receives a value out of range.
+/// The binary encoding of the SWIM gossip messages: one byte for the kind, then the fields. A rumour is a piggybacked membership update,
+/// and its accuser is the member that raised a suspicion. Reading checks every limit of <see cref="GossipLimits"/>, so that no other class
+/// receives a value out of range.
 /// </summary>
 public static class GossipCodec
 {

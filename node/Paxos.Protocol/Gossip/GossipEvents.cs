@@ -8,7 +8,7 @@ public sealed record MemberJoined(string Name, RoleSet Roles, string PeerAddress
 public sealed record MemberSuspected(string Name, string Accuser) : Event;
 
 /// <summary>A suspected member refuted the suspicion.</summary>
-/// <param name="IncarnationNumber">The incarnation that it refuted with.</param>
+/// <param name="IncarnationNumber">The raised SWIM incarnation number, which overrides the suspicion.</param>
 public sealed record MemberCleared(string Name, ulong IncarnationNumber) : Event;
 
 /// <summary>A suspected member did not refute in time.</summary>
@@ -20,7 +20,7 @@ public sealed record MemberDied(string Name, string Accuser) : Event;
 public sealed record MemberReturned(string Name, ulong IncarnationNumber) : Event;
 
 /// <summary>A member was restarted between two probes.</summary>
-/// <param name="IncarnationId">The new incarnation of the process.</param>
+/// <param name="IncarnationId">The random id of the new run of the process.</param>
 public sealed record MemberRestarted(string Name, ulong IncarnationId) : Event;
 
 /// <summary>A member announced that it leaves.</summary>
@@ -43,7 +43,7 @@ public sealed record SelfRefuted(string Accuser, MemberState ClaimedState, ulong
 public sealed record NameConflict(string Name, NameHolder Older, NameHolder Newer) : Event;
 
 /// <summary>A process that uses a name.</summary>
-/// <param name="IncarnationId">The incarnation of the process.</param>
+/// <param name="IncarnationId">The random id of this run of the process.</param>
 /// <param name="PeerAddress">The address of its peer port.</param>
 /// <param name="AgeMilliseconds">How long it had been running at its last message.</param>
 public sealed record NameHolder(ulong IncarnationId, string PeerAddress, long AgeMilliseconds);

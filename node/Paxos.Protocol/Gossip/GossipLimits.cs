@@ -5,12 +5,13 @@ namespace Paxos.Protocol.Gossip;
 /// </summary>
 public static class GossipLimits
 {
-    /// <summary>The maximum number of rumours in one message: about 10 KiB, so that their size does not delay a probe.</summary>
+    /// <summary>
+    /// The maximum number of rumours (piggybacked membership updates) per message: about 10 KiB, so that they do not delay a ping.
+    /// </summary>
     public const int RumoursMax = 32;
 
     /// <summary>
-    /// Members known at once: a full exchange of them takes about 250 KiB, and 1.2 MiB when every text is as long as
-    /// it may be.
+    /// The maximum number of known members. The full member list takes about 250 KiB, or 1.2 MiB if every text has its maximum length.
     /// </summary>
     public const int MembersMax = 1_024;
 
@@ -22,22 +23,22 @@ public static class GossipLimits
     /// <summary>The number of members to which a leaving process sends its departure; they pass it on.</summary>
     public const int LeaveMessagesMax = 32;
 
-    /// <summary>Characters of a process name: a DNS label, which it is in a container.</summary>
+    /// <summary>The maximum length of a process name: that of a DNS label, because in a container the name is one.</summary>
     public const int NameMax = 63;
 
-    /// <summary>Characters of an address: a DNS name of 253 and a port.</summary>
+    /// <summary>The maximum length of an address: a DNS name of 253 characters and a port.</summary>
     public const int AddressMax = 260;
 
-    /// <summary>Characters of a program version.</summary>
+    /// <summary>The maximum length of a program version.</summary>
     public const int VersionMax = 64;
 
-    /// <summary>Characters of a condition: a few words for a table's column.</summary>
+    /// <summary>The maximum length of a member's status text, such as <c>DiskStalled 12 s</c>.</summary>
     public const int ConditionMax = 128;
 
     /// <summary>The highest valid incarnation number. No correct member gets near it, and incrementing it cannot overflow.</summary>
     public const ulong IncarnationNumberMax = 1UL << 62;
 
-    /// <summary>The highest valid age: 140,000 years.</summary>
+    /// <summary>The upper bound for a member's reported uptime and for the time since its last state change: about 140,000 years.</summary>
     public const long MillisecondsMax = 1L << 52;
 }
 
@@ -45,19 +46,19 @@ public static class GossipLimits
 internal static class TextLimit
 {
     /// <summary>
-    /// Whether <paramref name="text"/> has at most <paramref name="most"/> characters, none of them a control one.
+    /// Whether <paramref name="text"/> has at most <paramref name="lengthMax"/> characters, none of them a control one.
     /// </summary>
-    public static bool Allows(string text, int most) =>
-        text.Length <= most && !text.ContainsAnyInRange('\0', '\u001f') && !text.ContainsAnyInRange('\u007f', '\u009f');
+    public static bool Allows(string text, int lengthMax) =>
+        text.Length <= lengthMax && !text.ContainsAnyInRange('\0', '\u001f') && !text.ContainsAnyInRange('\u007f', '\u009f');
 
     /// <summary>Validates a text that this process will send.</summary>
     /// <exception cref="ArgumentException">The rule does not hold.</exception>
-    public static void Check(string text, int most, string name)
+    public static void Check(string text, int lengthMax, string name)
     {
-        if (!Allows(text, most))
+        if (!Allows(text, lengthMax))
         {
             throw new ArgumentException(
-                $"{name} must have at most {most} characters and no control characters. It has {text.Length}.", name);
+                $"{name} must have at most {lengthMax} characters and no control characters. It has {text.Length}.", name);
         }
     }
 }

@@ -22,7 +22,7 @@ public abstract record GossipMessage(Member Sender) : Message;
 public sealed record Rumour(Member Member, string Accuser);
 
 /// <summary>Probes a member, which responds with an <see cref="Ack"/> of the same sequence.</summary>
-/// <param name="Sequence">Chosen by the sender; another one for each probe.</param>
+/// <param name="Sequence">A number that the sender chooses, unique for each probe.</param>
 /// <param name="Rumours">At most 32.</param>
 public sealed record Ping(ulong Sequence, Member Sender, IReadOnlyList<Rumour> Rumours) : GossipMessage(Sender);
 
@@ -47,11 +47,11 @@ public sealed record Ack(ulong Sequence, Member Sender, IReadOnlyList<Rumour> Ru
 public sealed record ProbeNack(ulong Sequence, Member Sender, IReadOnlyList<Rumour> Rumours) : GossipMessage(Sender);
 
 /// <summary>All members that the sender knows. The response is an <see cref="ExchangeResponse"/>.</summary>
-/// <param name="Rumours">All others that it knows, at most 1,024.</param>
+/// <param name="Rumours">The state of every other member that the sender knows, at most 1,024.</param>
 public sealed record Exchange(Member Sender, IReadOnlyList<Rumour> Rumours) : GossipMessage(Sender);
 
 /// <summary>All members that the receiver of an <see cref="Exchange"/> knows.</summary>
-/// <param name="Rumours">All others that it knows, at most 1,024.</param>
+/// <param name="Rumours">The state of every other member that the sender knows, at most 1,024.</param>
 public sealed record ExchangeResponse(Member Sender, IReadOnlyList<Rumour> Rumours) : GossipMessage(Sender);
 
 /// <summary>A message and the process that it is for.</summary>

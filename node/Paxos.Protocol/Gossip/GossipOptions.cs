@@ -49,14 +49,14 @@ public sealed record GossipOptions
     public int RetransmitMultiplier { get; init; } = 4;
 
     /// <summary>
-    /// The most that a member in doubt about its own health stretches its probes (Lifeguard's S). Default 8, at least
-    /// 1, which turns it off. Higher accuses less from an overloaded process.
+    /// The maximum factor by which a member lengthens its probe timeouts when it seems to be slow itself (Lifeguard's S). Default 8, at
+    /// least 1, which turns it off. With a higher value, an overloaded process raises fewer false suspicions.
     /// </summary>
     public int HealthMultiplierMax { get; init; } = 8;
 
     /// <summary>
-    /// Milliseconds between full exchanges with a random living member. Default 15,000, at least 100. Lower repairs
-    /// sooner what rumours missed, for a message of all members each time.
+    /// Milliseconds between exchanges of the full member list with a random living member. Default 15,000, at least 100. A lower value
+    /// repairs missed updates sooner, but sends the full list more often.
     /// </summary>
     public long ExchangeIntervalMilliseconds { get; init; } = 15_000;
 
@@ -85,17 +85,17 @@ public sealed record GossipOptions
     /// </exception>
     public void Check()
     {
-        AtLeast(ProbeIntervalMilliseconds, 50, nameof(ProbeIntervalMilliseconds));
-        AtLeast(AckTimeoutMilliseconds, 10, nameof(AckTimeoutMilliseconds));
-        AtLeast(IndirectProbes, 0, nameof(IndirectProbes));
-        AtLeast(SuspicionMultiplier, 1, nameof(SuspicionMultiplier));
-        AtLeast(SuspicionFactorMax, 1, nameof(SuspicionFactorMax));
-        AtLeast(RetransmitMultiplier, 1, nameof(RetransmitMultiplier));
-        AtLeast(HealthMultiplierMax, 1, nameof(HealthMultiplierMax));
-        AtLeast(ExchangeIntervalMilliseconds, 100, nameof(ExchangeIntervalMilliseconds));
-        AtLeast(ReconnectIntervalMilliseconds, 100, nameof(ReconnectIntervalMilliseconds));
-        AtLeast(JoinRetryMilliseconds, 10, nameof(JoinRetryMilliseconds));
-        AtLeast(ForgetMilliseconds, 1_000, nameof(ForgetMilliseconds));
+        RequireAtLeast(ProbeIntervalMilliseconds, 50, nameof(ProbeIntervalMilliseconds));
+        RequireAtLeast(AckTimeoutMilliseconds, 10, nameof(AckTimeoutMilliseconds));
+        RequireAtLeast(IndirectProbes, 0, nameof(IndirectProbes));
+        RequireAtLeast(SuspicionMultiplier, 1, nameof(SuspicionMultiplier));
+        RequireAtLeast(SuspicionFactorMax, 1, nameof(SuspicionFactorMax));
+        RequireAtLeast(RetransmitMultiplier, 1, nameof(RetransmitMultiplier));
+        RequireAtLeast(HealthMultiplierMax, 1, nameof(HealthMultiplierMax));
+        RequireAtLeast(ExchangeIntervalMilliseconds, 100, nameof(ExchangeIntervalMilliseconds));
+        RequireAtLeast(ReconnectIntervalMilliseconds, 100, nameof(ReconnectIntervalMilliseconds));
+        RequireAtLeast(JoinRetryMilliseconds, 10, nameof(JoinRetryMilliseconds));
+        RequireAtLeast(ForgetMilliseconds, 1_000, nameof(ForgetMilliseconds));
         if (IndirectProbes > 16)
         {
             throw new ArgumentOutOfRangeException(
@@ -111,11 +111,11 @@ public sealed record GossipOptions
         }
     }
 
-    private static void AtLeast(long value, long least, string name)
+    private static void RequireAtLeast(long value, long minimum, string name)
     {
-        if (value < least)
+        if (value < minimum)
         {
-            throw new ArgumentOutOfRangeException(name, $"{name} must be at least {least}. It is {value}.");
+            throw new ArgumentOutOfRangeException(name, $"{name} must be at least {minimum}. It is {value}.");
         }
     }
 }

@@ -9,7 +9,7 @@ namespace Paxos.Protocol.Gossip;
 /// <param name="IncarnationNumber">
 /// Raised by the member alone, to refute a suspicion (SWIM, section 4.2) or to replace an earlier incarnation of its process; from 1.
 /// </param>
-/// <param name="State">What the sender believes.</param>
+/// <param name="State">Alive, suspect, dead or left, according to the sender.</param>
 /// <param name="AgeMilliseconds">Milliseconds that the process has been running, as it reported itself.</param>
 /// <param name="StateMilliseconds">Milliseconds since the state changed, as the sender reports.</param>
 /// <param name="HintsVersion">Counts the changes of <paramref name="Hints"/> in this incarnation of the process.</param>
@@ -42,7 +42,7 @@ public sealed record Member(
     public ulong IncarnationId => Details.IncarnationId;
 
     /// <summary>Compares versions. An unparsable version is a development build, which counts as current.</summary>
-    internal bool IsOlderThan(Version first) => System.Version.TryParse(Version.Split('-')[0], out var version) && version < first;
+    internal bool IsOlderThan(Version minimum) => System.Version.TryParse(Version.Split('-')[0], out var version) && version < minimum;
 }
 
 /// <summary>What a process reports of itself when it starts.</summary>

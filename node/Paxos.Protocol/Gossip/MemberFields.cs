@@ -29,10 +29,10 @@ internal static class MemberFields
         }
 
         var incarnation = reader.LimitedNumber(GossipLimits.IncarnationNumberMax, "An incarnation");
-        var age = (long)reader.LimitedNumber(GossipLimits.MillisecondsMax, "An age");
-        var stateAge = (long)reader.LimitedNumber(GossipLimits.MillisecondsMax, "A state's age");
+        var uptime = (long)reader.LimitedNumber(GossipLimits.MillisecondsMax, "An age");
+        var timeInState = (long)reader.LimitedNumber(GossipLimits.MillisecondsMax, "A state's age");
         return new Member(
-            name, ReadDetails(ref reader), incarnation, (MemberState)state, age, stateAge, reader.Varint(), ReadHints(ref reader));
+            name, ReadDetails(ref reader), incarnation, (MemberState)state, uptime, timeInState, reader.Varint(), ReadHints(ref reader));
     }
 
     /// <summary>Reads the name of a process, which must not be empty.</summary>
@@ -43,19 +43,19 @@ internal static class MemberFields
     }
 
     /// <summary>Reads text of at most <paramref name="lengthMax"/> characters, none of them a control character.</summary>
-    public static string LimitedText(this ref ByteReader reader, int lengthMax, string what)
+    public static string LimitedText(this ref ByteReader reader, int lengthMax, string fieldName)
     {
         var text = reader.Text();
         return TextLimit.Allows(text, lengthMax)
             ? text
             : throw new EncodingException(
-                $"{what} must have at most {lengthMax} characters and no control characters. It has {text.Length}.");
+                $"{fieldName} must have at most {lengthMax} characters and no control characters. It has {text.Length}.");
     }
 
-    private static ulong LimitedNumber(this ref ByteReader reader, ulong most, string what)
+    private static ulong LimitedNumber(this ref ByteReader reader, ulong maximum, string fieldName)
     {
         var number = reader.Varint();
-        return number <= most ? number : throw new EncodingException($"{what} must be at most {most}. It is {number}.");
+        return number <= maximum ? number : throw new EncodingException($"{fieldName} must be at most {maximum}. It is {number}.");
     }
 
     private static MemberDetails ReadDetails(ref ByteReader reader)
@@ -75,6 +75,7 @@ internal static class MemberFields
             reader.Fixed64());
     }
 
+    // Hints are the status that a member reports about itself: cluster id, epoch, ballot, applied slot, condition and leader.
     private static MemberHints ReadHints(ref ByteReader reader) => new(
         reader.Fixed64(),
         reader.Fixed32(),

@@ -12,12 +12,13 @@ namespace Paxos.Protocol.Learning;
 /// </summary>
 internal sealed class AppliedState(ProtocolOptions options)
 {
-    private readonly Queue<(Batch Batch, ChainHash Hash)> batches = new();
-    private ChainHash hashBefore;
-    private long bytes;
+    private readonly Queue<(Batch Batch, ChainHash Hash)> recentBatches = new();
+    private ChainHash hashBeforeOldest;
+    private long recentBytes;
 
     public Slot AppliedTo { get; private set; }
 
+    /// <summary>The running hash of all applied batches.</summary>
     public ChainHash Hash { get; private set; }
 
     public StateMachine Machine { get; private set; } = new(options.SessionTimeToLiveMilliseconds);
@@ -30,8 +31,8 @@ internal sealed class AppliedState(ProtocolOptions options)
     /// <summary>Whether a batch was only partly applied. Nothing is served or applied then, until a snapshot replaces the state.</summary>
     public bool IsPartlyApplied { get; set; }
 
-    // The lowest slot whose batch is held; the slot after the last one applied when none is.
-    private Slot First => new(AppliedTo.Number + 1 - (ulong)batches.Count);
+    // The oldest slot whose batch is still in memory; the next slot to apply if no batch is.
+    private Slot OldestKeptSlot => new(AppliedTo.Number + 1 - (ulong)recentBatches.Count);
 
     /// <summary>Applies the batch of a slot (rule L3 in protocol.md: in order, without gaps, each once).</summary>
     public IReadOnlyList<ApplyResult> Apply(Slot slot, Batch batch)
@@ -46,25 +47,30 @@ internal sealed class AppliedState(ProtocolOptions options)
         batch.ForgetCommands();
         AppliedTo = slot;
         Hash = Hash.With(slot, batch);
-        batches.Enqueue((batch, Hash));
-        bytes += batch.Bytes.Length;
-        while (batches.Count > options.LogSlotsMax || (bytes > options.LogBytesMax && batches.Count > 1))
+        recentBatches.Enqueue((batch, Hash));
+        recentBytes += batch.Bytes.Length;
+        while (recentBatches.Count > options.LogSlotsMax || (recentBytes > options.LogBytesMax && recentBatches.Count > 1))
         {
-            var dropped = batches.Dequeue();
-            bytes -= dropped.Batch.Bytes.Length;
-            hashBefore = dropped.Hash;
+            var dropped = recentBatches.Dequeue();
+            recentBytes -= dropped.Batch.Bytes.Length;
+            hashBeforeOldest = dropped.Hash;
         }
 
         return results;
     }
 
-    /// <summary>The restore command that takes effect if this batch is applied next; null if there is none (rule O1).</summary>
+    /// <summary>
+    /// The restore command that takes effect if this batch is applied next; null if there is none. Only a blank store can be restored (rule
+    /// O1). The command's <c>Origin</c> identifies the backup.
+    /// </summary>
     public BeginFrom? FindRestoreCommand(Batch batch) => Machine.Store.IsBlank ? batch.Commands.OfType<BeginFrom>().FirstOrDefault() : null;
 
     /// <summary>Replaces the blank store with the restored one. The batch with the restore command is applied next.</summary>
     public void RestoreFromSource(KeyValueStore restored, BeginFrom command, Batch batch)
     {
         Invariant.Check(Machine.Store.IsBlank, $"O1: {command.Origin} would replace a store at revision {Machine.Store.Revision}");
+
+        // Prepare the restored store for this cluster, with the current cluster time and a new token signing key.
         OriginStep.Begin(restored, Math.Max(Machine.ClusterTime, batch.ClusterTime), command.TokenKey);
         Machine = new(options.SessionTimeToLiveMilliseconds, restored, Machine.Sessions) { Reconfiguration = Machine.Reconfiguration };
         RestoredIn = AppliedTo.Next;
@@ -84,24 +90,24 @@ internal sealed class AppliedState(ProtocolOptions options)
         AppliedTo = slot;
         ArchiveFeed.ChangedAt = slot;
         Hash = restored.Manifest.ChainHash;
-        batches.Clear();
-        bytes = 0;
-        hashBefore = Hash;
+        recentBatches.Clear();
+        recentBytes = 0;
+        hashBeforeOldest = Hash;
     }
 
     /// <summary>
-    /// The batches from the first slot of <paramref name="range"/> on, as many as fit into a message; none if that slot's is not held.
+    /// The batches from the start of <paramref name="range"/>, as many as fit into a message; empty if the first is not in memory.
     /// </summary>
     public IReadOnlyList<Batch> Read(SlotRange range)
     {
-        if (range.First < First || range.First > AppliedTo)
+        if (range.First < OldestKeptSlot || range.First > AppliedTo)
         {
             return [];
         }
 
         var found = new List<Batch>();
         var size = 0;
-        foreach (var (batch, _) in batches.Skip((int)(range.First.Number - First.Number)))
+        foreach (var (batch, _) in recentBatches.Skip((int)(range.First.Number - OldestKeptSlot.Number)))
         {
             size += batch.Bytes.Length;
             if ((ulong)found.Count == range.Count || (found.Count > 0 && size > options.ChunkBytesMax))
@@ -123,14 +129,14 @@ internal sealed class AppliedState(ProtocolOptions options)
             return ChainHash.Empty;
         }
 
-        if (slot == First.Previous)
+        if (slot == OldestKeptSlot.Previous)
         {
-            return hashBefore;
+            return hashBeforeOldest;
         }
 
-        if (slot >= First && slot <= AppliedTo)
+        if (slot >= OldestKeptSlot && slot <= AppliedTo)
         {
-            return batches.ElementAt((int)(slot.Number - First.Number)).Hash;
+            return recentBatches.ElementAt((int)(slot.Number - OldestKeptSlot.Number)).Hash;
         }
 
         return null;

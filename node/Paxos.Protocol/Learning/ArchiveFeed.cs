@@ -39,6 +39,7 @@ public sealed class ArchiveFeed
             }
             else if (commands[index] is not CommitDate)
             {
+                // Any command but an archive note or the batch's timestamp (CommitDate) must be archived.
                 ChangedAt = slot;
             }
         }

@@ -32,7 +32,7 @@ internal sealed class BatchApplier(
         while (true)
         {
             var next = state.AppliedTo.Next;
-            if (!(window.FindDecided(next) is { IsChosen: true } certain ? TryApply(next, certain.Batch) : ApplyToWatermark()))
+            if (!(window.FindDecided(next) is { IsChosen: true } chosen ? TryApply(next, chosen.Batch) : ApplyToWatermark()))
             {
                 break;
             }
@@ -104,7 +104,7 @@ internal sealed class BatchApplier(
         }
     }
 
-    // The batches are dropped and fetched again, once.
+    // Drops the buffered batches, so that they are fetched again. A second mismatch at the same ballot is a bug.
     private void OnHashMismatch(Slot watermark)
     {
         Invariant.Check(
@@ -117,6 +117,7 @@ internal sealed class BatchApplier(
 
     private bool TryApply(Slot slot, Batch batch)
     {
+        // A batch may have to wait: for large values to be read from disk (gate), or for a backup to be loaded (restore).
         if (!gate.TryPass(slot, batch) || !restore.TryPass(batch))
         {
             return false;

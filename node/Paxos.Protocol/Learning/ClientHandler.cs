@@ -45,7 +45,8 @@ internal sealed class ClientHandler
         {
             case Query or SubscribeRequest when restore.IsPending || state.IsPartlyApplied:
             case SubscribeRequest when gate.WaitingReason.Length > 0:
-                // Without a response, the client node retries or moves to another learner.
+                // This learner cannot serve now: it is restoring, or waits for large values. Drop the request, so that the client node
+                // retries or moves to another learner.
                 break;
             case Query { Kind: RequestKind.LinearizableRead } query:
                 reads.Add(from, query);
@@ -60,6 +61,7 @@ internal sealed class ClientHandler
                 reads.OnReadIndexResponse(response);
                 break;
             case Store.Views.ViewWorkDone done:
+                // A worker thread has finished a large read from a view (a point-in-time image of the store).
                 Responder.OnWorkDone(done);
                 break;
             case SubscribeRequest request:

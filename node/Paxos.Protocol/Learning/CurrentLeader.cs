@@ -7,8 +7,8 @@ namespace Paxos.Protocol.Learning;
 /// <summary>Tracks which proposer leads, from the messages that this learner receives, and sends it progress reports.</summary>
 internal sealed class CurrentLeader(BaseNode node, AppliedState state)
 {
-    private Instant lastContact;
-    private Instant nextReport;
+    private Instant lastContactAt;
+    private Instant nextReportAt;
 
     /// <summary>The leader; null while its messages do not arrive.</summary>
     public NodeId? Node { get; private set; }
@@ -18,7 +18,7 @@ internal sealed class CurrentLeader(BaseNode node, AppliedState state)
     /// <summary>Records a message from the leader; returns whether the leader has changed.</summary>
     public bool Confirm(NodeId leader, Ballot ballot)
     {
-        lastContact = node.Now;
+        lastContactAt = node.Now;
         if (Node == leader)
         {
             return false;
@@ -31,9 +31,10 @@ internal sealed class CurrentLeader(BaseNode node, AppliedState state)
 
     public void OnLinkLost(LinkLost lost) => Node = string.Equals(lost.Name, Name, StringComparison.Ordinal) ? null : Node;
 
+    /// <summary>Forgets the leader if it has sent nothing for the maximum election timeout.</summary>
     public void DropSilent()
     {
-        if (Node is not null && node.Now.Since(lastContact) >= node.Options.ElectionMaximumMilliseconds)
+        if (Node is not null && node.Now.Since(lastContactAt) >= node.Options.ElectionMaximumMilliseconds)
         {
             Node = null;
         }
@@ -42,22 +43,22 @@ internal sealed class CurrentLeader(BaseNode node, AppliedState state)
     /// <summary>Reports at once, because the leader's next step in a change of the acceptors waits for it.</summary>
     public void ReportProgressNow(DiskId disk)
     {
-        nextReport = node.Now;
+        nextReportAt = node.Now;
         ReportProgress(disk);
     }
 
     /// <summary>
-    /// Reports this learner's progress to the leader when that is due. While there is none the report goes to every proposer, so that a
-    /// leader that does not know this learner yet learns of it.
+    /// Periodically reports this learner's progress to the leader. While no leader is known, the report goes to every proposer, so that a
+    /// leader that does not know this learner yet discovers it.
     /// </summary>
     public void ReportProgress(DiskId disk)
     {
-        if (!node.Now.HasReached(nextReport))
+        if (!node.Now.HasReached(nextReportAt))
         {
             return;
         }
 
-        nextReport = node.Now.Plus(node.Options.ProgressReportMilliseconds);
+        nextReportAt = node.Now.Plus(node.Options.ProgressReportMilliseconds);
         if (Node is { } leader)
         {
             node.SendAtOnce(leader, state.CreateReport(disk));

@@ -17,12 +17,14 @@ internal sealed class DivergenceCheck(BaseNode node, AppliedState state)
     // Snapshots of this learner whose hash is remembered, because a slower learner reports the same slot later.
     private const int OwnSnapshotsMax = 16;
 
-    private readonly SortedDictionary<NodeId, StateReport> reports = [];
+    private readonly SortedDictionary<NodeId, StateReport> pendingReports = [];
+
+    // The latest comparison with each other learner. Difference is empty if the states agree.
     private readonly SortedDictionary<NodeId, (DiskId Disk, string Difference)> results = [];
     private readonly SortedDictionary<Slot, SnapshotHash> ownSnapshots = [];
     private SnapshotId newestSnapshot;
-    private Instant? contradictedSince;
-    private Instant nextReport;
+    private Instant? outvotedSince;
+    private Instant nextReportAt;
     private DivergedRecord? diverged;
 
     /// <summary>Why this learner stopped; empty while it has not.</summary>
@@ -47,12 +49,12 @@ internal sealed class DivergenceCheck(BaseNode node, AppliedState state)
     /// <summary>Reports this learner's state to the others, and stops it if theirs contradict it.</summary>
     public void Tick(DiskId disk)
     {
-        if (!node.Now.HasReached(nextReport))
+        if (!node.Now.HasReached(nextReportAt))
         {
             return;
         }
 
-        nextReport = node.Now.Plus(node.Options.StateReportMilliseconds);
+        nextReportAt = node.Now.Plus(node.Options.StateReportMilliseconds);
         var others = node.Context.OthersWith(Role.Learner);
         var report = new StateReport(disk, state.AppliedTo, state.Hash, SnapshotManifest.CurrentFormat, newestSnapshot);
         foreach (var other in others)
@@ -73,14 +75,15 @@ internal sealed class DivergenceCheck(BaseNode node, AppliedState state)
         if (diverged is null)
         {
             // Compare at once: under load, the hash at the reported slot may be dropped before the next round.
-            reports[from] = report;
+            pendingReports[from] = report;
             CompareReports();
         }
         else if (string.Equals(from.Name, diverged.Learner, StringComparison.Ordinal) && report.Learner != diverged.Disk)
         {
-            // An operator found out that this learner was right, and emptied the other one's disk.
+            // The other learner has a new disk id (report.Learner): an administrator decided that this learner was right, and emptied the
+            // other's disk.
             node.Persist(diverged with { Disk = report.Learner, Reason = string.Empty });
-            reports.Remove(from);
+            pendingReports.Remove(from);
             results.Remove(from);
             diverged = null;
             node.Report(new DivergenceOver(from.Name));
@@ -89,12 +92,12 @@ internal sealed class DivergenceCheck(BaseNode node, AppliedState state)
 
     private void CompareReports()
     {
-        foreach (var (learner, report) in reports.ToArray())
+        foreach (var (learner, report) in pendingReports.ToArray())
         {
             if (Compare(learner, report) is { } difference)
             {
                 results[learner] = (report.Learner, difference);
-                reports.Remove(learner);
+                pendingReports.Remove(learner);
             }
         }
     }
@@ -107,30 +110,30 @@ internal sealed class DivergenceCheck(BaseNode node, AppliedState state)
         var differing = results.Where(result => result.Value.Difference.Length > 0).ToArray();
         if (differing.Length <= results.Count - differing.Length)
         {
-            contradictedSince = null;
+            outvotedSince = null;
             return null;
         }
 
-        contradictedSince ??= node.Now;
-        var isDue = others.All(results.ContainsKey)
-            || node.Now.Since(contradictedSince.Value) >= ReportRounds * node.Options.StateReportMilliseconds;
+        outvotedSince ??= node.Now;
+        var mustStop = others.All(results.ContainsKey)
+            || node.Now.Since(outvotedSince.Value) >= ReportRounds * node.Options.StateReportMilliseconds;
         var (other, (disk, reason)) = differing[0];
-        return isDue ? new DivergedRecord(other.Name, disk, reason) : null;
+        return mustStop ? new DivergedRecord(other.Name, disk, reason) : null;
     }
 
     // How the other's state differs; empty if it does not, null if nothing in the report can be compared.
     private string? Compare(NodeId learner, StateReport report)
     {
         var hash = state.HashAt(report.AppliedTo);
-        if (hash is { } own && own != report.Hash)
+        if (hash is { } ownLogHash && ownLogHash != report.Hash)
         {
-            return $"{learner.Name} has the chain hash {report.Hash} at slot {report.AppliedTo}; here it is {own}";
+            return $"{learner.Name} has the chain hash {report.Hash} at slot {report.AppliedTo}; here it is {ownLogHash}";
         }
 
-        var hasSnapshot = ownSnapshots.TryGetValue(report.Snapshot.Slot, out var content);
-        if (hasSnapshot && report.Format == SnapshotManifest.CurrentFormat && content != report.Snapshot.Hash)
+        var hasSnapshot = ownSnapshots.TryGetValue(report.Snapshot.Slot, out var ownSnapshotHash);
+        if (hasSnapshot && report.Format == SnapshotManifest.CurrentFormat && ownSnapshotHash != report.Snapshot.Hash)
         {
-            return $"{learner.Name} made the snapshot {report.Snapshot}; here the state at that slot has the hash {content}";
+            return $"{learner.Name} made the snapshot {report.Snapshot}; here the state at that slot has the hash {ownSnapshotHash}";
         }
 
         return hash is not null || hasSnapshot ? string.Empty : null;

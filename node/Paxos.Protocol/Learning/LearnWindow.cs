@@ -29,9 +29,10 @@ internal sealed class LearnWindow(int slotsMax, long bytesMax = long.MaxValue)
     /// <summary>The highest ballot received from a leader.</summary>
     public Ballot Ballot { get; private set; }
 
-    /// <summary>The slot at which the watermark of that leadership started.</summary>
+    /// <summary>The commit index at which the leader of <see cref="Ballot"/> took over.</summary>
     public Slot Base { get; private set; }
 
+    /// <summary>The commit index of the leader of <see cref="Ballot"/>.</summary>
     public Slot Watermark { get; private set; }
 
     /// <summary>The highest watermark of any leader: slots up to it are chosen.</summary>
@@ -71,7 +72,7 @@ internal sealed class LearnWindow(int slotsMax, long bytesMax = long.MaxValue)
     public void AddWatermark(Slot chosenTo, ChainHash hash, Slot appliedTo)
     {
         Watermark = Slot.Max(Watermark, chosenTo);
-        if (IsWithin(chosenTo, appliedTo))
+        if (IsInWindow(chosenTo, appliedTo))
         {
             watermarks[chosenTo] = hash;
         }
@@ -95,7 +96,7 @@ internal sealed class LearnWindow(int slotsMax, long bytesMax = long.MaxValue)
     }
 
     /// <summary>
-    /// The decided batch of <paramref name="slot"/>, or null. One that is not certain may be applied only after its hash was checked.
+    /// The decided batch of <paramref name="slot"/>, or null. Unless it is marked as chosen, check its hash before applying it.
     /// </summary>
     public HeldBatch? FindDecided(Slot slot) => held.Find(slot) switch
     {
@@ -105,15 +106,15 @@ internal sealed class LearnWindow(int slotsMax, long bytesMax = long.MaxValue)
     };
 
     /// <summary>
-    /// How far the decided batches that follow <paramref name="appliedTo"/> without a gap may be applied: to the highest watermark among
-    /// them, which is returned with its hash. If they fill the window and none of them is a watermark, all may be applied without a hash,
-    /// because nothing more can be held until they are, and the next hash covers them too. <paramref name="appliedTo"/> itself if nothing
-    /// may be applied.
+    /// Finds the last slot that may be applied now: the highest watermark within the gapless run of decided batches after
+    /// <paramref name="appliedTo"/>, with the hash to verify. Returns <paramref name="appliedTo"/> if nothing may be applied. If the run
+    /// fills the window and contains no watermark, all of it may be applied without a hash: nothing more can be buffered until then, and
+    /// the next hash covers those batches too.
     /// </summary>
     public (Slot To, ChainHash? Hash) FindApplicable(Slot appliedTo)
     {
         var end = appliedTo;
-        (Slot To, ChainHash? Hash) found = (appliedTo, null);
+        (Slot To, ChainHash? Hash) applicable = (appliedTo, null);
         var bytes = 0L;
         while (FindDecided(end.Next) is { } decided)
         {
@@ -121,11 +122,11 @@ internal sealed class LearnWindow(int slotsMax, long bytesMax = long.MaxValue)
             bytes += decided.Batch.Bytes.Length;
             if (watermarks.TryGetValue(end, out var hash))
             {
-                found = (end, hash);
+                applicable = (end, hash);
             }
         }
 
-        return found.To > appliedTo || (IsWithin(end.Next, appliedTo) && bytes < bytesMax) ? found : (end, null);
+        return applicable.To > appliedTo || (IsInWindow(end.Next, appliedTo) && bytes < bytesMax) ? applicable : (end, null);
     }
 
     /// <summary>The first slots after <paramref name="appliedTo"/> that are chosen and not decided here; null if there are none.</summary>
@@ -171,28 +172,29 @@ internal sealed class LearnWindow(int slotsMax, long bytesMax = long.MaxValue)
         Bytes = 0;
     }
 
-    private bool IsWithin(Slot slot, Slot appliedTo) =>
+    private bool IsInWindow(Slot slot, Slot appliedTo) =>
         slot > appliedTo && slot.Number - appliedTo.Number <= (ulong)slotsMax;
 
     private void Hold(Slot slot, HeldBatch batch, Slot appliedTo)
     {
-        if (!IsWithin(slot, appliedTo))
+        if (!IsInWindow(slot, appliedTo))
         {
             return;
         }
 
-        var before = held.Find(slot);
-        if (before is { IsChosen: true })
+        var existing = held.Find(slot);
+        if (existing is { IsChosen: true })
         {
             Invariant.Check(
-                !batch.IsChosen || before.Batch.Equals(batch.Batch), $"L2: slot {slot} is chosen as {before.Batch} and as {batch.Batch}");
+                !batch.IsChosen || existing.Batch.Equals(batch.Batch),
+                    $"L2: slot {slot} is chosen as {existing.Batch} and as {batch.Batch}");
             return;
         }
 
         Invariant.Check(
-            batch.IsChosen || before is null || before.Ballot != batch.Ballot || before.Batch.Equals(batch.Batch),
-            $"P1: {batch.Ballot} proposed {before?.Batch} and {batch.Batch} in slot {slot}");
-        if (before is null || batch.IsChosen || batch.Ballot > before.Ballot)
+            batch.IsChosen || existing is null || existing.Ballot != batch.Ballot || existing.Batch.Equals(batch.Batch),
+            $"P1: {batch.Ballot} proposed {existing?.Batch} and {batch.Batch} in slot {slot}");
+        if (existing is null || batch.IsChosen || batch.Ballot > existing.Ballot)
         {
             Bytes += batch.Batch.Bytes.Length - SizeAt(slot);
             held.Set(slot, batch);

@@ -10,16 +10,17 @@ namespace Paxos.Protocol.Learning;
 /// </summary>
 internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow window, BatchApplier applier, SnapshotWriter snapshots)
 {
-    // One acceptor, and all acceptors at once; the other sources are learners.
+    // Sources are tried in this order: each other learner, one acceptor, all acceptors at once. This counts the last two.
     private const int AcceptorSources = 2;
 
+    // Lengthens ("stretches") the timeout for sources that respond slowly.
     private readonly SourceTimeouts timeouts = new(node);
-    private SlotRange? missing;
+    private SlotRange? missingSlots;
     private Instant missingSince;
-    private Instant nextRequest;
+    private Instant nextRequestAt;
     private int firstAcceptor;
 
-    // The votes for the last request to all acceptors. They are collected beyond its timeout (rule Q1 in protocol.md).
+    // Collects the responses to the last request to all acceptors. Late responses still count (rule Q1 in protocol.md).
     private VoteCollector? votes;
 
     // The request in flight. requestedFrom is null for a request to all acceptors.
@@ -33,13 +34,13 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
     public void OnFetchRequest(NodeId from, FetchRequest request)
     {
         var slots = request.Slots;
-        for (int left = Math.Min(request.ResponsesMax, node.Options.FetchResponsesMax); left > 0; left--)
+        for (int responsesLeft = Math.Min(request.ResponsesMax, node.Options.FetchResponsesMax); responsesLeft > 0; responsesLeft--)
         {
             var batches = state.Read(slots);
             var next = slots.First.Plus((ulong)batches.Count);
-            var isLast = left == 1 || batches.Count == 0 || next > slots.Last;
-            node.SendAtOnce(from, new FetchResponse(slots.First, batches, isLast));
-            if (isLast)
+            var isLastResponse = responsesLeft == 1 || batches.Count == 0 || next > slots.Last;
+            node.SendAtOnce(from, new FetchResponse(slots.First, batches, isLastResponse));
+            if (isLastResponse)
             {
                 return;
             }
@@ -51,7 +52,7 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
     public void OnFetchResponse(NodeId from, FetchResponse response)
     {
         timeouts.OnResponse(from);
-        if (missing is not null)
+        if (missingSlots is not null)
         {
             AddChosen(response.First, response.Batches);
             OnResponse(from, response.IsLast);
@@ -67,7 +68,7 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
 
         timeouts.OnResponse(from);
         window.AddTrimmed(response.TrimmedTo);
-        if (missing is null)
+        if (missingSlots is null)
         {
             return;
         }
@@ -87,7 +88,7 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
     {
         if (window.FindMissing(state.AppliedTo, node.Options.FetchSlotsMax) is not { } slots)
         {
-            if (missing is not null && state.AppliedTo >= window.KnownChosenTo)
+            if (missingSlots is not null && state.AppliedTo >= window.KnownChosenTo)
             {
                 Reset();
                 node.Report(new CaughtUp(state.AppliedTo));
@@ -96,16 +97,16 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
             return;
         }
 
-        if (missing is null)
+        if (missingSlots is null)
         {
             missingSince = node.Now;
             firstAcceptor = (int)node.Random.Next(0, node.Configuration!.Acceptors.Count - 1);
         }
 
-        missing = slots;
+        missingSlots = slots;
 
         // Messages that are on their way usually bring the slots without a request.
-        var isDue = node.Now.Since(missingSince) >= node.Options.MissingSlotDelayMilliseconds && node.Now.HasReached(nextRequest);
+        var isDue = node.Now.Since(missingSince) >= node.Options.MissingSlotDelayMilliseconds && node.Now.HasReached(nextRequestAt);
         if (isDue && !snapshots.IsFetching)
         {
             if (isRequestPending)
@@ -114,14 +115,14 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
             }
 
             Request(slots, node.Context.OthersWith(Role.Learner));
-            nextRequest = node.Now.Plus(FindTimeout());
+            nextRequestAt = node.Now.Plus(FindTimeout());
         }
     }
 
     /// <summary>Forgets what was missing, because a snapshot has replaced the state.</summary>
     public void Reset()
     {
-        missing = null;
+        missingSlots = null;
         votes = null;
         isRequestPending = false;
         nextSource = 0;
@@ -149,7 +150,7 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
 
         if (!isComplete)
         {
-            nextRequest = from is null ? nextRequest : node.Now.Plus(FindTimeout());
+            nextRequestAt = from is null ? nextRequestAt : node.Now.Plus(FindTimeout());
             return;
         }
 
@@ -157,7 +158,7 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
         EndRequest();
         if (failedRequests < node.Context.OthersWith(Role.Learner).Count + AcceptorSources)
         {
-            nextRequest = node.Now;
+            nextRequestAt = node.Now;
             RequestMissing();
         }
     }
@@ -178,26 +179,26 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
 
     private void Request(SlotRange slots, IReadOnlyList<NodeId> learners)
     {
-        var sources = learners.Count + AcceptorSources;
-        var isRecent = slots.First > window.Base;
-        if (nextSource % sources > learners.Count && isRecent && failedRequests == 0)
+        var sourceCount = learners.Count + AcceptorSources;
+        var isFromCurrentLeader = slots.First > window.Base;
+        if (nextSource % sourceCount > learners.Count && isFromCurrentLeader && failedRequests == 0)
         {
-            // All acceptors were needed only for slots that earlier leaders had proposed.
+            // Go back to a single acceptor: asking all of them is only needed for slots that earlier leaders proposed.
             nextSource--;
         }
 
         isRequestPending = true;
         appliedAtRequest = state.AppliedTo;
-        var source = nextSource % sources;
+        var source = nextSource % sourceCount;
         if (source < learners.Count)
         {
             SendRequest(learners[source], new FetchRequest(slots, node.Options.FetchResponsesMax));
         }
-        else if (source == learners.Count && isRecent)
+        else if (source == learners.Count && isFromCurrentLeader)
         {
             // One acceptor is enough for slots that the current leader has proposed (rule L5).
             var acceptors = (node.Configurations!.Find(window.Ballot.Epoch) ?? node.Configuration!).Acceptors;
-            var acceptor = new NodeId(acceptors[(firstAcceptor + (nextSource / sources)) % acceptors.Count].Name, Role.Acceptor);
+            var acceptor = new NodeId(acceptors[(firstAcceptor + (nextSource / sourceCount)) % acceptors.Count].Name, Role.Acceptor);
             SendRequest(acceptor, new VotesRequest(node.Random.NextBits(), slots, node.Options.FetchResponsesMax));
         }
         else

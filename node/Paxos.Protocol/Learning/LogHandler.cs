@@ -22,11 +22,11 @@ internal sealed class LogHandler(
                 return true;
             case ForwardedVotes votes:
                 tally.OnForwardedVotes(votes);
-                Advance();
+                ApplyChosenBatches();
                 return true;
             case Accepted accepted:
                 tally.OnAccepted(accepted);
-                Advance();
+                ApplyChosenBatches();
                 return true;
             case FetchRequest request:
                 catchUp.OnFetchRequest(from, request);
@@ -45,6 +45,7 @@ internal sealed class LogHandler(
         }
     }
 
+    // Learn carries the leader's batches and its watermark (commit index). The window buffers them, unless that leader is outdated.
     private void OnLearn(NodeId from, Learn learn)
     {
         if (!window.Add(learn, state.AppliedTo))
@@ -52,15 +53,16 @@ internal sealed class LogHandler(
             return;
         }
 
+        // Confirm records the contact, and returns true if the leader has changed.
         if (leader.Confirm(from, learn.Ballot))
         {
             clients.OnLeaderChanged();
         }
 
-        Advance();
+        ApplyChosenBatches();
     }
 
-    private void Advance()
+    private void ApplyChosenBatches()
     {
         tally.AdvanceWatermark(state.AppliedTo);
         applier.Advance();

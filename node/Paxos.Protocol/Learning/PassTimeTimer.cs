@@ -11,6 +11,7 @@ namespace Paxos.Protocol.Learning;
 /// </summary>
 internal sealed class PassTimeTimer(BaseNode node, AppliedState state, SnapshotWriter snapshots)
 {
+    // The last cluster time seen, and when it last advanced by the local clock.
     private long clusterTime;
     private Instant changedAt;
     private Instant nextRequest;
@@ -32,17 +33,17 @@ internal sealed class PassTimeTimer(BaseNode node, AppliedState state, SnapshotW
             nextRequest = default;
         }
 
-        if (leader is not { } known || FindDelay(isUrgent) is not { } delay || !node.Now.HasReached(nextRequest))
+        if (leader is not { } leaderId || FindDelay(isUrgent) is not { } delay || !node.Now.HasReached(nextRequest))
         {
             return;
         }
 
         // One request is enough for all learners, so each waits a little longer than those whose names precede its own.
-        var preceding = node.Membership.AliveWith(Role.Learner).Count(name => string.CompareOrdinal(name, node.Context.Name) < 0);
-        if (node.Now.Since(changedAt) >= delay + ((long)preceding * node.Options.ResendMilliseconds))
+        var rank = node.Membership.AliveWith(Role.Learner).Count(name => string.CompareOrdinal(name, node.Context.Name) < 0);
+        if (node.Now.Since(changedAt) >= delay + ((long)rank * node.Options.ResendMilliseconds))
         {
             nextRequest = node.Now.Plus(5L * node.Options.ResendMilliseconds);
-            node.SendAtOnce(known, new Submit([new PassTime()]));
+            node.SendAtOnce(leaderId, new Submit([new PassTime()]));
         }
     }
 
@@ -50,6 +51,8 @@ internal sealed class PassTimeTimer(BaseNode node, AppliedState state, SnapshotW
     private long? FindDelay(bool isUrgent)
     {
         var store = state.Machine.Store;
+
+        // Removing compacted revisions advances one step per batch, and a requested snapshot may need one more slot.
         var needsSlot = store.IsSweeping || snapshots.NeedsSlot;
         var slotDelay = isUrgent ? 0 : node.Options.SweepMilliseconds;
         long? forSlot = needsSlot ? slotDelay : null;

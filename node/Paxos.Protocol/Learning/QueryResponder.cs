@@ -16,7 +16,7 @@ internal sealed class QueryResponder(BaseNode node, AppliedState state, ValueSto
     private readonly ViewTable views = new(node.Options.Views, node.Random);
 
     // Queries that wait for values from disk. Used to ignore the client node's retries.
-    private readonly HashSet<ViewQuery> waiting = [];
+    private readonly HashSet<ViewQuery> queriesAwaitingValues = [];
 
     public int ViewCount => views.Count;
 
@@ -35,30 +35,37 @@ internal sealed class QueryResponder(BaseNode node, AppliedState state, ValueSto
         }
         else if (gate.IsOpen)
         {
+            // All values are in memory, so the read does not wait for the disk.
             Execute(id, operation);
         }
-        else if (waiting.Add(id))
+        else if (queriesAwaitingValues.Add(id))
         {
-            ExecuteWithValues(id, operation);
+            LoadValuesAndExecute(id, operation);
         }
     }
 
+    /// <summary>
+    /// Sends a worker thread's result. If it could not read a value, the query fails only if no running learner has that value. Otherwise
+    /// nothing is sent, and the client node retries.
+    /// </summary>
     public void OnWorkDone(ViewWorkDone done)
     {
         views.OnDone(done);
-        if (done.Unreadable is not { } name)
+        if (done.Unreadable is not { } valueName)
         {
             node.SendAtOnce(done.Query.Client, new QueryResponse(done.Query.RequestId, done.Result));
         }
-        else if (values.Recheck(name))
+        else if (values.Recheck(valueName))
         {
-            Send(done.Query, values.DescribeLoss(name));
+            Send(done.Query, values.DescribeLoss(valueName));
         }
     }
 
     public void Tick()
     {
         views.Tick(state.Machine.Store, node.Now);
+
+        // Open views keep obsolete value files from being deleted.
         if (values.DoViewsPinTooMuch)
         {
             views.Held.CloseOldest();
@@ -66,17 +73,17 @@ internal sealed class QueryResponder(BaseNode node, AppliedState state, ValueSto
         }
     }
 
-    private void ExecuteWithValues(ViewQuery query, Operation operation) => gate.Execute(
+    private void LoadValuesAndExecute(ViewQuery query, Operation operation) => gate.Execute(
         operation,
         _ =>
         {
             Execute(query, operation);
-            waiting.Remove(query);
+            queriesAwaitingValues.Remove(query);
         },
-        lost =>
+        lossError =>
         {
-            Send(query, lost);
-            waiting.Remove(query);
+            Send(query, lossError);
+            queriesAwaitingValues.Remove(query);
         });
 
     private void Execute(ViewQuery query, Operation operation)
@@ -99,7 +106,7 @@ internal sealed class QueryResponder(BaseNode node, AppliedState state, ValueSto
 
     private (OperationResult? Result, ViewWork? Work) Serve(ViewQuery query, Operation operation) => Caller.Unwrap(operation) switch
     {
-        (var caller, ViewOperation viewed) => views.Serve(state.Machine.Store, query, caller, viewed, node.Now),
+        (var caller, ViewOperation viewOperation) => views.Serve(state.Machine.Store, query, caller, viewOperation, node.Now),
         (var caller, HashOperation hash) => views.Serve(state.Machine.Store, query, caller, hash),
         _ => (state.Machine.Store.Read(operation), null),
     };

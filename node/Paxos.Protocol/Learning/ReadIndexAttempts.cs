@@ -9,8 +9,10 @@ namespace Paxos.Protocol.Learning;
 /// </summary>
 internal sealed class ReadIndexAttempts(BaseNode node)
 {
-    // With the longest timeout, the oldest of these is 25 s old when it is forgotten.
+    // Bounds the outstanding requests. At the longest retry timeout, the oldest request is 25 s old when it is dropped.
     private const int AttemptsMax = 64;
+
+    // Exponential backoff: the retry timeout doubles after this many unanswered requests.
     private const int AttemptsPerDoubling = 8;
     private const int DoublingsMax = 3;
 
@@ -19,7 +21,7 @@ internal sealed class ReadIndexAttempts(BaseNode node)
     // How many of the last attempts went to the current leader.
     private int toPresentLeader;
 
-    /// <summary>Whether to send a request now, for reads that wait up to <paramref name="lastRead"/>.</summary>
+    /// <summary>Whether to send a request now. <paramref name="lastRead"/> is the number of the newest waiting read.</summary>
     public bool IsDue(long lastRead)
     {
         var timeout = (long)node.Options.ResendMilliseconds << Math.Min(toPresentLeader / AttemptsPerDoubling, DoublingsMax);

@@ -14,19 +14,19 @@ namespace Paxos.Protocol.Learning;
 internal sealed class ReadQueue(BaseNode node, AppliedState state, QueryResponder responder)
 {
     private readonly ReadIndexAttempts attempts = new(node);
-    private readonly Queue<(NodeId Client, Query Query)> waiting = new();
-    private readonly List<(Slot Slot, List<(NodeId Client, Query Query)> Reads)> released = [];
+    private readonly Queue<(NodeId Client, Query Query)> awaitingReadIndex = new();
+    private readonly List<(Slot Slot, List<(NodeId Client, Query Query)> Reads)> awaitingApply = [];
     private long lastRead;
-    private int count;
+    private int queuedCount;
 
     /// <summary>Queues a linearizable read. If the queue is full it is dropped, and the client node retries.</summary>
     public void Add(NodeId client, Query query)
     {
-        if (count < node.Options.WaitingReadsMax)
+        if (queuedCount < node.Options.WaitingReadsMax)
         {
-            count++;
+            queuedCount++;
             lastRead++;
-            waiting.Enqueue((client, query));
+            awaitingReadIndex.Enqueue((client, query));
         }
     }
 
@@ -37,6 +37,7 @@ internal sealed class ReadQueue(BaseNode node, AppliedState state, QueryResponde
     /// </summary>
     public void AddSerializable(NodeId client, Query query)
     {
+        // A CalledOperation wraps an operation (Inner) with the identity of its caller.
         if (OperationCodec.HasCaller(query.Operation)
             && StateMachine.Decode(query.Operation).Operation is CalledOperation { Caller.Kind: not CallerKind.Node } called
             && !NeedsNoLeader(called.Inner))
@@ -54,14 +55,14 @@ internal sealed class ReadQueue(BaseNode node, AppliedState state, QueryResponde
     {
         var later = lastRead - attempts.OnResponse(response.Nonce);
         var reads = new List<(NodeId Client, Query Query)>();
-        while (waiting.Count > later)
+        while (awaitingReadIndex.Count > later)
         {
-            reads.Add(waiting.Dequeue());
+            reads.Add(awaitingReadIndex.Dequeue());
         }
 
         if (reads.Count > 0)
         {
-            released.Add((response.Slot, reads));
+            awaitingApply.Add((response.Slot, reads));
         }
     }
 
@@ -71,17 +72,17 @@ internal sealed class ReadQueue(BaseNode node, AppliedState state, QueryResponde
     /// <summary>Requests one read index for all reads that arrived, and serves those whose slot is applied.</summary>
     public void Flush(NodeId? leader)
     {
-        if (leader is { } known && waiting.Count > 0 && attempts.IsDue(lastRead))
+        if (leader is { } leaderId && awaitingReadIndex.Count > 0 && attempts.IsDue(lastRead))
         {
             var nonce = attempts.Add(lastRead);
-            node.SendAtOnce(known, new ReadIndexRequest(nonce) { Confirmation = node.Context.LocalRoles.Confirm() });
+            node.SendAtOnce(leaderId, new ReadIndexRequest(nonce) { Confirmation = node.Context.LocalRoles.Confirm() });
         }
 
-        if (released.Count > 0)
+        if (awaitingApply.Count > 0)
         {
-            var ready = released.Where(entry => entry.Slot <= state.AppliedTo).SelectMany(entry => entry.Reads).ToArray();
-            released.RemoveAll(entry => entry.Slot <= state.AppliedTo);
-            count -= ready.Length;
+            var ready = awaitingApply.Where(entry => entry.Slot <= state.AppliedTo).SelectMany(entry => entry.Reads).ToArray();
+            awaitingApply.RemoveAll(entry => entry.Slot <= state.AppliedTo);
+            queuedCount -= ready.Length;
             foreach (var (client, query) in ready)
             {
                 responder.Respond(client, query);
@@ -89,7 +90,8 @@ internal sealed class ReadQueue(BaseNode node, AppliedState state, QueryResponde
         }
     }
 
-    // Root is checked locally only if authentication is on here: a learner that missed its enabling would treat any user as root.
+    // A ViewStep continues a read from an open view (a point-in-time image of the store). The root role is checked locally only if
+    // authentication is enabled here: a learner that missed its enabling would treat any user as root.
     private bool NeedsNoLeader(Operation operation) =>
         operation is StatisticsOperation or ViewStep or AuthorizeOperation { Right: Right.AnyUser }
         || (operation is AuthorizeOperation { Right: Right.Root } && state.Machine.Store.Access.State.IsEnabled);

@@ -14,25 +14,27 @@ namespace Paxos.Protocol.Learning;
 /// </summary>
 internal sealed class RestoreCoordinator(BaseNode node, AppliedState state, SnapshotWriter snapshots, ValueStorage values)
 {
-    private OriginLoaded? loaded;
-    private Origin? decided;
-    private ValueSpill? loading;
-    private string failure = string.Empty;
-    private Instant nextStep;
+    private OriginLoaded? loadedState;
+
+    // The restore source that the log has chosen, while this learner has not restored from it yet.
+    private Origin? chosenSource;
+    private ValueSpill? activeSpill;
+    private string loadError = string.Empty;
+    private Instant retryAt;
 
     /// <summary>
     /// Whether the host (the I/O layer) cannot load the decided source, so that another learner's snapshot is needed instead.
     /// </summary>
-    public bool NeedsSnapshot => decided is not null && (!HasSource || failure.Length > 0);
+    public bool NeedsSnapshot => chosenSource is not null && (!HasSource || loadError.Length > 0);
 
     /// <summary>Whether the host is loading the source. Fetching a snapshot at the same time would double the memory use.</summary>
-    public bool IsLoading => loading is not null;
+    public bool IsLoading => activeSpill is not null;
 
     /// <summary>Whether a loaded state waits for its command. It may use value files that the current store does not reference.</summary>
-    public bool HasLoaded => loaded is not null;
+    public bool HasLoaded => loadedState is not null;
 
     /// <summary>Whether the store must not be served yet: a restore is expected, or its first snapshot is not durable.</summary>
-    public bool IsPending => state.Machine.Store.IsBlank ? HasSource || decided is not null : !IsDurable;
+    public bool IsPending => state.Machine.Store.IsBlank ? HasSource || chosenSource is not null : !IsDurable;
 
     /// <summary>What the learner waits for while <see cref="IsPending"/> is true.</summary>
     public string WaitingReason
@@ -44,22 +46,22 @@ internal sealed class RestoreCoordinator(BaseNode node, AppliedState state, Snap
                 return "writes the restored state to its disk";
             }
 
-            if (failure.Length > 0)
+            if (loadError.Length > 0)
             {
-                return $"cannot load the restore source: {failure}";
+                return $"cannot load the restore source: {loadError}";
             }
 
             if (!HasSource)
             {
-                return $"the cluster is restored from {decided}; waits for a snapshot from another learner";
+                return $"the cluster is restored from {chosenSource}; waits for a snapshot from another learner";
             }
 
-            if (loaded is null)
+            if (loadedState is null)
             {
                 return "loads the restore source";
             }
 
-            return $"proposes to restore from {loaded.Command.Origin}";
+            return $"proposes to restore from {loadedState.Command.Origin}";
         }
     }
 
@@ -72,40 +74,40 @@ internal sealed class RestoreCoordinator(BaseNode node, AppliedState state, Snap
     {
         if (!state.Machine.Store.IsBlank || snapshots.IsFetching)
         {
-            loaded = null;
-            decided = state.Machine.Store.IsBlank ? decided : null;
+            loadedState = null;
+            chosenSource = state.Machine.Store.IsBlank ? chosenSource : null;
             return;
         }
 
-        if (!HasSource || IsLoading || !node.Now.HasReached(nextStep))
+        if (!HasSource || IsLoading || !node.Now.HasReached(retryAt))
         {
             return;
         }
 
-        if (loaded is null && (decided is not null || (leader is not null && mayStart)))
+        if (loadedState is null && (chosenSource is not null || (leader is not null && mayStart)))
         {
-            loading = values.CreateSpill();
-            node.SendToHost(new LoadOrigin(decided) { Spill = loading, ClusterId = clusterId });
+            activeSpill = values.CreateSpill();
+            node.SendToHost(new LoadOrigin(chosenSource) { Spill = activeSpill, ClusterId = clusterId });
         }
-        else if (loaded is not null && decided is null && leader is { } known)
+        else if (loadedState is not null && chosenSource is null && leader is { } leaderId)
         {
-            nextStep = node.Now.Plus(5L * node.Options.ResendMilliseconds);
-            node.SendAtOnce(known, new Submit([loaded.Command]));
+            retryAt = node.Now.Plus(5L * node.Options.ResendMilliseconds);
+            node.SendAtOnce(leaderId, new Submit([loadedState.Command]));
         }
     }
 
     public void OnLoaded(OriginLoaded message)
     {
         EndLoad();
-        loaded = message;
-        failure = string.Empty;
+        loadedState = message;
+        loadError = string.Empty;
     }
 
     public void OnNotLoaded(OriginNotLoaded message)
     {
         EndLoad();
-        failure = message.Reason;
-        nextStep = node.Now.Plus(node.Options.SnapshotRetryMilliseconds);
+        loadError = message.Reason;
+        retryAt = node.Now.Plus(node.Options.SnapshotRetryMilliseconds);
     }
 
     /// <summary>Restores the store if the next batch has the command; false if the batch must wait for the source to load.</summary>
@@ -117,25 +119,26 @@ internal sealed class RestoreCoordinator(BaseNode node, AppliedState state, Snap
         }
 
         // Restoring an empty store needs no source, so the source's current content does not matter.
-        var own = command.Origin == Origin.Empty ? OriginLoaded.CreateEmpty() : loaded;
-        var isSame = own?.Command.Origin == command.Origin;
-        loaded = null;
-        decided = isSame ? null : command.Origin;
-        if (isSame)
+        var localState = command.Origin == Origin.Empty ? OriginLoaded.CreateEmpty() : loadedState;
+        var matchesCommand = localState?.Command.Origin == command.Origin;
+        loadedState = null;
+        chosenSource = matchesCommand ? null : command.Origin;
+        if (matchesCommand)
         {
-            state.RestoreFromSource(own!.Store, command, batch);
-            node.Report(new StoreBegun(command.Origin, own.Store.KeyCount));
+            state.RestoreFromSource(localState!.Store, command, batch);
+            node.Report(new StoreBegun(command.Origin, localState.Store.KeyCount));
         }
 
-        return isSame;
+        return matchesCommand;
     }
 
     private void EndLoad()
     {
-        if (loading is not null)
+        if (activeSpill is not null)
         {
-            values.Log.Adopt(loading.Log);
-            loading = null;
+            // Take over the value files that the load has written.
+            values.Log.Adopt(activeSpill.Log);
+            activeSpill = null;
         }
     }
 }

@@ -16,9 +16,9 @@ public sealed class SalvagedState : IDisposable
     private readonly SnapshotSource source;
     private readonly ProtocolOptions options;
     private readonly IValueFiles files;
-    private readonly long writtenTo;
-    private readonly ValuePin pin;
-    private StateMachine? copy;
+    private readonly long writtenToAddress;
+    private readonly ValuePin valueFilesPin;
+    private StateMachine? workingCopy;
 
     internal SalvagedState(SnapshotSource source, ProtocolOptions options, ValueLog log)
     {
@@ -26,36 +26,38 @@ public sealed class SalvagedState : IDisposable
         this.options = options;
         AppliedTo = source.Slot;
         files = log.Files;
-        writtenTo = log.WrittenTo;
-        pin = log.Pin();
+        writtenToAddress = log.WrittenTo;
+        valueFilesPin = log.Pin();
     }
 
     /// <summary>The last slot that it includes.</summary>
     public Slot AppliedTo { get; private set; }
 
     /// <summary>The store after that slot.</summary>
-    public StoreView ReadStore() => copy?.Store.Snapshot() ?? source.Store;
+    public StoreView ReadStore() => workingCopy?.Store.Snapshot() ?? source.Store;
 
-    /// <summary>Applies the highest-ballot vote of each next slot, up to a slot without one or the end of an acceptor's page.</summary>
+    /// <summary>
+    /// Applies the highest-ballot vote of each following slot. It stops at a slot without votes, or where the shortest page ends.
+    /// </summary>
     /// <param name="pages">For each surviving acceptor, its first votes after <see cref="AppliedTo"/>, ordered by slot.</param>
     /// <returns>Whether a slot was added, so that the next pages may add more.</returns>
     public bool Apply(IReadOnlyList<IReadOnlyList<Vote>> pages)
     {
-        var before = AppliedTo;
-        var last = pages.Where(page => page.Count > 0).Select(page => page[^1].Slot).DefaultIfEmpty().Min();
+        var appliedBefore = AppliedTo;
+        var lastCommonSlot = pages.Where(page => page.Count > 0).Select(page => page[^1].Slot).DefaultIfEmpty().Min();
         var votes = pages.SelectMany(page => page).ToLookup(vote => vote.Slot);
-        while (AppliedTo < last && DecidingVote.Select(votes[AppliedTo.Next]) is { } vote)
+        while (AppliedTo < lastCommonSlot && DecidingVote.Select(votes[AppliedTo.Next]) is { } vote)
         {
-            copy ??= Copy();
+            workingCopy ??= Copy();
             AppliedTo = AppliedTo.Next;
-            copy.Apply(AppliedTo, vote.Batch);
+            workingCopy.Apply(AppliedTo, vote.Batch);
         }
 
-        return AppliedTo > before;
+        return AppliedTo > appliedBefore;
     }
 
     /// <summary>Lets the learner delete the value files that only this state needs.</summary>
-    public void Dispose() => pin.Dispose();
+    public void Dispose() => valueFilesPin.Dispose();
 
     // Copies the state. Values that are already in value files are referenced by location, not copied.
     private StateMachine Copy()
@@ -66,9 +68,9 @@ public sealed class SalvagedState : IDisposable
         source.Store.Leases.ToList().ForEach(store.Add);
         foreach (var version in source.Store.ListVersions(withCompacted: true))
         {
-            if (version.Place is { Address: > 0 } place && place.Address < writtenTo)
+            if (version.Place is { Address: > 0 } fileLocation && fileLocation.Address < writtenToAddress)
             {
-                store.Add(version.ReadWithoutValue(), place, isMissing: false);
+                store.Add(version.ReadWithoutValue(), fileLocation, isMissing: false);
             }
             else
             {
@@ -76,9 +78,9 @@ public sealed class SalvagedState : IDisposable
             }
         }
 
-        var copied = store.Finish();
-        copied.Values.ReadFrom(files);
+        var copiedStore = store.Finish();
+        copiedStore.Values.ReadFrom(files);
         var timeToLive = options.SessionTimeToLiveMilliseconds;
-        return new StateMachine(timeToLive, copied, sessions) { Reconfiguration = source.Reconfiguration };
+        return new StateMachine(timeToLive, copiedStore, sessions) { Reconfiguration = source.Reconfiguration };
     }
 }

@@ -11,7 +11,7 @@ namespace Paxos.Protocol.Learning;
 internal sealed class SnapshotAttempt(BaseNode node, ulong number, Slot slot)
 {
     private bool isAbandoned;
-    private int chunksWaiting;
+    private int pendingChunkWrites;
 
     public ulong Number => number;
 
@@ -26,10 +26,10 @@ internal sealed class SnapshotAttempt(BaseNode node, ulong number, Slot slot)
     /// <summary>The value files that the snapshot references; null before the first file.</summary>
     public SnapshotValues? Values { get; private init; }
 
-    /// <summary>Set from the last chunk until the snapshot's values are durable.</summary>
+    /// <summary>The completed snapshot while it waits for its value files to become durable; otherwise null.</summary>
     public (SnapshotManifest Manifest, bool IsFetched)? Finished { get; private set; }
 
-    public bool IsReadyForChunks => chunksWaiting < node.Options.SnapshotChunksWaitingMax;
+    public bool IsReadyForChunks => pendingChunkWrites < node.Options.SnapshotChunksWaitingMax;
 
     /// <summary>Starts the next file, which replaces this one.</summary>
     /// <param name="encoder">Null for a snapshot that is fetched.</param>
@@ -44,7 +44,7 @@ internal sealed class SnapshotAttempt(BaseNode node, ulong number, Slot slot)
     {
         if (!isAbandoned)
         {
-            chunksWaiting++;
+            pendingChunkWrites++;
             node.SendToHost(new WriteSnapshotChunk(number, index, chunk));
         }
     }
@@ -53,12 +53,12 @@ internal sealed class SnapshotAttempt(BaseNode node, ulong number, Slot slot)
     {
         if (written.Attempt == number)
         {
-            chunksWaiting--;
+            pendingChunkWrites--;
             Encoder?.Release(written.Index);
         }
     }
 
-    /// <summary>All chunks were handed over.</summary>
+    /// <summary>Records that all chunks were passed to the host. <see cref="Seal"/> follows once the value files are durable.</summary>
     public void Finish(SnapshotManifest manifest)
     {
         Values!.Finish(manifest, Encoder?.Addresses);
@@ -79,10 +79,11 @@ internal sealed class SnapshotAttempt(BaseNode node, ulong number, Slot slot)
         Values.Dispose();
     }
 
+    /// <summary>Cancels the attempt, and tells the host to discard its file.</summary>
     public void Drop()
     {
         IsFetching = false;
-        chunksWaiting = 0;
+        pendingChunkWrites = 0;
         Values?.Dispose();
         node.SendToHost(new DropSnapshotFile(number));
     }
@@ -93,7 +94,7 @@ internal sealed class SnapshotAttempt(BaseNode node, ulong number, Slot slot)
         Encoder = null;
         Finished = null;
         isAbandoned = true;
-        chunksWaiting = 0;
+        pendingChunkWrites = 0;
         if (!IsFetching)
         {
             Values?.Dispose();

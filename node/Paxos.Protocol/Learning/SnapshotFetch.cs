@@ -12,16 +12,19 @@ namespace Paxos.Protocol.Learning;
 /// </summary>
 internal sealed class SnapshotFetch(BaseNode node, SnapshotManifest manifest, SnapshotValues values)
 {
+    // Large values are not in the chunks. Locate looks each of them up in this learner's own value files.
     private readonly SnapshotDecoder decoder =
         new(manifest, node.Configuration!.ClusterId, node.Options.SessionTimeToLiveMilliseconds) { Locate = values.Locate };
 
     private readonly SortedSet<NodeId> sources = [];
-    private readonly SortedDictionary<int, (NodeId Source, Instant SentAt)> requested = [];
+    private readonly SortedDictionary<int, (NodeId Source, Instant SentAt)> pendingRequests = [];
 
-    // Chunks that arrived before an earlier one; no more than are requested at a time.
-    private readonly SortedDictionary<int, SnapshotChunk> early = [];
+    // Received chunks that wait for an earlier chunk. Bounded by the number of chunks in flight.
+    private readonly SortedDictionary<int, SnapshotChunk> undecodedChunks = [];
+
+    // Lengthens ("stretches") the timeout for sources that respond slowly.
     private readonly SourceTimeouts timeouts = new(node);
-    private ulong nextSource;
+    private ulong roundRobinCounter;
 
     public SnapshotManifest Manifest => manifest;
 
@@ -39,16 +42,16 @@ internal sealed class SnapshotFetch(BaseNode node, SnapshotManifest manifest, Sn
     public void DropSource(NodeId source)
     {
         sources.Remove(source);
-        foreach (var (index, _) in requested.Where(request => request.Value.Source == source).ToArray())
+        foreach (var (index, _) in pendingRequests.Where(request => request.Value.Source == source).ToArray())
         {
-            requested.Remove(index);
+            pendingRequests.Remove(index);
         }
     }
 
     /// <summary>Drops the sources that did not send a requested chunk in time.</summary>
     public void DropTimedOut()
     {
-        foreach (var (source, sentAt) in requested.Values.ToArray())
+        foreach (var (source, sentAt) in pendingRequests.Values.ToArray())
         {
             if (node.Now.Since(sentAt) >= timeouts.Stretch(source, node.Options.ChunkTimeoutMilliseconds))
             {
@@ -62,13 +65,13 @@ internal sealed class SnapshotFetch(BaseNode node, SnapshotManifest manifest, Sn
     {
         for (var index = decoder.NextIndex; index < WindowEnd && sources.Count > 0; index++)
         {
-            if (requested.ContainsKey(index) || early.ContainsKey(index))
+            if (pendingRequests.ContainsKey(index) || undecodedChunks.ContainsKey(index))
             {
                 continue;
             }
 
-            var source = sources.ElementAt((int)(nextSource++ % (ulong)sources.Count));
-            requested[index] = (source, node.Now);
+            var source = sources.ElementAt((int)(roundRobinCounter++ % (ulong)sources.Count));
+            pendingRequests[index] = (source, node.Now);
             timeouts.OnRequest(source);
             node.SendAtOnce(source, new ChunkRequest(manifest.Id, index));
         }
@@ -80,9 +83,9 @@ internal sealed class SnapshotFetch(BaseNode node, SnapshotManifest manifest, Sn
     public void OnResponse(NodeId source)
     {
         timeouts.OnResponse(source);
-        foreach (var (index, _) in requested.Where(request => request.Value.Source == source).ToArray())
+        foreach (var (index, _) in pendingRequests.Where(request => request.Value.Source == source).ToArray())
         {
-            requested[index] = (source, node.Now);
+            pendingRequests[index] = (source, node.Now);
         }
     }
 
@@ -90,15 +93,15 @@ internal sealed class SnapshotFetch(BaseNode node, SnapshotManifest manifest, Sn
     /// <exception cref="EncodingException">It is not the chunk that the manifest names.</exception>
     public bool Add(int index, ReadOnlyMemory<byte> bytes)
     {
-        if (index < decoder.NextIndex || index >= WindowEnd || early.ContainsKey(index))
+        if (index < decoder.NextIndex || index >= WindowEnd || undecodedChunks.ContainsKey(index))
         {
             return false;
         }
 
         var chunk = new SnapshotChunk(bytes);
         manifest.Check(index, chunk);
-        requested.Remove(index);
-        early.Add(index, chunk);
+        pendingRequests.Remove(index);
+        undecodedChunks.Add(index, chunk);
         return true;
     }
 
@@ -109,7 +112,7 @@ internal sealed class SnapshotFetch(BaseNode node, SnapshotManifest manifest, Sn
     /// </exception>
     public RestoredState? Decode()
     {
-        while (early.Remove(decoder.NextIndex, out var chunk))
+        while (undecodedChunks.Remove(decoder.NextIndex, out var chunk))
         {
             decoder.Add(chunk);
         }

@@ -11,7 +11,7 @@ namespace Paxos.Protocol.Learning;
 internal sealed class SnapshotRecovery(BaseNode node, AppliedState state, ValueStorage values)
 {
     private SnapshotDecoder? decoder;
-    private int located;
+    private int nextAddressIndex;
 
     /// <summary>Where the large values of the current or last loaded snapshot are in the value files.</summary>
     public SnapshotAddresses? Addresses { get; set; }
@@ -25,9 +25,10 @@ internal sealed class SnapshotRecovery(BaseNode node, AppliedState state, ValueS
             {
                 case SnapshotRecord { Manifest: var manifest } snapshot:
                     Addresses = snapshot.Addresses;
-                    located = 0;
+                    nextAddressIndex = 0;
                     if (Addresses is not null)
                     {
+                        // Keep the value files that this snapshot references from being deleted.
                         values.Retention.Recover(Addresses);
                     }
 
@@ -57,10 +58,11 @@ internal sealed class SnapshotRecovery(BaseNode node, AppliedState state, ValueS
         }
     }
 
-    private (long Address, bool IsMissing) Locate(ValueName name, ValuePlace place)
+    // The decoder calls this for each large value, in the order of Addresses. A value is missing if no value file covers its location.
+    private (long Address, bool IsMissing) Locate(ValueName name, ValuePlace fileLocation)
     {
-        var address = Addresses?.Addresses.ElementAtOrDefault(located++) ?? 0;
-        return (address, !values.Log.Covers(place with { Address = address }));
+        var address = Addresses?.Addresses.ElementAtOrDefault(nextAddressIndex++) ?? 0;
+        return (address, !values.Log.Covers(fileLocation with { Address = address }));
     }
 
     private void Reject(string reason)

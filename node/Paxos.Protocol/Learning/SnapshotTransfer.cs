@@ -14,13 +14,13 @@ namespace Paxos.Protocol.Learning;
 internal sealed class SnapshotTransfer(
     BaseNode node, AppliedState state, LearnWindow window, SnapshotWriter writer, RestoreCoordinator restore, BatchGate gate)
 {
-    // Snapshots that could not be decoded although every chunk was right. They are very rare, so the oldest ones are forgotten.
+    // Snapshots that could not be decoded although every chunk matched its hash. They are very rare, so only a few are remembered.
     private const int UnusableSnapshotsMax = 16;
 
     private readonly SortedSet<(Slot Slot, SnapshotHash Hash)> unusableSnapshots = [];
     private SnapshotFetch? fetch;
-    private Instant nextOfferRequest;
-    private int readsWaiting;
+    private Instant nextOfferRequestAt;
+    private int pendingChunkReads;
 
     /// <summary>Why this learner waits for a snapshot; empty if it does not.</summary>
     public string WaitingReason
@@ -49,11 +49,11 @@ internal sealed class SnapshotTransfer(
     /// <summary>Looks for a snapshot while one is needed, and requests its chunks.</summary>
     public void Tick()
     {
-        EndOvertakenFetch();
+        CancelObsoleteFetch();
         fetch?.DropTimedOut();
-        if ((fetch is null ? NeedsSnapshot : fetch.IsStalled) && node.Now.HasReached(nextOfferRequest))
+        if ((fetch is null ? NeedsSnapshot : fetch.IsStalled) && node.Now.HasReached(nextOfferRequestAt))
         {
-            nextOfferRequest = node.Now.Plus(node.Options.ResendMilliseconds);
+            nextOfferRequestAt = node.Now.Plus(node.Options.ResendMilliseconds);
             foreach (var other in node.Context.OthersWith(Role.Learner))
             {
                 node.SendAtOnce(other, new OfferRequest(state.AppliedTo));
@@ -75,13 +75,14 @@ internal sealed class SnapshotTransfer(
     /// <summary>Offers the newest durable snapshot to a learner that lacks slots in it.</summary>
     public void OnOfferRequest(NodeId from, OfferRequest request)
     {
-        if (writer.Intact is { } own && own.Slot > request.Above)
+        if (writer.Intact is { } ownSnapshot && ownSnapshot.Slot > request.Above)
         {
-            node.SendAtOnce(from, new OfferResponse(own.Bytes));
+            node.SendAtOnce(from, new OfferResponse(ownSnapshot.Bytes));
         }
         else if (state.Machine.Store.KeepsValuesApart && request.Above < state.AppliedTo)
         {
-            // The other learner may be blocked by a missing value rather than by trimming, so a newer snapshot may not exist yet.
+            // With large values in value files ("apart"), the other learner may be blocked by a missing value rather than by trimming. A
+            // snapshot that is new enough may not exist then, so take one.
             writer.Request(request.Above.Next);
         }
     }
@@ -122,30 +123,30 @@ internal sealed class SnapshotTransfer(
     /// <summary>Reads a chunk for another learner. Over the limit a request is dropped, and the other learner retries.</summary>
     public void OnChunkRequest(NodeId from, ChunkRequest request)
     {
-        if (readsWaiting < node.Options.ChunkReadsMax)
+        if (pendingChunkReads < node.Options.ChunkReadsMax)
         {
-            readsWaiting++;
+            pendingChunkReads++;
             node.SendToHost(new ReadSnapshotChunk(from, request.Snapshot, request.Index));
         }
     }
 
     public void OnChunkRead(SnapshotChunkRead read)
     {
-        readsWaiting--;
+        pendingChunkReads--;
         node.SendAtOnce(read.Requester, new ChunkResponse(read.Snapshot, read.Index, read.Chunk));
     }
 
     /// <summary>Handles a chunk of the snapshot that is being fetched; the last one returns the state to continue from.</summary>
     public RestoredState? OnChunkResponse(NodeId from, ChunkResponse response)
     {
-        EndOvertakenFetch();
+        CancelObsoleteFetch();
         if (fetch is null || response.Snapshot != fetch.Manifest.Id)
         {
             return null;
         }
 
         fetch.OnResponse(from);
-        if (Add(fetch, response) is { Length: > 0 } reason)
+        if (AddChunk(fetch, response) is { Length: > 0 } reason)
         {
             node.Report(new SnapshotRefused(from.Name, reason));
             fetch.DropSource(from);
@@ -157,7 +158,7 @@ internal sealed class SnapshotTransfer(
     }
 
     // Returns what is wrong with the chunk; empty if nothing is.
-    private string Add(SnapshotFetch running, ChunkResponse response)
+    private string AddChunk(SnapshotFetch activeFetch, ChunkResponse response)
     {
         if (response.Chunk.IsEmpty)
         {
@@ -166,9 +167,9 @@ internal sealed class SnapshotTransfer(
 
         try
         {
-            // Copied, because it is a slice of a whole frame.
+            // Copy the chunk, or it would keep the whole network buffer alive.
             var chunk = response.Chunk.ToArray();
-            if (running.Add(response.Index, chunk))
+            if (activeFetch.Add(response.Index, chunk))
             {
                 writer.Write(response.Index, chunk);
             }
@@ -181,19 +182,19 @@ internal sealed class SnapshotTransfer(
         }
     }
 
-    private RestoredState? Decode(SnapshotFetch running)
+    private RestoredState? Decode(SnapshotFetch activeFetch)
     {
         try
         {
-            var restored = running.Decode();
+            var restored = activeFetch.Decode();
             fetch = restored is null ? fetch : null;
             return restored;
         }
         catch (EncodingException failure)
         {
             // The chunks match their hashes, so another source would send the same bytes.
-            node.Report(new SnapshotRefused(running.Manifest.ToString(), failure.Message));
-            unusableSnapshots.Add((running.Manifest.Slot, running.Manifest.Id.Hash));
+            node.Report(new SnapshotRefused(activeFetch.Manifest.ToString(), failure.Message));
+            unusableSnapshots.Add((activeFetch.Manifest.Slot, activeFetch.Manifest.Id.Hash));
             if (unusableSnapshots.Count > UnusableSnapshotsMax)
             {
                 unusableSnapshots.Remove(unusableSnapshots.Min);
@@ -204,10 +205,10 @@ internal sealed class SnapshotTransfer(
         }
     }
 
-    // The missing slots arrived from a log before the snapshot was complete.
-    private void EndOvertakenFetch()
+    // Cancels the download if log catch-up has reached the snapshot's slot in the meantime.
+    private void CancelObsoleteFetch()
     {
-        if (fetch is { } running && running.Manifest.Slot <= state.AppliedTo)
+        if (fetch is { } activeFetch && activeFetch.Manifest.Slot <= state.AppliedTo)
         {
             EndFetch();
         }

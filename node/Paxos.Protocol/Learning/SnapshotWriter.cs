@@ -17,25 +17,26 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     private readonly SnapshotSchedule schedule = new(node.Options.SnapshotSlots, node.Options.SnapshotBytes);
     private SnapshotAttempt attempt = new(node, 0, Slot.None);
 
-    // The file that is being made durable. A fetched one may start meanwhile.
+    // The file that is being made durable. The download of another snapshot may start meanwhile.
     private (ulong Attempt, SnapshotManifest Manifest, bool IsFetched, SnapshotValues Values)? sealing;
     private SnapshotValues? durableValues;
     private Instant? retryAt;
-    private bool isLate;
+    private bool isPostponed;
     private bool hasFailed;
-    private Slot requested;
+    private Slot requestedSlot;
     private Slot deletedBefore;
 
     /// <summary>The journal keeps the slots after this one, whatever the snapshots hold; null if nothing else needs them.</summary>
     public Slot? KeepsLogAfter { get; set; }
 
+    /// <summary>The newest durable snapshot; null if there is none.</summary>
     public SnapshotManifest? Durable { get; private set; }
 
     /// <summary>The newest durable snapshot, unless this learner lacks some of its values.</summary>
     public SnapshotManifest? Intact => durableValues?.IsIntact == false ? null : Durable;
 
     /// <summary>Whether a snapshot is requested but needs one more slot, because none was applied since the last snapshot.</summary>
-    public bool NeedsSlot => requested > state.AppliedTo;
+    public bool NeedsSlot => requestedSlot > state.AppliedTo;
 
     /// <summary>Whether a snapshot is being fetched; this learner starts none of its own state meanwhile.</summary>
     public bool IsFetching => attempt.IsFetching;
@@ -84,18 +85,18 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
         if (schedule.AddSlot(batch.Bytes.Length, store.Bytes, SnapshotSchedule.WeightOf(store)) || state.AppliedTo == EpochStartedIn
             || state.AppliedTo == state.RestoredIn)
         {
-            isLate = isRecovering || IsBusy;
-            if (!isLate)
+            isPostponed = isRecovering || IsBusy;
+            if (!isPostponed)
             {
-                Begin();
+                StartLocalSnapshot();
             }
         }
     }
 
     /// <summary>
-    /// Schedules a snapshot unless the newest one includes <paramref name="least"/>, which must be applied or the next slot.
+    /// Schedules a snapshot unless the newest one includes <paramref name="minimumSlot"/>, which must be applied or the next slot.
     /// </summary>
-    public void Request(Slot least) => requested = Slot.Max(requested, least);
+    public void Request(Slot minimumSlot) => requestedSlot = Slot.Max(requestedSlot, minimumSlot);
 
     public void Restart(RestoredState restored) => schedule.Restart(restored.Growth, state.Machine.Store.Bytes);
 
@@ -118,11 +119,12 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
             AbandonLocal();
         }
 
-        var isRetry = retryAt is { } at && node.Now.HasReached(at);
-        var isAwaited = retryAt is null && Slot.Max(EpochStartedIn, Slot.Max(requested, state.RestoredIn)) > (Durable?.Slot ?? Slot.None);
-        if ((isLate || isRetry || isAwaited) && !IsBusy && state.AppliedTo > (Durable?.Slot ?? Slot.None))
+        var isRetry = retryAt is { } retryTime && node.Now.HasReached(retryTime);
+        var isRequired = retryAt is null
+            && Slot.Max(EpochStartedIn, Slot.Max(requestedSlot, state.RestoredIn)) > (Durable?.Slot ?? Slot.None);
+        if ((isPostponed || isRetry || isRequired) && !IsBusy && state.AppliedTo > (Durable?.Slot ?? Slot.None))
         {
-            Begin();
+            StartLocalSnapshot();
         }
 
         if (attempt.Encoder is { } encoder && IsReadyForChunks)
@@ -169,7 +171,7 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     public void OnWritten(SnapshotWritten written)
     {
         values.Retention.OnWritten(written.Attempt);
-        if (sealing is not { } done || done.Attempt != written.Attempt)
+        if (sealing is not { } sealedFile || sealedFile.Attempt != written.Attempt)
         {
             return;
         }
@@ -178,21 +180,21 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
         hasFailed = false;
         if (Durable is { } older)
         {
-            // The older one and the log after it are kept, in case the new one turns out to be damaged.
+            // Keep the previous snapshot and the log after it as a fallback, in case the new snapshot turns out to be damaged.
             TrimLog(older.Slot);
         }
 
-        Durable = done.Manifest;
-        durableValues = done.Values;
-        if (done.IsFetched)
+        Durable = sealedFile.Manifest;
+        durableValues = sealedFile.Values;
+        if (sealedFile.IsFetched)
         {
-            divergence.AddSnapshot(done.Manifest.Id);
+            divergence.AddSnapshot(sealedFile.Manifest.Id);
         }
 
-        node.Report(new SnapshotReady(done.Manifest.Id, done.Manifest.Chunks.Count, done.IsFetched));
+        node.Report(new SnapshotReady(sealedFile.Manifest.Id, sealedFile.Manifest.Chunks.Count, sealedFile.IsFetched));
     }
 
-    /// <summary>Deletes the fallback snapshot with its log and value files. That frees space without needing any.</summary>
+    /// <summary>Deletes the previous (fallback) snapshot with its log and value files. This works even on a completely full disk.</summary>
     public void DeleteOlder()
     {
         if (sealing is null && Intact is { LeavesValuesApart: true, Slot: var newest } && newest > deletedBefore)
@@ -232,7 +234,9 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
         node.Report(new SnapshotFailed(slot, failed.Reason));
     }
 
-    /// <summary>Reports the newest durable snapshot to the leader, which lets acceptors trim by it (rule T1).</summary>
+    /// <summary>
+    /// Reports the newest durable snapshot to the leader. Acceptors may trim only slots that such snapshots include (rule T1).
+    /// </summary>
     public void OnStatusRequest(NodeId from, SnapshotStatusRequest request, DiskId disk, bool isBehind)
     {
         var held = Intact;
@@ -262,12 +266,13 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
 
     private void TrimLog(Slot slot) => node.Persist(new TrimRecord(Slot.Min(slot, KeepsLogAfter ?? slot)));
 
-    private void Begin()
+    private void StartLocalSnapshot()
     {
         // While key-value separation is being enabled, some values have no file address yet for a snapshot to reference.
-        isLate = state.Machine.Store is { KeepsValuesApart: true } store && (store.Values.UnplacedCount > 0 || values.Writer.HasFailed);
+        isPostponed = state.Machine.Store is { KeepsValuesApart: true } store
+            && (store.Values.UnplacedCount > 0 || values.Writer.HasFailed);
         retryAt = null;
-        if (isLate || Freeze() is not { } source)
+        if (isPostponed || Freeze() is not { } source)
         {
             return;
         }
@@ -286,12 +291,12 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
         }
     }
 
-    private void WriteSlice(SnapshotEncoder making)
+    private void WriteSlice(SnapshotEncoder activeEncoder)
     {
-        var index = making.NextIndex;
+        var index = activeEncoder.NextIndex;
         try
         {
-            if (making.NextChunk(node.Options.SnapshotItemsPerTickMax) is { } chunk)
+            if (activeEncoder.NextChunk(node.Options.SnapshotItemsPerTickMax) is { } chunk)
             {
                 Write(index, chunk);
             }
@@ -303,7 +308,7 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
             AbandonLocal();
         }
 
-        if (making.Manifest is { } manifest)
+        if (activeEncoder.Manifest is { } manifest)
         {
             divergence.AddSnapshot(manifest.Id);
             Finish(manifest);
@@ -314,7 +319,7 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     {
         attempt.Abandon();
         attempt.Drop();
-        isLate = true;
+        isPostponed = true;
     }
 
     private void Finish(SnapshotManifest manifest)

@@ -20,26 +20,27 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
     private readonly SortedDictionary<NodeId, (SubscribeRequest Request, Instant ReceivedAt)> clients = [];
     private readonly Dictionary<SessionId, NodeId> clientsBySession = [];
     private readonly SortedDictionary<NodeId, List<CommandResponse>> responses = [];
-    private readonly Queue<(SessionId Session, NodeId Client, Instant At)> openings = new();
+    private readonly Queue<(SessionId Session, NodeId Client, Instant OpenedAt)> recentlyOpened = new();
 
     /// <summary>Adds or renews a subscription. A new one receives all cached responses of its sessions again.</summary>
     public void OnSubscribeRequest(NodeId client, SubscribeRequest request, string leader)
     {
-        foreach (var (session, ackedBelow) in Update(client, request))
+        foreach (var (session, ackedBelow) in UpdateSubscription(client, request))
         {
             if (!state.Machine.Sessions.Contains(session) && session.OpenedIn <= state.AppliedTo)
             {
-                Add(client, new CommandResponse(new CommandKey(session, 0), CommandResponseKind.SessionExpired, default));
+                QueueResponse(client, new CommandResponse(new CommandKey(session, 0), CommandResponseKind.SessionExpired, default));
                 continue;
             }
 
             foreach (var cached in state.Machine.Sessions.ResponsesFrom(session, ackedBelow))
             {
-                Add(client, new CommandResponse(new CommandKey(session, cached.Sequence), CommandResponseKind.Executed, cached.Response));
+                QueueResponse(
+                    client, new CommandResponse(new CommandKey(session, cached.Sequence), CommandResponseKind.Executed, cached.Response));
             }
         }
 
-        Respond(client, request, leader);
+        AcknowledgeSubscription(client, request, leader);
     }
 
     /// <summary>Sends a command's result to the client node that waits for it, if that subscribed here.</summary>
@@ -49,11 +50,11 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
         {
             case SessionOpenedResult opened when FindClientByNonce(opened.Nonce) is { } client:
                 clientsBySession[opened.Session] = client;
-                openings.Enqueue((opened.Session, client, node.Now));
+                recentlyOpened.Enqueue((opened.Session, client, node.Now));
                 node.SendAtOnce(client, new SessionOpened(opened.Nonce, opened.Session));
                 break;
             case CommandAppliedResult applied when clientsBySession.TryGetValue(applied.Response.Key.Session, out var client):
-                Add(client, applied.Response);
+                QueueResponse(client, applied.Response);
                 break;
         }
     }
@@ -62,7 +63,7 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
     {
         foreach (var (client, (request, _)) in clients)
         {
-            Respond(client, request, leader);
+            AcknowledgeSubscription(client, request, leader);
         }
     }
 
@@ -107,34 +108,34 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
     /// <summary>Removes the client nodes whose subscriptions timed out, and returns them.</summary>
     public IReadOnlyList<NodeId> RemoveSilent()
     {
-        var silent = clients.Where(client => node.Now.Since(client.Value.ReceivedAt) >= TimeoutMilliseconds).ToArray();
-        foreach (var (client, (request, _)) in silent)
+        var expired = clients.Where(client => node.Now.Since(client.Value.ReceivedAt) >= TimeoutMilliseconds).ToArray();
+        foreach (var (client, (request, _)) in expired)
         {
             clients.Remove(client);
-            Release(client, request.Sessions);
+            UnmapSessions(client, request.Sessions);
         }
 
         ReleaseUnusedSessions();
-        return [.. silent.Select(client => client.Key)];
+        return [.. expired.Select(client => client.Key)];
     }
 
     // A retried OpenSession opens an extra session that no subscription lists, so nothing else would release it.
     private void ReleaseUnusedSessions()
     {
-        while (openings.TryPeek(out var oldest) && node.Now.Since(oldest.At) >= TimeoutMilliseconds)
+        while (recentlyOpened.TryPeek(out var oldest) && node.Now.Since(oldest.OpenedAt) >= TimeoutMilliseconds)
         {
-            openings.Dequeue();
+            recentlyOpened.Dequeue();
             if (!clients.TryGetValue(oldest.Client, out var client) || client.Request.Sessions.All(used => used.Session != oldest.Session))
             {
-                Release(oldest.Client, [new SubscribedSession(oldest.Session, AckedBelow: 0)]);
+                UnmapSessions(oldest.Client, [new SubscribedSession(oldest.Session, AckedBelow: 0)]);
             }
         }
     }
 
-    private void Respond(NodeId client, SubscribeRequest request, string leader) => node.SendAtOnce(
+    private void AcknowledgeSubscription(NodeId client, SubscribeRequest request, string leader) => node.SendAtOnce(
         client, new SubscribeResponse(request.Generation, state.AppliedTo, leader) { Reconfiguration = state.Machine.Reconfiguration });
 
-    private void Add(NodeId client, CommandResponse response)
+    private void QueueResponse(NodeId client, CommandResponse response)
     {
         if (!responses.TryGetValue(client, out var list))
         {
@@ -145,7 +146,7 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
     }
 
     // Returns the sessions whose cached responses must be sent again: all of a new subscription, and those new in a repeated one.
-    private SubscribedSession[] Update(NodeId client, SubscribeRequest request)
+    private SubscribedSession[] UpdateSubscription(NodeId client, SubscribeRequest request)
     {
         var isKnown = clients.TryGetValue(client, out var before);
 
@@ -156,8 +157,8 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
             return [];
         }
 
-        var isSame = isSameIncarnation && request.Generation == before.Request.Generation;
-        var fresh = request.Sessions.Where(session => !isSame || !IsClientOf(client, session.Session)).ToArray();
+        var isRenewal = isSameIncarnation && request.Generation == before.Request.Generation;
+        var sessionsToResend = request.Sessions.Where(session => !isRenewal || !IsClientOf(client, session.Session)).ToArray();
         clients[client] = (request, node.Now);
         foreach (var session in request.Sessions)
         {
@@ -167,13 +168,13 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
         if (isKnown)
         {
             var listed = request.Sessions.Select(session => session.Session);
-            Release(client, before.Request.Sessions.ExceptBy(listed, session => session.Session));
+            UnmapSessions(client, before.Request.Sessions.ExceptBy(listed, session => session.Session));
         }
 
-        return fresh;
+        return sessionsToResend;
     }
 
-    // The nonce of an OpenSession command begins with the incarnation of the client node that made it.
+    // The upper 48 bits of an OpenSession nonce are the incarnation id of the client node that sent the command.
     private NodeId? FindClientByNonce(ulong nonce) => clients
         .Where(client => client.Value.Request.IncarnationId == nonce >> 16)
         .Select(client => (NodeId?)client.Key)
@@ -182,7 +183,7 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
     private bool IsClientOf(NodeId client, SessionId session) =>
         clientsBySession.TryGetValue(session, out var known) && known == client;
 
-    private void Release(NodeId client, IEnumerable<SubscribedSession> sessions)
+    private void UnmapSessions(NodeId client, IEnumerable<SubscribedSession> sessions)
     {
         foreach (var session in sessions.Where(session => IsClientOf(client, session.Session)))
         {

@@ -12,15 +12,18 @@ namespace Paxos.Protocol.Learning;
 /// </summary>
 internal sealed class ValueSeparationPolicy(BaseNode node, AppliedState state, ValueStorage values, SnapshotWriter snapshots)
 {
-    // An idle learner that fetches values takes a snapshot, to record their addresses, after this many snapshot intervals of bytes.
-    private const int UnsavedIntervals = 16;
+    // Only a snapshot saves the addresses of fetched values. So an idle learner takes one after it has appended this many times the bytes
+    // that normally trigger a snapshot.
+    private const int UnsavedBytesFactor = 16;
 
-    private Instant nextProposal;
-    private Instant nextSnapshot;
-    private Slot saved;
-    private long savedBytes;
+    private Instant nextProposalAt;
+    private Instant nextSnapshotAt;
+    private Slot lastSnapshotSlot;
+    private long appendedAtSnapshot;
+
+    // The peak size of the store without its separated values, which is the part that snapshots contain.
     private long indexBytesPeak;
-    private int snapshotsOwed;
+    private int snapshotsToReplace;
 
     /// <summary>Whether all known nodes support the <see cref="KeepValuesApart"/> command.</summary>
     public bool MayPropose { get; set; }
@@ -32,49 +35,51 @@ internal sealed class ValueSeparationPolicy(BaseNode node, AppliedState state, V
     {
         var store = state.Machine.Store;
         var limits = node.Options.Values;
-        if (IsWanted && MayPropose && leader is { } known && node.Now.HasReached(nextProposal))
+        if (IsWanted && MayPropose && leader is { } leaderId && node.Now.HasReached(nextProposalAt))
         {
-            nextProposal = node.Now.Plus(5L * node.Options.ResendMilliseconds);
-            node.SendAtOnce(known, new Submit([new KeepValuesApart()]));
+            nextProposalAt = node.Now.Plus(5L * node.Options.ResendMilliseconds);
+            node.SendAtOnce(leaderId, new Submit([new KeepValuesApart()]));
         }
 
-        var durable = snapshots.Durable?.Slot ?? Slot.None;
-        if (durable != saved)
+        var durableSlot = snapshots.Durable?.Slot ?? Slot.None;
+        if (durableSlot != lastSnapshotSlot)
         {
-            saved = durable;
-            savedBytes = values.Log.AppendedBytes;
-            nextSnapshot = node.Now.Plus(limits.ReleaseMilliseconds);
-            snapshotsOwed = Math.Max(0, snapshotsOwed - 1);
+            lastSnapshotSlot = durableSlot;
+            appendedAtSnapshot = values.Log.AppendedBytes;
+            nextSnapshotAt = node.Now.Plus(limits.ReleaseMilliseconds);
+            snapshotsToReplace = Math.Max(0, snapshotsToReplace - 1);
         }
 
-        var isRepaired = snapshots.Intact is null && durable > Slot.None && store.Values.MissingCount == 0;
-        if (store.KeepsValuesApart && (isRepaired || (node.Now.HasReached(nextSnapshot) && IsWorthSnapshot())))
+        // The newest snapshot was missing values, and all of them have been repaired since.
+        var isRepaired = snapshots.Intact is null && durableSlot > Slot.None && store.Values.MissingCount == 0;
+        if (store.KeepsValuesApart && (isRepaired || (node.Now.HasReached(nextSnapshotAt) && IsWorthSnapshot())))
         {
-            snapshots.Request(durable.Next);
+            snapshots.Request(durableSlot.Next);
         }
 
         indexBytesPeak = store.KeepsValuesApart ? Math.Max(indexBytesPeak, store.IndexBytes) : 0;
         if (store.KeepsValuesApart && values.NeedsSpace)
         {
-            FreeSpace(durable);
+            FreeSpace(durableSlot);
         }
     }
 
     // Snapshots are normally triggered by writes, but writes are refused while the disk is full.
-    private void FreeSpace(Slot durable)
+    private void FreeSpace(Slot durableSlot)
     {
         var store = state.Machine.Store;
         if (!store.IsSweeping && GarbageCollectionRule.IsWorthwhile(indexBytesPeak - store.IndexBytes, indexBytesPeak))
         {
-            // Deleted keys and small values take space in each of the kept snapshots.
+            // The store has shrunk, but each retained snapshot still contains the deleted keys and small values. Replace them all.
             indexBytesPeak = store.IndexBytes;
-            snapshotsOwed = node.Options.SnapshotsKept;
+            snapshotsToReplace = node.Options.SnapshotsKept;
         }
 
-        var freesSpace = snapshotsOwed > 0 || values.Retention.SnapshotBytes > 0;
+        // Retention.SnapshotBytes is the size of the value files that only old snapshots still reference.
+        var freesSpace = snapshotsToReplace > 0 || values.Retention.SnapshotBytes > 0;
         if (freesSpace)
         {
-            snapshots.Request(durable.Next);
+            snapshots.Request(durableSlot.Next);
         }
 
         if (values.Space.IsExhausted && (freesSpace || values.Collector.IsBlocked || values.Writer.HasFailed))
@@ -86,9 +91,9 @@ internal sealed class ValueSeparationPolicy(BaseNode node, AppliedState state, V
     // An idle store takes no regular snapshots, so the retained ones would pin compacted values forever.
     private bool IsWorthSnapshot()
     {
-        var heldMax = values.IsDiskShort ? 0 : Math.Max(node.Options.Values.FileBytes, state.Machine.Store.Values.Bytes / 8);
-        var unsavedMax = UnsavedIntervals * Math.Max(node.Options.SnapshotBytes, snapshots.Durable?.Length / 2 ?? 0);
-        return values.Retention.SnapshotBytes > heldMax || values.Log.AppendedBytes - savedBytes > unsavedMax
+        var pinnedBytesMax = values.IsDiskShort ? 0 : Math.Max(node.Options.Values.FileBytes, state.Machine.Store.Values.Bytes / 8);
+        var unsavedBytesMax = UnsavedBytesFactor * Math.Max(node.Options.SnapshotBytes, snapshots.Durable?.Length / 2 ?? 0);
+        return values.Retention.SnapshotBytes > pinnedBytesMax || values.Log.AppendedBytes - appendedAtSnapshot > unsavedBytesMax
             || snapshots.Durable is not { LeavesValuesApart: true };
     }
 }

@@ -7,10 +7,10 @@ namespace Paxos.Protocol.Learning;
 /// Finds the chosen batches in the votes of a phase-1 quorum: in a slot known to be chosen, it is the vote of the highest ballot, if no
 /// acceptor of the quorum reports the slot as damaged or trimmed (rule L5 in protocol.md). Votes alone never show that a slot is chosen.
 /// </summary>
-/// <param name="nonce">The number of this attempt.</param>
+/// <param name="nonce">Identifies the request; responses must repeat it.</param>
 /// <param name="slots">Slots that a leader reported as chosen.</param>
-/// <param name="known">The acceptors whose votes may count; their promises say in which epoch they do.</param>
-/// <param name="applied">What the learner has applied before these slots.</param>
+/// <param name="known">The two newest acceptor sets. The highest promised epoch in the responses decides which need a quorum.</param>
+/// <param name="applied">The state of acceptor changes that the learner has applied before these slots.</param>
 internal sealed class VoteCollector(ulong nonce, SlotRange slots, Configurations known, ReconfigurationState applied)
 {
     private readonly SortedDictionary<DiskId, VotesResponse> responses = [];
@@ -39,7 +39,7 @@ internal sealed class VoteCollector(ulong nonce, SlotRange slots, Configurations
         var batches = new List<Batch>();
         for (var slot = slots.First; slot <= slots.Last; slot = slot.Next)
         {
-            var covering = responses.Values.Where(candidate => Covers(candidate, slot)).ToArray();
+            var covering = responses.Values.Where(candidate => HasIntactSlot(candidate, slot)).ToArray();
             if (!electorate.IsQuorum([.. covering.Select(each => each.Acceptor)]))
             {
                 break;
@@ -51,14 +51,14 @@ internal sealed class VoteCollector(ulong nonce, SlotRange slots, Configurations
         return batches;
     }
 
-    private static bool Covers(VotesResponse response, Slot slot) =>
+    private static bool HasIntactSlot(VotesResponse response, Slot slot) =>
         response.Covers.Contains(slot) && slot > response.TrimmedTo && !response.Faulty.Any(range => range.Contains(slot));
 
     private static Batch ChosenIn(Slot slot, IReadOnlyList<VotesResponse> covering)
     {
-        var best = DecidingVote.Select(covering.Select(response => VoteAt(response.Votes, slot)));
-        Invariant.Check(best is not null, $"L1: slot {slot} is chosen and a phase-1 quorum has no vote in it");
-        return best!.Batch;
+        var decidingVote = DecidingVote.Select(covering.Select(response => VoteAt(response.Votes, slot)));
+        Invariant.Check(decidingVote is not null, $"L1: slot {slot} is chosen and a phase-1 quorum has no vote in it");
+        return decidingVote!.Batch;
     }
 
     // Votes are ordered by slot.
@@ -69,13 +69,13 @@ internal sealed class VoteCollector(ulong nonce, SlotRange slots, Configurations
         while (low <= high)
         {
             var middle = (low + high) / 2;
-            var order = votes[middle].Slot.CompareTo(slot);
-            if (order == 0)
+            var comparison = votes[middle].Slot.CompareTo(slot);
+            if (comparison == 0)
             {
                 return votes[middle];
             }
 
-            (low, high) = order < 0 ? (middle + 1, high) : (low, middle - 1);
+            (low, high) = comparison < 0 ? (middle + 1, high) : (low, middle - 1);
         }
 
         return null;

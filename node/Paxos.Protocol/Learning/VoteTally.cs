@@ -5,17 +5,19 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>
-/// Counts the votes that the leader forwards and those of the acceptor in this process, and moves the watermark (commit index) over the
-/// slots in which they are a quorum (rule L6 in protocol.md). Nothing is repeated: after a lost message the leader's own watermark decides.
+/// Lets a learner find out that a slot is chosen before the leader announces it. It counts the votes that the leader forwards and those of
+/// the acceptor in this process, and advances the watermark (commit index) over the slots with a quorum (rule L6 in protocol.md). Lost
+/// votes are not resent: the learner then waits for the leader's own watermark.
 /// </summary>
 internal sealed class VoteTally(BaseNode node, LearnWindow window)
 {
     private readonly SlotMap<Tally> tallies = new();
     private Ballot ballot;
-    private Slot forwardedTo;
+    private Slot highestForwardedSlot;
 
     /// <summary>Whether the current leader has forwarded votes lately. Otherwise local votes are of no use.</summary>
-    public bool IsCounting => forwardedTo > Slot.None && ballot == window.Ballot && window.Watermark < forwardedTo.Plus(SlotsMax);
+    public bool IsCounting =>
+        highestForwardedSlot > Slot.None && ballot == window.Ballot && window.Watermark < highestForwardedSlot.Plus(SlotsMax);
 
     // The most slots that a leader can have in flight, doubled to allow for a delayed watermark.
     private ulong SlotsMax => 2 * (ulong)node.Options.FenceSlots;
@@ -25,10 +27,10 @@ internal sealed class VoteTally(BaseNode node, LearnWindow window)
         var slot = votes.First;
         foreach (var hash in votes.Hashes)
         {
-            if (Count(votes.Ballot, votes.Acceptor, slot) is { } tally)
+            if (CountVote(votes.Ballot, votes.Acceptor, slot) is { } tally)
             {
                 tally.Hash = hash;
-                forwardedTo = Slot.Max(forwardedTo, slot);
+                highestForwardedSlot = Slot.Max(highestForwardedSlot, slot);
             }
 
             slot = slot.Next;
@@ -40,7 +42,7 @@ internal sealed class VoteTally(BaseNode node, LearnWindow window)
         var last = Slot.Min(accepted.Slots.Last, window.Watermark.Plus(SlotsMax));
         for (var slot = Slot.Max(accepted.Slots.First, window.Watermark.Next); slot <= last; slot = slot.Next)
         {
-            Count(accepted.Ballot, accepted.Acceptor, slot);
+            CountVote(accepted.Ballot, accepted.Acceptor, slot);
         }
     }
 
@@ -51,7 +53,8 @@ internal sealed class VoteTally(BaseNode node, LearnWindow window)
             return;
         }
 
-        // Only a forwarded vote has a hash, so the leader's read index covers every slot that is decided here (rule R3).
+        // Requiring a hash means requiring a vote that the leader forwarded. The leader's read index includes such slots, so a linearizable
+        // read cannot miss a slot that is decided here (rule R3).
         while (tallies.Find(window.Watermark.Next) is { IsQuorum: true, Hash: { } hash })
         {
             window.AddWatermark(window.Watermark.Next, hash, appliedTo);
@@ -61,17 +64,17 @@ internal sealed class VoteTally(BaseNode node, LearnWindow window)
     }
 
     // Returns null if the vote does not count.
-    private Tally? Count(Ballot voted, DiskId acceptor, Slot slot)
+    private Tally? CountVote(Ballot voteBallot, DiskId acceptor, Slot slot)
     {
         if (ballot != window.Ballot)
         {
             ballot = window.Ballot;
-            forwardedTo = Slot.None;
+            highestForwardedSlot = Slot.None;
             tallies.Clear();
         }
 
-        if (voted != ballot || slot <= window.Watermark || slot > window.Watermark.Plus(SlotsMax)
-            || node.Configurations!.Find(voted.Epoch) is not { } configuration || !configuration.Contains(acceptor))
+        if (voteBallot != ballot || slot <= window.Watermark || slot > window.Watermark.Plus(SlotsMax)
+            || node.Configurations!.Find(voteBallot.Epoch) is not { } configuration || !configuration.Contains(acceptor))
         {
             return null;
         }

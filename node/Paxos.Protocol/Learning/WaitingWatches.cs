@@ -14,12 +14,17 @@ namespace Paxos.Protocol.Learning;
 internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate gate)
 {
     private readonly WatchIndex watches = new(node.Options.WatchesMax);
-    private long notifiedTo;
-    private long notifiedAccess;
+    private long notifiedRevision;
+
+    // The store's AccessVersion at the last notification. It changes with users, roles and permissions.
+    private long notifiedAuthVersion;
     private long compactRevision;
 
     public int Count => watches.Count;
 
+    /// <summary>
+    /// Responds to a watch, or queues it from the next revision on. <c>FromOrder</c> is the index of a change within a revision.
+    /// </summary>
     public void Add(NodeId client, Query query)
     {
         // Client nodes resend watches in case a message was lost. Ignore the duplicate.
@@ -29,9 +34,11 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
         }
 
         var (operation, failure) = StateMachine.Decode(query.Operation);
+
+        // The changes may include large values that must first be loaded from disk.
         if (operation is not null && gate.MustWait(operation))
         {
-            RespondWithValues(operation, [(client, query.RequestId)]);
+            LoadValuesAndRespond(operation, [(client, query.RequestId)]);
             return;
         }
 
@@ -45,8 +52,8 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
 
         if (watches.Count == 0)
         {
-            notifiedTo = state.Machine.Store.Revision;
-            notifiedAccess = state.Machine.Store.AccessVersion;
+            notifiedRevision = state.Machine.Store.Revision;
+            notifiedAuthVersion = state.Machine.Store.AccessVersion;
         }
 
         var rest = changes with { From = ((ChangesResult)result).Next, FromOrder = 0 };
@@ -60,26 +67,26 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
     public void Notify()
     {
         var store = state.Machine.Store;
-        var before = notifiedTo;
-        var hasAccessChanged = notifiedAccess != store.AccessVersion;
-        notifiedTo = store.Revision;
-        notifiedAccess = store.AccessVersion;
-        if (watches.Count == 0 || (before == notifiedTo && !hasAccessChanged))
+        var previousRevision = notifiedRevision;
+        var hasAccessChanged = notifiedAuthVersion != store.AccessVersion;
+        notifiedRevision = store.Revision;
+        notifiedAuthVersion = store.AccessVersion;
+        if (watches.Count == 0 || (previousRevision == notifiedRevision && !hasAccessChanged))
         {
             return;
         }
 
         // Only a snapshot can skip revisions that are compacted already. It is unknown then what changed, so every watch is checked.
-        var affected = before + 1 < store.CompactRevision || hasAccessChanged
+        var affected = previousRevision + 1 < store.CompactRevision || hasAccessChanged
             ? watches.All
-            : watches.FindAffected(store.ChangedAfter(before));
+            : watches.FindAffected(store.ChangedAfter(previousRevision));
         Operation? lastRead = null;
         ReadOnlyMemory<byte> response = default;
-        List<(Operation Read, List<(NodeId, ulong)> Watches)>? cold = null;
+        List<(Operation Read, List<(NodeId, ulong)> Watches)>? uncachedReads = null;
         foreach (var watch in affected)
         {
             // The watch had no changes before this batch. Identical watches share one read.
-            var read = Caller.Wrap(watch.Caller, watch.Operation with { From = Math.Max(watch.Operation.From, before + 1) });
+            var read = Caller.Wrap(watch.Caller, watch.Operation with { From = Math.Max(watch.Operation.From, previousRevision + 1) });
             if (read != lastRead)
             {
                 lastRead = read;
@@ -87,7 +94,7 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
                 response = result is null || IsEmpty(watch.Operation, result) ? default : OperationResultCodec.Encode(result);
                 if (result is null)
                 {
-                    (cold ??= []).Add((read, []));
+                    (uncachedReads ??= []).Add((read, []));
                 }
             }
 
@@ -96,25 +103,25 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
                 watches.Remove(watch);
                 Respond(watch.Client, watch.RequestId, response);
             }
-            else if (cold is [.., var last] && ReferenceEquals(last.Read, lastRead))
+            else if (uncachedReads is [.., var last] && ReferenceEquals(last.Read, lastRead))
             {
                 watches.Remove(watch);
                 last.Watches.Add((watch.Client, watch.RequestId));
             }
         }
 
-        cold?.ForEach(equal => RespondWithValues(equal.Read, equal.Watches));
+        uncachedReads?.ForEach(identical => LoadValuesAndRespond(identical.Read, identical.Watches));
     }
 
     /// <summary>
-    /// Completes the watches whose deadline has passed. After a compaction it completes all, because it may have passed the position that
-    /// their client nodes know. All changes were delivered before, so the empty response only reports progress.
+    /// Completes the watches whose deadline has passed. After a compaction it completes all watches, because the revision from which their
+    /// client nodes would resume may now be compacted. All changes were delivered before, so the empty response only reports progress.
     /// </summary>
     public void EndExpired()
     {
         while (watches.FindExpired(node.Now) is { } watch)
         {
-            End(watch);
+            CompleteWithoutChanges(watch);
         }
 
         if (node.Options.Views.RetainedMilliseconds > 0 && compactRevision != state.Machine.Store.CompactRevision)
@@ -122,7 +129,7 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
             compactRevision = state.Machine.Store.CompactRevision;
             foreach (var watch in watches.All)
             {
-                End(watch);
+                CompleteWithoutChanges(watch);
             }
         }
     }
@@ -134,24 +141,24 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
         result is ChangesResult { Changes.Count: 0 } changes && changes.Next > changes.Revision
         && changes.AccessVersion <= operation.KnownAccessVersion;
 
-    private void End(WaitingWatch watch)
+    private void CompleteWithoutChanges(WaitingWatch watch)
     {
         watches.Remove(watch);
         var revision = state.Machine.Store.Revision;
-        var none = new ChangesResult(revision, Math.Max(watch.Operation.From, revision + 1), []) { AccessVersion = notifiedAccess };
-        Respond(watch.Client, watch.RequestId, OperationResultCodec.Encode(none));
+        var empty = new ChangesResult(revision, Math.Max(watch.Operation.From, revision + 1), []) { AccessVersion = notifiedAuthVersion };
+        Respond(watch.Client, watch.RequestId, OperationResultCodec.Encode(empty));
     }
 
-    private void RespondWithValues(Operation read, List<(NodeId Client, ulong RequestId)> equal)
+    private void LoadValuesAndRespond(Operation read, List<(NodeId Client, ulong RequestId)> identical)
     {
-        gate.Execute(read, until => RespondAll(state.Machine.Store.Read(read, until)), RespondAll);
+        gate.Execute(read, arrivalRevision => RespondAll(state.Machine.Store.Read(read, arrivalRevision)), RespondAll);
 
         void RespondAll(OperationResult? result)
         {
             if (result is not null)
             {
                 var response = OperationResultCodec.Encode(result);
-                equal.ForEach(watch => Respond(watch.Client, watch.RequestId, response));
+                identical.ForEach(watch => Respond(watch.Client, watch.RequestId, response));
             }
         }
     }

@@ -18,31 +18,31 @@ internal sealed record WaitingWatch(NodeId Client, ulong RequestId, ChangesOpera
 /// </summary>
 internal sealed class WatchIndex(int countMax)
 {
-    private readonly SortedDictionary<(NodeId Client, ulong RequestId), WaitingWatch> all = [];
+    private readonly SortedDictionary<(NodeId Client, ulong RequestId), WaitingWatch> byId = [];
     private readonly SortedSet<(Instant Deadline, NodeId Client, ulong RequestId)> byDeadline = [];
-    private readonly SortedDictionary<ReadOnlyMemory<byte>, Group> byKey = new(KeyComparer.Instance);
-    private readonly SortedDictionary<KeyRange, Group> byRange = new(Comparer<KeyRange>.Create(Compare));
+    private readonly SortedDictionary<ReadOnlyMemory<byte>, WatchGroup> byKey = new(KeyComparer.Instance);
+    private readonly SortedDictionary<KeyRange, WatchGroup> byRange = new(Comparer<KeyRange>.Create(Compare));
 
-    public int Count => all.Count;
+    public int Count => byId.Count;
 
-    public IReadOnlyList<WaitingWatch> All => [.. all.Values];
+    public IReadOnlyList<WaitingWatch> All => [.. byId.Values];
 
-    public bool Contains(NodeId client, ulong requestId) => all.ContainsKey((client, requestId));
+    public bool Contains(NodeId client, ulong requestId) => byId.ContainsKey((client, requestId));
 
     /// <summary>Adds a watch. Over the limit it is dropped, and its client node retries.</summary>
     public void Add(WaitingWatch watch)
     {
-        if (all.Count == countMax)
+        if (byId.Count == countMax)
         {
             return;
         }
 
-        // The range is copied, because it is a slice of a whole frame; watches of the same range share the copy.
+        // Copy the range, or it would keep the whole network buffer alive. Watches of the same range share the copy.
         var range = new KeyRange(watch.Operation.Key, watch.Operation.RangeEnd);
         if (!TryFind(range, out var group))
         {
             range = new KeyRange(range.From.ToArray(), range.RangeEnd.ToArray());
-            group = new Group(range);
+            group = new WatchGroup(range);
             if (range.IsSingle)
             {
                 byKey.Add(range.From, group);
@@ -55,14 +55,14 @@ internal sealed class WatchIndex(int countMax)
 
         watch = watch with { Operation = watch.Operation with { Key = group.Range.From, RangeEnd = group.Range.RangeEnd } };
         group.Watches.Add((watch.Client, watch.RequestId), watch);
-        all.Add((watch.Client, watch.RequestId), watch);
+        byId.Add((watch.Client, watch.RequestId), watch);
         byDeadline.Add((watch.Deadline, watch.Client, watch.RequestId));
     }
 
     public void Remove(WaitingWatch watch)
     {
         var id = (watch.Client, watch.RequestId);
-        all.Remove(id);
+        byId.Remove(id);
         byDeadline.Remove((watch.Deadline, watch.Client, watch.RequestId));
         var range = new KeyRange(watch.Operation.Key, watch.Operation.RangeEnd);
         if (TryFind(range, out var group) && group.Watches.Remove(id) && group.Watches.Count == 0)
@@ -74,17 +74,17 @@ internal sealed class WatchIndex(int countMax)
 
     /// <summary>A watch whose deadline has come; null if there is none.</summary>
     public WaitingWatch? FindExpired(Instant now) =>
-        byDeadline.Count > 0 && now.HasReached(byDeadline.Min.Deadline) ? all[(byDeadline.Min.Client, byDeadline.Min.RequestId)] : null;
+        byDeadline.Count > 0 && now.HasReached(byDeadline.Min.Deadline) ? byId[(byDeadline.Min.Client, byDeadline.Min.RequestId)] : null;
 
     public void RemoveAll(NodeId client)
     {
-        foreach (var watch in all.Values.Where(watch => watch.Client == client).ToArray())
+        foreach (var watch in byId.Values.Where(watch => watch.Client == client).ToArray())
         {
             Remove(watch);
         }
     }
 
-    /// <summary>The watches that the changed keys concern; those of the same range follow each other.</summary>
+    /// <summary>The watches whose key or range contains a changed key. Watches of the same range are adjacent in the result.</summary>
     public IReadOnlyList<WaitingWatch> FindAffected(IEnumerable<ReadOnlyMemory<byte>> changed)
     {
         var affected = new List<WaitingWatch>();
@@ -92,8 +92,8 @@ internal sealed class WatchIndex(int countMax)
         Array.Sort(keys, KeyComparer.Instance);
         for (var index = 0; index < keys.Length && byKey.Count > 0; index++)
         {
-            var isFirst = index == 0 || !keys[index].Span.SequenceEqual(keys[index - 1].Span);
-            if (isFirst && byKey.TryGetValue(keys[index], out var group))
+            var isDistinctKey = index == 0 || !keys[index].Span.SequenceEqual(keys[index - 1].Span);
+            if (isDistinctKey && byKey.TryGetValue(keys[index], out var group))
             {
                 affected.AddRange(group.Watches.Values);
             }
@@ -101,9 +101,9 @@ internal sealed class WatchIndex(int countMax)
 
         foreach (var (range, group) in byRange)
         {
-            var found = Array.BinarySearch(keys, range.From, KeyComparer.Instance);
-            var first = found >= 0 ? found : ~found;
-            if (first < keys.Length && range.EndsAbove(keys[first].Span))
+            var searchResult = Array.BinarySearch(keys, range.From, KeyComparer.Instance);
+            var firstCandidate = searchResult >= 0 ? searchResult : ~searchResult;
+            if (firstCandidate < keys.Length && range.EndsAbove(keys[firstCandidate].Span))
             {
                 affected.AddRange(group.Watches.Values);
             }
@@ -112,16 +112,16 @@ internal sealed class WatchIndex(int countMax)
         return affected;
     }
 
-    private bool TryFind(KeyRange range, [System.Diagnostics.CodeAnalysis.NotNullWhen(true)] out Group? group) =>
+    private bool TryFind(KeyRange range, [System.Diagnostics.CodeAnalysis.NotNullWhen(true)] out WatchGroup? group) =>
         range.IsSingle ? byKey.TryGetValue(range.From, out group) : byRange.TryGetValue(range, out group);
 
     private static int Compare(KeyRange left, KeyRange right)
     {
-        var order = left.From.Span.SequenceCompareTo(right.From.Span);
-        return order != 0 ? order : left.RangeEnd.Span.SequenceCompareTo(right.RangeEnd.Span);
+        var comparison = left.From.Span.SequenceCompareTo(right.From.Span);
+        return comparison != 0 ? comparison : left.RangeEnd.Span.SequenceCompareTo(right.RangeEnd.Span);
     }
 
-    private sealed record Group(KeyRange Range)
+    private sealed record WatchGroup(KeyRange Range)
     {
         public SortedDictionary<(NodeId Client, ulong RequestId), WaitingWatch> Watches { get; } = [];
     }

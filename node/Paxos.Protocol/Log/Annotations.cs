@@ -12,13 +12,14 @@ public sealed record CommitDate(long Milliseconds) : Command
     // The year 9000.
     private const long MillisecondsMax = 221_845_392_000_000;
 
-    // The time is encoded as a session id (slot, index), in place of the slot. No batch reaches this index, so no real session has it.
-    private const int Index = SessionId.CommandsPerSlotMax - 1;
+    // A session id is a pair (slot, command index). The timestamp is stored in the slot part, together with this index. No batch has that
+    // many commands, so the id cannot be that of a real session.
+    private const int ReservedIndex = SessionId.CommandsPerSlotMax - 1;
 
-    internal SessionId Session => SessionId.Of(new Slot((ulong)Math.Clamp(Milliseconds, 0, MillisecondsMax)), Index);
+    internal SessionId Session => SessionId.Of(new Slot((ulong)Math.Clamp(Milliseconds, 0, MillisecondsMax)), ReservedIndex);
 
     internal static CommitDate? From(SessionId session) =>
-        session.Number % SessionId.CommandsPerSlotMax == Index && session.OpenedIn.Number <= MillisecondsMax
+        session.Number % SessionId.CommandsPerSlotMax == ReservedIndex && session.OpenedIn.Number <= MillisecondsMax
             ? new CommitDate((long)session.OpenedIn.Number)
             : null;
 }

@@ -7,7 +7,7 @@ namespace Paxos.Protocol.Log;
 /// <param name="Epoch">The epoch of the configuration that the ballot runs in.</param>
 /// <param name="Round">The round within the epoch, from 1; 0 only in <see cref="Zero"/>.</param>
 /// <param name="Owner">
-/// The proposer's incarnation: 16 bits of its name and 48 random bits of the process's start. So a restarted proposer, which has nothing on
+/// The proposer's incarnation: 16 bits derived from its name and 48 random bits drawn at startup. So a restarted proposer, with nothing on
 /// disk, never uses a ballot twice.
 /// </param>
 public readonly record struct Ballot(uint Epoch, ulong Round, ulong Owner) : IComparable<Ballot>

@@ -28,7 +28,7 @@ public sealed class Batch : IEquatable<Batch>
         this.commands = commands;
     }
 
-    /// <summary>Proposed by a new leader in a slot without a vote below one with a vote.</summary>
+    /// <summary>The no-op, with which a new leader fills gaps: slots without a vote below the highest slot that has a vote.</summary>
     public static Batch Noop { get; } = new(new byte[] { NoopKind }, 0, true, []);
 
     /// <summary>The encoded batch.</summary>
@@ -131,11 +131,13 @@ public sealed class Batch : IEquatable<Batch>
         Execute it => writer.Byte(it.ConcernsUsers ? (byte)8 : (byte)2)
             .Session(it.Session).Varint(it.Sequence).Varint(it.AckedBelow).Bytes(it.Payload.Span),
         KeepAlive it => writer.Byte(KeepAliveKind).Session(it.Session),
+        // Timestamps and archiver messages are encoded as commands of impossible sessions, which older versions skip.
         CommitDate it => writer.Byte(KeepAliveKind).Session(it.Session),
         ArchiveNote it => WriteCommand(writer, new Execute(ArchiveNote.Session, 0, 0, it.Payload)),
         PassTime => writer.Byte(4),
         ChangeAcceptors it => writer.Byte(5).Configuration(it.To).Configuration(it.From),
         EpochStarted it => writer.Byte(6).Fixed32(it.Epoch),
+        // The next three: list the members added through etcd's member API, restore from a backup, enable key-value separation.
         ExpectMembers it => writer.Byte(7).Expected(it),
         BeginFrom it => it.Write(writer.Byte(9)),
         KeepValuesApart => writer.Byte(10),
@@ -163,7 +165,7 @@ public sealed class Batch : IEquatable<Batch>
     private static Command ToCommand(Execute execute) =>
         execute.Session == ArchiveNote.Session ? new ArchiveNote(execute.Payload) : execute;
 
-    private static Command ToCommand(SessionId keptAlive) => CommitDate.From(keptAlive) ?? (Command)new KeepAlive(keptAlive);
+    private static Command ToCommand(SessionId session) => CommitDate.From(session) ?? (Command)new KeepAlive(session);
 
     private static Command[] DecodeCommands(ReadOnlyMemory<byte> bytes)
     {

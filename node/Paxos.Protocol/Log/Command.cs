@@ -4,7 +4,7 @@ namespace Paxos.Protocol.Log;
 public abstract record Command;
 
 /// <summary>Opens a session, whose id is the position of this command in the log.</summary>
-/// <param name="Nonce">48 bits of the client node's incarnation and a 16-bit counter, by which it recognises the response.</param>
+/// <param name="Nonce">Matches the response to the request: 48 bits that identify the client node's run, and a 16-bit counter.</param>
 public sealed record OpenSession(ulong Nonce) : Command;
 
 /// <summary>Executes a store operation once, however often the command is chosen.</summary>
@@ -14,8 +14,8 @@ public sealed record OpenSession(ulong Nonce) : Command;
 public sealed record Execute(SessionId Session, ulong Sequence, ulong AckedBelow, ReadOnlyMemory<byte> Payload) : Command
 {
     /// <summary>
-    /// Whether the operation involves authentication. A learner before 0.4.0 would reject it as malformed, continue, and diverge. So such a
-    /// command is encoded with its own kind, at which that learner stops (rule U3 in protocol.md).
+    /// Whether the operation involves authentication (operation codes 22 to 25). A learner before 0.4.0 would reject it as malformed,
+    /// continue, and diverge. So such a command is encoded with its own kind, at which that learner stops (rule U3 in protocol.md).
     /// </summary>
     internal bool ConcernsUsers => Payload.Span is [>= 22 and <= 25, ..];
 }

@@ -12,7 +12,7 @@ public sealed record ConfiguredAcceptor(string Name, DiskId Disk);
 /// <summary>
 /// The agreed set of acceptors, from which alone quorums are computed (rule G1 in protocol.md). It has two quorum sizes, as in Flexible
 /// Paxos (Howard, Malkhi, Spiegelman, OPODIS 2016): every phase-1 quorum intersects every phase-2 quorum, because their sizes add up to
-/// more than all.
+/// more than the number of acceptors.
 /// </summary>
 public sealed class Configuration : IEquatable<Configuration>
 {
@@ -75,7 +75,7 @@ public sealed class Configuration : IEquatable<Configuration>
             throw new EncodingException("A configuration's cluster id must not be 0.");
         }
 
-        return Checked(clusterId, epoch, firstSlot, acceptors, phase1Quorum, phase2Quorum);
+        return CreateValidated(clusterId, epoch, firstSlot, acceptors, phase1Quorum, phase2Quorum);
     }
 
     /// <summary>The configuration of the next epoch, with majorities as quorums.</summary>
@@ -89,7 +89,7 @@ public sealed class Configuration : IEquatable<Configuration>
     /// <summary>Whether the configuration contains this disk.</summary>
     public bool Contains(DiskId disk) => IndexOf(disk) >= 0;
 
-    /// <summary>How many of <paramref name="disks"/>, which all differ, the configuration contains (rule E2).</summary>
+    /// <summary>How many of the distinct <paramref name="disks"/> are members. Only members count towards a quorum (rule E2).</summary>
     public int CountMembers(IEnumerable<DiskId> disks) => disks.Count(Contains);
 
     /// <summary>The index of the acceptor with this disk, or -1.</summary>
@@ -127,10 +127,10 @@ public sealed class Configuration : IEquatable<Configuration>
     {
         var sorted = acceptors.OrderBy(acceptor => acceptor.Name, StringComparer.Ordinal).ToArray();
         var majority = Quorum.Majority(sorted.Length);
-        return Checked(clusterId, epoch, firstSlot, sorted, majority, majority);
+        return CreateValidated(clusterId, epoch, firstSlot, sorted, majority, majority);
     }
 
-    private static Configuration Checked(
+    private static Configuration CreateValidated(
         ulong clusterId, uint epoch, Slot firstSlot, IReadOnlyList<ConfiguredAcceptor> acceptors, int phase1Quorum, int phase2Quorum)
     {
         if (acceptors.Count is 0 or > AcceptorsMax)

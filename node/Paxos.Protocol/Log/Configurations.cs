@@ -18,7 +18,7 @@ public sealed record Configurations(Configuration Newest, Configuration? Previou
         ? Newest.Acceptors
         : Newest.Acceptors.Concat(Previous.Acceptors.Where(acceptor => !Newest.Contains(acceptor.Disk)));
 
-    /// <summary>Two configurations from a disk or another node.</summary>
+    /// <summary>Validates and combines two configurations that were read from a disk or received from another node.</summary>
     /// <exception cref="EncodingException">The second is not the one before the first.</exception>
     public static Configurations Checked(Configuration? newest, Configuration? previous) =>
         newest is not null && newest.Epoch == (previous?.Epoch + 1UL ?? 0) && newest.ClusterId == (previous ?? newest).ClusterId
@@ -40,11 +40,12 @@ public sealed record Configurations(Configuration Newest, Configuration? Previou
     public bool Contains(DiskId disk) => Newest.Contains(disk) || Previous?.Contains(disk) == true;
 
     /// <summary>
-    /// Whose promises or votes count (rules E3 and L5). Those of an epoch that is only decided do not, because its joining acceptors may
-    /// never respond.
+    /// Determines which configurations must each supply a phase-1 quorum (rules E3 and L5). A newly decided epoch counts only once a ballot
+    /// of it is known, because its joining acceptors may never respond. The previous epoch counts until the new one has "started": until
+    /// everything that earlier epochs could have chosen is applied.
     /// </summary>
     /// <param name="promisedEpoch">The epoch of the highest ballot that is known.</param>
-    /// <param name="applied">What a learner has applied.</param>
+    /// <param name="applied">The reconfiguration state that a learner has applied.</param>
     /// <returns>Null if that ballot is of an epoch that is not known here yet.</returns>
     public Electorate? FindElectorate(uint promisedEpoch, ReconfigurationState applied)
     {

@@ -76,6 +76,7 @@ internal static class LogFields
 
     public static IReadOnlyList<SlotRange> Ranges(this ref ByteReader reader) => reader.List(static (ref reader) => reader.Range());
 
+    /// <summary>Writes how far an acceptor's journal is durable. A "group" is the sequence number of one group commit.</summary>
     public static ByteWriter Position(this ByteWriter writer, JournalPosition position) =>
         writer.Disk(position.Disk).Fixed64(position.IncarnationId).Varint(position.GroupAtStart).Varint(position.NewestGroup);
 

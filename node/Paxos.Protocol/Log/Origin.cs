@@ -3,9 +3,9 @@ using Paxos.Protocol.Encoding;
 namespace Paxos.Protocol.Log;
 
 /// <summary>A restore source: identifies one state of an earlier store exactly, so that every learner loads the same bytes.</summary>
-/// <param name="ClusterId">The cluster whose archive has it; 0 for a file.</param>
+/// <param name="ClusterId">The cluster whose archive contains the state; 0 if the source is a snapshot file.</param>
 /// <param name="Slot">The last slot of that cluster that the state includes completely.</param>
-/// <param name="Revision">The state's revision. It may be reached within the next slot, whose other commands are left out.</param>
+/// <param name="Revision">The state's revision. If it lies within the next slot, that slot's later commands are left out.</param>
 /// <param name="Hash">The chain hash (the log's running hash) at <paramref name="Slot"/>, or the hash of the file's content.</param>
 /// <param name="NextRevision">
 /// The revision to which the restored store is bumped and compacted. If it equals <paramref name="Revision"/>, the history is kept.

@@ -18,6 +18,7 @@ internal static class ReconfigurationFields
         ? new ChangeAcceptors(from, to)
         : throw new EncodingException("A change of the acceptors must not lead to epoch 0.");
 
+    /// <summary>Writes the "expected" members: those added through etcd's member API, which may not have joined yet.</summary>
     public static ByteWriter Expected(this ByteWriter writer, ExpectMembers expected) => writer.Varint(expected.Version).List(
         expected.Members,
         static (writer, member) => writer.Fixed64(member.Id).List(member.PeerUrls, static (writer, url) => writer.Text(url))
@@ -35,6 +36,7 @@ internal static class ReconfigurationFields
     public static Configuration? TrailingPrevious(this ref ByteReader reader, Configuration? newest) =>
         newest is { Epoch: > 0 } ? Log.Configurations.Checked(newest, reader.Configuration()).Previous : null;
 
+    /// <summary>Writes the reconfiguration state. <c>StartedIn</c> is the slot in which the newest set of acceptors took effect.</summary>
     public static ByteWriter TrailingState(this ByteWriter writer, ReconfigurationState state) => state switch
     {
         { IsInitial: true } => writer,
@@ -57,6 +59,7 @@ internal static class ReconfigurationFields
         return ReconfigurationState.Initial with { Expected = reader.Expected() };
     }
 
+    /// <summary>Writes an epoch: the version of the set of acceptors, which is 0 until the first change.</summary>
     public static ByteWriter TrailingEpoch(this ByteWriter writer, uint epoch) => epoch == 0 ? writer : writer.Fixed32(epoch);
 
     public static uint TrailingEpoch(this ref ByteReader reader) => reader.Remaining == 0 ? 0 : reader.Fixed32();

@@ -38,13 +38,13 @@ public sealed record ReconfigurationState(Configurations? Configurations, Slot S
     {
         Invariant.Check(HasStarted(change.From.Epoch), $"E5: {change.To} is decided before epoch {change.From.Epoch} has started");
 
-        // An announced member that is removed must not be added again when its process comes back with an empty disk.
-        var staying = Expected.Members
+        // Drop removed acceptors from the expected members, or they would be added again when they restart with an empty disk.
+        var remainingMembers = Expected.Members
             .Where(member => change.From.Find(member.Name) is null || change.To.Find(member.Name) is not null).ToArray();
         return new ReconfigurationState(
             new Configurations(change.To, change.From),
             Slot.None,
-            staying.Length == Expected.Members.Count ? Expected : new ExpectMembers(Expected.Version + 1, staying));
+            remainingMembers.Length == Expected.Members.Count ? Expected : new ExpectMembers(Expected.Version + 1, remainingMembers));
     }
 }
 

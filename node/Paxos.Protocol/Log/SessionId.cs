@@ -9,9 +9,7 @@ namespace Paxos.Protocol.Log;
 /// </param>
 public readonly record struct SessionId(ulong Number) : IComparable<SessionId>
 {
-    /// <summary>
-    /// The number of ids in one slot: more than a batch can hold commands, which are at most 2,000.
-    /// </summary>
+    /// <summary>The number of ids per slot. It exceeds the maximum of 2,000 commands in a batch.</summary>
     public const int CommandsPerSlotMax = 4096;
 
     /// <summary>

@@ -1,9 +1,9 @@
 namespace Paxos.Protocol.Log;
 
-/// <summary>A set of slots, kept as ranges: its size follows the number of gaps, however many slots it holds.</summary>
+/// <summary>A set of log slots, stored as ranges, so its memory use depends on the number of gaps and not on the number of slots.</summary>
 public sealed class SlotSet
 {
-    // In order; no two of them touch.
+    // Sorted; ranges neither overlap nor are adjacent.
     private readonly List<SlotRange> ranges = [];
 
     /// <summary>The number of slots.</summary>
@@ -20,12 +20,12 @@ public sealed class SlotSet
 
     /// <summary>The consecutive slots around <paramref name="slot"/>; null if the set does not hold it.</summary>
     public SlotRange? FindRange(Slot slot) =>
-        IndexFrom(slot) is var index && index < ranges.Count && ranges[index].First <= slot ? ranges[index] : null;
+        LowerBound(slot) is var index && index < ranges.Count && ranges[index].First <= slot ? ranges[index] : null;
 
     /// <summary>Adds slots.</summary>
     public void Add(SlotRange slots)
     {
-        var index = IndexFrom(slots.First.Previous);
+        var index = LowerBound(slots.First.Previous);
         var end = index;
         for (; end < ranges.Count && ranges[end].First.Previous <= slots.Last; end++)
         {
@@ -41,21 +41,21 @@ public sealed class SlotSet
     /// <summary>Removes <paramref name="slot"/>, if the set holds it.</summary>
     public void Remove(Slot slot)
     {
-        if (FindRange(slot) is not { } around)
+        if (FindRange(slot) is not { } containing)
         {
             return;
         }
 
-        var index = IndexFrom(slot);
+        var index = LowerBound(slot);
         ranges.RemoveAt(index);
-        if (slot < around.Last)
+        if (slot < containing.Last)
         {
-            ranges.Insert(index, new SlotRange(slot.Next, around.Last));
+            ranges.Insert(index, new SlotRange(slot.Next, containing.Last));
         }
 
-        if (slot > around.First)
+        if (slot > containing.First)
         {
-            ranges.Insert(index, new SlotRange(around.First, slot.Previous));
+            ranges.Insert(index, new SlotRange(containing.First, slot.Previous));
         }
 
         Count--;
@@ -64,31 +64,31 @@ public sealed class SlotSet
     /// <summary>Removes every slot up to and including <paramref name="last"/>.</summary>
     public void RemoveTo(Slot last)
     {
-        var whole = 0;
-        for (; whole < ranges.Count && ranges[whole].Last <= last; whole++)
+        var coveredRanges = 0;
+        for (; coveredRanges < ranges.Count && ranges[coveredRanges].Last <= last; coveredRanges++)
         {
-            Count -= ranges[whole].Count;
+            Count -= ranges[coveredRanges].Count;
         }
 
-        ranges.RemoveRange(0, whole);
-        if (First is { } cut && cut.First <= last)
+        ranges.RemoveRange(0, coveredRanges);
+        if (First is { } partlyCovered && partlyCovered.First <= last)
         {
-            Count -= new SlotRange(cut.First, last).Count;
-            ranges[0] = new SlotRange(last.Next, cut.Last);
+            Count -= new SlotRange(partlyCovered.First, last).Count;
+            ranges[0] = new SlotRange(last.Next, partlyCovered.Last);
         }
     }
 
     /// <summary>Its slots from <paramref name="first"/> to <paramref name="last"/>, in order. The set must not change meanwhile.</summary>
     public IEnumerable<SlotRange> Between(Slot first, Slot last)
     {
-        for (var index = IndexFrom(first); first <= last && index < ranges.Count && ranges[index].First <= last; index++)
+        for (var index = LowerBound(first); first <= last && index < ranges.Count && ranges[index].First <= last; index++)
         {
             yield return new SlotRange(Slot.Max(first, ranges[index].First), Slot.Min(last, ranges[index].Last));
         }
     }
 
     // The first range that ends at or after the slot.
-    private int IndexFrom(Slot slot)
+    private int LowerBound(Slot slot)
     {
         var low = 0;
         var high = ranges.Count;

@@ -20,7 +20,7 @@ public sealed record BlankInFormedCluster(DiskId Disk, Configuration Configurati
 /// <summary>The acceptor's disk is damaged or was restored to an older state. It never votes again.</summary>
 public sealed record Quarantined(string Reason) : Event;
 
-/// <summary>A role without a configuration adopted the one that a majority of acceptors is active in.</summary>
+/// <summary>A role that knew no set of acceptors yet has adopted the one that a majority of the acceptors report as active.</summary>
 public sealed record ConfigurationAdopted(Configuration Configuration) : Event;
 
 /// <summary>The cluster found is not the one that this node belongs to.</summary>
@@ -41,7 +41,9 @@ public sealed record PrepareStarted(Ballot Ballot, Slot From) : Event;
 /// <summary>Phase 1 cannot end, because too few undamaged promises cover a slot.</summary>
 public sealed record PrepareWaits(Ballot Ballot, Slot Slot) : Event;
 
-/// <summary>A proposer became the leader.</summary>
+/// <summary>
+/// A proposer became the leader. Slots up to <c>Base</c> were already chosen; it proposes those up to <c>RecoveredTo</c> again.
+/// </summary>
 public sealed record LeadershipWon(Ballot Ballot, Slot Base, Slot RecoveredTo, long ElectionMilliseconds) : Event;
 
 /// <summary>A proposer no longer leads.</summary>
@@ -59,7 +61,7 @@ public sealed record HandOverFailed(string Target, string Reason) : Event;
 /// <summary>Whether a phase-2 quorum of acceptors has disk space.</summary>
 public sealed record QuorumSpaceChanged(bool HasSpace) : Event;
 
-/// <summary>A read of the journal has found the votes of <paramref name="Count"/> among <paramref name="Slots"/> damaged.</summary>
+/// <summary>A journal read found damaged votes in <paramref name="Count"/> of the <paramref name="Slots"/>.</summary>
 public sealed record VotesDamaged(SlotRange Slots, int Count) : Event;
 
 /// <summary>An acceptor could not read its journal just now, and tries again.</summary>

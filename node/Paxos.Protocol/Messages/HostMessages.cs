@@ -6,7 +6,7 @@ namespace Paxos.Protocol.Messages;
 // Messages between a role and its host (NodeId.Host), the process that runs it. They never leave the process.
 
 /// <summary>An application's request, from the host to the client role.</summary>
-/// <param name="RequestId">Chosen by the host, and unique in this incarnation.</param>
+/// <param name="RequestId">Chosen by the host, and unique until the process restarts.</param>
 /// <param name="Operation">The store's encoded operation.</param>
 /// <param name="Kind">Whether it changes something, and how fresh a read must be.</param>
 /// <param name="DeadlineMilliseconds">How long to try, from now.</param>
@@ -87,7 +87,9 @@ public sealed record GroupsDurable(ulong NewestGroup) : Message;
 /// <param name="Target">The next leader; empty if the current one is to choose.</param>
 public sealed record TransferLeadership(string Target) : Message
 {
-    /// <summary>Whether a user has chosen the target, which then keeps the leadership although another proposer is nearer.</summary>
+    /// <summary>
+    /// Whether a user chose the target. It then keeps the leadership even if another proposer has lower latency to the acceptors.
+    /// </summary>
     public bool IsPinned { get; init; }
 }
 
@@ -98,7 +100,7 @@ public sealed record Stopping : Message;
 // progress, and its snapshot exists once SnapshotWritten has arrived.
 
 /// <summary>Starts a snapshot file, and abandons any unfinished one.</summary>
-/// <param name="Attempt">The attempt's number, unique in this incarnation.</param>
+/// <param name="Attempt">The attempt's number, unique until the process restarts.</param>
 /// <param name="Slot">The last slot in the snapshot.</param>
 /// <param name="ChunkBytes">The size of every chunk but the last.</param>
 public sealed record BeginSnapshotFile(ulong Attempt, Slot Slot, int ChunkBytes) : Message;
@@ -108,13 +110,15 @@ public sealed record BeginSnapshotFile(ulong Attempt, Slot Slot, int ChunkBytes)
 public sealed record WriteSnapshotChunk(ulong Attempt, int Index, ReadOnlyMemory<byte> Chunk) : Message;
 
 /// <summary>
-/// Makes the complete file durable, gives it its name, and makes the name durable. Then all but the last
+/// Syncs the complete file, renames it to its final name, and makes the rename durable. Then all but the last
 /// <see cref="ProtocolOptions.SnapshotsKept"/> snapshots may be deleted. The response is <see cref="SnapshotWritten"/>.
 /// </summary>
 /// <param name="Manifest">The manifest, which is written after the chunks.</param>
 public sealed record SealSnapshotFile(ulong Attempt, SnapshotManifest Manifest) : Message
 {
-    /// <summary>The addresses of the snapshot's separated values, if it has any. They must be durable before the snapshot is.</summary>
+    /// <summary>
+    /// Where the snapshot's large values are in the value files, if it has any. They must be durable before the snapshot is.
+    /// </summary>
     public SnapshotAddresses? Addresses { get; init; }
 }
 

@@ -8,11 +8,11 @@ namespace Paxos.Protocol.Messages;
 /// <summary>
 /// Requests the newest vote of each slot in a range. It is sent once all earlier records are durable (rule V2 in protocol.md).
 /// </summary>
-/// <param name="BytesMax">The maximum size of the votes in the response, not counting the first.</param>
+/// <param name="BytesMax">The maximum size of the votes in the response, not counting the first vote.</param>
 public sealed record JournalReadRequest(SlotRange Slots, int BytesMax) : Message;
 
 /// <summary>The journal's votes for a leading part of the requested range.</summary>
-/// <param name="Covers">The slots that it covers completely; fewer than requested if it would grow too long.</param>
+/// <param name="Covers">The slots that the response covers completely; fewer than requested if it would grow too long.</param>
 /// <param name="Votes">The last record of each slot, ordered by slot.</param>
 /// <param name="Faulty">Slots whose last record may be in a damaged part of the journal.</param>
 public sealed record JournalReadResponse(SlotRange Covers, IReadOnlyList<Vote> Votes, IReadOnlyList<SlotRange> Faulty) : Message;

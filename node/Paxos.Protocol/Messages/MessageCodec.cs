@@ -12,10 +12,12 @@ namespace Paxos.Protocol.Messages;
 /// <summary>
 /// The binary encoding of every message that travels between processes: one byte for the kind, then the fields in the order of the record.
 /// A new message gets a new kind, and a new field is written only once all nodes know it, so that old and new nodes understand each other.
+/// Methods named Trailing* handle optional final fields, which are omitted until the membership first changes. Known() rejects an undefined
+/// enum value. Disk() encodes a disk's id.
 /// </summary>
 public static class MessageCodec
 {
-    /// <summary>The version of this encoding; every frame of epoch 0 carries it.</summary>
+    /// <summary>The version of this encoding; every frame of epoch 0 (the initial set of acceptors) carries it.</summary>
     public const uint Version = 1;
 
     /// <summary>
@@ -57,12 +59,13 @@ public static class MessageCodec
     // Forming, finding the cluster, and electing a leader: kinds 1 to 9.
     private static ByteWriter? WriteElection(ByteWriter writer, Message message) => message switch
     {
-        IdentityRequest { Configurations: { } known } it => writer.Byte(1).Fixed64(it.Nonce).Configurations(known),
+        IdentityRequest { Configurations: { } configurations } it => writer.Byte(1).Fixed64(it.Nonce).Configurations(configurations),
         IdentityRequest it => writer.Byte(1).Fixed64(it.Nonce),
         IdentityResponse it => WriteIdentity(writer.Byte(2), it),
         PreElectionRequest it => writer.Byte(3).Fixed64(it.Nonce).Fixed64(it.Owner),
         PreElectionResponse it => writer.Byte(4).Fixed64(it.Nonce).Disk(it.Acceptor).Boolean(it.Granted).Ballot(it.Promised),
         Heartbeat it => writer.Byte(5).Ballot(it.Ballot).Slot(it.ChosenTo),
+        // IsPinned: a user chose the successor, so automatic leader placement must not undo the transfer.
         NominateSuccessor { IsPinned: true } it => writer.Byte(9).Ballot(it.Ballot).Fixed64(it.Successor),
         NominateSuccessor it => writer.Byte(6).Ballot(it.Ballot).Fixed64(it.Successor),
         JournalPositionReport it => writer.Byte(7).Position(it.Position),
@@ -205,7 +208,8 @@ public static class MessageCodec
             writer.Byte(56).Varint(it.RequestId).Byte((byte)it.Kind).SignedVarint(it.WaitMilliseconds).Bytes(it.Operation.Span),
         Query it => writer.Byte(56).Varint(it.RequestId).Byte((byte)it.Kind).Bytes(it.Operation.Span),
         QueryResponse it => writer.Byte(57).Varint(it.RequestId).Bytes(it.Result.Span),
-        ReadIndexRequest { Confirmation: { } own } it => writer.Byte(60).Fixed64(it.Nonce).Ballot(own.Promised).Disk(own.Acceptor),
+        ReadIndexRequest { Confirmation: { } confirmation } it =>
+            writer.Byte(60).Fixed64(it.Nonce).Ballot(confirmation.Promised).Disk(confirmation.Acceptor),
         ReadIndexRequest it => writer.Byte(58).Fixed64(it.Nonce),
         ReadIndexResponse it => writer.Byte(59).Fixed64(it.Nonce).Slot(it.Slot),
         _ => null,

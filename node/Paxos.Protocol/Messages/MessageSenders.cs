@@ -8,7 +8,10 @@ namespace Paxos.Protocol.Messages;
 /// </summary>
 public static class MessageSenders
 {
-    /// <summary>Whether a role ever sends such a message to another one. Gossip and a host's messages come from no role.</summary>
+    /// <summary>
+    /// Whether a role ever sends this message type to another role. False for gossip and for messages from the I/O layer, because no role
+    /// sends those.
+    /// </summary>
     public static bool MaySend(Role sender, Message message) => message is IdentityRequest || sender switch
     {
         Role.Proposer => message is Accept or Learn or Confirm or ReadIndexResponse or Heartbeat or Rejected or Trim
@@ -19,7 +22,8 @@ public static class MessageSenders
         Role.Acceptor => message is Accepted or Confirmed or NoSpace or Nack or Trimmed or PreElectionResponse or Promise or VotesResponse
             or IdentityResponse or JournalPositionReport or JournalPositionResponse or FetchRequest,
 
-        // A learner submits no write, only commands about time, a restore, the form of snapshots, and the archive.
+        // A learner never submits client writes, only internal commands: advance the lease clock (PassTime), restore a backup (BeginFrom),
+        // enable key-value separation (KeepValuesApart), and coordinate backups (ArchiveNote).
         Role.Learner => message is CommandResponses or QueryResponse or ReadIndexRequest or SubscribeResponse or SessionOpened
             or ProgressReport or FetchRequest or FetchResponse or VotesRequest or SnapshotStatusResponse or StateReport or OfferRequest
             or OfferResponse or ChunkRequest or ChunkResponse or ValuesRequest or ValuesResponse

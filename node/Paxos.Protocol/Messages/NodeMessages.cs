@@ -34,7 +34,7 @@ namespace Paxos.Protocol.Messages;
 //   leader   <-Trimmed-                  acceptors [disk]    learner   -StateReport->           learners
 //
 // A write among three nodes with all roles, in addition
-//   leader    -ForwardedVotes->          learners            those of its own process, once they are durable
+//   leader    -ForwardedVotes->          learners            the durable votes of the leader's local acceptor
 //   learner  <-Accepted-                 acceptor [disk]     within one process
 //
 // Rollback detection: until enough others have responded, a started acceptor neither promises nor votes
@@ -52,7 +52,7 @@ namespace Paxos.Protocol.Messages;
 
 /// <summary>Requests an acceptor's identity. It also carries the newest configurations to any role.</summary>
 /// <param name="Nonce">Returned in the response, so that a response to an earlier request is ignored.</param>
-/// <param name="Configurations">Those that the sender knows; null until the first change.</param>
+/// <param name="Configurations">The acceptor sets that the sender knows; null until the first reconfiguration.</param>
 public sealed record IdentityRequest(ulong Nonce, Configurations? Configurations = null) : Message;
 
 /// <summary>An acceptor's identity. It is sent once it is durable.</summary>
@@ -60,7 +60,7 @@ public sealed record IdentityRequest(ulong Nonce, Configurations? Configurations
 /// <param name="State">The disk's state in cluster formation.</param>
 /// <param name="Disk">The identity of its disk.</param>
 /// <param name="Configuration">The newest recorded configuration; null while the disk is blank.</param>
-/// <param name="Previous">The one before it; null until the first change.</param>
+/// <param name="Previous">The preceding configuration; null until the first reconfiguration.</param>
 /// <param name="MayVote">Whether it would vote in the newest epoch (version of the acceptor set); false until the first change.</param>
 public sealed record IdentityResponse(
     ulong Nonce, DiskState State, DiskId Disk, Configuration? Configuration, Configuration? Previous = null, bool MayVote = false)
@@ -73,9 +73,12 @@ public sealed record IdentityResponse(
 /// <param name="Position">The journal position of the sender's disk.</param>
 public sealed record JournalPositionReport(JournalPosition Position) : Message;
 
-/// <summary>The journal positions that an acceptor remembers. One beyond what the receiver's disk holds shows a rollback.</summary>
+/// <summary>
+/// The journal positions that an acceptor remembers. If the receiver's own journal ends before its remembered position, its disk was rolled
+/// back.
+/// </summary>
 /// <param name="Acceptor">The disk of the responding acceptor.</param>
-/// <param name="IncarnationId">The receiver's incarnation, so that a response to an earlier one is ignored.</param>
+/// <param name="IncarnationId">The receiver's process run, so that a response to an earlier run is ignored.</param>
 /// <param name="Positions">The remembered positions, the receiver's among them.</param>
 public sealed record JournalPositionResponse(DiskId Acceptor, ulong IncarnationId, IReadOnlyList<JournalPosition> Positions) : Message;
 
@@ -100,7 +103,7 @@ public sealed record ProgressRequest : Message;
 /// <param name="ClusterTime">Cluster time (the replicated clock) at that slot, in milliseconds.</param>
 public sealed record ProgressReport(DiskId Learner, Slot AppliedTo, ChainHash Hash, long ClusterTime) : Message
 {
-    /// <summary>What the log up to there says about the acceptors.</summary>
+    /// <summary>The acceptor membership as of that slot.</summary>
     public ReconfigurationState Reconfiguration { get; init; } = ReconfigurationState.Initial;
 }
 
@@ -215,7 +218,7 @@ public sealed record Learn(
 /// The durable votes of the acceptor in the leader's process, in consecutive slots (rule L6). Sent only to version 0.6.0 or later.
 /// </summary>
 /// <param name="Ballot">The leader's ballot, and that of the votes.</param>
-/// <param name="Hashes">For each slot, the <see cref="Learn.Hash"/> that a watermark there has.</param>
+/// <param name="Hashes">For each slot, the <see cref="Learn.Hash"/> of the log up to and including that slot.</param>
 public sealed record ForwardedVotes(Ballot Ballot, DiskId Acceptor, Slot First, IReadOnlyList<ChainHash> Hashes) : Message;
 
 /// <summary>Asks another learner for batches of its log.</summary>
@@ -275,7 +278,7 @@ public sealed record Rejected(RejectionReason Reason, string Leader, IReadOnlyLi
 /// </summary>
 /// <param name="Generation">Grows with each new subscription, upon which the learner sends every cached response again.</param>
 /// <param name="IncarnationId">
-/// 48 bits of the client node's incarnation, by which its <see cref="OpenSession"/> commands are recognised.
+/// The 48-bit id of the client node's process run, by which its <see cref="OpenSession"/> commands are recognised.
 /// </param>
 public sealed record SubscribeRequest(ulong Generation, ulong IncarnationId, IReadOnlyList<SubscribedSession> Sessions) : Message;
 

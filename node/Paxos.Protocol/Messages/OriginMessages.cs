@@ -9,7 +9,9 @@ namespace Paxos.Protocol.Messages;
 /// <summary>
 /// Asks the host to load the restore source; the response is <see cref="OriginLoaded"/> or <see cref="OriginNotLoaded"/>.
 /// </summary>
-/// <param name="Decided">The source that the log has decided; null if there is none yet, so that the host's settings choose.</param>
+/// <param name="Decided">
+/// The restore source committed in the Paxos log; null if none is yet, in which case the host uses its configured source.
+/// </param>
 public sealed record LoadOrigin(Origin? Decided) : Message
 {
     /// <summary>Spills large values to disk during the load. The host owns it until the response.</summary>
@@ -20,10 +22,13 @@ public sealed record LoadOrigin(Origin? Decided) : Message
 }
 
 /// <summary>The host has loaded the restore source.</summary>
-/// <param name="Store">The store after <see cref="OriginStep.Prepare"/>. The learner owns it from now on.</param>
+/// <param name="Command">The log command that commits this restore.</param>
+/// <param name="Store">
+/// The store as made ready for the new cluster by <see cref="OriginStep.Prepare"/>. The learner owns it from now on.
+/// </param>
 public sealed record OriginLoaded(BeginFrom Command, KeyValueStore Store) : Message
 {
-    /// <summary>The state of <see cref="Origin.Empty"/>. It has no users, so its token signing key is never used.</summary>
+    /// <summary>The result for an empty restore source. The store has no users, so its token signing key is never used.</summary>
     public static OriginLoaded CreateEmpty()
     {
         var store = new KeyValueStore();

@@ -9,16 +9,16 @@ namespace Paxos.Protocol.Messages;
 /// <summary>Asks a standby proposer to measure its round trip to a quorum of acceptors.</summary>
 public sealed record RoundTripRequest : Message;
 
-/// <summary>The response to a <see cref="RoundTripRequest"/>. There is none if no quorum answers before the next request.</summary>
+/// <summary>The response to a <see cref="RoundTripRequest"/>. It is not sent unless a quorum responds before the next request.</summary>
 /// <param name="Milliseconds">The round trip.</param>
 public sealed record RoundTripResponse(long Milliseconds) : Message;
 
 /// <summary>A leader offers its leadership to a proposer that is much nearer to the acceptors (rule Q3 in protocol.md).</summary>
 /// <param name="Name">That proposer.</param>
 /// <param name="Milliseconds">Its round trip to a quorum.</param>
-/// <param name="LeaderMilliseconds">The leader's.</param>
+/// <param name="LeaderMilliseconds">The leader's round trip to a quorum.</param>
 public sealed record NearerProposerFound(string Name, long Milliseconds, long LeaderMilliseconds) : Event;
 
-/// <summary>A leader that is not preferred offers its leadership to a proposer that is (rule Q4).</summary>
+/// <summary>A leader outside the configured list of preferred leaders offers its leadership to a proposer in that list (rule Q4).</summary>
 /// <param name="Name">That proposer.</param>
 public sealed record PreferredLeaderFound(string Name) : Event;

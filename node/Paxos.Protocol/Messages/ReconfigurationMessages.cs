@@ -5,11 +5,13 @@ namespace Paxos.Protocol.Messages;
 // Between a proposer and its host (the I/O layer), about the acceptors. Every request gets one AcceptorsResponse at once.
 
 /// <summary>Requests the status of the acceptors from the leader.</summary>
-/// <param name="RequestId">Chosen by the host, and unique in this incarnation.</param>
+/// <param name="RequestId">Chosen by the host, and unique within this run of the process.</param>
 public record AcceptorsRequest(ulong RequestId) : Message;
 
-/// <summary>Asks the leader to propose other acceptors.</summary>
-/// <param name="FromEpoch">The epoch that the caller has seen; the request is refused in any other.</param>
+/// <summary>Asks the leader to propose a new set of acceptors.</summary>
+/// <param name="FromEpoch">
+/// The epoch (version of the acceptor set) that the caller has seen. The request is refused if that is not the newest.
+/// </param>
 /// <param name="Names">All acceptors afterwards. A member keeps its disk; every other name needs a blank one.</param>
 /// <param name="Replaced">The members whose disk is replaced by the blank disk under the same name.</param>
 /// <param name="IsDryRun">Whether the change is only validated.</param>
@@ -26,7 +28,7 @@ public sealed record ExpectationRequest(ulong RequestId, ExpectMembers Expected)
 public sealed record AcceptorsResponse(ulong RequestId, AcceptorsReport? Report, ChangeRefusal? Refusal) : Message;
 
 /// <summary>Why the leader proposes no change.</summary>
-/// <param name="Sentence">For users: which node, and what to do.</param>
+/// <param name="Sentence">The error message, which names the node and the remedy.</param>
 public sealed record ChangeRefusal(ChangeRule Rule, string Sentence);
 
 /// <summary>The preconditions of a change of the acceptors.</summary>
@@ -72,7 +74,7 @@ public enum ChangePhase
     /// <summary>The new acceptors vote; elections need the former ones too.</summary>
     Switched = 4,
 
-    /// <summary>The new acceptors elect alone; learners may still need votes of the former ones.</summary>
+    /// <summary>Elections need only the new acceptors; learners may still fetch votes from the former ones.</summary>
     Started = 5,
 
     /// <summary>No former disk is needed, and the next change may come.</summary>
@@ -108,7 +110,7 @@ public sealed record ReportedDisk(string Name, DiskId Disk, DiskStanding Standin
 
 /// <summary>The status of the acceptors and of their newest change.</summary>
 /// <param name="Newest">The newest configuration that is decided.</param>
-/// <param name="WaitsFor">For users: what the next step waits for; empty if there is none to take.</param>
+/// <param name="WaitsFor">For users: what the next step waits for; empty if no step is pending.</param>
 /// <param name="Disks">By name. A disk that is not among them is not needed.</param>
 /// <param name="OlderNodes">The running nodes whose version does not support reconfiguration.</param>
 public sealed record AcceptorsReport(
@@ -119,7 +121,7 @@ public sealed record AcceptorsReport(
     ExpectMembers Expected,
     IReadOnlyList<string> OlderNodes);
 
-/// <summary>The leader proposed other acceptors.</summary>
+/// <summary>The leader proposed a new set of acceptors.</summary>
 public sealed record AcceptorChangeProposed(Configuration Next, string Reason) : Event;
 
 /// <summary>A change of the acceptors is complete.</summary>

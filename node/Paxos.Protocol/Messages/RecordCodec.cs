@@ -5,10 +5,9 @@ using Paxos.Protocol.Log;
 namespace Paxos.Protocol.Messages;
 
 /// <summary>
-/// The binary encoding of the durable records: one byte for the kind, then the fields. Records that are only recovered
-/// (<see cref="FaultyRecord"/>, <see cref="NewestGroupRecord"/>, <see cref="SnapshotRecord"/>) have no encoding, because the disk layer
-/// makes them from what it found. Nor has <see cref="QuarantineRecord"/>, whose reason the superblock (the journal's metadata) holds as
-/// text.
+/// The binary encoding of journal records: one byte for the kind, then the fields. <see cref="FaultyRecord"/>,
+/// <see cref="NewestGroupRecord"/> and <see cref="SnapshotRecord"/> have no encoding, because they are never written: the disk layer
+/// creates them during recovery. <see cref="QuarantineRecord"/> is stored as text in the superblock (the journal's metadata) instead.
 /// </summary>
 public static class RecordCodec
 {
@@ -23,6 +22,7 @@ public static class RecordCodec
     /// <summary>Appends the encoding of <paramref name="record"/>.</summary>
     public static void Write(ByteWriter writer, DurableRecord record) => _ = record switch
     {
+        // TrailingPrevious appends the preceding configuration, if the acceptors were ever changed.
         IdentityRecord it => writer.Byte(1).Byte((byte)it.State).Disk(it.Disk).Configuration(it.Configuration)
             .TrailingPrevious(it.Previous),
         PromiseRecord it => writer.Byte(2).FixedBallot(it.Ballot),
@@ -59,7 +59,7 @@ public static class RecordCodec
     public static (SlotRange? Slots, Ballot Highest) Summarise(IEnumerable<DurableRecord> records)
     {
         SlotRange? slots = null;
-        var highest = Ballot.Zero;
+        var highestBallot = Ballot.Zero;
         foreach (var record in records)
         {
             var (slot, ballot) = record switch
@@ -69,24 +69,24 @@ public static class RecordCodec
                 PromiseRecord promise => (Slot.None, promise.Ballot),
                 _ => (Slot.None, Ballot.Zero),
             };
-            highest = Ballot.Max(highest, ballot);
+            highestBallot = Ballot.Max(highestBallot, ballot);
             if (slot != Slot.None)
             {
-                slots = slots is { } known
-                    ? new SlotRange(Slot.Min(known.First, slot), Slot.Max(known.Last, slot))
+                slots = slots is { } rangeSoFar
+                    ? new SlotRange(Slot.Min(rangeSoFar.First, slot), Slot.Max(rangeSoFar.Last, slot))
                     : new SlotRange(slot, slot);
             }
         }
 
-        return (slots, highest);
+        return (slots, highestBallot);
     }
 
     private static IdentityRecord ReadIdentity(ref ByteReader reader)
     {
         var state = (DiskState)reader.Byte();
         var disk = reader.Disk();
-        var newest = reader.Configuration();
-        return new IdentityRecord(state, disk, newest, reader.TrailingPrevious(newest));
+        var configuration = reader.Configuration();
+        return new IdentityRecord(state, disk, configuration, reader.TrailingPrevious(configuration));
     }
 
     private static VoteRecord ReadVote(ref ByteReader reader)
@@ -97,7 +97,7 @@ public static class RecordCodec
         return new VoteRecord(ballot, slot, reader.Batch(), chosenTo);
     }
 
-    // Journals hold ballots at full length, messages do not.
+    // The journal stores ballots as fixed-width integers, unlike network messages.
     private static ByteWriter FixedBallot(this ByteWriter writer, Ballot ballot) =>
         writer.Fixed32(ballot.Epoch).Fixed64(ballot.Round).Fixed64(ballot.Owner);
 

@@ -13,7 +13,7 @@ public abstract record DurableRecord;
 /// <param name="State">The disk's state in cluster formation.</param>
 /// <param name="Disk">The disk's identity, which never changes.</param>
 /// <param name="Configuration">The newest configuration that it has recorded; null while blank.</param>
-/// <param name="Previous">The one before it; null until the first change.</param>
+/// <param name="Previous">The preceding configuration; null until the first reconfiguration.</param>
 public sealed record IdentityRecord(DiskState State, DiskId Disk, Configuration? Configuration, Configuration? Previous = null)
     : DurableRecord
 {
@@ -36,9 +36,9 @@ public sealed record VoteRecord(Ballot Ballot, Slot Slot, Batch Batch, Slot Chos
 public sealed record ChosenRecord(Slot Slot, Batch Batch) : DurableRecord;
 
 /// <summary>
-/// Records about slots up to here are no longer needed, because durable snapshots hold them: those of other nodes for an acceptor (rule
-/// T2), an older one of its own for a learner. The host first makes this record durable in the superblock, and then deletes whole
-/// segments.
+/// Marks the journal's records up to a slot as obsolete, because durable snapshots cover them. An acceptor relies on the learners'
+/// snapshots (rule T2), and a learner on an older snapshot of its own. The host first makes this record durable in the superblock, and then
+/// deletes whole segment files.
 /// </summary>
 /// <param name="TrimmedTo">The last such slot.</param>
 public sealed record TrimRecord(Slot TrimmedTo) : DurableRecord;
@@ -51,7 +51,7 @@ public sealed record TrimRecord(Slot TrimmedTo) : DurableRecord;
 public sealed record KnownPositionsRecord(IReadOnlyList<JournalPosition> Positions) : DurableRecord;
 
 /// <summary>
-/// A learner has stopped because its state differs from another's (rule T4). Later incarnations stay stopped until the other learner's
+/// A learner has stopped because its state differs from another's (rule T4). It stays stopped, across restarts, until the other learner's
 /// disk is replaced.
 /// </summary>
 /// <param name="Learner">The other learner's name.</param>
@@ -85,8 +85,8 @@ public sealed record SnapshotChunkRecord(SnapshotChunk Chunk) : DurableRecord;
 public sealed record UnusableSnapshotRecord(string Reason) : DurableRecord;
 
 /// <summary>
-/// Only recovered: a group of records that was acknowledged once and is damaged now. Its slots must not count as slots without a vote,
-/// and its ballots remain promised.
+/// Only recovered: a group commit that was once acknowledged and is now damaged. The acceptor may have voted in its slots, so it must not
+/// report them as empty, and its ballots remain promised.
 /// </summary>
 /// <param name="Slots">The slots that its records may have been about; null if it held no votes.</param>
 /// <param name="Highest">The highest ballot in it.</param>

@@ -12,7 +12,7 @@ public sealed record SnapshotStatusRequest(Ballot Ballot, ulong Sequence) : Mess
 /// <param name="Ballot">Copied from the request.</param>
 /// <param name="Sequence">Copied from the request.</param>
 /// <param name="Learner">The learner's disk.</param>
-/// <param name="Slot">The last slot in the snapshot; <see cref="Slot.None"/> without one.</param>
+/// <param name="Slot">The last slot in the snapshot; <see cref="Slot.None"/> if the learner has no snapshot.</param>
 /// <param name="Hash">The hash of all batches up to there.</param>
 /// <param name="IsBehind">Whether the learner cannot make its next snapshot in time, because it lacks space or misses slots itself.</param>
 public sealed record SnapshotStatusResponse(
@@ -26,7 +26,7 @@ public sealed record SnapshotStatusResponse(
 /// <param name="Snapshot">The newest snapshot that the learner made itself; of slot 0 if it made none.</param>
 public sealed record StateReport(DiskId Learner, Slot AppliedTo, ChainHash Hash, uint Format, SnapshotId Snapshot) : Message;
 
-/// <summary>A learner that misses trimmed slots asks the others for a newer snapshot.</summary>
+/// <summary>A learner that needs slots already trimmed from the log asks other learners for a newer snapshot.</summary>
 /// <param name="Above">The last slot that it has applied.</param>
 public sealed record OfferRequest(Slot Above) : Message;
 

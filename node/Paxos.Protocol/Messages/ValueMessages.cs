@@ -21,6 +21,8 @@ public abstract record ValueWork : Message
 }
 
 /// <summary>Reads values from their locations in the value files, and verifies them.</summary>
+/// <param name="Number">The request id, which the result repeats.</param>
+/// <param name="Places">The address, length and checksum of each value.</param>
 public sealed record ReadValues(ulong Number, IReadOnlyList<ValuePlace> Places) : ValueWork
 {
     /// <inheritdoc/>
@@ -31,7 +33,7 @@ public sealed record ReadValues(ulong Number, IReadOnlyList<ValuePlace> Places) 
 /// <param name="Values">Each is null if it is damaged or missing.</param>
 public sealed record ValuesRead(ulong Number, IReadOnlyList<byte[]?> Values) : Message;
 
-/// <summary>Writes values one after the other.</summary>
+/// <summary>Writes values contiguously, starting at an address in the value files.</summary>
 public sealed record WriteValues(long Address, IReadOnlyList<ReadOnlyMemory<byte>> Values) : ValueWork
 {
     /// <inheritdoc/>
@@ -69,7 +71,7 @@ public sealed record DeleteValueFile(long File) : ValueWork
     }
 }
 
-/// <summary>Measures the free space that the writes and deletions before it have left.</summary>
+/// <summary>Measures the free space on the disk, after all earlier writes and deletions have completed.</summary>
 public sealed record MeasureFreeSpace : ValueWork
 {
     /// <inheritdoc/>
@@ -94,10 +96,10 @@ public sealed record ValuesDamaged(long File, long Count) : Event;
 /// <param name="Count">How many have come from other learners.</param>
 public sealed record ValuesComplete(long Count) : Event;
 
-/// <summary>No running learner has values that this one lacks.</summary>
+/// <summary>Some values are lost: they are missing on this learner, and no running learner has a copy.</summary>
 /// <param name="Names">The first few lost values.</param>
 public sealed record ValuesLost(long Count, IReadOnlyList<ValueName> Names) : Event;
 
-/// <summary>A learner cannot write values to its disk, or can again.</summary>
-/// <param name="Failure">Empty if it can again.</param>
+/// <summary>Writes to a learner's value files have started failing, or have recovered.</summary>
+/// <param name="Failure">The error text; empty on recovery.</param>
 public sealed record ValueDiskChanged(string Failure) : Event;

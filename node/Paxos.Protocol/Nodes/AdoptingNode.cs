@@ -37,7 +37,8 @@ public abstract class AdoptingNode(Role role, NodeContext context, Prng random, 
         }
     }
 
-    // A node without a cluster accepts gossip from any cluster, so acceptors found by gossip are queried only if the cluster id is pinned.
+    // Until a node has joined a cluster, it accepts gossip from any cluster. So acceptors found by gossip are queried only if the expected
+    // cluster id is configured (pinned).
     private IEnumerable<string> QueriedNames => Context.InitialAcceptors
         .Union(newestReported?.Acceptors.Select(acceptor => acceptor.Name) ?? [])
         .Union(Context.PinnedClusterId == 0 ? [] : Membership.AliveWith(Role.Acceptor));
@@ -112,7 +113,7 @@ public abstract class AdoptingNode(Role role, NodeContext context, Prng random, 
 
         var found = new Configurations(configuration, response.Previous);
         newestReported = found.Epoch > (newestReported?.Epoch ?? 0) ? found : newestReported;
-        if (!IsMajorityActive(Context.InitialAcceptors, configuration.ClusterId) && !HasOwnMajority(found))
+        if (!IsMajorityActive(Context.InitialAcceptors, configuration.ClusterId) && !HasMajorityOfReportedSet(found))
         {
             return;
         }
@@ -126,13 +127,14 @@ public abstract class AdoptingNode(Role role, NodeContext context, Prng random, 
         OnClusterFound(found);
     }
 
-    // Excludes a newly formed single-acceptor cluster: the first node of a grown cluster forms one by accident if it loses its disk but
-    // keeps its settings.
-    private bool HasOwnMajority(Configurations found) => found is not { Epoch: 0, Newest.Acceptors.Count: 1 }
+    // Whether a majority of a reported acceptor set is active. A newly formed single-acceptor cluster does not count: if a cluster grew
+    // from one node, and that node loses its disk but keeps its original settings, it bootstraps such a cluster by accident.
+    private bool HasMajorityOfReportedSet(Configurations found) => found is not { Epoch: 0, Newest.Acceptors.Count: 1 }
         && new[] { found.Newest, found.Previous }.OfType<Configuration>()
             .Any(set => IsMajorityActive([.. set.Acceptors.Select(acceptor => acceptor.Name)], set.ClusterId));
 
     private bool IsMajorityActive(IReadOnlyList<string> names, ulong clusterId) => Quorum.Majority(names.Count) <= names.Count(name =>
-        identities.GetValueOrDefault(name) is { State: DiskState.Active, Configuration: { } own } identity && own.ClusterId == clusterId
-        && (own.Epoch > 0 || own.Contains(name, identity.Disk)));
+        identities.GetValueOrDefault(name) is { State: DiskState.Active, Configuration: { } config } identity
+        && config.ClusterId == clusterId
+        && (config.Epoch > 0 || config.Contains(name, identity.Disk)));
 }

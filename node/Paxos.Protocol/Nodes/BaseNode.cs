@@ -11,7 +11,7 @@ namespace Paxos.Protocol.Nodes;
 /// machine without clock or I/O, so the same code runs in production and in the simulator. A role's components use it to send, persist and
 /// report.
 /// </summary>
-/// <param name="carriesGossip">True for exactly one role of a process: the one that carries its gossip.</param>
+/// <param name="carriesGossip">True for exactly one role of a process: the role that sends and receives the process's gossip.</param>
 public abstract class BaseNode(Role role, NodeContext context, Prng random, bool carriesGossip)
 {
     private readonly List<DurableRecord> records = [];
@@ -19,14 +19,17 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
     private readonly List<Envelope> atOnce = [];
     private readonly List<Event> events = [];
 
-    // The roles that were sent the configurations since notifiedSince; at most one entry for each sender.
-    private readonly HashSet<NodeId> notified = [];
-    private Instant notifiedSince;
+    // Rate-limits epoch mismatch notifications: the peers that were already notified in the current resend interval.
+    private readonly HashSet<NodeId> notifiedPeers = [];
+    private Instant notifyIntervalStart;
 
     /// <summary>This role's address.</summary>
     public NodeId Id { get; } = new(context.Name, role);
 
-    /// <summary>The two newest configurations that this role knows; null until it has formed or found its cluster.</summary>
+    /// <summary>
+    /// The two newest configurations (acceptor sets, numbered by epoch) that this role knows; null until it has formed or found its
+    /// cluster.
+    /// </summary>
     public Configurations? Configurations { get; protected internal set; }
 
     /// <summary>The newest of them.</summary>
@@ -50,11 +53,11 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
     /// <summary>The time of the newest <see cref="Tick"/> or <see cref="AdvanceClock"/>.</summary>
     protected internal Instant Now { get; private set; }
 
-    /// <summary>Restores one record of an earlier incarnation. All of them come first, in order.</summary>
+    /// <summary>Replays one persisted record at startup. All records are replayed in order, before any message or tick.</summary>
     public virtual void Recover(DurableRecord record) =>
         throw new System.Diagnostics.UnreachableException($"{Id} has no disk, so it cannot recover a {record.GetType().Name}.");
 
-    /// <summary>Handles one message. One of another cluster is dropped, and so is one that its sender's role never sends.</summary>
+    /// <summary>Handles one message. Drops messages from another cluster, and message types that the sender's role may not send.</summary>
     public void Receive(Envelope envelope)
     {
         if (envelope.From != NodeId.Host && envelope.Message is not GossipMessage
@@ -91,7 +94,7 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
         }
         else if (Configuration is not null && envelope.ClusterId != 0)
         {
-            // A sender without a configuration is dropped silently: it only has not adopted this one yet.
+            // Cluster id 0 is not reported: such a sender has merely not discovered its cluster yet.
             Report(new ForeignFrameDropped(envelope.From, envelope.ClusterId, envelope.Epoch));
         }
     }
@@ -168,10 +171,11 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
             return;
         }
 
-        var shared = Math.Min(known.Epoch, reported.Epoch);
-        var own = known.Find(shared);
-        var other = reported.Find(shared);
-        Invariant.Check(own is null || other is null || own.Equals(other), $"E1: epoch {shared} is {own} here and {other} elsewhere");
+        var epoch = Math.Min(known.Epoch, reported.Epoch);
+        var local = known.Find(epoch);
+        var remote = reported.Find(epoch);
+        Invariant.Check(
+            local is null || remote is null || local.Equals(remote), $"E1: epoch {epoch} is {local} here and {remote} elsewhere");
         if (reported.Epoch > known.Epoch)
         {
             Configurations = reported;
@@ -227,8 +231,8 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
     /// <summary>Reports a fact for the log and the metrics.</summary>
     protected internal void Report(Event fact) => events.Add(fact);
 
-    // A role that missed reconfigurations is updated by the first frame in either direction: if it is the receiver, it sends a request,
-    // from which the other role sees that it is behind.
+    // Spreads reconfigurations. On an epoch mismatch, this role sends the peer an identity request with its configurations. A peer that is
+    // behind learns them from it. A peer that is ahead sees the mismatch in turn, and sends its newer ones.
     private void CompareEpochs(Envelope envelope)
     {
         LearnConfigurations(envelope.Message switch
@@ -243,13 +247,13 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
             return;
         }
 
-        if (Now.Since(notifiedSince) >= Options.ResendMilliseconds)
+        if (Now.Since(notifyIntervalStart) >= Options.ResendMilliseconds)
         {
-            notifiedSince = Now;
-            notified.Clear();
+            notifyIntervalStart = Now;
+            notifiedPeers.Clear();
         }
 
-        if (notified.Add(envelope.From))
+        if (notifiedPeers.Add(envelope.From))
         {
             RequestIdentity(envelope.From, Context.IncarnationId);
         }

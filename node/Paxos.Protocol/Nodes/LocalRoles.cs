@@ -9,24 +9,30 @@ namespace Paxos.Protocol.Nodes;
 /// </summary>
 public sealed class LocalRoles
 {
-    private Func<Confirmation?>? acceptor;
-    private Func<Slot, bool>? learner;
-    private Func<bool>? tally;
-
-    /// <summary>Whether the process has a learner that needs the acceptor's votes (rule L6 in protocol.md).</summary>
-    internal bool LearnerCountsVotes => tally?.Invoke() ?? false;
-
-    internal void AddAcceptor(Func<Confirmation?> confirm) => acceptor = confirm;
-
-    internal void AddLearner(Func<Slot, bool> isReadyAt) => learner = isReadyAt;
-
-    internal void AddVoteTally(Func<bool> isCounting) => tally = isCounting;
-
-    /// <summary>The acceptor's confirmation (rule R2); null if the process has no acceptor, or one that may not vote.</summary>
-    internal Confirmation? Confirm() => acceptor?.Invoke();
+    private Func<Confirmation?>? readConfirmation;
+    private Func<Slot, bool>? checkLearnerReady;
+    private Func<bool>? checkCountingVotes;
 
     /// <summary>
-    /// Whether the process has a ready learner, which implies contact with a leader, that has applied <paramref name="slot"/>.
+    /// Whether the local learner counts votes itself to detect commits early, and so needs the local acceptor's votes (rule L6 in
+    /// protocol.md).
     /// </summary>
-    internal bool IsLearnerReadyAt(Slot slot) => learner?.Invoke(slot) ?? false;
+    internal bool LearnerCountsVotes => checkCountingVotes?.Invoke() ?? false;
+
+    internal void AddAcceptor(Func<Confirmation?> confirm) => readConfirmation = confirm;
+
+    internal void AddLearner(Func<Slot, bool> isReadyAt) => checkLearnerReady = isReadyAt;
+
+    internal void AddVoteTally(Func<bool> isCounting) => checkCountingVotes = isCounting;
+
+    /// <summary>
+    /// The local acceptor's current promise, which confirms the leader for a linearizable read (rule R2). Null if the process has no
+    /// acceptor that may vote.
+    /// </summary>
+    internal Confirmation? Confirm() => readConfirmation?.Invoke();
+
+    /// <summary>
+    /// Whether the local learner has applied <paramref name="slot"/> and is ready, which implies contact with a leader.
+    /// </summary>
+    internal bool IsLearnerReadyAt(Slot slot) => checkLearnerReady?.Invoke(slot) ?? false;
 }

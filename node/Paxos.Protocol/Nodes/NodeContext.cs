@@ -3,11 +3,13 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Protocol.Nodes;
 
-/// <summary>What the roles of one process share from its start on.</summary>
+/// <summary>The identity, settings and services that all roles of one process share.</summary>
 /// <param name="IncarnationId">48 random bits that identify this run (incarnation) of the process.</param>
-/// <param name="FreshDisk">128 random bits of this process start: the identity for a disk that has none yet.</param>
-/// <param name="InitialAcceptors">The names that the cluster is formed of; later only the nodes to ask for its configuration.</param>
-/// <param name="PinnedClusterId">The only cluster that the process may belong to; 0 if these acceptors decide.</param>
+/// <param name="FreshDisk">A random 128-bit id, generated at startup, which is assigned to the disk if it is uninitialized.</param>
+/// <param name="InitialAcceptors">
+/// The acceptors that bootstrap the cluster. Afterwards they are only seeds for discovering its configuration.
+/// </param>
+/// <param name="PinnedClusterId">The only cluster that the process may belong to; 0 to join the initial acceptors' cluster.</param>
 /// <param name="Membership">The process's gossip.</param>
 public sealed record NodeContext(
     string Name,
@@ -24,7 +26,10 @@ public sealed record NodeContext(
     /// <summary>A learner's value files; null for other roles.</summary>
     public Store.Values.IValueFiles? ValueFiles { get; init; }
 
-    /// <summary>Gives a leader the <see cref="CommitDate"/> of each batch; null for batches without one. No decision uses it.</summary>
+    /// <summary>
+    /// Reads the wall-clock timestamp that a leader adds to each batch for the backup archive; null to add no timestamps. The protocol
+    /// never depends on it.
+    /// </summary>
     public Func<CommitDate>? ReadDate { get; init; }
 
     /// <summary>
@@ -42,7 +47,7 @@ public sealed record NodeContext(
     ];
 
     /// <summary>
-    /// A proposer in one incarnation, for <see cref="Ballot.Owner"/>: 16 bits of its name's hash, and its incarnation id.
+    /// Computes a proposer's id for <see cref="Ballot.Owner"/>: 16 bits of its name's FNV-1a hash, and its incarnation id.
     /// </summary>
     public static ulong ToBallotOwner(string name, ulong incarnationId)
     {

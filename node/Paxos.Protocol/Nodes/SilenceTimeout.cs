@@ -7,20 +7,22 @@ namespace Paxos.Protocol.Nodes;
 /// </summary>
 internal sealed class SilenceTimeout(BaseNode node, long configuredMilliseconds)
 {
+    // The timeout grows to at most this multiple of the configured one.
     private const long StretchMax = 4;
     private const long PeriodMilliseconds = 30_000;
 
     // The longest silence in this period and in the one before.
-    private long longest;
-    private long longestBefore;
-    private long period;
+    private long longestSilence;
+    private long previousLongestSilence;
+    private long periodIndex;
 
     public long Milliseconds
     {
         get
         {
-            Roll();
-            return Math.Clamp(2 * Math.Max(longest, longestBefore), configuredMilliseconds, StretchMax * configuredMilliseconds);
+            AdvancePeriod();
+            return Math.Clamp(
+                2 * Math.Max(longestSilence, previousLongestSilence), configuredMilliseconds, StretchMax * configuredMilliseconds);
         }
     }
 
@@ -31,19 +33,19 @@ internal sealed class SilenceTimeout(BaseNode node, long configuredMilliseconds)
     {
         if (2 * silenceMilliseconds > configuredMilliseconds && silenceMilliseconds < StretchMax * configuredMilliseconds)
         {
-            Roll();
-            longest = Math.Max(longest, silenceMilliseconds);
+            AdvancePeriod();
+            longestSilence = Math.Max(longestSilence, silenceMilliseconds);
         }
     }
 
-    private void Roll()
+    private void AdvancePeriod()
     {
         var current = node.Now.Milliseconds / PeriodMilliseconds;
-        if (current != period)
+        if (current != periodIndex)
         {
-            longestBefore = current == period + 1 ? longest : 0;
-            longest = 0;
-            period = current;
+            previousLongestSilence = current == periodIndex + 1 ? longestSilence : 0;
+            longestSilence = 0;
+            periodIndex = current;
         }
     }
 }

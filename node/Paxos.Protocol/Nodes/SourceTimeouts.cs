@@ -8,12 +8,12 @@ namespace Paxos.Protocol.Nodes;
 /// </summary>
 internal sealed class SourceTimeouts(BaseNode node)
 {
-    // More than any cluster has. The table is cleared when departed nodes have filled it.
+    // More than the nodes of any cluster, so the table fills up only with departed nodes. It is then cleared.
     private const int SourcesMax = 64;
 
     private readonly SortedDictionary<NodeId, Source> sources = [];
 
-    /// <summary>Adds a source's measured latency to a timeout that suits a local network.</summary>
+    /// <summary>Extends a base timeout, which suits a local network, by twice the source's measured latency.</summary>
     public long Stretch(NodeId source, long milliseconds) => milliseconds
         + (2 * Math.Max(node.Membership.RoundTripTo(source.Name), sources.GetValueOrDefault(source)?.Latency.Milliseconds ?? 0));
 
@@ -45,6 +45,7 @@ internal sealed class SourceTimeouts(BaseNode node)
     {
         public LatencyEstimate Latency { get; } = new();
 
+        /// <summary>When the oldest unanswered request was sent; null if none is pending.</summary>
         public Instant? PendingSince { get; set; }
     }
 }

@@ -8,28 +8,33 @@ namespace Paxos.Protocol.Placing;
 /// </summary>
 internal sealed class FlapDamping(BaseNode node)
 {
-    private const long HoldMillisecondsMin = 60_000;
-    private const long HoldMillisecondsMax = 60 * HoldMillisecondsMin;
-    private const long ResetMilliseconds = 24 * HoldMillisecondsMax;
-    private const int HoldsRemembered = 10;
+    private const long BackoffMillisecondsMin = 60_000;
+    private const long BackoffMillisecondsMax = 60 * BackoffMillisecondsMin;
+
+    // The backoff restarts at its minimum after this long without a transfer.
+    private const long ResetMilliseconds = 24 * BackoffMillisecondsMax;
+
+    // The round trip measured as leader is remembered for this many backoff periods.
+    private const int RoundTripRetentionFactor = 10;
 
     private Instant transferredAt;
-    private long holdMilliseconds;
+    private long backoffMilliseconds;
     private long roundTripAsLeader;
 
-    public bool MayTransfer => Elapsed >= holdMilliseconds;
+    public bool MayTransfer => SinceTransfer >= backoffMilliseconds;
 
     /// <summary>
     /// A lower bound for the round trip that this proposer reports. For a while after a transfer it is the one measured as leader, so that
     /// the leadership does not bounce back.
     /// </summary>
-    public long RoundTripMin => Elapsed < HoldsRemembered * holdMilliseconds ? roundTripAsLeader : 0;
+    public long RoundTripMin => SinceTransfer < RoundTripRetentionFactor * backoffMilliseconds ? roundTripAsLeader : 0;
 
-    private long Elapsed => node.Now.Since(transferredAt);
+    private long SinceTransfer => node.Now.Since(transferredAt);
 
     public void OnTransfer(long roundTrip)
     {
-        holdMilliseconds = Math.Clamp(Elapsed < ResetMilliseconds ? 2 * holdMilliseconds : 0, HoldMillisecondsMin, HoldMillisecondsMax);
+        backoffMilliseconds =
+            Math.Clamp(SinceTransfer < ResetMilliseconds ? 2 * backoffMilliseconds : 0, BackoffMillisecondsMin, BackoffMillisecondsMax);
         transferredAt = node.Now;
         roundTripAsLeader = roundTrip;
     }

@@ -6,9 +6,11 @@ namespace Paxos.Protocol.Placing;
 
 /// <summary>
 /// Finds the proposer that should take over from a leader that is far from the acceptors (rule Q3 in protocol.md). The leader times its
-/// heartbeats. After a period without a fast one it asks the other proposers for their round trips, and compares its best of the next
-/// period with their worst. So a leader on a local network sends nothing, and neither a pause nor a lucky response moves the leadership.
+/// heartbeats. If all heartbeats of a period are slow, it asks the other proposers for their round trips during the next period, and
+/// compares its own shortest round trip with each proposer's longest. So a leader on a local network sends no requests, and a single
+/// outlier never moves the leadership.
 /// </summary>
+/// <param name="damping">The backoff between automatic transfers.</param>
 /// <param name="isPinned">Whether a user has chosen this leader. Then it stays, unless it gets much farther away than it has been.</param>
 internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool isPinned)
 {
@@ -16,37 +18,40 @@ internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool i
     private const long RequestMilliseconds = 1_000;
     private const int ResponsesMin = 3;
 
-    // Above the latency between the zones of a region, and above what a busy CPU adds to every heartbeat of a period.
+    // The minimum improvement that justifies a transfer. It exceeds both the latency between the zones of a region and the delay that a
+    // busy CPU adds to every heartbeat of a period.
     private const long GainMillisecondsMin = 10;
 
     private readonly SortedDictionary<string, (int Count, long Longest)> responses = new(StringComparer.Ordinal);
-    private (ulong Counter, Instant SentAt)? heartbeat;
-    private long tolerated = isPinned ? long.MaxValue : 0;
-    private long? shortest;
-    private Instant periodBegan = node.Now;
+    private (ulong Counter, Instant SentAt)? timedHeartbeat;
+
+    // A heartbeat is slow if it takes much longer than this: 0, or for a user-chosen leader its shortest round trip so far.
+    private long baselineRoundTrip = isPinned ? long.MaxValue : 0;
+    private long? shortestInPeriod;
+    private Instant periodStart = node.Now;
     private Instant nextRequest;
     private bool isFar;
 
     /// <summary>Whether a member's version supports the leader placement messages. An older one would close the connection.</summary>
-    public static bool IsKnownTo(BaseNode node, string name) =>
+    public static bool IsSupportedBy(BaseNode node, string name) =>
         node.Membership.Find(name)?.IsOlderThan(FeatureVersions.LeaderPlacement) == false;
 
-    public void OnHeartbeatSent(ulong counter) => heartbeat ??= (counter, node.Now);
+    public void OnHeartbeatSent(ulong counter) => timedHeartbeat ??= (counter, node.Now);
 
     /// <summary>Times the last heartbeat. Called at the end of an event loop iteration, because only then is the clock exact.</summary>
     /// <param name="confirmed">The highest heartbeat counter that a quorum has acknowledged.</param>
     public void OnConfirmed(ulong confirmed)
     {
-        if (heartbeat is not { } sent || confirmed < sent.Counter)
+        if (timedHeartbeat is not { } sent || confirmed < sent.Counter)
         {
             return;
         }
 
         var roundTrip = node.Now.Since(sent.SentAt);
-        heartbeat = null;
-        tolerated = Math.Min(tolerated, roundTrip);
-        shortest = Math.Min(shortest ?? roundTrip, roundTrip);
-        if (!IsMuchShorter(tolerated, roundTrip))
+        timedHeartbeat = null;
+        baselineRoundTrip = Math.Min(baselineRoundTrip, roundTrip);
+        shortestInPeriod = Math.Min(shortestInPeriod ?? roundTrip, roundTrip);
+        if (!IsMuchShorter(baselineRoundTrip, roundTrip))
         {
             isFar = false;
             BeginPeriod();
@@ -67,7 +72,7 @@ internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool i
             RequestRoundTrips();
         }
 
-        if (shortest is not { } own || node.Now.Since(periodBegan) < PeriodMilliseconds)
+        if (shortestInPeriod is not { } own || node.Now.Since(periodStart) < PeriodMilliseconds)
         {
             return null;
         }
@@ -89,7 +94,7 @@ internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool i
     private void RequestRoundTrips()
     {
         nextRequest = node.Now.Plus(RequestMilliseconds);
-        foreach (var other in node.Context.OthersWith(Role.Proposer).Where(other => IsKnownTo(node, other.Name)))
+        foreach (var other in node.Context.OthersWith(Role.Proposer).Where(other => IsSupportedBy(node, other.Name)))
         {
             node.SendAtOnce(other, new RoundTripRequest());
         }
@@ -97,8 +102,8 @@ internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool i
 
     private void BeginPeriod()
     {
-        periodBegan = node.Now;
-        shortest = null;
+        periodStart = node.Now;
+        shortestInPeriod = null;
         responses.Clear();
     }
 }

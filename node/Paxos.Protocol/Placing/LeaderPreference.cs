@@ -4,9 +4,11 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Placing;
 
 /// <summary>
-/// Finds the preferred leader that should take over from one that is not preferred (rule Q4 in protocol.md): the first in the list that has
-/// reached a quorum of acceptors for a minute, without a restart. So one that keeps failing causes no further elections.
+/// Moves the leadership to a proposer in the configured list of preferred leaders, if the current leader is not in it (rule Q4 in
+/// protocol.md). It picks the first one that has reached a quorum of acceptors for a minute without restarting, so a flapping proposer
+/// causes no further elections.
 /// </summary>
+/// <param name="damping">The backoff between automatic transfers.</param>
 /// <param name="isPinned">Whether a user has chosen this leader, which overrides the list.</param>
 internal sealed class LeaderPreference(BaseNode node, FlapDamping damping, bool isPinned)
 {
@@ -15,20 +17,22 @@ internal sealed class LeaderPreference(BaseNode node, FlapDamping damping, bool 
     private const long SilenceMillisecondsMax = 5_000;
 
     private readonly IReadOnlyList<string> preferred = node.Options.PreferredLeaders;
-    private readonly SortedDictionary<string, Streak> streaks = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, Streak> healthyStreaks = new(StringComparer.Ordinal);
     private Instant nextRequest;
 
     private bool IsPreferred => preferred.Contains(node.Id.Name);
 
-    /// <summary>A preferred leader gives way only to another one, because any other proposer would hand the leadership back.</summary>
+    /// <summary>
+    /// A preferred leader transfers only to another preferred proposer, because any other would hand the leadership back.
+    /// </summary>
     public bool AllowsSuccessor(string proposer) => !IsPreferred || preferred.Contains(proposer);
 
-    /// <summary>A proposer has reached a quorum.</summary>
+    /// <summary>Records a round-trip response, which proves that the proposer can reach a quorum.</summary>
     public void OnResponse(string proposer)
     {
         if (preferred.Contains(proposer) && node.Membership.Find(proposer) is { } member)
         {
-            streaks[proposer] = new Streak(member.IncarnationId, FindHealthySince(proposer) ?? node.Now, node.Now);
+            healthyStreaks[proposer] = new Streak(member.IncarnationId, FindHealthySince(proposer) ?? node.Now, node.Now);
         }
     }
 
@@ -41,8 +45,8 @@ internal sealed class LeaderPreference(BaseNode node, FlapDamping damping, bool 
         }
 
         nextRequest = node.Now.Plus(RequestMilliseconds);
-        var living = preferred.Intersect(node.Membership.AliveWith(Role.Proposer)).Where(name => LeaderPlacement.IsKnownTo(node, name));
-        foreach (var name in living)
+        var alive = preferred.Intersect(node.Membership.AliveWith(Role.Proposer)).Where(name => LeaderPlacement.IsSupportedBy(node, name));
+        foreach (var name in alive)
         {
             if (damping.MayTransfer && FindHealthySince(name) is { } since && node.Now.Since(since) >= HealthyMilliseconds)
             {
@@ -57,7 +61,7 @@ internal sealed class LeaderPreference(BaseNode node, FlapDamping damping, bool 
 
     private Instant? FindHealthySince(string proposer)
     {
-        var isUnbroken = streaks.TryGetValue(proposer, out var streak)
+        var isUnbroken = healthyStreaks.TryGetValue(proposer, out var streak)
             && streak.IncarnationId == node.Membership.Find(proposer)?.IncarnationId
             && node.Now.Since(streak.LastResponse) <= SilenceMillisecondsMax;
         return isUnbroken ? streak.FirstResponse : null;

@@ -5,8 +5,8 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Placing;
 
 /// <summary>
-/// Measures a standby proposer's round trip to a quorum, at the leader's request. Gossip's measurements have only tick resolution and
-/// ignore who may vote. So it times a pre-election request, which changes nothing and needs no disk.
+/// Measures a standby proposer's round trip to a quorum of acceptors, at the leader's request. Gossip's round trips are too coarse, and
+/// include acceptors that cannot vote. So this class times a pre-vote request, which changes no state and needs no disk write.
 /// </summary>
 internal sealed class QuorumProbe(BaseNode node, NodeId leader, FlapDamping damping)
 {
@@ -42,6 +42,7 @@ internal sealed class QuorumProbe(BaseNode node, NodeId leader, FlapDamping damp
             return false;
         }
 
+        // After a recent transfer, report at least the round trip measured as leader, so that the leadership does not bounce back.
         node.SendAtOnce(leader, new RoundTripResponse(Math.Max(node.Now.Since(sentAt.Value), damping.RoundTripMin)));
         return true;
     }

@@ -5,25 +5,26 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Proposing;
 
 /// <summary>Whether a leader reaches a phase-2 quorum of acceptors, and whether a quorum has disk space.</summary>
-internal sealed class AcceptorContacts(BaseNode node, Configuration own, SilenceTimeout timeout)
+internal sealed class AcceptorContacts(BaseNode node, Configuration configuration, SilenceTimeout timeout)
 {
-    private readonly Instant[] lastContacts = [.. own.Acceptors.Select(_ => node.Now)];
+    private readonly Instant[] lastContacts = [.. configuration.Acceptors.Select(_ => node.Now)];
     private AcceptorSet responded;
     private AcceptorSet fullDisks;
 
-    public bool HasQuorumSpace => lastContacts.Length - fullDisks.Count >= own.Phase2Quorum;
+    public bool HasQuorumSpace => lastContacts.Length - fullDisks.Count >= configuration.Phase2Quorum;
 
-    public bool HaveAllSpace => fullDisks.Count == 0;
+    public bool AllHaveSpace => fullDisks.Count == 0;
 
     public bool AreAllInContact => responded.Count == lastContacts.Length && Enumerable.Range(0, lastContacts.Length).All(IsInContact);
 
-    public bool HaveTimedOut => Enumerable.Range(0, lastContacts.Length).Count(IsInContact) < own.Phase2Quorum;
+    /// <summary>Whether fewer than a quorum have responded within the timeout.</summary>
+    public bool HaveTimedOut => Enumerable.Range(0, lastContacts.Length).Count(IsInContact) < configuration.Phase2Quorum;
 
     /// <summary>The acceptor at <paramref name="index"/> of the configuration has responded.</summary>
     /// <returns>Whether the quorum has just lost its disk space.</returns>
     public bool Record(int index, bool hasSpace)
     {
-        // The wait for the first response is a round trip, not a stall.
+        // The adaptive timeout learns from the gaps between responses. The wait for the first response is not such a gap.
         if (responded.Contains(index))
         {
             timeout.Observe(node.Now.Since(lastContacts[index]));
@@ -43,5 +44,5 @@ internal sealed class AcceptorContacts(BaseNode node, Configuration own, Silence
 
     private bool IsInContact(int index) => node.Now.Since(lastContacts[index]) < timeout.Milliseconds + (2 * RoundTripTo(index));
 
-    private long RoundTripTo(int index) => node.Membership.RoundTripTo(own.Acceptors[index].Name);
+    private long RoundTripTo(int index) => node.Membership.RoundTripTo(configuration.Acceptors[index].Name);
 }

@@ -1,12 +1,13 @@
 namespace Paxos.Protocol.Proposing;
 
 /// <summary>
-/// The cluster time that a leader stamps on its batches. It continues from the log using elapsed time, so wall clocks do not matter.
+/// Cluster time: the replicated clock by which leases expire, which the leader writes into each batch. It resumes from the log's last
+/// timestamp and adds elapsed time, so wall clocks do not matter.
 /// </summary>
 /// <param name="milliseconds">The highest cluster time that phase 1 has shown.</param>
 internal sealed class ClusterClock(long milliseconds)
 {
-    private Instant? runningAt;
+    private Instant? lastAdvancedAt;
 
     public long Milliseconds { get; private set; } = milliseconds;
 
@@ -19,11 +20,11 @@ internal sealed class ClusterClock(long milliseconds)
     /// <summary>Counts the time since the last call, if the clock ran then and still does.</summary>
     public void Advance(Instant now, bool isRunning)
     {
-        if (isRunning && runningAt is { } last)
+        if (isRunning && lastAdvancedAt is { } last)
         {
             Milliseconds += now.Since(last);
         }
 
-        runningAt = isRunning ? now : null;
+        lastAdvancedAt = isRunning ? now : null;
     }
 }

@@ -12,21 +12,21 @@ internal sealed class CommandQueue(ProtocolOptions options)
     // A full queue may grow by another eighth for light sessions: those that hold less than 1/128 of its bytes.
     private const int LightSessionDivisor = 128;
 
-    private readonly HashSet<CommandKey> known = [];
+    private readonly HashSet<CommandKey> queuedOrInFlight = [];
     private FairQueue<(NodeId From, Command Command)> waiting = new();
 
-    // One PassTime command is enough, whichever learner sent it, until it is chosen.
+    // PassTime is an empty command that only advances the lease clock. At most one is queued or in flight, whichever learner sent it.
     private bool hasPassTime;
 
     public int Count => waiting.Count;
 
     /// <summary>About how many commands are proposed and not yet chosen; only those of sessions are tracked.</summary>
-    public int InFlightCount => known.Count - waiting.Count;
+    public int InFlightCount => queuedOrInFlight.Count - waiting.Count;
 
     /// <summary>Whether a copy of the command waits or is in flight in this leadership.</summary>
     public bool Contains(Command command) => command switch
     {
-        Execute execute => known.Contains(new CommandKey(execute.Session, execute.Sequence)),
+        Execute execute => queuedOrInFlight.Contains(new CommandKey(execute.Session, execute.Sequence)),
         PassTime => hasPassTime,
         _ => false,
     };
@@ -41,14 +41,15 @@ internal sealed class CommandQueue(ProtocolOptions options)
 
         var flow = new FlowId(from.Name, (command as Execute)?.Session.Number ?? 0);
         var size = SizeOf(command);
-        if (!Fits(size, eighths: 8) && !(Fits(size, eighths: 9) && waiting.BytesOf(flow) + size <= waiting.Bytes / LightSessionDivisor))
+        if (!Fits(size, limitEighths: 8)
+            && !(Fits(size, limitEighths: 9) && waiting.BytesOf(flow) + size <= waiting.Bytes / LightSessionDivisor))
         {
             return false;
         }
 
         if (command is Execute added)
         {
-            known.Add(new CommandKey(added.Session, added.Sequence));
+            queuedOrInFlight.Add(new CommandKey(added.Session, added.Sequence));
         }
 
         hasPassTime |= command is PassTime;
@@ -57,7 +58,7 @@ internal sealed class CommandQueue(ProtocolOptions options)
     }
 
     /// <summary>Takes the commands of one batch: everything that waits, up to the bounds of a batch.</summary>
-    /// <param name="date">If given, it becomes the first command.</param>
+    /// <param name="date">The wall-clock timestamp for the backup archive. If given, it becomes the first command.</param>
     public IReadOnlyList<Command> TakeBatch(CommitDate? date = null)
     {
         var taken = new List<Command>(Math.Min(waiting.Count + 1, Batch.CommandsMax));
@@ -83,23 +84,25 @@ internal sealed class CommandQueue(ProtocolOptions options)
         hasPassTime = hasPassTime && !batch.Commands.Any(command => command is PassTime);
         foreach (var key in FindKeys(batch.Commands))
         {
-            known.Remove(key);
+            queuedOrInFlight.Remove(key);
         }
     }
 
-    /// <summary>The ballot ends: what is in flight may never be chosen, so a copy of it is a new command.</summary>
+    /// <summary>
+    /// Stops deduplicating in-flight commands when the ballot is abandoned. They may never be chosen, so retries must be accepted.
+    /// </summary>
     public void ForgetInFlight()
     {
-        known.IntersectWith(FindKeys(waiting.Items().Select(entry => entry.Command)));
+        queuedOrInFlight.IntersectWith(FindKeys(waiting.Items().Select(entry => entry.Command)));
         hasPassTime = false;
     }
 
     /// <summary>Empties the queue.</summary>
-    /// <returns>What waited, by sender.</returns>
+    /// <returns>The removed commands, grouped by sender.</returns>
     public IReadOnlyList<IGrouping<NodeId, Command>> Drain()
     {
         var drained = waiting.Items().GroupBy(entry => entry.From, entry => entry.Command).ToArray();
-        known.ExceptWith(FindKeys(drained.SelectMany(commands => commands)));
+        queuedOrInFlight.ExceptWith(FindKeys(drained.SelectMany(commands => commands)));
         waiting = new();
         hasPassTime = false;
         return drained;
@@ -116,6 +119,7 @@ internal sealed class CommandQueue(ProtocolOptions options)
         _ => 0,
     };
 
-    private bool Fits(int size, long eighths) => waiting.Count < options.QueuedCommandsMax * eighths / 8
-        && (waiting.Count == 0 || waiting.Bytes + size <= options.QueuedBytesMax * eighths / 8);
+    // Checks against the queue limits, scaled in eighths: 8 is the normal limit, and 9 includes the reserve for light sessions.
+    private bool Fits(int size, long limitEighths) => waiting.Count < options.QueuedCommandsMax * limitEighths / 8
+        && (waiting.Count == 0 || waiting.Bytes + size <= options.QueuedBytesMax * limitEighths / 8);
 }

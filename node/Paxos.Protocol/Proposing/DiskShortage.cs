@@ -5,8 +5,9 @@ using Paxos.Protocol.Log;
 namespace Paxos.Protocol.Proposing;
 
 /// <summary>
-/// Detects that writes are about to stop because acceptors' disks are full. It relies on gossip and may be wrong, so it only decides when
-/// <see cref="ProtocolOptions.TrimsWithFewerCopiesWhenFull"/> takes effect, never which copies count (rule T1 in protocol.md).
+/// Detects that writes are about to stop because acceptors' disks are full. The leader may then trim the log although fewer learners than
+/// usual hold a snapshot (<see cref="ProtocolOptions.TrimsWithFewerCopiesWhenFull"/>). Gossip may be wrong, so it only triggers that mode,
+/// and is never used as evidence that a snapshot exists (rule T1 in protocol.md).
 /// </summary>
 public static class DiskShortage
 {
@@ -14,15 +15,15 @@ public static class DiskShortage
     public static bool IsNearlyFull(string conditions) => conditions.Split(", ").Any(condition =>
         condition.Split(' ') is ["NoSpace"] or ["DiskFullIn", _, "s"] or ["DiskFullIn", "1", "min"]);
 
-    /// <summary>Whether some disks are nearly full, and the living acceptors without them are not a phase-2 quorum.</summary>
-    internal static bool EndangersQuorum(Membership membership, Configuration own)
+    /// <summary>Whether some disks are nearly full, and the other live acceptors are too few for a phase-2 quorum.</summary>
+    internal static bool EndangersQuorum(Membership membership, Configuration configuration)
     {
-        var living = own.Acceptors
+        var liveAcceptors = configuration.Acceptors
             .Select(acceptor => membership.Find(acceptor.Name))
             .OfType<Member>()
             .Where(member => member.State is MemberState.Alive or MemberState.Suspect)
             .ToList();
-        var nearlyFull = living.Count(member => IsNearlyFull(member.Hints.Condition));
-        return nearlyFull > 0 && living.Count - nearlyFull < own.Phase2Quorum;
+        var nearlyFull = liveAcceptors.Count(member => IsNearlyFull(member.Hints.Condition));
+        return nearlyFull > 0 && liveAcceptors.Count - nearlyFull < configuration.Phase2Quorum;
     }
 }

@@ -11,50 +11,50 @@ namespace Paxos.Protocol.Proposing;
 /// </summary>
 internal sealed class LeadershipTransfer(BaseNode node, Ballot ballot)
 {
-    private string target = string.Empty;
-    private ulong successor;
+    private string successorName = string.Empty;
+    private ulong successorId;
     private bool pinsSuccessor;
     private Instant endsAt;
     private Instant nextNomination;
 
     /// <summary>Whether a successor is nominated: then the leader accepts no new commands.</summary>
-    public bool IsPending => successor != 0;
+    public bool IsPending => successorId != 0;
 
     /// <summary>
-    /// How long a transfer between this proposer and another may take: for the nomination, the pre-election, phase 1, and the rejection by
-    /// which the leader learns of it.
+    /// The timeout of a transfer to another proposer, in milliseconds. It allows four round trips: the nomination, the pre-election, phase
+    /// 1, and the rejection from which the old leader learns that it was replaced.
     /// </summary>
     public static long FindTimeout(BaseNode proposer, string other) => proposer.Options.LeadershipTransferMilliseconds
         + (4 * (proposer.FindQuorumRoundTrip() + proposer.Membership.RoundTripTo(other)));
 
     /// <summary>Nominates a successor.</summary>
     /// <param name="name">The proposer that should lead next; empty: any other one.</param>
-    /// <param name="isPinned">Whether a user has chosen it.</param>
+    /// <param name="isPinned">Whether a user chose the successor, so that automatic leader placement must not undo the transfer.</param>
     public void Start(string name, bool isPinned = false)
     {
         var others = node.Context.OthersWith(Role.Proposer).Select(other => other.Name);
-        var wanted = name.Length > 0 ? name : others.FirstOrDefault(string.Empty);
-        if (wanted == node.Id.Name || node.Membership.Find(wanted) is not { } member)
+        var candidate = name.Length > 0 ? name : others.FirstOrDefault(string.Empty);
+        if (candidate == node.Id.Name || node.Membership.Find(candidate) is not { } member)
         {
-            node.Report(new HandOverFailed(wanted, "no such other proposer is known"));
+            node.Report(new HandOverFailed(candidate, "no such other proposer is known"));
             return;
         }
 
-        node.Report(new HandOverStarted(wanted));
-        target = wanted;
-        pinsSuccessor = isPinned && LeaderPlacement.IsKnownTo(node, wanted);
-        successor = NodeContext.ToBallotOwner(wanted, member.IncarnationId);
-        endsAt = node.Now.Plus(FindTimeout(node, wanted));
+        node.Report(new HandOverStarted(candidate));
+        successorName = candidate;
+        pinsSuccessor = isPinned && LeaderPlacement.IsSupportedBy(node, candidate);
+        successorId = NodeContext.ToBallotOwner(candidate, member.IncarnationId);
+        endsAt = node.Now.Plus(FindTimeout(node, candidate));
         Nominate();
     }
 
-    /// <summary>Repeats the nomination until its time is over.</summary>
+    /// <summary>Repeats the nomination until the transfer times out.</summary>
     public void Tick()
     {
         if (IsPending && node.Now.HasReached(endsAt))
         {
-            node.Report(new HandOverFailed(target, "it did not take over in time"));
-            successor = 0;
+            node.Report(new HandOverFailed(successorName, "it did not take over in time"));
+            successorId = 0;
         }
         else if (IsPending && node.Now.HasReached(nextNomination))
         {
@@ -66,8 +66,8 @@ internal sealed class LeadershipTransfer(BaseNode node, Ballot ballot)
     private void Nominate()
     {
         nextNomination = node.Now.Plus(node.Options.ResendMilliseconds);
-        var nomination = new NominateSuccessor(ballot, successor);
+        var nomination = new NominateSuccessor(ballot, successorId);
         node.SendToAcceptors(node.Configurations!.Acceptors, nomination);
-        node.SendAtOnce(new NodeId(target, Role.Proposer), nomination with { IsPinned = pinsSuccessor });
+        node.SendAtOnce(new NodeId(successorName, Role.Proposer), nomination with { IsPinned = pinsSuccessor });
     }
 }

@@ -4,11 +4,13 @@ using Paxos.Protocol.Nodes;
 
 namespace Paxos.Protocol.Proposing;
 
-/// <summary>Tracks which learners a leader can reach. With none it should step down, because responses come from learners.</summary>
+/// <summary>
+/// Tracks which learners a leader can reach. A leader that reaches none should step down, because only learners respond to clients.
+/// </summary>
 internal sealed class LearnerContacts(BaseNode node)
 {
     private readonly SortedDictionary<NodeId, (Slot AppliedTo, Instant ReceivedAt)> reports = [];
-    private Instant dueSince = node.Now;
+    private Instant silentSince = node.Now;
 
     /// <summary>Learners that gossip believes alive, and those that reported lately whatever gossip believes.</summary>
     public IEnumerable<NodeId> Reachable()
@@ -23,23 +25,23 @@ internal sealed class LearnerContacts(BaseNode node)
     public void OnProgress(NodeId from, ProgressReport progress)
     {
         reports[from] = (progress.AppliedTo, node.Now);
-        dueSince = node.Now;
+        silentSince = node.Now;
     }
 
     /// <summary>
     /// Whether all learners have been silent for too long. The timer runs while chosen slots are unapplied, or gossip shows a live learner.
-    /// The second case matters because client nodes find the leader through learners: if none reaches it, no command arrives and no slot
-    /// waits.
+    /// The second case matters because client nodes find the leader through learners: a leader that is cut off from all learners gets no
+    /// commands, so it would never have unapplied slots.
     /// </summary>
     public bool HaveTimedOut(Slot chosenTo)
     {
         var appliedTo = reports.Count == 0 ? Slot.None : reports.Values.Max(report => report.AppliedTo);
         if (appliedTo >= chosenTo && node.Membership.AliveWith(Role.Learner).Count == 0)
         {
-            dueSince = node.Now;
+            silentSince = node.Now;
         }
 
-        var overdue = node.Now.Since(dueSince) - node.Options.LearnerTimeoutMilliseconds;
-        return overdue >= 0 && Reachable().All(learner => overdue >= 2 * node.Membership.RoundTripTo(learner.Name));
+        var pastTimeout = node.Now.Since(silentSince) - node.Options.LearnerTimeoutMilliseconds;
+        return pastTimeout >= 0 && Reachable().All(learner => pastTimeout >= 2 * node.Membership.RoundTripTo(learner.Name));
     }
 }

@@ -7,6 +7,7 @@ namespace Paxos.Protocol.Proposing;
 /// <summary>
 /// Polls learners for their snapshots, and instructs acceptors to delete the votes that those cover (rules T1 and T2 in protocol.md).
 /// </summary>
+/// <param name="own">The acceptor set of the leader's ballot.</param>
 internal sealed class LogTrimming(BaseNode node, Ballot ballot, Configuration own, LearnerContacts learners)
 {
     private readonly Slot[] trimmedTo = new Slot[own.Acceptors.Count];
@@ -17,21 +18,21 @@ internal sealed class LogTrimming(BaseNode node, Ballot ballot, Configuration ow
         ? node.Options with { TrimCopies = Math.Min(node.Options.TrimCopies, own.Acceptors.Count) }
         : node.Options);
 
-    /// <summary>Up to here an acceptor has trimmed its votes.</summary>
+    /// <summary>The highest slot that any acceptor has trimmed to.</summary>
     public Slot TrimmedTo => trimmedTo.Max();
 
     /// <summary>Whether a phase-2 quorum has trimmed its votes up to a slot, so that every phase-1 quorum says so (rule E5).</summary>
     public bool HasQuorumTrimmed(Slot slot) => slot == Slot.None || trimmedTo.Count(trimmed => trimmed >= slot) >= own.Phase2Quorum;
 
     /// <summary>Periodically sends the snapshot status request to learners and the trim request to acceptors.</summary>
-    /// <param name="awaited">
-    /// A slot whose trimming completes a change of the acceptors, or none. Until then the requests are more frequent, and ask acceptors
-    /// for what they trimmed under earlier leaders.
+    /// <param name="awaitedSlot">
+    /// The slot that must be trimmed to complete a reconfiguration, or <see cref="Slot.None"/>. While it is set, requests are more
+    /// frequent, and also go to acceptors that may already have trimmed it under an earlier leader.
     /// </param>
-    public void Tick(Slot chosenTo, Slot awaited)
+    public void Tick(Slot chosenTo, Slot awaitedSlot)
     {
-        CountCopies(chosenTo);
-        var interval = awaited == Slot.None ? node.Options.SnapshotStatusMilliseconds : node.Options.ResendMilliseconds;
+        UpdateTrimPoint(chosenTo);
+        var interval = awaitedSlot == Slot.None ? node.Options.SnapshotStatusMilliseconds : node.Options.ResendMilliseconds;
         if (requestedAt is { } last && node.Now.Since(last) < interval)
         {
             return;
@@ -39,16 +40,17 @@ internal sealed class LogTrimming(BaseNode node, Ballot ballot, Configuration ow
 
         requestedAt = node.Now;
         var request = new SnapshotStatusRequest(ballot, Tracker.BeginRequest(node.Now));
-        foreach (var learner in learners.Reachable().Where(IsCounted))
+        foreach (var learner in learners.Reachable().Where(CountsAsSnapshotCopy))
         {
             node.SendAtOnce(learner, request);
         }
 
-        // An Accept carries the same, but none is sent while too many disks are full, which is when trimming matters most.
+        // Accept messages also carry the trim point (OrderedTo). But they stop while too many disks are full, which is when trimming
+        // matters most.
         var trim = new Trim(ballot, chosenTo, Tracker.OrderedTo);
         for (var index = 0; index < trimmedTo.Length; index++)
         {
-            if (trimmedTo[index] < Slot.Max(Tracker.TrimTo, awaited))
+            if (trimmedTo[index] < Slot.Max(Tracker.TrimTo, awaitedSlot))
             {
                 node.SendToAcceptor(own.Acceptors[index], trim);
             }
@@ -57,8 +59,8 @@ internal sealed class LogTrimming(BaseNode node, Ballot ballot, Configuration ow
 
     /// <summary>An acceptor has trimmed.</summary>
     /// <param name="knownTo">
-    /// The last slot whose chosen batch this leader knows. What an acceptor trimmed at a ballot that is not above this one was chosen below
-    /// it, so phase 1 has found it (rule T2).
+    /// The last slot whose chosen batch this leader knows. An acceptor that still honors this ballot cannot have trimmed beyond it: slots
+    /// trimmed under earlier leaders were chosen at lower ballots, so phase 1 has found them (rule T2).
     /// </param>
     public void OnTrimmed(Trimmed trimmed, Slot knownTo)
     {
@@ -72,9 +74,9 @@ internal sealed class LogTrimming(BaseNode node, Ballot ballot, Configuration ow
         }
     }
 
-    private void CountCopies(Slot chosenTo)
+    private void UpdateTrimPoint(Slot chosenTo)
     {
-        var before = Tracker.TrimTo;
+        var previousTrimTo = Tracker.TrimTo;
         var mayUseFewerCopies = node.Options.TrimsWithFewerCopiesWhenFull && Tracker.WaitsFor.Length > 0
             && DiskShortage.EndangersQuorum(node.Membership, own);
         if (Tracker.Advance(node.Now, chosenTo, KnownLearners(), mayUseFewerCopies))
@@ -82,14 +84,14 @@ internal sealed class LogTrimming(BaseNode node, Ballot ballot, Configuration ow
             node.Report(new TrimBlocked(Tracker.WaitsFor, Tracker.TrimTo));
         }
 
-        if (Tracker.TrimTo > before && Tracker.CopiesCounted < Tracker.CopiesNeeded)
+        if (Tracker.TrimTo > previousTrimTo && Tracker.CopiesCounted < Tracker.CopiesNeeded)
         {
             node.Report(new TrimmedWithFewerCopies(Tracker.TrimTo, Tracker.CopiesCounted, Tracker.CopiesNeeded));
         }
     }
 
     // Where each process has all roles, a removed acceptor's learner is deleted with it, so its snapshot must not count as a copy.
-    private bool IsCounted(NodeId learner) =>
+    private bool CountsAsSnapshotCopy(NodeId learner) =>
         !node.Options.LimitsTrimCopiesToAcceptors || own.Acceptors.Any(acceptor => acceptor.Name == learner.Name);
 
     // An iterator, because the members are listed only while trimming is blocked.

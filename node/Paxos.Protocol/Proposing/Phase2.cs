@@ -10,20 +10,22 @@ namespace Paxos.Protocol.Proposing;
 /// Phase 2 of one leadership: sends batches to acceptors and learners, each slot under this ballot only, counts votes, and moves the
 /// watermark (commit index).
 /// </summary>
+/// <param name="plan">The result of phase 1: slots up to Base are chosen, and those up to RecoveredTo must be proposed again.</param>
+/// <param name="reads">Numbers the messages to acceptors, whose responses also confirm linearizable reads.</param>
 /// <param name="electionMilliseconds">
 /// How long the election took. It is the first estimate of commit latency, since both need a round trip and a sync.
 /// </param>
 internal sealed class Phase2(
     BaseNode node,
     Ballot ballot,
-    Configuration own,
+    Configuration configuration,
     RecoveryPlan plan,
     ReadIndexes reads,
     LogTrimming trimming,
     LearnerContacts learners,
     long electionMilliseconds)
 {
-    /// <summary>Bytes that travel and reach a disk within one resend interval, even on a busy machine.</summary>
+    /// <summary>The bytes that can be transmitted and synced within one resend interval, even on a busy machine.</summary>
     private const int BytesPerResendInterval = 1 << 20;
 
     /// <summary>
@@ -32,8 +34,10 @@ internal sealed class Phase2(
     private const int TransferIntervalsMax = 8;
 
     private readonly SlotMap<InFlightSlot> inFlight = new();
+
+    // The recent commit latency.
     private readonly LatencyEstimate commits = new(electionMilliseconds);
-    private ChainHash hash;
+    private ChainHash chosenHash;
     private Slot reportedChosenTo = plan.Base;
 
     /// <summary>The watermark: slots up to it are chosen.</summary>
@@ -69,7 +73,8 @@ internal sealed class Phase2(
         }
 
         NextSlot = Slot.Max(NextSlot, slot);
-        node.SendToAcceptors(own, new Accept(ballot, first, batches, ChosenTo, trimming.Tracker.OrderedTo, reads.NextCounter()));
+        // Each Accept also carries the slot up to which acceptors should trim their logs (OrderedTo).
+        node.SendToAcceptors(configuration, new Accept(ballot, first, batches, ChosenTo, trimming.Tracker.OrderedTo, reads.NextCounter()));
         SendToLearners(first, batches);
     }
 
@@ -90,11 +95,11 @@ internal sealed class Phase2(
             entry.SentAt = node.Now;
             entry.Resends++;
             var accept = new Accept(ballot, slot, [entry.Batch], ChosenTo, trimming.Tracker.OrderedTo, reads.Counter);
-            for (var index = 0; index < own.Acceptors.Count; index++)
+            for (var index = 0; index < configuration.Acceptors.Count; index++)
             {
                 if (!entry.Votes.Contains(index))
                 {
-                    node.SendToAcceptor(own.Acceptors[index], accept);
+                    node.SendToAcceptor(configuration.Acceptors[index], accept);
                 }
             }
         }
@@ -118,24 +123,25 @@ internal sealed class Phase2(
     {
         var slot = ChosenTo.Next;
         if (inFlight.Find(slot) is not { } entry
-            || (entry.Votes.Count < own.Phase2Quorum && slot > trimming.TrimmedTo))
+            || (entry.Votes.Count < configuration.Phase2Quorum && slot > trimming.TrimmedTo))
         {
             return null;
         }
 
         ChosenTo = slot;
         commits.Add(entry.ProposedAt, node.Now);
-        hash = hash.With(slot, entry.Batch);
+        chosenHash = chosenHash.With(slot, entry.Batch);
         inFlight.Remove(slot);
         InFlightBytes -= entry.Batch.Bytes.Length;
         return entry.Batch;
     }
 
     /// <summary>
-    /// The hash at each of the consecutive slots after <paramref name="after"/> in which an acceptor has voted; null if there is none. A
-    /// change of the acceptors ends them, because its steps assume that the leader is the first to know it as chosen.
+    /// The log's chain hash at each consecutive slot after <paramref name="after"/> in which the acceptor has voted; null if there is no
+    /// such slot. The list stops before a reconfiguration command, because the leader must be the first to learn that such a command is
+    /// chosen.
     /// </summary>
-    public List<ChainHash>? FindVotes(int acceptor, Slot after)
+    public List<ChainHash>? FindVotedHashes(int acceptor, Slot after)
     {
         if (inFlight.Find(after.Next)?.Votes.Contains(acceptor) != true)
         {
@@ -143,7 +149,7 @@ internal sealed class Phase2(
         }
 
         List<ChainHash>? hashes = null;
-        var reached = hash;
+        var runningHash = chosenHash;
         foreach (var (slot, entry) in inFlight.From(ChosenTo.Next))
         {
             if (!entry.Votes.Contains(acceptor) || entry.Batch.Commands is [ReconfigurationCommand])
@@ -151,10 +157,10 @@ internal sealed class Phase2(
                 break;
             }
 
-            reached = reached.With(slot, entry.Batch);
+            runningHash = runningHash.With(slot, entry.Batch);
             if (slot > after)
             {
-                (hashes ??= []).Add(reached);
+                (hashes ??= []).Add(runningHash);
             }
         }
 
@@ -168,7 +174,7 @@ internal sealed class Phase2(
     {
         reportedChosenTo = ChosenTo;
         ReportedAt = node.Now;
-        var learn = new Learn(ballot, first, batches, plan.Base, ChosenTo, hash);
+        var learn = new Learn(ballot, first, batches, plan.Base, ChosenTo, chosenHash);
         foreach (var learner in learners.Reachable())
         {
             node.SendAtOnce(learner, learn);

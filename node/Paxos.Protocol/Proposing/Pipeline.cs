@@ -14,24 +14,26 @@ internal sealed class Pipeline(BaseNode node, Phase2 phase2)
     private const long BatchIntervalMilliseconds = 4;
     private const int AveragedCommits = 8;
 
-    private readonly FastestAnswer fastest = new();
-    private (Slot Slot, Instant ProposedAt)? timed;
+    private readonly FastestAnswer minimumLatency = new();
+    private (Slot Slot, Instant ProposedAt)? sampledProposal;
     private Instant lastProposal;
 
-    // How much longer than the shortest one the recent commits took, because processors or disks were busy.
+    // The moving average of commit latency above the minimum: the time spent waiting for busy CPUs or disks.
     private double queueingMilliseconds;
 
     /// <summary>Whether commits take a millisecond or more, and spend it mostly on links and syncs rather than in queues.</summary>
-    public bool IsLatencyBound => queueingMilliseconds < CommitMilliseconds;
+    public bool IsLatencyBound => queueingMilliseconds < MinCommitMilliseconds;
 
-    // The shortest recent commit. Load does not raise it, so it shows what links and disks take.
-    private long CommitMilliseconds => (long)fastest.Latency.TotalMilliseconds;
+    // The minimum recent commit latency. Load does not raise it, so it reflects pure network and disk latency.
+    private long MinCommitMilliseconds => (long)minimumLatency.Latency.TotalMilliseconds;
 
-    // How many batches a steady load has in flight. Where they queue, more of them would only lengthen the queues.
+    // The target number of batches in flight. It falls as queueing delay rises, because more batches would only lengthen the queues.
     private long Depth =>
-        Math.Clamp(CommitMilliseconds / Math.Max(BatchIntervalMilliseconds, (long)queueingMilliseconds), 1, node.Options.PipelineDepthMax);
+        Math.Clamp(
+            MinCommitMilliseconds / Math.Max(BatchIntervalMilliseconds, (long)queueingMilliseconds), 1, node.Options.PipelineDepthMax);
 
-    // At most FenceSlots may be in flight, because the next leader overwrites only that many with no-ops (rule C2 in protocol.md).
+    // At most FenceSlots may be in flight, because the next leader overwrites only that many leftover slots with no-ops. A batch beyond
+    // them could resurface later and expire leases early (rule C2 in protocol.md).
     private bool HasFreeSlot => phase2.InFlightCount < node.Options.InFlightSlotsMax
         || (phase2.InFlightCount < Math.Min(Depth * node.Options.InFlightSlotsMax, node.Options.FenceSlots)
             && phase2.InFlightBytes < (node.Options.InFlightSlotsMax - 1L) * node.Options.BatchBytesMax);
@@ -40,28 +42,28 @@ internal sealed class Pipeline(BaseNode node, Phase2 phase2)
     public bool IsBatchDue(CommandQueue queue)
     {
         var isLargeEnough = queue.Count * Depth >= queue.InFlightCount;
-        var hasWaited = Depth > 1 && node.Now.Since(lastProposal) * Depth >= CommitMilliseconds;
+        var hasWaited = Depth > 1 && node.Now.Since(lastProposal) * Depth >= MinCommitMilliseconds;
         return queue.Count > 0 && HasFreeSlot && (isLargeEnough || hasWaited);
     }
 
     public void OnProposed(Slot slot)
     {
         lastProposal = node.Now;
-        timed ??= (slot, node.Now);
+        sampledProposal ??= (slot, node.Now);
     }
 
     /// <summary>Samples the commit latency. Called at the end of an event loop iteration, because only then is the clock exact.</summary>
     public void MeasureCommit()
     {
-        if (timed is { } commit && commit.Slot <= phase2.ChosenTo)
+        if (sampledProposal is { } commit && commit.Slot <= phase2.ChosenTo)
         {
-            timed = null;
-            var took = node.Now.Since(commit.ProposedAt);
-            fastest.Add(TimeSpan.FromMilliseconds(took), TimeSpan.FromMilliseconds(node.Now.Milliseconds));
+            sampledProposal = null;
+            var latency = node.Now.Since(commit.ProposedAt);
+            minimumLatency.Add(TimeSpan.FromMilliseconds(latency), TimeSpan.FromMilliseconds(node.Now.Milliseconds));
 
             // The sample is capped, so that a single stall changes little.
-            var queued = Math.Min(took - CommitMilliseconds, 2 * CommitMilliseconds);
-            queueingMilliseconds += (queued - queueingMilliseconds) / AveragedCommits;
+            var queueingSample = Math.Min(latency - MinCommitMilliseconds, 2 * MinCommitMilliseconds);
+            queueingMilliseconds += (queueingSample - queueingMilliseconds) / AveragedCommits;
         }
     }
 }

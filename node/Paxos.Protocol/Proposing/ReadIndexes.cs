@@ -13,22 +13,25 @@ namespace Paxos.Protocol.Proposing;
 /// <param name="recoveredTo">The last slot that phase 1 found.</param>
 internal sealed class ReadIndexes(int acceptors, int quorum, int countMax, Slot recoveredTo)
 {
-    private readonly Queue<Waiting> waiting = new();
-    private readonly List<(NodeId Learner, ulong Nonce)> early = [];
+    private readonly Queue<WaitingRead> waiting = new();
+    private readonly List<(NodeId Learner, ulong Nonce)> awaitingRecovery = [];
+
+    // For each acceptor, the highest frame counter that it has acknowledged.
     private readonly ulong[] processed = new ulong[acceptors];
-    private ulong requestedCounter;
+    private ulong lastConfirmCounter;
     private ulong newestNeededCounter;
 
-    /// <summary>The counter of the newest frame sent to the acceptors.</summary>
+    /// <summary>The sequence number of the newest frame (message) sent to the acceptors.</summary>
     public ulong Counter { get; private set; }
 
     /// <summary>
     /// Whether a read waits for a frame that was not sent yet. Only one confirmation is in flight at a time; later reads share the next.
     /// </summary>
-    public bool NeedsConfirm => waiting.Count > 0 && newestNeededCounter > requestedCounter && requestedCounter <= Confirmed;
+    public bool NeedsConfirm => waiting.Count > 0 && newestNeededCounter > lastConfirmCounter && lastConfirmCounter <= Confirmed;
 
     /// <summary>The reads that are not released yet.</summary>
-    public IEnumerable<(NodeId Learner, ulong Nonce)> Unreleased => early.Concat(waiting.Select(read => (read.Learner, read.Nonce)));
+    public IEnumerable<(NodeId Learner, ulong Nonce)> Unreleased =>
+        awaitingRecovery.Concat(waiting.Select(read => (read.Learner, read.Nonce)));
 
     /// <summary>The highest counter that a quorum has acknowledged.</summary>
     public ulong Confirmed { get; private set; }
@@ -39,8 +42,8 @@ internal sealed class ReadIndexes(int acceptors, int quorum, int countMax, Slot 
     /// <summary>The counter for a frame that is about to be sent to every acceptor.</summary>
     public ulong NextCounter() => ++Counter;
 
-    /// <summary>A confirmation is about to be sent for the waiting reads.</summary>
-    public ulong NextConfirm() => requestedCounter = NextCounter();
+    /// <summary>The counter for a Confirm message that is about to be sent for the waiting reads.</summary>
+    public ulong NextConfirm() => lastConfirmCounter = NextCounter();
 
     /// <summary>
     /// A read arrives. It captures <paramref name="chosenTo"/>, but not before the slots that phase 1 found are chosen: an earlier leader
@@ -52,18 +55,18 @@ internal sealed class ReadIndexes(int acceptors, int quorum, int countMax, Slot 
         {
             Capture(learner, nonce, chosenTo);
         }
-        else if (early.Count < countMax)
+        else if (awaitingRecovery.Count < countMax)
         {
-            early.Add((learner, nonce));
+            awaitingRecovery.Add((learner, nonce));
         }
     }
 
     public void OnChosen(Slot chosenTo)
     {
-        if (chosenTo >= recoveredTo && early.Count > 0)
+        if (chosenTo >= recoveredTo && awaitingRecovery.Count > 0)
         {
-            early.ForEach(read => Capture(read.Learner, read.Nonce, chosenTo));
-            early.Clear();
+            awaitingRecovery.ForEach(read => Capture(read.Learner, read.Nonce, chosenTo));
+            awaitingRecovery.Clear();
         }
     }
 
@@ -90,22 +93,23 @@ internal sealed class ReadIndexes(int acceptors, int quorum, int countMax, Slot 
 
     private void AdvanceConfirmed()
     {
-        // One response adds at most one acceptor to those that are ahead, so they are never more than a quorum.
+        // Find the acceptors that have acknowledged more than Confirmed. Each response adds at most one, so they never exceed a quorum, and
+        // their lowest counter is the quorum's.
         var ahead = default(AcceptorSet);
-        var lowest = ulong.MaxValue;
+        var lowestCounter = ulong.MaxValue;
         for (var index = 0; index < processed.Length; index++)
         {
             if (processed[index] > Confirmed)
             {
                 ahead = ahead.With(index);
-                lowest = Math.Min(lowest, processed[index]);
+                lowestCounter = Math.Min(lowestCounter, processed[index]);
             }
         }
 
         if (ahead.Count >= quorum)
         {
             Fastest = ahead;
-            Confirmed = lowest;
+            Confirmed = lowestCounter;
         }
     }
 
@@ -114,9 +118,9 @@ internal sealed class ReadIndexes(int acceptors, int quorum, int countMax, Slot 
         if (waiting.Count < countMax)
         {
             newestNeededCounter = Counter + 1;
-            waiting.Enqueue(new Waiting(learner, nonce, chosenTo, newestNeededCounter));
+            waiting.Enqueue(new WaitingRead(learner, nonce, chosenTo, newestNeededCounter));
         }
     }
 
-    private readonly record struct Waiting(NodeId Learner, ulong Nonce, Slot Slot, ulong NeededCounter);
+    private readonly record struct WaitingRead(NodeId Learner, ulong Nonce, Slot Slot, ulong NeededCounter);
 }

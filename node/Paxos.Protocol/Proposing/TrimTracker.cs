@@ -15,7 +15,7 @@ internal sealed class TrimTracker(ProtocolOptions options)
     private ulong sequence;
     private Instant? blockedSince;
 
-    /// <summary>How many learners must hold a slot.</summary>
+    /// <summary>How many learners must have a snapshot that covers a slot before it may be trimmed.</summary>
     public int CopiesNeeded => options.TrimCopies;
 
     /// <summary>
@@ -36,7 +36,7 @@ internal sealed class TrimTracker(ProtocolOptions options)
     /// <summary>The learners whose snapshots have been missing for too long; empty when there are none.</summary>
     public string WaitsFor { get; private set; } = string.Empty;
 
-    /// <summary>A request is about to be sent.</summary>
+    /// <summary>Registers a snapshot status request that is about to be sent.</summary>
     /// <returns>Its number.</returns>
     public ulong BeginRequest(Instant now)
     {
@@ -71,12 +71,12 @@ internal sealed class TrimTracker(ProtocolOptions options)
     /// <summary>The connection to a process is lost: its learner no longer counts.</summary>
     public void Forget(string name) => copies.RemoveAll(copy => copy.Learner.Name == name);
 
-    /// <summary>Counts the copies that there are now.</summary>
+    /// <summary>Recomputes the trim point from the learners' current snapshots (copies).</summary>
     /// <param name="chosenTo">The leader's watermark (commit index): nothing above it is ever trimmed.</param>
-    /// <param name="known">The learners that gossip knows, dead ones too; only to name who is missing.</param>
+    /// <param name="knownLearners">The learners that gossip knows, dead ones too; only to name who is missing.</param>
     /// <param name="mayUseFewerCopies">Whether the learners that keep up suffice, even if they are fewer than required.</param>
     /// <returns>Whether <see cref="WaitsFor"/> changed.</returns>
-    public bool Advance(Instant now, Slot chosenTo, IEnumerable<string> known, bool mayUseFewerCopies = false)
+    public bool Advance(Instant now, Slot chosenTo, IEnumerable<string> knownLearners, bool mayUseFewerCopies = false)
     {
         copies.RemoveAll(copy => now.Since(copy.RequestedAt) >= options.LearnerTimeoutMilliseconds);
         var keepingUp = copies.Count(copy => !copy.IsBehind);
@@ -88,14 +88,15 @@ internal sealed class TrimTracker(ProtocolOptions options)
         // Trimming is blocked when too few learners respond, or too few of those can take their next snapshot.
         var isBlocked = keepingUp < options.TrimCopies;
         blockedSince = isBlocked ? blockedSince ?? now : null;
-        var before = WaitsFor;
-        WaitsFor = blockedSince is { } since && now.Since(since) >= options.TrimStallMilliseconds ? FindMissing(known) : string.Empty;
-        return WaitsFor != before;
+        var previousWaitsFor = WaitsFor;
+        WaitsFor =
+            blockedSince is { } since && now.Since(since) >= options.TrimStallMilliseconds ? FindMissing(knownLearners) : string.Empty;
+        return WaitsFor != previousWaitsFor;
     }
 
-    private string FindMissing(IEnumerable<string> known)
+    private string FindMissing(IEnumerable<string> knownLearners)
     {
-        var missing = known.Concat(copies.Select(copy => copy.Learner.Name))
+        var missing = knownLearners.Concat(copies.Select(copy => copy.Learner.Name))
             .Except(copies.Where(copy => !copy.IsBehind).Select(copy => copy.Learner.Name))
             .Order(StringComparer.Ordinal)
             .ToArray();

@@ -9,17 +9,19 @@ namespace Paxos.Protocol.Reconfiguring;
 /// Polls acceptors for the identity of their disks, on behalf of the leader. Members that acknowledge heartbeats are not polled, so a
 /// healthy cluster has no extra traffic. Gossip only selects whom to poll (rule G1 in protocol.md).
 /// </summary>
+/// <param name="own">The acceptor set of the leader's ballot.</param>
 internal sealed class AcceptorProbes(BaseNode node, Ballot ballot, Configuration own)
 {
     private readonly SortedDictionary<string, IdentityResponse> identities = new(StringComparer.Ordinal);
 
-    // A response waits for the acceptor's disk, so its validity period adapts to the measured latency (rule Q1).
+    // An acceptor syncs its disk before it responds, so the time for which a response counts as fresh adapts to the measured latency (rule
+    // Q1).
     private readonly SortedDictionary<string, LatencyEstimate> latencies = new(StringComparer.Ordinal);
     private readonly Contact[] contacts = [.. own.Acceptors.Select(_ => new Contact(node.Now, CanVote: false))];
 
     // A nonce is this number plus the request's time, so that a delayed response is recognised as stale.
-    private readonly ulong firstNonce = ballot.Owner + (ballot.Round << 40);
-    private readonly Instant began = node.Now;
+    private readonly ulong nonceBase = ballot.Owner + (ballot.Round << 40);
+    private readonly Instant leadingSince = node.Now;
     private Instant nextRequest;
 
     /// <summary>The fresh responses, by name.</summary>
@@ -29,7 +31,10 @@ internal sealed class AcceptorProbes(BaseNode node, Ballot ballot, Configuration
     public IdentityResponse? Find(string name) =>
         identities.TryGetValue(name, out var identity) && IsFresh(name, identity) ? identity : null;
 
-    /// <summary>The blank disk under this name, if it may join. A removed disk may not, because it can be deleted at any time.</summary>
+    /// <summary>
+    /// The id of the named acceptor's disk, if it is blank (uninitialized) and may join; otherwise null. A disk that was removed from the
+    /// cluster may not rejoin, because it can be deleted at any time.
+    /// </summary>
     public DiskId? FindBlank(string name)
     {
         return Find(name) is { State: DiskState.Blank, Disk: var disk } && !node.Configurations!.Contains(disk) ? disk : null;
@@ -46,12 +51,12 @@ internal sealed class AcceptorProbes(BaseNode node, Ballot ballot, Configuration
 
     public void OnIdentityResponse(NodeId from, IdentityResponse response)
     {
-        if (AgeOf(response) <= (ulong)node.Now.Since(began) && latencies.TryGetValue(from.Name, out var latency))
+        if (AgeOf(response) <= (ulong)node.Now.Since(leadingSince) && latencies.TryGetValue(from.Name, out var latency))
         {
             latency.Add(node.Now.Plus(-(long)AgeOf(response)), node.Now);
         }
 
-        if (IsFresh(from.Name, response) && (Find(from.Name) is not { } known || AgeOf(response) <= AgeOf(known)))
+        if (IsFresh(from.Name, response) && (Find(from.Name) is not { } previous || AgeOf(response) <= AgeOf(previous)))
         {
             identities[from.Name] = response;
         }
@@ -74,32 +79,32 @@ internal sealed class AcceptorProbes(BaseNode node, Ballot ballot, Configuration
             return;
         }
 
-        var known = node.Configurations!;
-        var isSwitchDue = known.Epoch > own.Epoch;
-        nextRequest = node.Now.Plus(isSwitchDue ? node.Options.ResendMilliseconds : node.Options.IdentityRequestMilliseconds);
+        var configurations = node.Configurations!;
+        var isReconfiguring = configurations.Epoch > own.Epoch;
+        nextRequest = node.Now.Plus(isReconfiguring ? node.Options.ResendMilliseconds : node.Options.IdentityRequestMilliseconds);
         foreach (var (name, _) in identities.Where(identity => !IsFresh(identity.Key, identity.Value)).ToArray())
         {
             identities.Remove(name);
         }
 
-        var members = isSwitchDue ? known.Acceptors : own.Acceptors.Where(member => IsSilent(member.Disk));
-        var others = node.Membership.AliveWith(Role.Acceptor).Where(name => own.Find(name) is null);
-        var asked = members.Select(member => member.Name).Union(others).ToArray();
-        foreach (var name in latencies.Keys.Except(asked).ToArray())
+        var members = isReconfiguring ? configurations.Acceptors : own.Acceptors.Where(member => IsSilent(member.Disk));
+        var nonMembers = node.Membership.AliveWith(Role.Acceptor).Where(name => own.Find(name) is null);
+        var namesToPoll = members.Select(member => member.Name).Union(nonMembers).ToArray();
+        foreach (var name in latencies.Keys.Except(namesToPoll).ToArray())
         {
             latencies.Remove(name);
         }
 
-        foreach (var name in asked)
+        foreach (var name in namesToPoll)
         {
             latencies.TryAdd(name, new LatencyEstimate());
-            node.RequestIdentity(new NodeId(name, Role.Acceptor), firstNonce + (ulong)node.Now.Milliseconds);
+            node.RequestIdentity(new NodeId(name, Role.Acceptor), nonceBase + (ulong)node.Now.Milliseconds);
         }
     }
 
     private bool IsSilent(DiskId disk) => SilenceOf(disk) >= node.Options.ElectionMinimumMilliseconds;
 
-    private ulong AgeOf(IdentityResponse response) => firstNonce + (ulong)node.Now.Milliseconds - response.Nonce;
+    private ulong AgeOf(IdentityResponse response) => nonceBase + (ulong)node.Now.Milliseconds - response.Nonce;
 
     private bool IsFresh(string name, IdentityResponse response) =>
         AgeOf(response) < (ulong)(node.Options.ElectionMaximumMilliseconds + (2 * (latencies.GetValueOrDefault(name)?.Milliseconds ?? 0)));

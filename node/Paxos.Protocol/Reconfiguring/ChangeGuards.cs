@@ -8,7 +8,8 @@ namespace Paxos.Protocol.Reconfiguring;
 /// <summary>
 /// Rejects changes of the set of acceptors that could make the cluster unavailable. Safety does not depend on these checks.
 /// </summary>
-internal sealed class ChangeGuards(BaseNode node, Configuration own, AcceptorProbes probes)
+/// <param name="probes">The leader's latest information on each acceptor's disk. A blank disk is an empty data folder.</param>
+internal sealed class ChangeGuards(BaseNode node, Configuration current, AcceptorProbes probes)
 {
     /// <summary>The running nodes whose version does not support reconfiguration.</summary>
     public IReadOnlyList<Member> OlderNodes =>
@@ -26,8 +27,8 @@ internal sealed class ChangeGuards(BaseNode node, Configuration own, AcceptorPro
                 + $"{names.Count}. Name all acceptors that the cluster is to have afterwards.");
         }
 
-        return names.FirstOrDefault(name => names.Count(other => other == name) > 1) is { } twice
-            ? new(ChangeRule.ValidNames, $"The acceptor {twice} is named more than once. Remove the duplicate.")
+        return names.FirstOrDefault(name => names.Count(other => other == name) > 1) is { } duplicate
+            ? new(ChangeRule.ValidNames, $"The acceptor {duplicate} is named more than once. Remove the duplicate.")
             : null;
     }
 
@@ -36,18 +37,22 @@ internal sealed class ChangeGuards(BaseNode node, Configuration own, AcceptorPro
             + $"{string.Join(", ", older.Select(member => $"{member.Name} has {member.Version}"))}. Finish the upgrade first.")
         : null;
 
+    /// <summary>
+    /// Validates a change to the acceptors <paramref name="names"/>, of which <paramref name="replaced"/> get a new disk. Returns null if
+    /// it is allowed.
+    /// </summary>
     public ChangeRefusal? Check(IReadOnlyList<string> names, IReadOnlyList<string> replaced)
     {
-        if (replaced.FirstOrDefault(name => own.Find(name) is null || !names.Contains(name)) is { } nonMember)
+        if (replaced.FirstOrDefault(name => current.Find(name) is null || !names.Contains(name)) is { } nonMember)
         {
             return new(ChangeRule.ValidNames, $"{nonMember} cannot be replaced, because it is not a remaining member. The acceptors are "
-                + $"{Join(own.Acceptors)}: name one of them, or add {nonMember}.");
+                + $"{Join(current.Acceptors)}: name one of them, or add {nonMember}.");
         }
 
-        var staying = own.Acceptors.Where(member => names.Contains(member.Name) && !replaced.Contains(member.Name)).ToArray();
-        if (staying.Length == names.Count && names.Count == own.Acceptors.Count)
+        var staying = current.Acceptors.Where(member => names.Contains(member.Name) && !replaced.Contains(member.Name)).ToArray();
+        if (staying.Length == names.Count && names.Count == current.Acceptors.Count)
         {
-            return new(ChangeRule.ChangesSomething, $"The acceptors are {Join(own.Acceptors)} already. There is nothing to do.");
+            return new(ChangeRule.ChangesSomething, $"The acceptors are {Join(current.Acceptors)} already. There is nothing to do.");
         }
 
         var joining = names.Except(staying.Select(member => member.Name)).ToArray();
@@ -56,21 +61,21 @@ internal sealed class ChangeGuards(BaseNode node, Configuration own, AcceptorPro
             ?? CheckQuorum(names.Count, staying);
     }
 
-    /// <summary>The acceptors of a change that <see cref="Check"/> has passed.</summary>
+    /// <summary>Resolves each name to its disk, for a change that has passed <see cref="Check"/>.</summary>
     public IEnumerable<ConfiguredAcceptor> Resolve(IReadOnlyList<string> names, IReadOnlyList<string> replaced) => names.Select(
-        name => own.Find(name) is { } member && !replaced.Contains(name) ? member : new(name, probes.FindBlank(name)!.Value));
+        name => current.Find(name) is { } member && !replaced.Contains(name) ? member : new(name, probes.FindBlank(name)!.Value));
 
     public static string Join(IEnumerable<ConfiguredAcceptor> acceptors) => string.Join(", ", acceptors.Select(acceptor => acceptor.Name));
 
     private ChangeRefusal? CheckJoining(string name, string[] joining)
     {
-        var fault = FindDiskFault(name, joining);
-        return fault is null ? null : new(ChangeRule.BlankDisk, $"An acceptor joins only with a blank disk of its own, and {fault}");
+        var problem = FindJoinProblem(name, joining);
+        return problem is null ? null : new(ChangeRule.BlankDisk, $"An acceptor joins only with a blank disk of its own, and {problem}");
     }
 
-    private string? FindDiskFault(string name, string[] joining)
+    private string? FindJoinProblem(string name, string[] joining)
     {
-        if (own.Find(name) is { } member && probes.CanVote(member.Disk))
+        if (current.Find(name) is { } member && probes.CanVote(member.Disk))
         {
             return $"{name} still votes with its disk {member.Disk}. To replace the disk: stop it, and start it with an empty data folder.";
         }
@@ -93,16 +98,16 @@ internal sealed class ChangeGuards(BaseNode node, Configuration own, AcceptorPro
 
     private ChangeRefusal? CheckQuorum(int count, ConfiguredAcceptor[] staying)
     {
-        var missing = staying.Where(member => !probes.CanVote(member.Disk)).ToArray();
-        var remedy = $"Bring {Join(missing)} back first, or take {(missing.Length == 1 ? "it" : "them")} out in the same change.";
-        if (count - missing.Length < Quorum.Majority(count))
+        var offline = staying.Where(member => !probes.CanVote(member.Disk)).ToArray();
+        var remedy = $"Bring {Join(offline)} back first, or take {(offline.Length == 1 ? "it" : "them")} out in the same change.";
+        if (count - offline.Length < Quorum.Majority(count))
         {
             return new(ChangeRule.KeepsQuorum, $"This change would lose the quorum: {Quorum.Majority(count)} of the {count} acceptors "
-                + $"afterwards must vote, and {Join(missing)} cannot. {remedy}");
+                + $"afterwards must vote, and {Join(offline)} cannot. {remedy}");
         }
 
-        return count > own.Acceptors.Count && missing.Length > 0
-            ? new(ChangeRule.HealthyToGrow, $"Acceptors can be added only while all members vote, and {Join(missing)} cannot. {remedy}")
+        return count > current.Acceptors.Count && offline.Length > 0
+            ? new(ChangeRule.HealthyToGrow, $"Acceptors can be added only while all members vote, and {Join(offline)} cannot. {remedy}")
             : null;
     }
 }

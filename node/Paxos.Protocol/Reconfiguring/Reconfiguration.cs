@@ -6,8 +6,10 @@ using Paxos.Protocol.Proposing;
 namespace Paxos.Protocol.Reconfiguring;
 
 /// <summary>
-/// The leader's side of a membership change: it accepts the request, decides when to switch to the new epoch, and detects completion. Each
-/// step follows from what learners and acceptors report, so the next leader can resume at any point.
+/// The leader's side of a membership change: it accepts the request, decides when to switch to the new epoch (version of the acceptor set),
+/// and detects completion. Each step follows from what learners and acceptors report, so the next leader can resume at any point. The
+/// phases are Proposed, Decided (committed), Switched (the new set votes), Started (a learner has applied the epoch's start marker) and
+/// Complete (the log is trimmed up to that marker, so the old disks are no longer needed).
 /// </summary>
 internal sealed class Reconfiguration
 {
@@ -18,14 +20,17 @@ internal sealed class Reconfiguration
     private readonly Action<Command> propose;
     private readonly ChangeGuards guards;
     private readonly AutomaticChanges automatic;
+
+    // The membership state of the most advanced learner. StartedIn is the slot of the epoch's start marker. Expected lists the members that
+    // were added through etcd's member API.
     private ReconfigurationState applied = ReconfigurationState.Initial;
     private Slot appliedTo;
 
     // Until a learner has applied this slot, the log may hold a change that this leader does not know.
-    private Slot unsettledTo;
+    private Slot mustApplyTo;
     private ReconfigurationCommand? proposed;
     private Instant? quorumsReadySince;
-    private bool isCompletionDue;
+    private bool mustReportCompletion;
 
     /// <param name="own">The configuration of the leader's ballot.</param>
     /// <param name="propose">Proposes a command in the next slot.</param>
@@ -39,7 +44,7 @@ internal sealed class Reconfiguration
         Probes = new AcceptorProbes(node, ballot, own);
         guards = new ChangeGuards(node, own, Probes);
         automatic = new AutomaticChanges(node, own, Probes, guards);
-        unsettledTo = phase2.NextSlot.Previous;
+        mustApplyTo = phase2.NextSlot.Previous;
     }
 
     public AcceptorProbes Probes { get; }
@@ -66,7 +71,7 @@ internal sealed class Reconfiguration
                 return ChangePhase.Started;
             }
 
-            if (appliedTo >= unsettledTo)
+            if (appliedTo >= mustApplyTo)
             {
                 return ChangePhase.Complete;
             }
@@ -80,13 +85,16 @@ internal sealed class Reconfiguration
         }
     }
 
-    /// <summary>To be called when everything that phase 1 found is proposed, and nothing else (rule E4 in protocol.md).</summary>
+    /// <summary>
+    /// Proposes the epoch's start marker. Call it after re-proposing the batches that phase 1 found, and before any new command (rule E4 in
+    /// protocol.md).
+    /// </summary>
     public void StartEpoch()
     {
         if (Phase == ChangePhase.Switched)
         {
-            Invariant.Check(phase2.NextSlot == unsettledTo.Next, $"E4: epoch {own.Epoch} would not start right after slot {unsettledTo}");
-            isCompletionDue = true;
+            Invariant.Check(phase2.NextSlot == mustApplyTo.Next, $"E4: epoch {own.Epoch} would not start right after slot {mustApplyTo}");
+            mustReportCompletion = true;
             propose(new EpochStarted(own.Epoch));
         }
     }
@@ -108,9 +116,9 @@ internal sealed class Reconfiguration
             return;
         }
 
-        if (isCompletionDue)
+        if (mustReportCompletion)
         {
-            isCompletionDue = false;
+            mustReportCompletion = false;
             node.Report(new AcceptorChangeCompleted(own));
         }
 
@@ -119,6 +127,7 @@ internal sealed class Reconfiguration
             return;
         }
 
+        // First record the name of an expected member that has come up. Otherwise admit a blank disk, if nothing blocks that.
         if (automatic.FindArrival(applied.Expected) is { } arrival)
         {
             Propose(arrival);
@@ -131,21 +140,21 @@ internal sealed class Reconfiguration
 
     /// <summary>
     /// Whether to run phase 1 in the next epoch (version of the acceptor set) now. Writes pause for it, so a quorum of both sets must be
-    /// able to respond at once. A joining acceptor that is slower than the quorums gets one election timeout, because it would miss the
-    /// first votes.
+    /// able to respond at once. A joining acceptor that is not ready by then is awaited for one election timeout, so that it does not miss
+    /// the first votes.
     /// </summary>
     public bool IsSwitchDue()
     {
-        var known = node.Configurations!;
-        if (known.Epoch != own.Epoch + 1)
+        var configurations = node.Configurations!;
+        if (configurations.Epoch != own.Epoch + 1)
         {
             return false;
         }
 
-        var ready = known.Acceptors.Where(IsReady).Select(acceptor => acceptor.Disk).ToArray();
-        quorumsReadySince = new Electorate(known.Newest, own).IsQuorum(ready) ? quorumsReadySince ?? node.Now : null;
+        var ready = configurations.Acceptors.Where(IsReady).Select(acceptor => acceptor.Disk).ToArray();
+        quorumsReadySince = new Electorate(configurations.Newest, own).IsQuorum(ready) ? quorumsReadySince ?? node.Now : null;
         return quorumsReadySince is { } since
-            && (known.Newest.Acceptors.All(acceptor => own.Contains(acceptor.Disk) || IsReady(acceptor))
+            && (configurations.Newest.Acceptors.All(acceptor => own.Contains(acceptor.Disk) || IsReady(acceptor))
                 || node.Now.Since(since) >= node.Options.ElectionMaximumMilliseconds);
     }
 
@@ -180,7 +189,7 @@ internal sealed class Reconfiguration
 
     private ChangeRefusal? Take(ExpectMembers expected)
     {
-        var refusal = appliedTo < unsettledTo || expected.Version != applied.Expected.Version + 1
+        var refusal = appliedTo < mustApplyTo || expected.Version != applied.Expected.Version + 1
             ? new ChangeRefusal(ChangeRule.OneAtATime, "The members were changed concurrently. List them again, and retry.")
             : guards.CheckVersions();
         if (refusal is null)
@@ -215,13 +224,13 @@ internal sealed class Reconfiguration
     private void Propose(ReconfigurationCommand command)
     {
         proposed = command;
-        unsettledTo = phase2.NextSlot;
+        mustApplyTo = phase2.NextSlot;
         propose(command);
     }
 
     private string DescribeWait() => Phase switch
     {
-        ChangePhase.Recovering or ChangePhase.Proposed => $"a learner must apply slot {unsettledTo}",
+        ChangePhase.Recovering or ChangePhase.Proposed => $"a learner must apply slot {mustApplyTo}",
         ChangePhase.Decided => "a quorum of the old and of the new acceptors must be ready"
             + string.Concat(node.Configurations!.Acceptors.Where(it => !IsReady(it)).Select(it => $"; {it.Name} is not").Distinct()),
         ChangePhase.Switched => $"a learner must apply the start of epoch {own.Epoch}",
@@ -232,11 +241,11 @@ internal sealed class Reconfiguration
 
     private ReportedDisk[] ListDisks()
     {
-        var known = node.Configurations!;
+        var configurations = node.Configurations!;
         var needed = (Phase, proposed) switch
         {
             (ChangePhase.Proposed, ChangeAcceptors change) => own.Acceptors.Union(change.To.Acceptors),
-            (ChangePhase.Decided or ChangePhase.Switched or ChangePhase.Started, _) => known.Acceptors,
+            (ChangePhase.Decided or ChangePhase.Switched or ChangePhase.Started, _) => configurations.Acceptors,
             _ => own.Acceptors,
         };
         var disks = needed.Select(Describe).ToList();

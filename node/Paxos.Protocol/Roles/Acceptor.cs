@@ -31,7 +31,7 @@ public sealed class Acceptor : BaseNode
         context.LocalRoles.AddAcceptor(() => Disk.MayVoteIn(Promised.Epoch) ? new Confirmation(Promised, Disk.Id) : null);
     }
 
-    /// <summary>Its disk: without one that may vote, it neither promises nor votes.</summary>
+    /// <summary>The disk's identity and state. The acceptor promises and votes only while that state allows it.</summary>
     public AcceptorDisk Disk { get; }
 
     /// <summary>The highest ballot promised, durable or about to be.</summary>
@@ -49,7 +49,7 @@ public sealed class Acceptor : BaseNode
     /// <summary>How many slots it holds a vote for.</summary>
     public int VoteCount => votes.Count;
 
-    /// <summary>The memory that its votes take: those that are not known to be chosen, and a bounded tail of the others.</summary>
+    /// <summary>The memory used by votes: all that are not known to be chosen, and a bounded number of recent chosen ones.</summary>
     public long VoteBytesInMemory => votes.TailBytes;
 
     /// <summary>How many slots' votes are damaged on its disk and not yet repaired.</summary>
@@ -82,13 +82,13 @@ public sealed class Acceptor : BaseNode
 
     /// <summary>Reads one message's worth of votes from a slot on, for disaster recovery. They are not necessarily chosen.</summary>
     /// <param name="onRead">
-    /// Receives them, maybe after a read of the journal; none if there are no more, null if too many reads wait.
+    /// Receives the votes, possibly after a journal read: an empty list if there are no more, or null if too many reads are queued.
     /// </param>
     public void ReadVotes(Slot first, Action<IReadOnlyList<Vote>?> onRead)
     {
-        var unloaded = votes.FindUnloaded(new SlotRange(first, new Slot(ulong.MaxValue)));
-        var read = votes.Read(new SlotRange(first, unloaded?.Previous ?? new Slot(ulong.MaxValue)), Options.ChunkBytesMax).First().Votes;
-        if (read.Count > 0 || unloaded is not { } next)
+        var firstOnDisk = votes.FindUnloaded(new SlotRange(first, new Slot(ulong.MaxValue)));
+        var read = votes.Read(new SlotRange(first, firstOnDisk?.Previous ?? new Slot(ulong.MaxValue)), Options.ChunkBytesMax).First().Votes;
+        if (read.Count > 0 || firstOnDisk is not { } next)
         {
             onRead(read);
         }
@@ -138,7 +138,8 @@ public sealed class Acceptor : BaseNode
     {
         if (!isStarted)
         {
-            // It cannot know whether it had contact with a leader before its start, so a living leader gets one more election timeout.
+            // A leader may have been active before this restart. Record contact with an unnamed leader, so that pre-votes are rejected for
+            // one election timeout.
             isStarted = true;
             leader.Record(string.Empty);
         }
@@ -227,7 +228,7 @@ public sealed class Acceptor : BaseNode
                 leader.OnNominateSuccessor(nomination);
                 break;
             case VotesRequest request when !votes.IsLoaded(request.Slots.First):
-                Defer(from, request, request.Slots.First);
+                DeferUntilLoaded(from, request, request.Slots.First);
                 break;
             case VotesRequest request:
                 sender.OnVotesRequest(from, request, Disk.Id, Promised);
@@ -236,10 +237,10 @@ public sealed class Acceptor : BaseNode
     }
 
     // The message is handled again when the journal has been read. If too many wait it is lost, as it could be in the network.
-    private void Defer(NodeId from, Message message, Slot unloaded)
+    private void DeferUntilLoaded(NodeId from, Message message, Slot firstOnDisk)
     {
         var bytes = (message as Accept)?.Batches.Sum(batch => (long)batch.Bytes.Length) ?? 0;
-        loader.TryWait(unloaded, message is VotesRequest ? from : null, bytes, () => OnMessage(from, message));
+        loader.TryWait(firstOnDisk, message is VotesRequest ? from : null, bytes, () => OnMessage(from, message));
     }
 
     // The ballot of a message that only its leader or candidate may send; null for other messages.
@@ -274,9 +275,9 @@ public sealed class Acceptor : BaseNode
         {
             if (!votes.IsLoaded(slot))
             {
-                // The checks need the vote before this one (rule V3).
-                var done = (int)(slot.Number - accept.First.Number);
-                Defer(from, accept with { First = slot, Batches = [.. accept.Batches.Skip(done)] }, slot);
+                // VoteFor compares with the slot's previous vote, which must first be read from the journal (rule V3).
+                var handledCount = (int)(slot.Number - accept.First.Number);
+                DeferUntilLoaded(from, accept with { First = slot, Batches = [.. accept.Batches.Skip(handledCount)] }, slot);
                 break;
             }
 
@@ -308,16 +309,16 @@ public sealed class Acceptor : BaseNode
 
     private void VoteFor(Ballot ballot, Slot slot, Batch batch)
     {
-        var before = votes.Find(slot);
-        Invariant.Check(before is null || before.Ballot <= ballot, $"A2: slot {slot} has a vote at {before?.Ballot}, above {ballot}");
-        if (before is not null && before.Ballot == ballot)
+        var oldVote = votes.Find(slot);
+        Invariant.Check(oldVote is null || oldVote.Ballot <= ballot, $"A2: slot {slot} has a vote at {oldVote?.Ballot}, above {ballot}");
+        if (oldVote is not null && oldVote.Ballot == ballot)
         {
-            Invariant.Check(before.Batch.Equals(batch), $"A3: slot {slot} at {ballot} has {before.Batch} and {batch} is proposed");
+            Invariant.Check(oldVote.Batch.Equals(batch), $"A3: slot {slot} at {ballot} has {oldVote.Batch} and {batch} is proposed");
             return;
         }
 
         Invariant.Check(
-            before is not { IsChosen: true } || before.Batch.Equals(batch),
+            oldVote is not { IsChosen: true } || oldVote.Batch.Equals(batch),
             $"L2: slot {slot} is chosen and {ballot} proposes another batch");
         if (votes.IsFaulty(slot))
         {
@@ -330,7 +331,8 @@ public sealed class Acceptor : BaseNode
         Persist(new VoteRecord(ballot, slot, batch, ChosenTo));
     }
 
-    // Changes no promise and waits for no disk. The promise that it compares with may not be durable yet; then it only rejects more.
+    // Confirms the leader for heartbeats and reads, without a disk write. The ballot was checked against a promise that may not be durable
+    // yet, which is safe: that can only cause extra rejections.
     private void OnConfirm(NodeId from, Confirm confirm)
     {
         leader.Record(from.Name, confirm.Ballot, confirm.Counter, confirm.ChosenTo);
@@ -341,8 +343,8 @@ public sealed class Acceptor : BaseNode
             : new NoSpace(confirm.Ballot, Disk.Id, confirm.Counter));
     }
 
-    // T2: the ballot is promised with the trim, durably. A leader of an older ballot would take Trimmed for "chosen as I know it", but it
-    // does not know what was chosen since its phase 1: it must be rejected instead.
+    // Rule T2: a trim also durably promises its ballot, so that older leaders are rejected. Otherwise an older leader would take a Trimmed
+    // response as proof that its own batch was chosen, although a newer leader may have chosen another.
     private void TrimTo(NodeId from, Ballot ballot, Slot chosenTo, Slot trimTo)
     {
         if (trimTo <= TrimmedTo)

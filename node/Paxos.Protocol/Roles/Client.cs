@@ -17,7 +17,7 @@ public sealed class Client : AdoptingNode
     private readonly SessionWrites writes;
     private readonly LearnerQueries queries;
     private readonly EveryLearnerQueries everyLearnerQueries;
-    private readonly LearnerChoice learner;
+    private readonly LearnerChoice learnerChoice;
 
     /// <summary>A client node in the process described by <paramref name="context"/>.</summary>
     public Client(NodeContext context, Prng random, bool carriesGossip)
@@ -28,7 +28,7 @@ public sealed class Client : AdoptingNode
         writes = new SessionWrites(this, routes, sessions);
         queries = new LearnerQueries(this, routes);
         everyLearnerQueries = new EveryLearnerQueries(this, routes);
-        learner = new LearnerChoice(this, routes, sessions, queries);
+        learnerChoice = new LearnerChoice(this, routes, sessions, queries);
     }
 
     /// <inheritdoc/>
@@ -66,7 +66,7 @@ public sealed class Client : AdoptingNode
     /// <summary>The name of the learner that serves it; empty when there is none.</summary>
     public string LearnerName => routes.Learner;
 
-    /// <summary>The members that the cluster was told to expect, by address, in the newest version that a learner has reported.</summary>
+    /// <summary>The members that were added by peer URL through etcd's member API, as last reported by a learner.</summary>
     public ExpectMembers Expected { get; private set; } = ReconfigurationState.Initial.Expected;
 
     /// <summary>How many sessions it has open.</summary>
@@ -115,7 +115,7 @@ public sealed class Client : AdoptingNode
         everyLearnerQueries.Tick();
         if (Configuration is not null)
         {
-            learner.Tick();
+            learnerChoice.Tick();
             sessions.Tick();
             writes.ResendLate();
             queries.ResendLate();
@@ -157,13 +157,13 @@ public sealed class Client : AdoptingNode
         }
     }
 
-    // Urgent requests have an extra eighth of capacity reserved.
+    // Urgent requests (those that renew a lease, free memory or check health) have an extra eighth of capacity reserved.
     private bool HasCapacityFor(ClientRequest request)
     {
-        var eighths = request.IsUrgent ? 9L : 8L;
+        var limitEighths = request.IsUrgent ? 9L : 8L;
         var bytes = writes.Bytes + queries.ReadBytes + request.Operation.Length;
-        return PendingCount < Options.PendingRequestsMax * eighths / 8
-            && (PendingCount == 0 || bytes <= Options.PendingBytesMax * eighths / 8);
+        return PendingCount < Options.PendingRequestsMax * limitEighths / 8
+            && (PendingCount == 0 || bytes <= Options.PendingBytesMax * limitEighths / 8);
     }
 
     private void OnQueryResponse(NodeId from, QueryResponse response)
@@ -178,7 +178,7 @@ public sealed class Client : AdoptingNode
     private void OnSubscribeResponse(NodeId from, SubscribeResponse response)
     {
         Expected = response.Reconfiguration.Expected.Version > Expected.Version ? response.Reconfiguration.Expected : Expected;
-        if (learner.Confirm(from, response))
+        if (learnerChoice.TryAcceptResponse(from, response))
         {
             writes.SetLeader(response.Leader);
         }
@@ -193,7 +193,7 @@ public sealed class Client : AdoptingNode
 
         if (string.Equals(lost.Name, LearnerName, StringComparison.Ordinal))
         {
-            learner.Choose();
+            learnerChoice.Choose();
         }
     }
 }

@@ -16,7 +16,11 @@ namespace Paxos.Protocol.Roles;
 internal sealed class Leading : ProposerState
 {
     private readonly Ballot ballot;
+
+    // The acceptor set of this ballot.
     private readonly Configuration own;
+
+    // The last slot that phase 1 recovered, and the last slot of the fence.
     private readonly Slot recoveredTo;
     private readonly Slot fencedTo;
     private readonly ClusterClock clock;
@@ -30,6 +34,7 @@ internal sealed class Leading : ProposerState
     private readonly VoteForwarding forwarding;
     private Instant nextHeartbeat;
 
+    /// <param name="kept">The queued commands and reads carried over from the previous epoch; null after a normal election.</param>
     public Leading(Proposer proposer, Ballot ballot, Configuration own, RecoveryPlan plan, Instant electionBegan, EpochSwitch? kept)
         : base(proposer)
     {
@@ -47,13 +52,15 @@ internal sealed class Leading : ProposerState
         learners = new LearnerContacts(proposer);
         Trimming = new LogTrimming(proposer, ballot, own, learners);
         transfer = new LeadershipTransfer(proposer, ballot);
+        // Damping is the backoff between automatic leadership transfers. IsPinned means that a user chose this leader.
         placement = new LeaderPlacement(proposer, proposer.Damping, proposer.IsPinned);
         preference = new LeaderPreference(proposer, proposer.Damping, proposer.IsPinned);
         Phase2 = new Phase2(proposer, ballot, own, plan, reads, Trimming, learners, proposer.Now.Since(electionBegan));
         pipeline = new Pipeline(proposer, Phase2);
         forwarding = new VoteForwarding(proposer, ballot, own, Phase2, acceptors);
 
-        // These commands ignore the in-flight limit, so they may lie beyond the next leader's fence. Therefore they have no timestamp.
+        // Reconfiguration commands ignore the in-flight limit, so they may lie beyond the next leader's fence. Therefore they have no
+        // timestamp.
         Reconfiguration = new Reconfiguration(proposer, ballot, own, Phase2, Trimming, command => Propose(clusterTime: 0, [command]));
         Reconfiguration.OnProgress(proposer.BestProgress);
 
@@ -130,6 +137,7 @@ internal sealed class Leading : ProposerState
         forwarding.Tick(pipeline.IsLatencyBound);
         if (acceptors.HaveTimedOut)
         {
+            // Lengthen the adaptive timeout for this proposer's next leadership.
             Proposer.QuorumTimeout.Observe(Proposer.QuorumTimeout.Milliseconds);
             StepDown("no phase-2 quorum of acceptors responds", campaignFrom: default);
         }
@@ -145,7 +153,7 @@ internal sealed class Leading : ProposerState
         }
         else if (!transfer.IsPending)
         {
-            TransferIfMisplaced();
+            TransferToBetterLeader();
         }
     }
 
@@ -193,7 +201,7 @@ internal sealed class Leading : ProposerState
         Phase2.Propose(Phase2.NextSlot, [Batch.Of(clusterTime, commands)]);
 
     // Once a change of the acceptors is decided, round trips are not comparable: the other proposers measure to the new acceptors.
-    private void TransferIfMisplaced()
+    private void TransferToBetterLeader()
     {
         if (own.Epoch != Proposer.Configuration!.Epoch)
         {
@@ -216,7 +224,8 @@ internal sealed class Leading : ProposerState
 
     private void SwitchEpoch()
     {
-        // Learners apply the batches of this ballot only by its own watermark (rule L4); without it they would have to fetch them.
+        // Learners apply this ballot's batches only on a commit index from the same ballot (rule L4). Send it now, or they would have to
+        // fetch those batches.
         Phase2.ReportChosenTo();
         Queue.ForgetInFlight();
         var kept = new EpochSwitch(ballot, Phase2.ChosenTo, Queue, [.. reads.Unreleased]);
@@ -281,7 +290,7 @@ internal sealed class Leading : ProposerState
         }
     }
 
-    // Each response also shows that the acceptor has promised no higher ballot.
+    // Each response also shows that the acceptor has promised no higher ballot. Returns the acceptor's index, or -1 for a non-member.
     private int OnAcceptorResponse(DiskId acceptor, ulong counter, bool hasSpace)
     {
         var index = own.IndexOf(acceptor);
@@ -296,6 +305,7 @@ internal sealed class Leading : ProposerState
         }
 
         Reconfiguration.Probes.OnContact(index, hasSpace);
+        // Record returns true if the quorum has just run out of disk space.
         if (acceptors.Record(index, hasSpace))
         {
             Proposer.RejectQueued(Queue, RejectionReason.NoSpace);
@@ -347,8 +357,8 @@ internal sealed class Leading : ProposerState
         }
     }
 
-    // A quorum suffices, and each further acceptor costs two messages. If one of them fails, the next batch or heartbeat confirms the reads
-    // and finds another quorum, because those go to all.
+    // Confirms with the fastest quorum only, because each further acceptor costs two messages. If one of them fails, the next batch or
+    // heartbeat, which goes to all acceptors, confirms the reads and finds another quorum.
     private void ConfirmReads()
     {
         var confirm = new Confirm(ballot, reads.NextConfirm(), Phase2.ChosenTo);

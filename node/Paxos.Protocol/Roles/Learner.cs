@@ -16,8 +16,12 @@ namespace Paxos.Protocol.Roles;
 public sealed class Learner : AdoptingNode
 {
     private readonly AppliedState state;
+
+    // Buffers batches that were received but not yet applied.
     private readonly LearnWindow window;
     private readonly ValueStorage values;
+
+    // Delays a batch until the large values that it reads are loaded from value files.
     private readonly BatchGate gate;
     private readonly ValueSeparationPolicy separation;
     private readonly BatchApplier applier;
@@ -30,9 +34,11 @@ public sealed class Learner : AdoptingNode
     private readonly SnapshotTransfer transfer;
     private readonly ClientHandler clients;
     private readonly LogHandler log;
+
+    // Requests empty batches, so that cluster time (the replicated clock) advances and leases expire without writes.
     private readonly PassTimeTimer passTime;
     private IdentityRecord? identity;
-    private ReconfigurationState reported = ReconfigurationState.Initial;
+    private ReconfigurationState reportedReconfiguration = ReconfigurationState.Initial;
     private bool wasClusterChecked;
 
     /// <summary>A learner of the process described by <paramref name="context"/>.</summary>
@@ -63,7 +69,7 @@ public sealed class Learner : AdoptingNode
     /// <summary>The last slot applied.</summary>
     public Slot AppliedTo => state.AppliedTo;
 
-    /// <summary>The highest watermark received from a leader: slots up to it are chosen.</summary>
+    /// <summary>The highest commit index received from a leader: slots up to it are chosen.</summary>
     public Slot KnownChosenTo => window.KnownChosenTo;
 
     /// <summary>The hash of all batches applied.</summary>
@@ -96,7 +102,9 @@ public sealed class Learner : AdoptingNode
     /// <summary>The newest durable snapshot; null without one.</summary>
     public SnapshotId? Snapshot => snapshots.Durable?.Id;
 
-    /// <summary>The slot of that snapshot; none if this learner lacks some of its values.</summary>
+    /// <summary>
+    /// The slot of the newest durable snapshot; <see cref="Slot.None"/> if some of its large values are missing on this learner.
+    /// </summary>
     public Slot WholeSnapshotAt => snapshots.Intact?.Slot ?? Slot.None;
 
     /// <summary>
@@ -117,7 +125,7 @@ public sealed class Learner : AdoptingNode
     /// <summary>Its value files and its cache.</summary>
     public ValueStatus Values => values.Status;
 
-    /// <summary>The last measurement of its disk; null if there is none, as for a store without value files.</summary>
+    /// <summary>The last measurement of its free disk space; null if there is none, as for a store without value files.</summary>
     public DiskHeadroom? Headroom => values.Headroom;
 
     /// <summary>Bytes of the newest durable snapshot; 0 without one.</summary>
@@ -157,9 +165,9 @@ public sealed class Learner : AdoptingNode
                 return restore.WaitingReason;
             }
 
-            if (gate.WaitingReason is { Length: > 0 } lack)
+            if (gate.WaitingReason is { Length: > 0 } gateReason)
             {
-                return lack;
+                return gateReason;
             }
 
             if (Leader.Length == 0)
@@ -189,7 +197,7 @@ public sealed class Learner : AdoptingNode
     /// <summary>How far it has applied; null before the first tick.</summary>
     public ProgressReport? ReadProgress() => identity is null ? null : state.CreateReport(identity.Disk);
 
-    /// <summary>A copy of its state for disaster recovery; null if it has none that a new cluster could be restored from.</summary>
+    /// <summary>A copy of its state for disaster recovery; null if the state cannot be used to restore a new cluster.</summary>
     public SalvagedState? Salvage() =>
         !divergence.HasDiverged && snapshots.Freeze() is { } source ? new(source, Options, values.Log) : null;
 
@@ -205,7 +213,7 @@ public sealed class Learner : AdoptingNode
     /// <summary>For the archive: retains the journal after <paramref name="slot"/>. Null ends the retention.</summary>
     public void KeepLogAfter(Slot? slot) => snapshots.KeepsLogAfter = slot;
 
-    /// <summary>For an archive: makes a snapshot soon, unless the newest one holds <paramref name="least"/>.</summary>
+    /// <summary>For the archive: takes a snapshot soon, unless the newest one covers the slot <paramref name="least"/>.</summary>
     public void RequestSnapshot(Slot least) => snapshots.Request(Slot.Min(least, AppliedTo));
 
     /// <summary>Submits a record about the backup archive to the leader, if one is known. Delivery is not guaranteed.</summary>
@@ -317,6 +325,7 @@ public sealed class Learner : AdoptingNode
                 break;
             case ValuesSynced synced:
                 values.Writer.OnSynced(synced);
+                // A finished snapshot is made durable (sealed) only after the values that it refers to.
                 snapshots.SealIfReady();
                 break;
             default:
@@ -353,6 +362,7 @@ public sealed class Learner : AdoptingNode
         restore.Tick(Configuration.ClusterId, leader.Node, mayStart: AppliedTo >= KnownChosenTo);
         transfer.Tick();
         snapshots.Tick();
+        // Defragments the store's memory.
         Store.Repack();
         clients.Responder.Tick();
         values.Tick(restore.HasLoaded ? long.MinValue : clients.Responder.OldestView);
@@ -382,6 +392,7 @@ public sealed class Learner : AdoptingNode
             case ProgressRequest:
                 SendAtOnce(from, state.CreateReport(identity!.Disk));
                 break;
+            // The origin is the restore source, such as a backup.
             case OriginLoaded loaded:
                 restore.OnLoaded(loaded);
                 applier.Advance();
@@ -430,10 +441,10 @@ public sealed class Learner : AdoptingNode
 
     private void ReportReconfiguration()
     {
-        if (!ReferenceEquals(reported, state.Machine.Reconfiguration))
+        if (!ReferenceEquals(reportedReconfiguration, state.Machine.Reconfiguration))
         {
-            reported = state.Machine.Reconfiguration;
-            LearnConfigurations(reported.Configurations);
+            reportedReconfiguration = state.Machine.Reconfiguration;
+            LearnConfigurations(reportedReconfiguration.Configurations);
             leader.ReportProgressNow(identity!.Disk);
         }
     }

@@ -13,16 +13,20 @@ namespace Paxos.Protocol.Roles;
 internal sealed class Preparing : ProposerState
 {
     private readonly Instant electionBegan;
+
+    // When phase 1 started; electionBegan also includes the pre-vote.
     private readonly Instant began;
     private readonly Ballot ballot;
+
+    // The first slot that is not known to be chosen.
     private readonly Slot from;
     private readonly SortedDictionary<DiskId, PromiseCollector> collectors = [];
 
     // When each acceptor last reported that it has adopted the ballot. It sends its promise once that is synced to disk.
-    private readonly SortedDictionary<DiskId, Instant> syncing = [];
+    private readonly SortedDictionary<DiskId, Instant> lastSeenSyncing = [];
     private EpochSwitch? kept;
     private Instant nextPrepare;
-    private Slot reportedWait;
+    private Slot reportedUncoveredSlot;
 
     public Preparing(Proposer proposer, uint epoch, Instant electionBegan, EpochSwitch? kept)
         : base(proposer)
@@ -42,7 +46,7 @@ internal sealed class Preparing : ProposerState
 
     private DiskId[] Promised => [.. collectors.Where(each => each.Value.Complete is not null).Select(each => each.Key)];
 
-    private IEnumerable<ConfiguredAcceptor> Awaited => Electorate!.Acceptors.ExceptBy(Promised, acceptor => acceptor.Disk);
+    private IEnumerable<ConfiguredAcceptor> PendingAcceptors => Electorate!.Acceptors.ExceptBy(Promised, acceptor => acceptor.Disk);
 
     public override void OnMessage(NodeId from, Message message)
     {
@@ -52,10 +56,10 @@ internal sealed class Preparing : ProposerState
                 OnPromise(promise);
                 break;
             case PreElectionResponse response when response.Promised == ballot && Proposer.Configurations!.Contains(response.Acceptor):
-                syncing[response.Acceptor] = Proposer.Now;
+                lastSeenSyncing[response.Acceptor] = Proposer.Now;
                 break;
             case ProgressReport:
-                Evaluate();
+                TryBecomeLeader();
                 break;
             case Nack nack when nack.Rejected == ballot && nack.Promised > ballot:
                 Proposer.RecordBallot(nack.Promised);
@@ -84,7 +88,7 @@ internal sealed class Preparing : ProposerState
     {
         if (Proposer.Now.Since(began) >= Proposer.Options.ElectionMaximumMilliseconds)
         {
-            EndKeptLeadership();
+            EndPreviousLeadership();
         }
 
         if (Electorate is not { } electorate || HasTimedOut(electorate))
@@ -97,14 +101,16 @@ internal sealed class Preparing : ProposerState
             SendPrepare();
 
             // The response includes the promised ballot and needs no disk, so it distinguishes a slow disk from a lost acceptor.
-            Proposer.SendToAcceptors(Awaited, new PreElectionRequest(Nonce: 0, Proposer.Owner));
+            Proposer.SendToAcceptors(PendingAcceptors, new PreElectionRequest(Nonce: 0, Proposer.Owner));
         }
     }
 
+    // The electorate is the set of acceptors whose promises are needed. A longer timeout applies while those that are still syncing their
+    // promise would complete a quorum.
     private bool HasTimedOut(Electorate electorate)
     {
         var timeout = 2 * (Proposer.Options.ElectionMaximumMilliseconds + Proposer.FindQuorumRoundTrip());
-        var expected = syncing.Where(each => Proposer.Now.Since(each.Value) <= timeout).Select(each => each.Key).Union(Promised);
+        var expected = lastSeenSyncing.Where(each => Proposer.Now.Since(each.Value) <= timeout).Select(each => each.Key).Union(Promised);
         var waited = Proposer.Now.Since(began);
         return waited > timeout && !electorate.IsQuorum(Promised)
             && (waited > Proposer.Options.PromiseSyncMilliseconds || !electorate.IsQuorum([.. expected]));
@@ -113,7 +119,7 @@ internal sealed class Preparing : ProposerState
     private void SendPrepare()
     {
         nextPrepare = Proposer.Now.Plus(Proposer.Options.ResendMilliseconds);
-        Proposer.SendToAcceptors(Awaited, new Prepare(ballot, from));
+        Proposer.SendToAcceptors(PendingAcceptors, new Prepare(ballot, from));
         Proposer.RequestProgress();
     }
 
@@ -123,32 +129,33 @@ internal sealed class Preparing : ProposerState
         {
             collectors.TryAdd(promise.Acceptor, new PromiseCollector(from));
             collectors[promise.Acceptor].Add(promise);
-            Evaluate();
+            TryBecomeLeader();
         }
     }
 
-    private void Evaluate()
+    private void TryBecomeLeader()
     {
         if (Electorate is not { } electorate || !electorate.IsQuorum(Promised))
         {
             return;
         }
 
-        var complete = collectors.Values.Select(collector => collector.Complete).OfType<CompletePromise>().ToArray();
-        var known = Slot.Max(from.Previous, Proposer.BestProgress?.AppliedTo ?? Slot.None);
-        var plan = Recovery.Decide(known, complete, electorate);
+        var promises = collectors.Values.Select(collector => collector.Complete).OfType<CompletePromise>().ToArray();
+        var knownChosenTo = Slot.Max(from.Previous, Proposer.BestProgress?.AppliedTo ?? Slot.None);
+        var plan = Recovery.Decide(knownChosenTo, promises, electorate);
+        // A slot is uncovered if too few promises have an undamaged vote record for it. More promises are needed then.
         if (plan.UncoveredSlot is not { } slot)
         {
             Proposer.Become(new Leading(Proposer, ballot, electorate.Own, plan, electionBegan, kept));
         }
-        else if (slot != reportedWait)
+        else if (slot != reportedUncoveredSlot)
         {
-            reportedWait = slot;
+            reportedUncoveredSlot = slot;
             Proposer.Report(new PrepareWaits(ballot, slot));
         }
     }
 
-    private void EndKeptLeadership()
+    private void EndPreviousLeadership()
     {
         if (kept is not null)
         {
@@ -159,7 +166,7 @@ internal sealed class Preparing : ProposerState
 
     private void ReturnToStandby()
     {
-        EndKeptLeadership();
+        EndPreviousLeadership();
         Proposer.Become(new Standby(Proposer, campaignFrom: default));
     }
 }

@@ -74,7 +74,7 @@ public sealed class Proposer : AdoptingNode
     /// <summary>The name of the leader as far as it knows; empty when it knows none.</summary>
     public string Leader { get; private set; } = string.Empty;
 
-    /// <summary>While leading: slots up to it are chosen. Otherwise the watermark last received.</summary>
+    /// <summary>The commit index: its own while leading, otherwise the last one received from a leader.</summary>
     public Slot ChosenTo => state is Leading leading ? leading.Phase2.ChosenTo : ReportedChosenTo;
 
     /// <summary>While leading: the next slot to propose in; otherwise <see cref="Slot.None"/>.</summary>
@@ -98,24 +98,29 @@ public sealed class Proposer : AdoptingNode
     /// <summary>How long the last election that it won took, in milliseconds from the pre-election to the leadership.</summary>
     public long LastElectionMilliseconds { get; internal set; }
 
-    /// <summary>The learners' report that is furthest in the log: what is certainly chosen, and cluster time there.</summary>
+    /// <summary>The progress report of the most advanced learner. All slots that it has applied are chosen.</summary>
     internal ProgressReport? BestProgress { get; private set; }
 
     /// <summary>How long it waits for a quorum while it leads. The backoff carries over to its next leadership.</summary>
     internal SilenceTimeout QuorumTimeout { get; }
 
+    /// <summary>The backoff between automatic leadership transfers.</summary>
     internal FlapDamping Damping { get; }
 
-    /// <summary>Whether a user requested its last campaign. The flag survives an epoch switch (a change of the acceptors).</summary>
+    /// <summary>
+    /// Whether a user requested its last campaign, so that automatic leader placement must not undo it. The flag survives an epoch switch
+    /// (a change of the acceptors).
+    /// </summary>
     internal bool IsPinned { get; set; }
 
     internal Slot ReportedChosenTo { get; set; }
 
+    /// <summary>Whether it has seen any leader since the process started.</summary>
     internal bool HasKnownLeader { get; private set; }
 
     internal bool IsStopping { get; private set; }
 
-    /// <summary>Rounds keep rising across epochs, because etcd's clients see them as terms.</summary>
+    /// <summary>The highest ballot round seen. Rounds keep rising across epochs, because etcd's clients see them as Raft terms.</summary>
     internal ulong HighestRound { get; private set; }
 
     internal void Become(ProposerState next) => state = next;
@@ -127,8 +132,8 @@ public sealed class Proposer : AdoptingNode
     }
 
     /// <summary>
-    /// The acceptors whose promises phase 1 needs: those of the epoch and, until it has started, of the previous one (rule E3 in
-    /// protocol.md). Whether the epoch has started comes from the same report that sets the first slot of phase 1.
+    /// The acceptors whose promises phase 1 needs: those of the epoch and, until its start marker is applied, those of the previous epoch
+    /// too (rule E3 in protocol.md). This uses <see cref="BestProgress"/>, to be consistent with the first slot of phase 1.
     /// </summary>
     internal Electorate? FindElectorate(uint epoch)
     {
@@ -237,7 +242,7 @@ internal abstract class ProposerState(Proposer proposer)
 
     public abstract void OnTick();
 
-    /// <summary>The host is about to take the effects.</summary>
+    /// <summary>Called at the end of an event loop iteration, to send what has accumulated.</summary>
     public virtual void OnFlush()
     {
     }

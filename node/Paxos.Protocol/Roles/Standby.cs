@@ -11,21 +11,28 @@ namespace Paxos.Protocol.Roles;
 /// promise a ballot (pre-election), and starts phase 1 only if a phase-1 quorum would. So a node that was cut off and comes back does not
 /// depose a working leader.
 /// </summary>
+/// <param name="campaignFrom">The earliest time at which it may campaign.</param>
 internal sealed class Standby(Proposer proposer, Instant campaignFrom) : ProposerState(proposer)
 {
     // While gossip reports the leader as alive, a campaign is delayed, but by at most this many election timeouts.
     private const int TimeoutsDespiteGossip = 2;
 
     private readonly SortedSet<DiskId> grants = [];
-    private Instant? deadline;
+    private Instant? electionDeadline;
     private Instant preElectionStartedAt;
-    private int missedTimeouts;
+    private int expiredTimeouts;
     private Instant tickedAt = proposer.Now;
-    private bool isSuspected;
+    private bool isLeaderDisconnected;
+
+    // The id of the current pre-election; 0 if none is running.
     private ulong nonce;
+
+    // Equals nonce if the leader requested that pre-election, to transfer its leadership.
     private ulong nominationNonce;
+
+    // Whether a user chose this proposer as the successor.
     private bool isNominationPinned;
-    private QuorumProbe? probe;
+    private QuorumProbe? roundTripProbe;
 
     public override void OnMessage(NodeId from, Message message)
     {
@@ -35,10 +42,11 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
                 OnHeartbeat(from, heartbeat);
                 break;
             case RoundTripRequest when Proposer.Now.HasReached(campaignFrom) && !Proposer.IsStopping:
-                probe = new QuorumProbe(Proposer, from, Proposer.Damping);
+                // The leader is looking for a proposer nearer to the acceptors. Damping keeps the leadership from bouncing back.
+                roundTripProbe = new QuorumProbe(Proposer, from, Proposer.Damping);
                 break;
-            case PreElectionResponse response when response.Nonce == probe?.Nonce:
-                probe.OnResponse(response);
+            case PreElectionResponse response when response.Nonce == roundTripProbe?.Nonce:
+                roundTripProbe.OnResponse(response);
                 break;
             case PreElectionResponse response:
                 OnPreElectionResponse(response);
@@ -62,18 +70,18 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
     public override void OnTick()
     {
         tickedAt = Proposer.Now;
-        deadline ??= Proposer.Now.Plus(NextElectionDelay());
-        if (!Proposer.Now.HasReached(deadline.Value))
+        electionDeadline ??= Proposer.Now.Plus(NextElectionDelay());
+        if (!Proposer.Now.HasReached(electionDeadline.Value))
         {
             return;
         }
 
-        deadline = Proposer.Now.Plus(NextElectionDelay());
-        missedTimeouts++;
+        electionDeadline = Proposer.Now.Plus(NextElectionDelay());
+        expiredTimeouts++;
         var leader = Proposer.Leader;
-        var mayCampaign = leader.Length == 0 || isSuspected || missedTimeouts > TimeoutsDespiteGossip
+        var mayCampaign = leader.Length == 0 || isLeaderDisconnected || expiredTimeouts > TimeoutsDespiteGossip
             || Proposer.Membership.Find(leader) is not { State: MemberState.Alive };
-        if (missedTimeouts > TimeoutsDespiteGossip)
+        if (expiredTimeouts > TimeoutsDespiteGossip)
         {
             // Even if no other leader can be elected, client nodes must not be sent to this one any more.
             Proposer.FollowLeader(string.Empty, Proposer.HighestBallot);
@@ -87,37 +95,37 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
 
     public override void OnFlush()
     {
-        if (probe?.Flush() == true)
+        if (roundTripProbe?.Flush() == true)
         {
-            probe = null;
+            roundTripProbe = null;
         }
     }
 
-    // Proposers that gossip believes alive wait longer the later their name comes, so that usually one moves first. One that is
-    // far from the acceptors waits longer still: its pre-election needs the time, and a nearer one would make the faster leader.
+    // The delay grows with this proposer's position among the live proposers, sorted by name, so that usually only one campaigns. It also
+    // grows with the distance to the acceptors: the pre-election takes longer, and a nearer proposer would be a faster leader.
     private long NextElectionDelay()
     {
         var minimum = Proposer.Options.ElectionMinimumMilliseconds;
         var maximum = Proposer.Options.ElectionMaximumMilliseconds;
-        var random = (long)Proposer.Random.Next(minimum, maximum);
+        var delay = (long)Proposer.Random.Next(minimum, maximum);
         if (!Proposer.HasKnownLeader)
         {
             // The delay doubles with each attempt, so that an election can finish on a slow network.
-            random = random * Math.Min(minimum, (long)Proposer.Options.FirstElectionMilliseconds << Math.Min(missedTimeouts, 8)) / minimum;
+            delay = delay * Math.Min(minimum, (long)Proposer.Options.FirstElectionMilliseconds << Math.Min(expiredTimeouts, 8)) / minimum;
         }
 
-        return random + (random * Rank() / 4) + (5 * Proposer.FindQuorumRoundTrip());
+        return delay + (delay * RankByName() / 4) + (5 * Proposer.FindQuorumRoundTrip());
     }
 
-    private int Rank() => Proposer.Membership.AliveWith(Role.Proposer).TakeWhile(name => name != Proposer.Id.Name).Count();
+    private int RankByName() => Proposer.Membership.AliveWith(Role.Proposer).TakeWhile(name => name != Proposer.Id.Name).Count();
 
     private void OnHeartbeat(NodeId from, Heartbeat heartbeat)
     {
         Proposer.FollowLeader(from.Name, heartbeat.Ballot);
         Proposer.ReportedChosenTo = Slot.Max(Proposer.ReportedChosenTo, heartbeat.ChosenTo);
-        deadline = Proposer.Now.Plus(NextElectionDelay());
-        missedTimeouts = 0;
-        isSuspected = false;
+        electionDeadline = Proposer.Now.Plus(NextElectionDelay());
+        expiredTimeouts = 0;
+        isLeaderDisconnected = false;
 
         // A leader that transfers its leadership continues its heartbeats, so they do not end the pre-election that it asked for.
         if (nonce != nominationNonce || Proposer.Now.Since(preElectionStartedAt) >= LeadershipTransfer.FindTimeout(Proposer, from.Name))
@@ -141,15 +149,16 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
         nominationNonce = nonce;
     }
 
-    // A closed connection shows that the leader's process is gone: only candidates whose names come earlier need a head start.
+    // A closed connection shows that the leader's process is gone, so skip the election timeout. Wait only long enough to give proposers
+    // with earlier names a head start.
     private void OnLeaderDisconnected()
     {
-        isSuspected = true;
+        isLeaderDisconnected = true;
         var roundTrip = Proposer.FindQuorumRoundTrip();
-        var headStarts = Rank() * (Proposer.Options.ResendMilliseconds + roundTrip);
+        var headStarts = RankByName() * (Proposer.Options.ResendMilliseconds + roundTrip);
 
         // Counted from the last tick, because the wait for the next one is a delay already.
-        deadline = tickedAt.Plus(headStarts + roundTrip + Proposer.Random.Next(0, 50));
+        electionDeadline = tickedAt.Plus(headStarts + roundTrip + Proposer.Random.Next(0, 50));
     }
 
     private void StartPreElection(string reason)

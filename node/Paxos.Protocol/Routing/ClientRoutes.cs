@@ -4,7 +4,10 @@ using Paxos.Protocol.Nodes;
 
 namespace Paxos.Protocol.Routing;
 
-/// <summary>A client node's current leader and learner, with helpers to send them requests and to respond to the host.</summary>
+/// <summary>
+/// A client node's current leader and learner, with helpers to send them requests and to respond to the host (the API layer that submitted
+/// the request).
+/// </summary>
 internal sealed class ClientRoutes(BaseNode node)
 {
     /// <summary>The name of the leader, which takes the commands; empty while none is known.</summary>
@@ -13,7 +16,7 @@ internal sealed class ClientRoutes(BaseNode node)
     /// <summary>The name of the learner that responds to commands, reads and watches; empty while none is known.</summary>
     public string Learner { get; set; } = string.Empty;
 
-    /// <summary>Why this client node cannot serve, or else where it sends requests.</summary>
+    /// <summary>For error messages: why this client node is not ready, or else its current leader and learner.</summary>
     public string Description => node.NotReadyReason is { Length: > 0 } reason ? reason : $"leader {Leader}, learner {Learner}";
 
     /// <summary>The error text for a request that has timed out.</summary>

@@ -8,11 +8,14 @@ namespace Paxos.Protocol.Routing;
 /// <summary>One of a client node's sessions, and the writes under it that wait for their responses.</summary>
 internal sealed class ClientSession(SessionId id, Instant now, bool isUrgent)
 {
-    private ulong next = 1;
+    private ulong nextSequence = 1;
 
     public SessionId Id { get; } = id;
 
-    /// <summary>Whether it carries only urgent writes, so that other writes can neither fill its window nor queue ahead of them.</summary>
+    /// <summary>
+    /// Whether it carries only urgent writes, such as lease renewals, so that other writes can neither fill its window nor queue ahead of
+    /// them.
+    /// </summary>
     public bool IsUrgent { get; } = isUrgent;
 
     /// <summary>When a response last showed that the session exists.</summary>
@@ -22,17 +25,17 @@ internal sealed class ClientSession(SessionId id, Instant now, bool isUrgent)
     public Instant SentAt { get; set; } = now;
 
     /// <summary>The lowest sequence number that still waits for a response.</summary>
-    public ulong AckedBelow => Pending.Count > 0 ? Pending.Lowest : next;
+    public ulong AckedBelow => Pending.Count > 0 ? Pending.Lowest : nextSequence;
 
-    public bool HasCapacity => next < AckedBelow + SessionTable.WindowMax;
+    public bool HasCapacity => nextSequence < AckedBelow + SessionTable.WindowMax;
 
     public SequenceWindow<PendingRequest> Pending { get; } = new();
 
-    /// <summary>Gives a write the next number, and returns that.</summary>
+    /// <summary>Adds a pending write, and returns the sequence number assigned to it.</summary>
     public ulong Add(PendingRequest write)
     {
-        Pending.TryAdd(next, write);
-        return next++;
+        Pending.TryAdd(nextSequence, write);
+        return nextSequence++;
     }
 }
 
@@ -43,16 +46,20 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
 {
     // One urgent session in use, and one that waits for a late response.
     private const int UrgentSessionsMax = 2;
-    private const int DoublingsMax = 3;
+    private const int BackoffDoublingsMax = 3;
 
     // Sorted lists instead of trees: they are short, every tick enumerates them, and enumerating a tree allocates.
     private readonly SortedList<SessionId, ClientSession> sessions = [];
-    private readonly SortedList<ulong, Opening> opening = [];
+
+    // The OpenSession commands that have no response yet, by nonce.
+    private readonly SortedList<ulong, PendingOpen> opening = [];
     private ulong openedCount;
 
     public int Count => sessions.Count;
 
-    /// <summary>Set by the first urgent write. Until their session is open, urgent writes use the others.</summary>
+    /// <summary>
+    /// Whether an urgent session is needed; set by the first urgent write. Until it is open, urgent writes use normal sessions.
+    /// </summary>
     public bool WantsUrgent { get; set; }
 
     public IEnumerable<ClientSession> All => sessions.Values;
@@ -60,12 +67,13 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
     public ClientSession? Find(SessionId id) => sessions.GetValueOrDefault(id);
 
     /// <summary>
-    /// Whether a new command may be sent under the session: one without a response for half its time to live may expire before it arrives.
+    /// Whether a new command may use the session. A session that has had no response for half its time to live is avoided, because it might
+    /// expire before the command arrives.
     /// </summary>
     public bool IsOpenForWrites(ClientSession session) =>
         session.HasCapacity && node.Now.Since(session.ConfirmedAt) < node.Options.SessionTimeToLiveMilliseconds / 2;
 
-    /// <summary>The first session of that sort that is open for writes; null if there is none.</summary>
+    /// <summary>The first urgent or normal session that is open for writes; null if there is none.</summary>
     public ClientSession? FindOpen(bool isUrgent)
     {
         for (var index = 0; index < sessions.Count; index++)
@@ -82,7 +90,9 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
     public IReadOnlyList<SubscribedSession> ToSubscribed() =>
         [.. sessions.Values.Select(session => new SubscribedSession(session.Id, session.AckedBelow))];
 
-    /// <summary>Opens, keeps and abandons sessions. None is opened before a learner can report its id.</summary>
+    /// <summary>
+    /// Opens, renews and drops sessions. Opening waits until a learner is known, because the learner reports the new session's id.
+    /// </summary>
     public void Tick()
     {
         if (routes.Leader.Length > 0)
@@ -93,7 +103,7 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
                 OpenIfNeeded(isUrgent: true, WantsUrgent ? UrgentSessionsMax : 0);
             }
 
-            RepeatOpening();
+            RetryPendingOpens();
             KeepAlive();
         }
 
@@ -128,16 +138,16 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
         }
     }
 
-    // The nonce stays, so that the response to any copy counts (rule Q1 in protocol.md). The sessions that the other copies open expire
-    // unused.
-    private void RepeatOpening()
+    // Retries reuse the nonce, so that a late response to any attempt is accepted (rule Q1 in protocol.md). Extra sessions opened by
+    // duplicates expire unused.
+    private void RetryPendingOpens()
     {
         for (var index = 0; index < opening.Count; index++)
         {
             var nonce = opening.GetKeyAtIndex(index);
             var pending = opening.GetValueAtIndex(index);
             var isSameRoute = pending.Leader == routes.Leader && pending.Learner == routes.Learner;
-            var timeout = (5L * node.Options.ResendMilliseconds) << Math.Min(pending.Repeats, DoublingsMax);
+            var timeout = (5L * node.Options.ResendMilliseconds) << Math.Min(pending.Repeats, BackoffDoublingsMax);
             if (!isSameRoute || node.Now.Since(pending.SentAt) >= timeout)
             {
                 Open(nonce, pending.IsUrgent, isSameRoute ? pending.Repeats + 1 : 0);
@@ -147,7 +157,7 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
 
     private void Open(ulong nonce, bool isUrgent, int repeats)
     {
-        opening[nonce] = new Opening(isUrgent, node.Now, repeats, routes.Leader, routes.Learner);
+        opening[nonce] = new PendingOpen(isUrgent, node.Now, repeats, routes.Leader, routes.Learner);
         routes.Submit([new OpenSession(nonce)]);
     }
 
@@ -163,5 +173,5 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
         }
     }
 
-    private readonly record struct Opening(bool IsUrgent, Instant SentAt, int Repeats, string Leader, string Learner);
+    private readonly record struct PendingOpen(bool IsUrgent, Instant SentAt, int Repeats, string Leader, string Learner);
 }

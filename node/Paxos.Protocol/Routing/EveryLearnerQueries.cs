@@ -6,7 +6,8 @@ using Paxos.Protocol.Store.Codecs;
 namespace Paxos.Protocol.Routing;
 
 /// <summary>
-/// Requests that go to every learner, for example to check that all support an operation. They are rare, so each tick scans all.
+/// Read requests that a client node sends to every learner, for example to check that all support an operation. They are rare, so each tick
+/// simply scans all pending requests.
 /// </summary>
 internal sealed class EveryLearnerQueries(BaseNode node, ClientRoutes routes)
 {
@@ -73,8 +74,8 @@ internal sealed class EveryLearnerQueries(BaseNode node, ClientRoutes routes)
 
     private void Send(PendingRequest query, IEnumerable<string> learners)
     {
-        var again = node.Now.Plus(PendingRequest.RetryDelay(node.Options, sends: 0));
-        query.SendAt = again.HasReached(query.Deadline) ? query.Deadline : again;
+        var retryAt = node.Now.Plus(PendingRequest.RetryDelay(node.Options, sends: 0));
+        query.SendAt = retryAt.HasReached(query.Deadline) ? query.Deadline : retryAt;
         foreach (var learner in learners)
         {
             routes.Query(learner, query.Request, RequestKind.SerializableRead);

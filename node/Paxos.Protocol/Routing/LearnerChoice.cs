@@ -11,7 +11,7 @@ namespace Paxos.Protocol.Routing;
 internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSessions sessions, LearnerQueries queries)
 {
     private readonly NearestLearner nearest = new(node.Context);
-    private ulong generation;
+    private ulong subscriptionGeneration;
     private Instant lastContact;
     private Instant nextSubscribe;
 
@@ -25,7 +25,7 @@ internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSe
         }
         else if (nearest.FindNearer(routes.Learner, node.Now) is [_, ..] nearer)
         {
-            MoveTo(First(nearer));
+            SwitchTo(PickPreferred(nearer));
         }
 
         if (routes.Learner.Length > 0 && node.Now.HasReached(nextSubscribe))
@@ -34,55 +34,56 @@ internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSe
         }
     }
 
-    /// <summary>Handles the response to a subscription; returns false if it is not to the newest one.</summary>
-    public bool Confirm(NodeId from, SubscribeResponse response)
+    /// <summary>Handles the response to a subscription; returns false if it belongs to an outdated subscription.</summary>
+    public bool TryAcceptResponse(NodeId from, SubscribeResponse response)
     {
-        if (!string.Equals(from.Name, routes.Learner, StringComparison.Ordinal) || response.Generation != generation)
+        if (!string.Equals(from.Name, routes.Learner, StringComparison.Ordinal) || response.Generation != subscriptionGeneration)
         {
             return false;
         }
 
-        // Without a leader it can serve neither writes nor linearizable reads, so it counts as silent if there is another learner.
+        // A learner without a leader can serve neither writes nor linearizable reads, so it counts as silent if there is another learner.
         if (response.Leader.Length > 0 || node.Membership.AliveWith(Role.Learner).Count < 2)
         {
             lastContact = node.Now;
         }
 
+        // Return to the local learner once it has caught up with the remote one.
         if (!string.Equals(from.Name, node.Context.Name, StringComparison.Ordinal)
             && node.Context.LocalRoles.IsLearnerReadyAt(response.AppliedTo))
         {
-            MoveTo(node.Context.Name);
+            SwitchTo(node.Context.Name);
         }
 
         return true;
     }
 
-    /// <summary>Chooses a learner: at first the one in this process, if there is one.</summary>
+    /// <summary>Fails over to the next live learner. The initial choice is the learner in this process, if there is one.</summary>
     public void Choose()
     {
         nearest.OnFailed(routes.Learner, node.Now);
         var alive = node.Membership.AliveWith(Role.Learner);
         if (alive.Count > 0)
         {
-            MoveTo(routes.Learner.Length == 0 ? First(alive) : alive[(IndexOf(alive, routes.Learner) + 1) % alive.Count]);
+            SwitchTo(routes.Learner.Length == 0 ? PickPreferred(alive) : alive[(IndexOf(alive, routes.Learner) + 1) % alive.Count]);
         }
     }
 
-    private void MoveTo(string learner)
+    private void SwitchTo(string learner)
     {
         routes.Learner = learner;
         lastContact = node.Now;
-        generation++;
+        subscriptionGeneration++;
         node.Report(new LearnerChosen(routes.Learner));
         queries.ResendAll();
         Subscribe();
     }
 
     // Client nodes without a learner of their own are spread over all learners.
-    private string First(IReadOnlyList<string> alive)
+    private string PickPreferred(IReadOnlyList<string> names)
     {
         var name = node.Context.Name;
-        return alive.Contains(name) ? name : alive[Math.Max(0, IndexOf(node.Membership.AliveWith(Role.Client), name)) % alive.Count];
+        return names.Contains(name) ? name : names[Math.Max(0, IndexOf(node.Membership.AliveWith(Role.Client), name)) % names.Count];
     }
 
     private static int IndexOf(IReadOnlyList<string> names, string name) => names.ToList().IndexOf(name);
@@ -90,7 +91,7 @@ internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSe
     private void Subscribe()
     {
         nextSubscribe = node.Now.Plus(node.Options.SubscribeMilliseconds);
-        var request = new SubscribeRequest(generation, node.Context.IncarnationId, sessions.ToSubscribed());
+        var request = new SubscribeRequest(subscriptionGeneration, node.Context.IncarnationId, sessions.ToSubscribed());
         node.SendAtOnce(new NodeId(routes.Learner, Role.Learner), request);
     }
 }

@@ -6,13 +6,13 @@ namespace Paxos.Protocol.Routing;
 /// <summary>The reads and watches that are pending at the learner. They are resent after a timeout, and when the learner changes.</summary>
 internal sealed class LearnerQueries(BaseNode node, ClientRoutes routes)
 {
-    private readonly Queue<PendingRequest> due = new();
+    private readonly Queue<PendingRequest> sendQueue = new();
     private readonly SortedDictionary<ulong, PendingRequest> reads = [];
     private readonly ResendTimer readTimer = new(node);
 
-    // Watches are many and wait for long, so a tick looks only at those whose time has come.
+    // Watches are numerous and long-lived, so their timers (resend or deadline) are sorted, and a tick visits only the expired ones.
     private readonly SortedDictionary<ulong, PendingRequest> watches = [];
-    private readonly SortedSet<(Instant At, ulong RequestId)> watchTimes = [];
+    private readonly SortedSet<(Instant At, ulong RequestId)> watchTimers = [];
 
     public int ReadCount => reads.Count;
 
@@ -25,7 +25,7 @@ internal sealed class LearnerQueries(BaseNode node, ClientRoutes routes)
         var read = new PendingRequest(request, deadline) { Number = readTimer.NextNumber() };
         reads.Add(request.RequestId, read);
         ReadBytes += request.Operation.Length;
-        MakeDue(read);
+        QueueForSend(read);
     }
 
     public void AddWatch(ClientRequest request, Instant deadline)
@@ -38,8 +38,8 @@ internal sealed class LearnerQueries(BaseNode node, ClientRoutes routes)
 
         var watch = new PendingRequest(request, deadline);
         watches.Add(request.RequestId, watch);
-        Schedule(watch, deadline);
-        MakeDue(watch);
+        SetTimer(watch, deadline);
+        QueueForSend(watch);
     }
 
     /// <summary>Handles the result of a read or a watch; returns false if the request is neither.</summary>
@@ -64,9 +64,9 @@ internal sealed class LearnerQueries(BaseNode node, ClientRoutes routes)
     public void Expire()
     {
         ExpireReads();
-        while (watchTimes.Count > 0 && node.Now.HasReached(watchTimes.Min.At))
+        while (watchTimers.Count > 0 && node.Now.HasReached(watchTimers.Min.At))
         {
-            var watch = watches[watchTimes.Min.RequestId];
+            var watch = watches[watchTimers.Min.RequestId];
             if (node.Now.HasReached(watch.Deadline))
             {
                 RemoveWatch(watch.Request.RequestId);
@@ -74,8 +74,8 @@ internal sealed class LearnerQueries(BaseNode node, ClientRoutes routes)
             }
             else
             {
-                Schedule(watch, watch.Deadline);
-                MakeDue(watch);
+                SetTimer(watch, watch.Deadline);
+                QueueForSend(watch);
             }
         }
     }
@@ -89,7 +89,7 @@ internal sealed class LearnerQueries(BaseNode node, ClientRoutes routes)
 
         foreach (var read in reads.Values.Where(readTimer.IsLate))
         {
-            MakeDue(read);
+            QueueForSend(read);
         }
     }
 
@@ -97,19 +97,19 @@ internal sealed class LearnerQueries(BaseNode node, ClientRoutes routes)
     {
         foreach (var query in reads.Values.Concat(watches.Values))
         {
-            MakeDue(query);
+            QueueForSend(query);
         }
     }
 
     public void Flush()
     {
-        while (routes.Learner.Length > 0 && due.TryDequeue(out var query))
+        while (routes.Learner.Length > 0 && sendQueue.TryDequeue(out var query))
         {
             query.IsDue = false;
             if (watches.ContainsKey(query.Request.RequestId))
             {
                 // The learner ends the watch a little before the deadline, so that its response arrives in time.
-                Schedule(query, node.Now.Plus(node.Options.WatchResendMilliseconds));
+                SetTimer(query, node.Now.Plus(node.Options.WatchResendMilliseconds));
                 var margin = 2 * (node.Options.ResendMilliseconds + node.Membership.RoundTripTo(routes.Learner));
                 var wait = query.Deadline.Since(node.Now) - margin;
                 routes.Query(routes.Learner, query.Request, RequestKind.Watch, Math.Max(wait, 0));
@@ -135,20 +135,20 @@ internal sealed class LearnerQueries(BaseNode node, ClientRoutes routes)
         }
     }
 
-    private void MakeDue(PendingRequest query)
+    private void QueueForSend(PendingRequest query)
     {
         if (!query.IsDue)
         {
             query.IsDue = true;
-            due.Enqueue(query);
+            sendQueue.Enqueue(query);
         }
     }
 
-    private void Schedule(PendingRequest watch, Instant at)
+    private void SetTimer(PendingRequest watch, Instant fireAt)
     {
-        watchTimes.Remove((watch.SendAt, watch.Request.RequestId));
-        watch.SendAt = at.HasReached(watch.Deadline) ? watch.Deadline : at;
-        watchTimes.Add((watch.SendAt, watch.Request.RequestId));
+        watchTimers.Remove((watch.SendAt, watch.Request.RequestId));
+        watch.SendAt = fireAt.HasReached(watch.Deadline) ? watch.Deadline : fireAt;
+        watchTimers.Add((watch.SendAt, watch.Request.RequestId));
     }
 
     private PendingRequest? RemoveRead(ulong requestId)
@@ -165,7 +165,7 @@ internal sealed class LearnerQueries(BaseNode node, ClientRoutes routes)
     {
         if (watches.Remove(requestId, out var watch))
         {
-            watchTimes.Remove((watch.SendAt, requestId));
+            watchTimers.Remove((watch.SendAt, requestId));
         }
 
         return watch;

@@ -4,23 +4,23 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Routing;
 
 /// <summary>
-/// Finds ready learners that have been much nearer than a client node's current one for some seconds. The current learner counts with its
-/// shortest round trip of several minutes. Otherwise the client node's own load would make every learner that it uses seem distant.
+/// Finds ready learners whose round-trip time has been much lower than that of a client node's current learner for some seconds. For the
+/// current learner, its minimum over several minutes is used, because the client node's own load inflates its recent round trips.
 /// </summary>
 internal sealed class NearestLearner(NodeContext context)
 {
     private const long CheckMilliseconds = 250;
 
-    // The first samples include connecting, or are from before a restart in another place.
-    private const int WarmUpChecks = 6;
-    private const int ScoreToMove = 16;
-    private const long MinimumPeriodMilliseconds = 5 * 60_000;
+    // The first samples are discarded: they include connection setup, or date from before the learner restarted elsewhere.
+    private const int WarmUpSamples = 6;
+    private const int ScoreToSwitch = 16;
+    private const long SamplePeriodMilliseconds = 5 * 60_000;
 
-    // Gossip may report a learner as ready although it does not serve this client node.
+    // How long a failed learner is avoided. Gossip may still report it as ready although it does not serve this client node.
     private const long AvoidMilliseconds = 60_000;
 
     // Above the jitter within a zone, and below the distance between zones.
-    private static readonly TimeSpan GainMin = TimeSpan.FromMicroseconds(400);
+    private static readonly TimeSpan ImprovementMin = TimeSpan.FromMicroseconds(400);
 
     private List<Candidate> learners = [];
     private Instant nextCheck;
@@ -32,7 +32,9 @@ internal sealed class NearestLearner(NodeContext context)
         learners.ForEach(learner => learner.Score = 0);
     }
 
-    /// <summary>Called at each tick. Returns the learners to choose from, which are about equally near; none to stay.</summary>
+    /// <summary>
+    /// Called at each tick. Returns the learners to choose from, which are about equally near; empty to keep the current one.
+    /// </summary>
     public IReadOnlyList<string> FindNearer(string current, Instant now)
     {
         if (context.ReadLearnerRoundTrip is null || current == context.Name || !now.HasReached(nextCheck))
@@ -44,33 +46,33 @@ internal sealed class NearestLearner(NodeContext context)
         return Check(current, now);
     }
 
-    private static bool IsMuchNearer(TimeSpan? one, TimeSpan? other) => other - one >= GainMin && one <= other * 2 / 3;
+    private static bool IsMuchNearer(TimeSpan? one, TimeSpan? other) => other - one >= ImprovementMin && one <= other * 2 / 3;
 
     private string[] Check(string current, Instant now)
     {
         learners = [.. context.OthersWith(Role.Learner).Select(learner => Measure(context.Membership.Find(learner.Name)!, now))];
-        var shortest = learners.Find(learner => learner.Name == current)?.Shortest;
-        var nearer = learners.FindAll(learner => now.HasReached(learner.AvoidedUntil) && IsMuchNearer(learner.Recent, shortest));
+        var baseline = learners.Find(learner => learner.Name == current)?.MinRoundTrip;
+        var nearer = learners.FindAll(learner => now.HasReached(learner.AvoidedUntil) && IsMuchNearer(learner.RecentRoundTrip, baseline));
         foreach (var learner in learners)
         {
             learner.Score = nearer.Contains(learner) ? learner.Score + 1 : Math.Max(0, learner.Score - 1);
 
             // Gossip's regular probes are seconds apart, too few to confirm a gain.
-            if (learner.Score > 0 || learner.Checks <= WarmUpChecks + ScoreToMove)
+            if (learner.Score > 0 || learner.SampleCount <= WarmUpSamples + ScoreToSwitch)
             {
                 context.Membership.RequestPing(learner.Name);
                 context.Membership.RequestPing(current);
             }
         }
 
-        if (!nearer.Exists(learner => learner.Score >= ScoreToMove))
+        if (!nearer.Exists(learner => learner.Score >= ScoreToSwitch))
         {
             return [];
         }
 
         learners.ForEach(learner => learner.Score = 0);
-        var best = nearer.Min(learner => learner.Recent);
-        return [.. nearer.Where(learner => !IsMuchNearer(best, learner.Recent)).Select(learner => learner.Name)];
+        var best = nearer.Min(learner => learner.RecentRoundTrip);
+        return [.. nearer.Where(learner => !IsMuchNearer(best, learner.RecentRoundTrip)).Select(learner => learner.Name)];
     }
 
     private Candidate Measure(Member member, Instant now)
@@ -81,7 +83,7 @@ internal sealed class NearestLearner(NodeContext context)
         return learner;
     }
 
-    /// <param name="details">They change when the learner restarts.</param>
+    /// <param name="details">The learner's gossiped metadata. It changes on a restart, which resets the samples.</param>
     private sealed class Candidate(string name, MemberDetails details)
     {
         private TimeSpan? shortestInPeriod;
@@ -91,14 +93,14 @@ internal sealed class NearestLearner(NodeContext context)
 
         public MemberDetails Details => details;
 
-        public long Checks { get; private set; }
+        public long SampleCount { get; private set; }
 
-        public TimeSpan? Recent { get; private set; }
+        public TimeSpan? RecentRoundTrip { get; private set; }
 
         /// <summary>The shortest round trip in this period and the previous one.</summary>
-        public TimeSpan? Shortest { get; private set; }
+        public TimeSpan? MinRoundTrip { get; private set; }
 
-        /// <summary>Rises with each check that finds it much nearer, and falls with each other one.</summary>
+        /// <summary>Incremented by each check that finds this learner much nearer, and decremented otherwise.</summary>
         public int Score { get; set; }
 
         public Instant AvoidedUntil { get; set; }
@@ -107,15 +109,15 @@ internal sealed class NearestLearner(NodeContext context)
         {
             if (now.HasReached(periodEnd))
             {
-                Shortest = shortestInPeriod;
+                MinRoundTrip = shortestInPeriod;
                 shortestInPeriod = null;
-                periodEnd = now.Plus(MinimumPeriodMilliseconds);
+                periodEnd = now.Plus(SamplePeriodMilliseconds);
             }
 
-            Checks++;
-            Recent = Checks > WarmUpChecks ? roundTrip : null;
-            Shortest = Min(Shortest, Recent);
-            shortestInPeriod = Min(shortestInPeriod, Recent);
+            SampleCount++;
+            RecentRoundTrip = SampleCount > WarmUpSamples ? roundTrip : null;
+            MinRoundTrip = Min(MinRoundTrip, RecentRoundTrip);
+            shortestInPeriod = Min(shortestInPeriod, RecentRoundTrip);
         }
 
         private static TimeSpan? Min(TimeSpan? one, TimeSpan? other) => one is null || other < one ? other : one;

@@ -16,17 +16,17 @@ internal sealed class PendingRequest(ClientRequest request, Instant deadline)
     /// <summary>When it is to be sent again.</summary>
     public Instant SendAt { get; set; }
 
-    /// <summary>Whether it is queued to leave with the next flush.</summary>
+    /// <summary>Whether it is queued to be sent at the end of this event loop iteration.</summary>
     public bool IsDue { get; set; }
 
-    /// <summary>Whether the newest copy was rejected.</summary>
+    /// <summary>Whether the proposer rejected the latest attempt.</summary>
     public bool IsRejected { get; set; }
 
     public Instant FirstSentAt { get; private set; }
 
     public int Sends { get; private set; }
 
-    /// <summary>Whether no leader has proposed it: it was never sent, or its only copy was rejected.</summary>
+    /// <summary>Whether no leader has proposed it: it was never sent, or its only attempt was rejected.</summary>
     public bool WasNeverProposed => Sends == 0 || (Sends == 1 && IsRejected);
 
     /// <summary>
@@ -34,7 +34,7 @@ internal sealed class PendingRequest(ClientRequest request, Instant deadline)
     /// </summary>
     public static long RetryDelay(ProtocolOptions options, int sends) => 3L * options.ResendMilliseconds << Math.Min(sends, 3);
 
-    public void CountSend(Instant now, long retryDelay)
+    public void RecordSend(Instant now, long retryDelay)
     {
         IsRejected = false;
         FirstSentAt = Sends == 0 ? now : FirstSentAt;

@@ -16,7 +16,7 @@ internal sealed class ResendTimer(BaseNode node)
     /// <summary>Assigns the next sequence number to a new request.</summary>
     public ulong NextNumber() => ++lastNumber;
 
-    public void OnSent(PendingRequest request) => request.CountSend(node.Now, FindDelay(request.Sends));
+    public void OnSent(PendingRequest request) => request.RecordSend(node.Now, ComputeRetryDelay(request.Sends));
 
     public void OnResponse(PendingRequest request)
     {
@@ -24,11 +24,11 @@ internal sealed class ResendTimer(BaseNode node)
         latency.Add(request.FirstSentAt, node.Now);
     }
 
-    public bool IsLate(PendingRequest request) => node.Now.HasReached(request.SendAt) && !IsQueued(request);
+    public bool IsLate(PendingRequest request) => node.Now.HasReached(request.SendAt) && !IsBehindEarlierRequests(request);
 
-    private bool IsQueued(PendingRequest request) => lastResponse is { } response
+    private bool IsBehindEarlierRequests(PendingRequest request) => lastResponse is { } response
         && response.Number < request.Number
-        && node.Now.Since(response.At) < FindDelay(sends: 0);
+        && node.Now.Since(response.At) < ComputeRetryDelay(sends: 0);
 
-    private long FindDelay(int sends) => PendingRequest.RetryDelay(node.Options, sends) + (2 * latency.Milliseconds);
+    private long ComputeRetryDelay(int sends) => PendingRequest.RetryDelay(node.Options, sends) + (2 * latency.Milliseconds);
 }

@@ -11,9 +11,10 @@ namespace Paxos.Protocol.Routing;
 /// </summary>
 internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSessions sessions)
 {
+    // Writes that have no session and sequence number yet. Urgent ones, such as lease renewals, have their own queue and sessions.
     private readonly Queue<PendingRequest> unassigned = new();
-    private readonly Queue<PendingRequest> urgent = new();
-    private readonly Queue<(ClientSession Session, ulong Sequence, PendingRequest Write)> due = new();
+    private readonly Queue<PendingRequest> unassignedUrgent = new();
+    private readonly Queue<(ClientSession Session, ulong Sequence, PendingRequest Write)> sendQueue = new();
     private readonly ResendTimer timer = new(node);
     private Instant nextSubmit;
 
@@ -29,7 +30,7 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
         QueueOf(request).Enqueue(new PendingRequest(request, deadline) { Number = timer.NextNumber() });
     }
 
-    /// <summary>Sends commands to another leader from now on; to none if the name is empty.</summary>
+    /// <summary>Switches to another leader and resends all pending writes. An empty name pauses sending.</summary>
     public void SetLeader(string leader)
     {
         if (string.Equals(leader, routes.Leader, StringComparison.Ordinal))
@@ -58,26 +59,26 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
             }
         }
 
-        Expire(urgent);
+        Expire(unassignedUrgent);
         Expire(unassigned);
     }
 
     /// <summary>Gives new writes their session and number, and sends what is due if there is a leader.</summary>
     public void Flush()
     {
-        if (unassigned.Count == 0 && urgent.Count == 0 && due.Count == 0)
+        if (unassigned.Count == 0 && unassignedUrgent.Count == 0 && sendQueue.Count == 0)
         {
             return;
         }
 
-        Assign(urgent, toUrgentSessions: true);
-        Assign(urgent, toUrgentSessions: false);
-        Assign(unassigned, toUrgentSessions: false);
+        AssignToSessions(unassignedUrgent, toUrgentSessions: true);
+        AssignToSessions(unassignedUrgent, toUrgentSessions: false);
+        AssignToSessions(unassigned, toUrgentSessions: false);
 
-        // Without a leader nothing is sent, because only a write that was never sent has certainly not been stored.
+        // Hold writes back while no leader is known. If they time out unsent, the caller can be told that they were definitely not stored.
         if (routes.Leader.Length > 0 && node.Now.HasReached(nextSubmit))
         {
-            SubmitDue();
+            SubmitQueued();
         }
     }
 
@@ -107,7 +108,7 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
                     OnSessionExpired(session);
                     break;
                 case CommandResponseKind.WindowFull:
-                    // It was not executed. It is sent again when its time comes, and fits once earlier responses are acknowledged.
+                    // The session has too many unacknowledged commands, so this one was not executed. The resend timer retries it.
                     break;
             }
         }
@@ -135,14 +136,14 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
         }
     }
 
-    private Queue<PendingRequest> QueueOf(ClientRequest request) => request.IsUrgent ? urgent : unassigned;
+    private Queue<PendingRequest> QueueOf(ClientRequest request) => request.IsUrgent ? unassignedUrgent : unassigned;
 
-    private void Assign(Queue<PendingRequest> writes, bool toUrgentSessions)
+    private void AssignToSessions(Queue<PendingRequest> writes, bool toUrgentSessions)
     {
         while (writes.Count > 0 && sessions.FindOpen(toUrgentSessions) is { } session)
         {
             var write = writes.Dequeue();
-            MakeDue(session, session.Add(write), write);
+            QueueForSend(session, session.Add(write), write);
         }
     }
 
@@ -167,7 +168,7 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
         write.IsRejected = true;
         if (reason == RejectionReason.NotLeader)
         {
-            MakeDue(session, sequence, write);
+            QueueForSend(session, sequence, write);
         }
         else if (write.WasNeverProposed)
         {
@@ -196,34 +197,34 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
         }
     }
 
-    private void Resend(Func<PendingRequest, bool> isWanted)
+    private void Resend(Func<PendingRequest, bool> shouldResend)
     {
         foreach (var session in sessions.All)
         {
             foreach (var (sequence, write) in session.Pending)
             {
-                if (isWanted(write))
+                if (shouldResend(write))
                 {
-                    MakeDue(session, sequence, write);
+                    QueueForSend(session, sequence, write);
                 }
             }
         }
     }
 
-    private void MakeDue(ClientSession session, ulong sequence, PendingRequest write)
+    private void QueueForSend(ClientSession session, ulong sequence, PendingRequest write)
     {
         if (!write.IsDue)
         {
             write.IsDue = true;
-            due.Enqueue((session, sequence, write));
+            sendQueue.Enqueue((session, sequence, write));
         }
     }
 
-    private void SubmitDue()
+    private void SubmitQueued()
     {
         var commands = new List<Command>();
         var bytes = 0;
-        while (due.TryDequeue(out var next))
+        while (sendQueue.TryDequeue(out var next))
         {
             var (session, sequence, write) = next;
             write.IsDue = false;

@@ -13,11 +13,12 @@ public readonly record struct FlowId(string Owner, ulong Number);
 public sealed class FairQueue<T>
 {
     private readonly Dictionary<FlowId, Flow> flows = [];
-    private readonly Dictionary<string, int> flowsOfOwner = new(StringComparer.Ordinal);
-    private readonly SortedSet<Flow> byFinish =
-        new(Comparer<Flow>.Create((one, other) => (one.Finish, one.Arrival).CompareTo((other.Finish, other.Arrival))));
+    private readonly Dictionary<string, int> flowCountByOwner = new(StringComparer.Ordinal);
+    private readonly SortedSet<Flow> flowsByFinish =
+        new(Comparer<Flow>.Create((one, other) => (one.VirtualFinish, one.Arrival).CompareTo((other.VirtualFinish, other.Arrival))));
 
-    private int shares;
+    // One share for each owner with queued items, and one for each flow without an owner.
+    private int activeShares;
     private long arrivals;
     private double virtualTime;
 
@@ -27,8 +28,8 @@ public sealed class FairQueue<T>
     /// <summary>The sum of their sizes.</summary>
     public long Bytes { get; private set; }
 
-    /// <summary>The item that leaves next; null if there is none.</summary>
-    public Place? Next => byFinish.Min?.Places.First!.Value;
+    /// <summary>The entry that is dequeued next; null if the queue is empty.</summary>
+    public Place? Next => flowsByFinish.Min?.Entries.First!.Value;
 
     /// <summary>The sum of the sizes in one flow.</summary>
     public long BytesOf(FlowId id) => flows.GetValueOrDefault(id)?.Bytes ?? 0;
@@ -39,33 +40,35 @@ public sealed class FairQueue<T>
         if (!flows.TryGetValue(id, out var flow))
         {
             flows.Add(id, flow = new Flow(id, ++arrivals));
-            CountFlow(id, +1);
+            AdjustFlowCount(id, +1);
         }
 
-        var place = new Place(item, bytes, flow);
-        flow.Places.AddLast(place.Node);
+        var entry = new Place(item, bytes, flow);
+        flow.Entries.AddLast(entry.Node);
         Count++;
         Bytes += bytes;
         flow.Bytes += bytes;
-        if (flow.Places.Count == 1)
+        if (flow.Entries.Count == 1)
         {
-            Schedule(flow, virtualTime);
-            byFinish.Add(flow);
+            SetVirtualTimes(flow, virtualTime);
+            flowsByFinish.Add(flow);
         }
 
-        return place;
+        return entry;
     }
 
     /// <summary>Takes <see cref="Next"/>, which must exist.</summary>
     public T Dequeue()
     {
-        var place = Next ?? throw new InvalidOperationException("The queue is empty.");
-        var flow = place.Flow;
+        var entry = Next ?? throw new InvalidOperationException("The queue is empty.");
+        var flow = entry.Flow;
 
-        // Newcomers start at this time. It stays within the item that is served, so they neither wait behind a backlog nor starve it.
-        virtualTime = Math.Max(virtualTime, Math.Clamp(virtualTime + ((double)place.Bytes / shares), flow.Start, flow.Finish));
-        Unlink(place, nextStart: flow.Finish);
-        return place.Item;
+        // New flows start at the virtual time. It is clamped to the start and finish of the item being served, so that new flows neither
+        // wait behind a backlog nor starve it.
+        virtualTime =
+            Math.Max(virtualTime, Math.Clamp(virtualTime + ((double)entry.Bytes / activeShares), flow.VirtualStart, flow.VirtualFinish));
+        Unlink(entry, nextStart: flow.VirtualFinish);
+        return entry.Item;
     }
 
     /// <summary>Removes an item from any position; false if it is no longer queued.</summary>
@@ -76,62 +79,62 @@ public sealed class FairQueue<T>
             return false;
         }
 
-        Unlink(place, nextStart: place.Flow.Start);
+        Unlink(place, nextStart: place.Flow.VirtualStart);
         return true;
     }
 
     /// <summary>All items, flow by flow.</summary>
-    public IEnumerable<T> Items() => byFinish.SelectMany(flow => flow.Places, (_, place) => place.Item);
+    public IEnumerable<T> Items() => flowsByFinish.SelectMany(flow => flow.Entries, (_, entry) => entry.Item);
 
-    private void Unlink(Place place, double nextStart)
+    private void Unlink(Place entry, double nextStart)
     {
-        var flow = place.Flow;
-        var wasFirst = flow.Places.First == place.Node;
-        flow.Places.Remove(place.Node);
+        var flow = entry.Flow;
+        var wasFirst = flow.Entries.First == entry.Node;
+        flow.Entries.Remove(entry.Node);
         Count--;
-        Bytes -= place.Bytes;
-        flow.Bytes -= place.Bytes;
-        if (flow.Places.Count == 0)
+        Bytes -= entry.Bytes;
+        flow.Bytes -= entry.Bytes;
+        if (flow.Entries.Count == 0)
         {
-            byFinish.Remove(flow);
+            flowsByFinish.Remove(flow);
             flows.Remove(flow.Id);
-            CountFlow(flow.Id, -1);
+            AdjustFlowCount(flow.Id, -1);
             virtualTime = Count == 0 ? 0 : virtualTime;
         }
         else if (wasFirst && flows.Count == 1)
         {
             // A single flow needs no reordering.
-            Schedule(flow, nextStart);
+            SetVirtualTimes(flow, nextStart);
         }
         else if (wasFirst)
         {
-            byFinish.Remove(flow);
-            Schedule(flow, nextStart);
-            byFinish.Add(flow);
+            flowsByFinish.Remove(flow);
+            SetVirtualTimes(flow, nextStart);
+            flowsByFinish.Add(flow);
         }
     }
 
-    private void Schedule(Flow flow, double start)
+    private void SetVirtualTimes(Flow flow, double start)
     {
-        flow.Start = start;
-        flow.Finish = start + (flow.Places.First!.Value.Bytes * flowsOfOwner.GetValueOrDefault(flow.Id.Owner, 1));
+        flow.VirtualStart = start;
+        flow.VirtualFinish = start + (flow.Entries.First!.Value.Bytes * flowCountByOwner.GetValueOrDefault(flow.Id.Owner, 1));
     }
 
-    private void CountFlow(FlowId id, int change)
+    private void AdjustFlowCount(FlowId id, int delta)
     {
         if (id.Owner.Length == 0)
         {
-            shares += change;
+            activeShares += delta;
         }
-        else if (flowsOfOwner.GetValueOrDefault(id.Owner) + change is > 0 and var count)
+        else if (flowCountByOwner.GetValueOrDefault(id.Owner) + delta is > 0 and var count)
         {
-            shares += flowsOfOwner.ContainsKey(id.Owner) ? 0 : 1;
-            flowsOfOwner[id.Owner] = count;
+            activeShares += flowCountByOwner.ContainsKey(id.Owner) ? 0 : 1;
+            flowCountByOwner[id.Owner] = count;
         }
         else
         {
-            shares--;
-            flowsOfOwner.Remove(id.Owner);
+            activeShares--;
+            flowCountByOwner.Remove(id.Owner);
         }
     }
 
@@ -161,14 +164,15 @@ public sealed class FairQueue<T>
     {
         public FlowId Id { get; } = id;
 
+        /// <summary>The flow's creation order, which breaks ties.</summary>
         public long Arrival { get; } = arrival;
 
-        public LinkedList<Place> Places { get; } = new();
+        public LinkedList<Place> Entries { get; } = new();
 
         public long Bytes { get; set; }
 
-        public double Start { get; set; }
+        public double VirtualStart { get; set; }
 
-        public double Finish { get; set; }
+        public double VirtualFinish { get; set; }
     }
 }

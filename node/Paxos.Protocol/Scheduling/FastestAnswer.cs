@@ -6,14 +6,14 @@ namespace Paxos.Protocol.Scheduling;
 /// </summary>
 public sealed class FastestAnswer
 {
-    // A response is remembered for one to two periods: longer than a burst, but a leader may move further away.
+    // A sample is kept for one to two periods: long enough to outlast a load burst, short enough to adapt if the leader moves farther away.
     private static readonly TimeSpan Period = TimeSpan.FromMinutes(5);
 
-    private long current = long.MaxValue;
-    private long before = long.MaxValue;
+    private long currentMinTicks = long.MaxValue;
+    private long previousMinTicks = long.MaxValue;
     private TimeSpan periodStart;
 
-    /// <summary>Zero before the first response.</summary>
+    /// <summary>The current minimum; zero before the first response.</summary>
     internal TimeSpan Latency { get; private set; }
 
     /// <summary>Records a latency, and returns the current minimum.</summary>
@@ -22,12 +22,12 @@ public sealed class FastestAnswer
         if (now - periodStart >= Period)
         {
             periodStart = now;
-            before = current;
-            current = long.MaxValue;
+            previousMinTicks = currentMinTicks;
+            currentMinTicks = long.MaxValue;
         }
 
-        current = Math.Min(current, latency.Ticks);
-        Latency = new TimeSpan(Math.Min(current, before));
+        currentMinTicks = Math.Min(currentMinTicks, latency.Ticks);
+        Latency = new TimeSpan(Math.Min(currentMinTicks, previousMinTicks));
         return Latency;
     }
 }

@@ -3,14 +3,14 @@ using System.Collections;
 namespace Paxos.Protocol.Sessions;
 
 /// <summary>
-/// Values by sequence number, for numbers that arrive nearly in order and of which only a window is in use. Every call takes constant
-/// time, and enumeration follows the numbers, never a hash.
+/// A map from sequence numbers to values, for numbers that arrive nearly in order and lie within a sliding window. Every call takes
+/// constant time. Enumeration is in sequence order, so it is deterministic.
 /// </summary>
 /// <typeparam name="T">The type of the values.</typeparam>
 internal sealed class SequenceWindow<T> : IEnumerable<KeyValuePair<ulong, T>>
 {
     private readonly Dictionary<ulong, T> values;
-    private ulong end;
+    private ulong endExclusive;
 
     public SequenceWindow()
     {
@@ -21,7 +21,7 @@ internal sealed class SequenceWindow<T> : IEnumerable<KeyValuePair<ulong, T>>
     {
         values = new Dictionary<ulong, T>(other.values);
         Lowest = other.Lowest;
-        end = other.end;
+        endExclusive = other.endExclusive;
     }
 
     public int Count => values.Count;
@@ -44,7 +44,7 @@ internal sealed class SequenceWindow<T> : IEnumerable<KeyValuePair<ulong, T>>
         }
 
         Lowest = isFirst ? sequence : Math.Min(Lowest, sequence);
-        end = isFirst ? sequence + 1 : Math.Max(end, sequence + 1);
+        endExclusive = isFirst ? sequence + 1 : Math.Max(endExclusive, sequence + 1);
         return true;
     }
 
@@ -65,12 +65,12 @@ internal sealed class SequenceWindow<T> : IEnumerable<KeyValuePair<ulong, T>>
 
     public IEnumerator<KeyValuePair<ulong, T>> GetEnumerator()
     {
-        var left = values.Count;
-        for (var sequence = Lowest; left > 0 && sequence < end; sequence++)
+        var remaining = values.Count;
+        for (var sequence = Lowest; remaining > 0 && sequence < endExclusive; sequence++)
         {
             if (values.TryGetValue(sequence, out var value))
             {
-                left--;
+                remaining--;
                 yield return KeyValuePair.Create(sequence, value);
             }
         }

@@ -7,7 +7,7 @@ namespace Paxos.Protocol.Sessions;
 /// each is executed only once (rule L3 in protocol.md).
 /// </summary>
 /// <remarks>
-/// A command was executed if its response is kept. Commands below the window are dropped, so a session needs to remember nothing but the
+/// A cached response marks its command as executed. Commands below the window are dropped, so a session needs to remember nothing but the
 /// responses in its window.
 /// </remarks>
 internal sealed class SessionState
@@ -30,21 +30,21 @@ internal sealed class SessionState
 
     public SessionId Id { get; }
 
-    /// <summary>The cluster time of its last command or keep-alive, in milliseconds.</summary>
+    /// <summary>The cluster time (replicated clock) of its last command or keep-alive, in milliseconds.</summary>
     public long LastActive { get; set; }
 
     /// <summary>The client node has the responses of all sequences below this one.</summary>
     public ulong AckedBelow { get; private set; }
 
     /// <summary>
-    /// For copy-on-write: the number of snapshots of the table (freezes) before this object was created. After a later one it must not be
-    /// changed.
+    /// For copy-on-write: how many snapshots of the session table had been taken when this object was created. Once another is taken, this
+    /// object is shared with it and must not be changed.
     /// </summary>
     public long Generation { get; set; }
 
     public long ResponseBytes { get; private set; }
 
-    /// <summary>A copy that may be changed until the next freeze.</summary>
+    /// <summary>A copy that may be changed until the next snapshot of the table.</summary>
     public SessionState Copy(long generation) => new(Id, nonce, LastActive, new SequenceWindow<ReadOnlyMemory<byte>>(responses))
     {
         AckedBelow = AckedBelow,
@@ -79,7 +79,7 @@ internal sealed class SessionState
 
     /// <summary>The kept responses from <paramref name="sequence"/> on, in order.</summary>
     public IReadOnlyList<CachedResponse> ResponsesFrom(ulong sequence) =>
-        [.. responses.Where(kept => kept.Key >= sequence).Select(kept => new CachedResponse(kept.Key, kept.Value))];
+        [.. responses.Where(cached => cached.Key >= sequence).Select(cached => new CachedResponse(cached.Key, cached.Value))];
 
     public SessionSnapshot Export() => new(Id, nonce, LastActive, AckedBelow, ResponsesFrom(0));
 }

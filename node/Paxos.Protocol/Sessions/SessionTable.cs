@@ -18,7 +18,9 @@ public enum CommandAdmission
     /// </summary>
     Acknowledged,
 
-    /// <summary>Its sequence is too far above the acknowledged ones: reject it without a trace, so that it may be sent again.</summary>
+    /// <summary>
+    /// Its sequence is too far above the acknowledged ones: reject it without recording it, so that it may be sent again.
+    /// </summary>
     WindowFull,
 
     /// <summary>The session does not exist or has expired, so whether an earlier copy was executed is unknown.</summary>
@@ -28,8 +30,8 @@ public enum CommandAdmission
 /// <summary>
 /// The replicated table of sessions. Because of it, a command that is sent again, even to another leader, is executed
 /// once and answered each time (Ongaro, "Consensus: Bridging Theory and Practice", 2014, section 6.3). Every call is
-/// part of applying a batch, so all learners make the same calls and hold the same table. Time is the logged cluster
-/// time, never a clock.
+/// part of applying a batch, so all learners make the same calls and hold the same table. Time is the log's cluster
+/// time (the leader's timestamps on batches), never a local clock.
 /// </summary>
 public sealed class SessionTable
 {
@@ -56,7 +58,7 @@ public sealed class SessionTable
 
     // The same sessions, the one idle for longest first. The order depends on the table alone, so that a learner that starts from a
     // snapshot evicts the same sessions.
-    private readonly SortedSet<(long LastActive, SessionId Id)> byIdleness = [];
+    private readonly SortedSet<(long LastActive, SessionId Id)> byLastActive = [];
 
     // The number of calls of Freeze. A session created before the last one is copied before it is changed.
     private long generation;
@@ -77,14 +79,14 @@ public sealed class SessionTable
 
         var session = new SessionState(entry.Id, entry.Nonce, entry.LastActive);
         session.Acknowledge(entry.AckedBelow);
-        foreach (var kept in entry.Responses)
+        foreach (var cached in entry.Responses)
         {
-            if (Classify(session, kept.Sequence, entry.AckedBelow, out _) is not CommandAdmission.Execute)
+            if (Classify(session, cached.Sequence, entry.AckedBelow, out _) is not CommandAdmission.Execute)
             {
-                throw new EncodingException($"Session {entry.Id} has sequence {kept.Sequence} twice or out of its window.");
+                throw new EncodingException($"Session {entry.Id} has sequence {cached.Sequence} twice or out of its window.");
             }
 
-            session.Record(kept.Sequence, kept.Response.ToArray());
+            session.Record(cached.Sequence, cached.Response.ToArray());
         }
 
         Add(session);
@@ -101,8 +103,8 @@ public sealed class SessionTable
         SessionId? evicted = null;
         if (sessions.Count == CountMax)
         {
-            evicted = byIdleness.Min.Id;
-            Remove(sessions[byIdleness.Min.Id]);
+            evicted = byLastActive.Min.Id;
+            Remove(sessions[byLastActive.Min.Id]);
         }
 
         Add(new SessionState(id, nonce, clusterTime));
@@ -159,7 +161,9 @@ public sealed class SessionTable
     /// Keeps the response of an executed command. The bytes are not copied.
     /// </summary>
     /// <param name="sequence">The command's number in the session.</param>
-    /// <param name="forgotten">The response to keep instead if this one exceeds <see cref="ResponseBytesMax"/>.</param>
+    /// <param name="forgotten">
+    /// The placeholder to cache instead if the session's responses would exceed <see cref="ResponseBytesMax"/>.
+    /// </param>
     public void Record(SessionId id, ulong sequence, ReadOnlyMemory<byte> response, ReadOnlyMemory<byte> forgotten)
     {
         var exists = sessions.TryGetValue(id, out var session);
@@ -182,9 +186,9 @@ public sealed class SessionTable
     public IReadOnlyList<SessionId> Expire(long clusterTime, long timeToLiveMilliseconds)
     {
         var expired = new List<SessionId>();
-        while (byIdleness.Count > 0 && clusterTime - byIdleness.Min.LastActive > timeToLiveMilliseconds)
+        while (byLastActive.Count > 0 && clusterTime - byLastActive.Min.LastActive > timeToLiveMilliseconds)
         {
-            var id = byIdleness.Min.Id;
+            var id = byLastActive.Min.Id;
             expired.Add(id);
             Remove(sessions[id]);
         }
@@ -225,9 +229,9 @@ public sealed class SessionTable
             return;
         }
 
-        byIdleness.Remove((session.LastActive, session.Id));
+        byLastActive.Remove((session.LastActive, session.Id));
         session.LastActive = clusterTime;
-        byIdleness.Add((session.LastActive, session.Id));
+        byLastActive.Add((session.LastActive, session.Id));
     }
 
     private SessionState ToWritable(SessionState session)
@@ -246,12 +250,12 @@ public sealed class SessionTable
     {
         session.Generation = generation;
         sessions.Add(session.Id, session);
-        byIdleness.Add((session.LastActive, session.Id));
+        byLastActive.Add((session.LastActive, session.Id));
     }
 
     private void Remove(SessionState session)
     {
         sessions.Remove(session.Id);
-        byIdleness.Remove((session.LastActive, session.Id));
+        byLastActive.Remove((session.LastActive, session.Id));
     }
 }

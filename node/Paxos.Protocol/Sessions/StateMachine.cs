@@ -29,7 +29,7 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
     private static readonly ReadOnlyMemory<byte> ForgottenResult = OperationResultCodec.Encode(new FailedResult(
         StoreError.ResultForgotten, "It was done. The answer was too long to be kept for a second question."));
 
-    // Shared by all responses: most need a few bytes, and a new writer some hundred.
+    // Reused for all responses, because most need a few bytes, whereas a new writer allocates several hundred.
     private readonly ByteWriter writer = new();
 
     /// <summary>The state before the first slot.</summary>
@@ -44,7 +44,7 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
 
     public ReconfigurationState Reconfiguration { get; set; } = ReconfigurationState.Initial;
 
-    /// <summary>Cluster time in milliseconds: the highest one on the batches applied.</summary>
+    /// <summary>The replicated clock in milliseconds: the highest leader timestamp among the applied batches.</summary>
     public long ClusterTime => Store.ClusterTime;
 
     /// <summary>Called after each operation with that operation, and after the lease expiry of each batch with null.</summary>
@@ -59,6 +59,7 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
             return [];
         }
 
+        // Advances cluster time and expires leases.
         Store.PassTime(batch.ClusterTime, untilRevision);
         OnExecuted?.Invoke(null);
         Sessions.Expire(ClusterTime, sessionTimeToLiveMilliseconds);
@@ -75,6 +76,7 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
             }
         }
 
+        // Frees some of the memory of compacted revisions.
         Store.Sweep();
         return results;
     }
@@ -93,9 +95,11 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
             case Execute execute:
                 return Execute(execute);
             case KeepValuesApart:
+                // Enables key-value separation: large values are stored in value files.
                 Store.KeepsValuesApart = true;
                 return null;
             case PassTime or BeginFrom or CommitDate or ArchiveNote:
+                // Clock ticks, restore commands, wall-clock timestamps and backup archive messages are handled elsewhere.
                 return null;
             default:
                 throw new UnreachableException($"No rule to apply {command.GetType().Name}.");

@@ -42,20 +42,22 @@ public sealed class ReplayedState
     /// <summary>The store.</summary>
     public KeyValueStore Store => machine.Store;
 
-    /// <summary>Reports each change of a key from now on, with the operation that made it; null for a lease that expired.</summary>
+    /// <summary>
+    /// Reports each change of a key from now on, with the operation that made it. The operation is null if a lease expiry deleted the key.
+    /// </summary>
     public void Observe(Action<KeyValue, Operation?> onChange)
     {
-        var seen = Store.Revision;
+        var reported = Store.Revision;
         machine.OnExecuted = operation =>
         {
             var changes = Store.KeySpace.Changes;
-            for (var index = seen < Store.Revision ? changes.IndexOf(seen + 1) : changes.Count; index < changes.Count; index++)
+            for (var index = reported < Store.Revision ? changes.IndexOf(reported + 1) : changes.Count; index < changes.Count; index++)
             {
                 var version = changes.Read(index, out var key);
                 onChange(StoreView.ToKeyValue(key, version), operation);
             }
 
-            seen = Store.Revision;
+            reported = Store.Revision;
         };
     }
 
@@ -66,6 +68,7 @@ public sealed class ReplayedState
     public void Apply(Batch batch, long untilRevision = long.MaxValue)
     {
         machine.Apply(AppliedTo.Next, batch, untilRevision);
+        // Writes large values to disk if they exceed the cache.
         spill?.Settle(Store);
         if (Store.Revision < untilRevision)
         {
@@ -80,6 +83,7 @@ public sealed class ReplayedState
     /// </param>
     public bool Matches(SnapshotManifest manifest, SnapshotHeader header)
     {
+        // Growth is the cumulative byte count that schedules snapshots.
         var source = new SnapshotSource(header.Configuration, AppliedTo, Hash, header.Growth, Store.Snapshot(), machine.Sessions.Freeze())
         {
             Reconfiguration = machine.Reconfiguration,

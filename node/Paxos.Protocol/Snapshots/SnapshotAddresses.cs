@@ -7,7 +7,7 @@ namespace Paxos.Protocol.Snapshots;
 /// sent to another.
 /// </summary>
 /// <param name="Addresses">The address of each large value, in snapshot order; 0 for one that is not fetched yet.</param>
-/// <param name="NextFile">Neither this snapshot nor an older one names a value file from this number on.</param>
+/// <param name="NextFile">An exclusive upper bound on the value file numbers that this snapshot and older ones refer to.</param>
 public sealed record SnapshotAddresses(IReadOnlyList<long> Addresses, long NextFile)
 {
     /// <summary>The numbers of the value files that the snapshot needs.</summary>

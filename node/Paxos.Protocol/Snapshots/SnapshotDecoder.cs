@@ -26,15 +26,15 @@ internal sealed class SnapshotDecoder
     private readonly SessionTable sessions = new();
     private readonly List<CachedResponse> responses = [];
     private readonly SnapshotItems items = new();
-    private StoreImporter? store;
+    private StoreImporter? importer;
     private Configuration? configuration;
     private ReconfigurationState reconfiguration = ReconfigurationState.Initial;
     private SessionSnapshot? session;
-    private ulong responsesDue;
-    private ulong leases;
-    private ulong versions;
+    private ulong responsesLeft;
+    private ulong leaseCount;
+    private ulong versionCount;
     private long growth;
-    private bool isEnded;
+    private bool hasEndMarker;
 
     /// <summary>Starts before the first chunk.</summary>
     /// <param name="clusterId">The cluster that it must belong to.</param>
@@ -64,13 +64,13 @@ internal sealed class SnapshotDecoder
 
     /// <summary>Adds the next chunk, which must not change afterwards: the store may keep parts of it.</summary>
     /// <exception cref="EncodingException">It is damaged, or its content is invalid.</exception>
-    public void Add(SnapshotChunk next)
+    public void Add(SnapshotChunk chunk)
     {
-        manifest.Check(NextIndex, next);
+        manifest.Check(NextIndex, chunk);
         NextIndex++;
-        foreach (var item in items.Split(next.Bytes))
+        foreach (var item in items.Split(chunk.Bytes))
         {
-            Take(item);
+            ReadItem(item);
         }
     }
 
@@ -78,66 +78,69 @@ internal sealed class SnapshotDecoder
     /// <exception cref="EncodingException">The snapshot is incomplete.</exception>
     public RestoredState Finish()
     {
-        if (!IsComplete || !isEnded || items.PendingBytes > 0)
+        if (!IsComplete || !hasEndMarker || items.PendingBytes > 0)
         {
             throw new EncodingException(
                 $"The snapshot {manifest} ends after {NextIndex} of {manifest.Chunks.Count} chunks, "
                 + $"{items.PendingBytes} bytes into an item.");
         }
 
-        var machine = new StateMachine(sessionTimeToLiveMilliseconds, store!.Finish(), sessions) { Reconfiguration = reconfiguration };
+        var machine = new StateMachine(sessionTimeToLiveMilliseconds, importer!.Finish(), sessions) { Reconfiguration = reconfiguration };
+        // Whether key-value separation is enabled: large values are in value files, and the snapshot only refers to them.
         machine.Store.KeepsValuesApart = manifest.LeavesValuesApart;
         return new RestoredState(manifest, configuration!, growth, machine);
     }
 
-    private void Take(ReadOnlyMemory<byte> item)
+    private void ReadItem(ReadOnlyMemory<byte> item)
     {
         var reader = new ByteReader(item);
         var kind = (SnapshotItemKind)reader.Byte();
-        Require(!isEnded, $"Invalid snapshot: an item of kind {(byte)kind} follows the end marker.");
-        Require(store is not null == kind is not SnapshotItemKind.Header,
+        Require(!hasEndMarker, $"Invalid snapshot: an item of kind {(byte)kind} follows the end marker.");
+        Require(importer is not null == kind is not SnapshotItemKind.Header,
             $"Invalid snapshot: unexpected item of kind {(byte)kind}. There must be one header, at the start.");
         Require(
-            kind is SnapshotItemKind.Response || responsesDue == 0,
-            $"Session {session?.Id} of a snapshot is missing {responsesDue} responses.");
+            kind is SnapshotItemKind.Response || responsesLeft == 0,
+            $"Session {session?.Id} of a snapshot is missing {responsesLeft} responses.");
         switch (kind)
         {
             case SnapshotItemKind.Header:
-                TakeHeader(ref reader);
+                ReadHeader(ref reader);
                 break;
             case SnapshotItemKind.Session:
-                Require(leases + versions == 0, $"Invalid snapshot: a session follows {leases} leases and {versions} versions of keys.");
-                TakeSession(ref reader);
+                Require(
+                    leaseCount + versionCount == 0,
+                    $"Invalid snapshot: a session follows {leaseCount} leases and {versionCount} versions of keys.");
+                ReadSession(ref reader);
                 break;
             case SnapshotItemKind.Response:
-                Require(responsesDue > 0, $"Session {session?.Id} of a snapshot has more responses than it declares.");
+                Require(responsesLeft > 0, $"Session {session?.Id} of a snapshot has more responses than it declares.");
                 responses.Add(new CachedResponse(reader.Varint(), reader.Bytes().ToArray()));
-                responsesDue--;
+                responsesLeft--;
                 AddSessionIfComplete();
                 break;
             case SnapshotItemKind.Lease:
-                Require(versions == 0, $"Invalid order in a snapshot: a lease follows {versions} versions of keys.");
-                store!.Add(new Lease(reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint()));
-                leases++;
+                Require(versionCount == 0, $"Invalid order in a snapshot: a lease follows {versionCount} versions of keys.");
+                importer!.Add(new Lease(reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint()));
+                leaseCount++;
                 break;
             case SnapshotItemKind.Access:
-                store!.Add(reader.AccessState());
+                importer!.Add(reader.AccessState());
                 break;
             case SnapshotItemKind.UserRole:
-                store!.Add(reader.UserRole());
+                importer!.Add(reader.UserRole());
                 break;
             case SnapshotItemKind.User:
-                store!.Add(reader.User());
+                importer!.Add(reader.User());
                 break;
             case SnapshotItemKind.Quota:
-                Require(versions == 0, $"Invalid order in a snapshot: a quota follows {versions} versions of keys.");
-                store!.Add(reader.Quota());
+                Require(versionCount == 0, $"Invalid order in a snapshot: a quota follows {versionCount} versions of keys.");
+                importer!.Add(reader.Quota());
                 break;
             case SnapshotItemKind.KeyVersion or SnapshotItemKind.LargeVersion:
-                TakeVersion(kind, ref reader);
+                ReadVersion(kind, ref reader);
                 break;
             case SnapshotItemKind.End:
-                TakeEnd(reader.Varint(), reader.Varint(), reader.Varint());
+                CheckEndMarker(reader.Varint(), reader.Varint(), reader.Varint());
                 break;
             default:
                 throw new EncodingException($"An item of a snapshot must be of kind 1 to 11. It is {(byte)kind}.");
@@ -146,60 +149,62 @@ internal sealed class SnapshotDecoder
         reader.ExpectEnd();
     }
 
-    private void TakeHeader(ref ByteReader reader)
+    private void ReadHeader(ref ByteReader reader)
     {
         (configuration, var slot, var hash, growth, var metadata, reconfiguration) = SnapshotHeader.Read(ref reader);
-        store = new StoreImporter(metadata, Spill);
+        importer = new StoreImporter(metadata, Spill);
         Require(
             configuration.ClusterId == manifest.ClusterId && configuration.Epoch == manifest.Epoch && slot == manifest.Slot
                 && hash == manifest.ChainHash && reconfiguration.Epoch == manifest.Epoch,
             $"The snapshot {manifest} contradicts its manifest: it has {configuration} at slot {slot} with the chain hash {hash}.");
     }
 
-    private void TakeVersion(SnapshotItemKind kind, ref ByteReader reader)
+    private void ReadVersion(SnapshotItemKind kind, ref ByteReader reader)
     {
+        // Order is the version's index among the changes of its revision.
         var version = reader.KeyValue() with { Order = (int)reader.SignedVarint() };
-        versions++;
+        versionCount++;
         Require(
             manifest.LeavesValuesApart ? version.Value.Length <= ValuePlace.SmallBytesMax : kind == SnapshotItemKind.KeyVersion,
             $"The value of revision {version.ModRevision} is not stored as the format of the snapshot {manifest} requires.");
         if (kind == SnapshotItemKind.KeyVersion)
         {
-            store!.Add(version);
+            importer!.Add(version);
             return;
         }
 
-        var place = new ValuePlace(0, (int)reader.Fixed32(), reader.Fixed32());
-        var (address, isMissing) = Locate?.Invoke(new ValueName(version.Key, version.ModRevision), place) ?? (0, true);
-        store!.Add(version, place with { Address = address }, isMissing);
+        // The snapshot has only the value's length and checksum. Its address differs on each learner.
+        var location = new ValuePlace(0, (int)reader.Fixed32(), reader.Fixed32());
+        var (address, isMissing) = Locate?.Invoke(new ValueName(version.Key, version.ModRevision), location) ?? (0, true);
+        importer!.Add(version, location with { Address = address }, isMissing);
     }
 
-    private void TakeSession(ref ByteReader reader)
+    private void ReadSession(ref ByteReader reader)
     {
         var id = reader.Session();
         session = new SessionSnapshot(id, reader.Fixed64(), reader.SignedVarint(), reader.Varint(), []);
-        responsesDue = reader.Varint();
+        responsesLeft = reader.Varint();
         Require(
-            responsesDue <= SessionTable.WindowMax,
-            $"Session {id} of a snapshot has {responsesDue} responses; at most {SessionTable.WindowMax} fit.");
+            responsesLeft <= SessionTable.WindowMax,
+            $"Session {id} of a snapshot has {responsesLeft} responses; at most {SessionTable.WindowMax} fit.");
         responses.Clear();
         AddSessionIfComplete();
     }
 
     private void AddSessionIfComplete()
     {
-        if (responsesDue == 0)
+        if (responsesLeft == 0)
         {
             sessions.Import(session! with { Responses = [.. responses] });
         }
     }
 
-    private void TakeEnd(ulong sessionsStated, ulong leasesStated, ulong versionsStated)
+    private void CheckEndMarker(ulong sessionsStated, ulong leasesStated, ulong versionsStated)
     {
         Require(
-            sessionsStated == (ulong)sessions.Count && leasesStated == leases && versionsStated == versions,
+            sessionsStated == (ulong)sessions.Count && leasesStated == leaseCount && versionsStated == versionCount,
             $"A snapshot declares {sessionsStated} sessions, {leasesStated} leases and {versionsStated} versions. "
-            + $"It holds {sessions.Count}, {leases} and {versions}.");
-        isEnded = true;
+            + $"It holds {sessions.Count}, {leaseCount} and {versionCount}.");
+        hasEndMarker = true;
     }
 }

@@ -17,7 +17,7 @@ internal sealed class SnapshotEncoder
     private readonly List<SnapshotHash> hashes = [];
     private readonly Dictionary<int, ByteWriter> unreleasedChunks = [];
     private ByteWriter writer;
-    private long length;
+    private long totalBytes;
     private bool isExhausted;
 
     /// <summary>Starts at the first byte.</summary>
@@ -36,7 +36,7 @@ internal sealed class SnapshotEncoder
     /// <summary>The manifest, once every chunk was returned; null before.</summary>
     public SnapshotManifest? Manifest { get; private set; }
 
-    /// <inheritdoc cref="SnapshotSource.LeavesValuesApart"/>
+    /// <summary>Whether key-value separation is enabled: large values stay in value files, and the snapshot only refers to them.</summary>
     public bool LeavesValuesApart => source.LeavesValuesApart;
 
     /// <summary>The addresses in value files of the large values that the snapshot has referred to so far.</summary>
@@ -65,11 +65,11 @@ internal sealed class SnapshotEncoder
             var metadata = source.Store.Metadata;
             var format = source.LeavesValuesApart ? SnapshotManifest.ApartFormat
                 : SnapshotManifest.FormatOf(metadata.Quotas.Count > 0, !metadata.Access.State.IsInitial, source.Reconfiguration);
-            Manifest ??= new SnapshotManifest(clusterId, epoch, source.Slot, source.ChainHash, length, chunkBytes, hashes, format);
+            Manifest ??= new SnapshotManifest(clusterId, epoch, source.Slot, source.ChainHash, totalBytes, chunkBytes, hashes, format);
             return null;
         }
 
-        return Cut();
+        return CutChunk();
     }
 
     /// <summary>Allows the encoder to reuse the memory of a chunk.</summary>
@@ -84,19 +84,19 @@ internal sealed class SnapshotEncoder
     // The last item of a chunk may extend beyond its end.
     private ByteWriter NewWriter() => new(2 * chunkBytes);
 
-    private ReadOnlyMemory<byte> Cut()
+    private ReadOnlyMemory<byte> CutChunk()
     {
-        var full = writer;
-        var chunk = full.Memory[..Math.Min(chunkBytes, full.Length)];
+        var filledWriter = writer;
+        var chunk = filledWriter.Memory[..Math.Min(chunkBytes, filledWriter.Length)];
         writer = NewWriter();
-        writer.Raw(full.Written[chunk.Length..]);
-        unreleasedChunks.Add(NextIndex, full);
-        length += chunk.Length;
+        writer.Raw(filledWriter.Written[chunk.Length..]);
+        unreleasedChunks.Add(NextIndex, filledWriter);
+        totalBytes += chunk.Length;
         hashes.Add(SnapshotHash.Compute(chunk.Span));
         return chunk;
     }
 
-    // Each step writes one item.
+    // A coroutine: each step writes one item (a length-prefixed record). The yielded value has no meaning.
     private IEnumerable<bool> Items()
     {
         var sessions = 0UL;
@@ -111,10 +111,10 @@ internal sealed class SnapshotEncoder
             item = Begin(SnapshotItemKind.Session);
             WriteSession(session);
             yield return End(item);
-            foreach (var kept in session.Responses)
+            foreach (var cached in session.Responses)
             {
                 item = Begin(SnapshotItemKind.Response);
-                writer.Varint(kept.Sequence).Bytes(kept.Response.Span);
+                writer.Varint(cached.Sequence).Bytes(cached.Response.Span);
                 yield return End(item);
             }
         }
@@ -179,13 +179,14 @@ internal sealed class SnapshotEncoder
         }
     }
 
-    private int WriteVersion(ViewedVersion listed)
+    private int WriteVersion(ViewedVersion handle)
     {
-        var place = source.LeavesValuesApart ? listed.Place : null;
-        var item = Begin(place is null ? SnapshotItemKind.KeyVersion : SnapshotItemKind.LargeVersion);
-        var version = place is null ? listed.Read() : listed.ReadWithoutValue();
+        var fileLocation = source.LeavesValuesApart ? handle.Place : null;
+        var item = Begin(fileLocation is null ? SnapshotItemKind.KeyVersion : SnapshotItemKind.LargeVersion);
+        var version = fileLocation is null ? handle.Read() : handle.ReadWithoutValue();
+        // Order is the version's index among the changes of its revision.
         writer.KeyValue(version).SignedVarint(version.Order);
-        if (place is var (address, valueBytes, checksum))
+        if (fileLocation is var (address, valueBytes, checksum))
         {
             writer.Fixed32((uint)valueBytes).Fixed32(checksum);
             Addresses.Add(address);

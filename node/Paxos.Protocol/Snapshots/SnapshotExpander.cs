@@ -16,11 +16,11 @@ public sealed class SnapshotExpander(
     SnapshotManifest index, Func<int, SnapshotChunk> readChunk, SnapshotAddresses addresses, IValueFiles files)
 {
     private readonly List<SnapshotHash> hashes = [];
-    private readonly HashSet<SnapshotItemKind> kinds = [];
+    private readonly HashSet<SnapshotItemKind> seenKinds = [];
     private ReconfigurationState reconfiguration = ReconfigurationState.Initial;
     private IEnumerator<SnapshotChunk>? chunks;
     private int nextChunk = -1;
-    private long length;
+    private long totalBytes;
 
     /// <summary>The manifest of the snapshot with values; null until the first pass is over.</summary>
     public SnapshotManifest? Manifest { get; private set; }
@@ -32,13 +32,13 @@ public sealed class SnapshotExpander(
         if (chunks.MoveNext())
         {
             hashes.Add(chunks.Current.Hash);
-            length += chunks.Current.Bytes.Length;
+            totalBytes += chunks.Current.Bytes.Length;
             return;
         }
 
         var format = SnapshotManifest.FormatOf(
-            kinds.Contains(SnapshotItemKind.Quota), kinds.Contains(SnapshotItemKind.Access), reconfiguration);
-        Manifest = new(index.ClusterId, index.Epoch, index.Slot, index.ChainHash, length, index.ChunkBytes, hashes, format);
+            seenKinds.Contains(SnapshotItemKind.Quota), seenKinds.Contains(SnapshotItemKind.Access), reconfiguration);
+        Manifest = new(index.ClusterId, index.Epoch, index.Slot, index.ChainHash, totalBytes, index.ChunkBytes, hashes, format);
     }
 
     /// <summary>A chunk of <see cref="Manifest"/>.</summary>
@@ -56,26 +56,26 @@ public sealed class SnapshotExpander(
     {
         var items = new SnapshotItems();
         var writer = new ByteWriter();
-        var size = index.ChunkBytes;
-        var chunk = new byte[size];
+        var chunkBytes = index.ChunkBytes;
+        var chunk = new byte[chunkBytes];
         var filled = 0;
         var valueIndex = 0;
-        var skipped = (long)first * size;
+        var bytesToSkip = (long)first * chunkBytes;
         foreach (var item in Enumerable.Range(0, index.Chunks.Count).SelectMany(number => items.Split(readChunk(number).Bytes)))
         {
-            Expand(item, writer, ref valueIndex, skipped);
-            var rest = writer.Memory[(int)Math.Min(skipped, writer.Length)..];
-            skipped -= writer.Length - rest.Length;
+            Expand(item, writer, ref valueIndex, bytesToSkip);
+            var rest = writer.Memory[(int)Math.Min(bytesToSkip, writer.Length)..];
+            bytesToSkip -= writer.Length - rest.Length;
             while (!rest.IsEmpty)
             {
-                var count = Math.Min(rest.Length, size - filled);
+                var count = Math.Min(rest.Length, chunkBytes - filled);
                 rest[..count].CopyTo(chunk.AsMemory(filled));
                 rest = rest[count..];
                 filled += count;
-                if (filled == size)
+                if (filled == chunkBytes)
                 {
                     yield return new SnapshotChunk(chunk);
-                    chunk = new byte[size];
+                    chunk = new byte[chunkBytes];
                     filled = 0;
                 }
             }
@@ -88,11 +88,11 @@ public sealed class SnapshotExpander(
     }
 
     // A value that lies entirely within the skipped bytes is not read from disk; zeroes replace it.
-    private void Expand(ReadOnlyMemory<byte> item, ByteWriter writer, ref int valueIndex, long skipped)
+    private void Expand(ReadOnlyMemory<byte> item, ByteWriter writer, ref int valueIndex, long bytesToSkip)
     {
         var reader = new ByteReader(item);
         var kind = (SnapshotItemKind)reader.Byte();
-        kinds.Add(kind);
+        seenKinds.Add(kind);
         reconfiguration = kind == SnapshotItemKind.Header ? SnapshotHeader.Read(ref reader).Reconfiguration : reconfiguration;
         writer.Clear();
         if (kind != SnapshotItemKind.LargeVersion)
@@ -102,12 +102,13 @@ public sealed class SnapshotExpander(
         }
 
         var version = reader.KeyValue();
-        var order = reader.SignedVarint();
-        var place = new ValuePlace(addresses.Addresses.ElementAtOrDefault(valueIndex++), (int)reader.Fixed32(), reader.Fixed32());
-        var value = skipped > item.Length + place.Length + sizeof(uint) ? new byte[place.Length]
-            : place.ReadFrom(files) ?? throw new DamagedValueException(new ValueName(version.Key.ToArray(), version.ModRevision), place);
+        var subRevision = reader.SignedVarint();
+        var location = new ValuePlace(addresses.Addresses.ElementAtOrDefault(valueIndex++), (int)reader.Fixed32(), reader.Fixed32());
+        var value = bytesToSkip > item.Length + location.Length + sizeof(uint) ? new byte[location.Length]
+            : location.ReadFrom(files)
+                ?? throw new DamagedValueException(new ValueName(version.Key.ToArray(), version.ModRevision), location);
         var start = SnapshotItems.Begin(writer, SnapshotItemKind.KeyVersion);
-        SnapshotItems.End(writer.KeyValue(version with { Value = value }).SignedVarint(order), start);
+        SnapshotItems.End(writer.KeyValue(version with { Value = value }).SignedVarint(subRevision), start);
     }
 }
 
@@ -115,9 +116,9 @@ public sealed class SnapshotExpander(
 public sealed class DamagedValueException(ValueName name, ValuePlace place)
     : EncodingException($"The value of revision {name.Revision} is damaged or missing.")
 {
-    /// <summary>Which value it is.</summary>
+    /// <summary>The value's key and revision.</summary>
     public ValueName Name => name;
 
-    /// <summary>Where it should be.</summary>
+    /// <summary>The value's expected location in the value files.</summary>
     public ValuePlace Place => place;
 }

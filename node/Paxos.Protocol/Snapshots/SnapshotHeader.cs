@@ -13,12 +13,13 @@ namespace Paxos.Protocol.Snapshots;
 public sealed record SnapshotHeader(
     Configuration Configuration, Slot Slot, ChainHash Hash, long Growth, StoreMetadata Metadata, ReconfigurationState Reconfiguration)
 {
-    /// <summary>Reads it from the beginning of a snapshot.</summary>
-    /// <exception cref="EncodingException">The bytes end before it does.</exception>
+    /// <summary>Reads the header from the beginning of a snapshot.</summary>
+    /// <exception cref="EncodingException">The header is truncated.</exception>
     public static SnapshotHeader Read(ReadOnlyMemory<byte> start)
     {
         var length = new ByteReader(start).Fixed32();
         var reader = new ByteReader(start[sizeof(uint)..(int)Math.Min(start.Length, sizeof(uint) + (long)length)]);
+        // Skip the item's kind.
         reader.Byte();
         return Read(ref reader);
     }

@@ -16,11 +16,11 @@ internal sealed class SnapshotItems
 
     private ReadOnlyMemory<byte> pending;
 
-    /// <summary>The bytes of an item that has started and not ended.</summary>
+    /// <summary>The number of buffered bytes of an incomplete item.</summary>
     public int PendingBytes => pending.Length;
 
     /// <summary>Writes the beginning of an item.</summary>
-    /// <returns>What <see cref="End"/> needs.</returns>
+    /// <returns>The item's offset, at which <see cref="End"/> fills in the length.</returns>
     public static int Begin(ByteWriter writer, SnapshotItemKind kind)
     {
         var start = writer.Length;
@@ -31,16 +31,16 @@ internal sealed class SnapshotItems
     public static void End(ByteWriter writer, int start) => writer.Fixed32At(start, (uint)(writer.Length - start - sizeof(uint)));
 
     /// <summary>Returns the items that this chunk completes, without their length prefixes.</summary>
-    /// <exception cref="EncodingException">One is too long.</exception>
+    /// <exception cref="EncodingException">An item is too long.</exception>
     public IEnumerable<ReadOnlyMemory<byte>> Split(ReadOnlyMemory<byte> chunk)
     {
         while (!chunk.IsEmpty)
         {
             // Only an item that lies in several chunks is copied.
-            var taken = Math.Min(chunk.Length, CountMissing(pending.IsEmpty ? chunk.Span : pending.Span, pending.Length));
+            var taken = Math.Min(chunk.Length, CountMissingBytes(pending.IsEmpty ? chunk.Span : pending.Span, pending.Length));
             pending = pending.IsEmpty ? chunk[..taken] : (byte[])[.. pending.Span, .. chunk.Span[..taken]];
             chunk = chunk[taken..];
-            if (CountMissing(pending.Span, pending.Length) == 0)
+            if (CountMissingBytes(pending.Span, pending.Length) == 0)
             {
                 var item = pending[sizeof(uint)..];
                 pending = default;
@@ -50,11 +50,11 @@ internal sealed class SnapshotItems
     }
 
     // How many more bytes complete the item or, while its length prefix is incomplete, that prefix.
-    private static int CountMissing(ReadOnlySpan<byte> start, int present)
+    private static int CountMissingBytes(ReadOnlySpan<byte> start, int bufferedBytes)
     {
-        var size = BinaryPrimitives.TryReadUInt32LittleEndian(start, out var stated) ? stated : 0;
+        var size = BinaryPrimitives.TryReadUInt32LittleEndian(start, out var declared) ? declared : 0;
         Require(size <= ItemBytesMax, $"An item of a snapshot has at most {ItemBytesMax} bytes. One has a length of {size}.");
-        return sizeof(uint) + (int)size - present;
+        return sizeof(uint) + (int)size - bufferedBytes;
     }
 }
 

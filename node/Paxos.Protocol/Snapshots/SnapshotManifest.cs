@@ -9,7 +9,9 @@ namespace Paxos.Protocol.Snapshots;
 /// </summary>
 public sealed class SnapshotManifest
 {
-    /// <summary>The format until the acceptors are changed. No release had an earlier one.</summary>
+    /// <summary>
+    /// The base format, used until a feature needs a later one. Despite its name, it is the oldest format that was released.
+    /// </summary>
     public const uint CurrentFormat = 2;
 
     /// <summary>
@@ -17,7 +19,7 @@ public sealed class SnapshotManifest
     /// </summary>
     public const uint ReconfiguredFormat = 3;
 
-    /// <summary>The format from the first user or role on.</summary>
+    /// <summary>The format once a user or role has been created.</summary>
     public const uint AccessFormat = 4;
 
     /// <summary>The format while a prefix has a quota.</summary>
@@ -104,15 +106,15 @@ public sealed class SnapshotManifest
             throw new EncodingException($"A snapshot's manifest must begin with {Magic:x16}. It begins with {magic:x16}.");
         }
 
-        var body = source.Length - SnapshotHash.Size;
+        var bodyLength = source.Length - SnapshotHash.Size;
         var format = reader.Fixed32();
-        var end = new ByteReader(source[Math.Max(0, body)..]);
-        var stated = body < sizeof(ulong) + sizeof(uint) ? default : end.SnapshotHash();
-        var found = SnapshotHash.Compute(source.Span[..Math.Max(0, body)]);
-        if (stated != found)
+        var trailer = new ByteReader(source[Math.Max(0, bodyLength)..]);
+        var stated = bodyLength < sizeof(ulong) + sizeof(uint) ? default : trailer.SnapshotHash();
+        var actual = SnapshotHash.Compute(source.Span[..Math.Max(0, bodyLength)]);
+        if (stated != actual)
         {
             throw new EncodingException(
-                $"A snapshot's manifest of {source.Length} bytes is damaged or truncated: it states the hash {stated} and has {found}.");
+                $"A snapshot's manifest of {source.Length} bytes is damaged or truncated: it states the hash {stated} and has {actual}.");
         }
 
         if (format > ApartFormat)
@@ -128,7 +130,7 @@ public sealed class SnapshotManifest
                 $"A snapshot has format version {format}, which is too old. This program reads versions from {CurrentFormat} on.");
         }
 
-        return DecodeBody(source[..body]);
+        return DecodeBody(source[..bodyLength]);
     }
 
     /// <summary>The size of the chunk at <paramref name="index"/>.</summary>
@@ -170,7 +172,9 @@ public sealed class SnapshotManifest
     /// <summary>Its id.</summary>
     public override string ToString() => Id.ToString();
 
-    /// <summary>The oldest format that holds a state with its values, so that as many versions as possible can read it.</summary>
+    /// <summary>
+    /// Selects the oldest format that can hold the state with inline values, so that as many releases as possible can read it.
+    /// </summary>
     internal static uint FormatOf(bool hasQuotas, bool hasUsers, ReconfigurationState reconfiguration)
     {
         if (hasQuotas)

@@ -7,12 +7,14 @@ namespace Paxos.Protocol.Snapshots;
 /// slots. Then any of them can provide the chunks of a snapshot, and their states can be compared.
 /// </summary>
 /// <param name="slotsMax">The maximum number of slots between two snapshots of a small store.</param>
-/// <param name="bytesMax">The maximum growth between two snapshots of a small store.</param>
+/// <param name="bytesMax">The maximum growth of the log or store, in bytes, between two snapshots of a small store.</param>
 internal sealed class SnapshotSchedule(int slotsMax, long bytesMax)
 {
+    // The bytes that a value in a value file counts for.
     private const int SeparatedValueWeight = 320;
 
-    // Each slot counts as a minimum growth. If slots were counted separately, one snapshot would often directly follow another.
+    // Each slot counts as at least this many bytes, which folds the slot limit into the byte limit. With two separate limits, one snapshot
+    // would often directly follow another.
     private readonly long slotBytesMin = (bytesMax + slotsMax - 1) / slotsMax;
 
     private long storeBytes;
@@ -42,22 +44,22 @@ internal sealed class SnapshotSchedule(int slotsMax, long bytesMax)
     /// <summary>Adds a slot.</summary>
     /// <param name="batchBytes">The size of its batch.</param>
     /// <param name="bytes">The size of the store after it.</param>
-    /// <param name="weight">What a snapshot of it costs; see <see cref="WeightOf"/>. Null for its size.</param>
+    /// <param name="weight">The store's size as computed by <see cref="WeightOf"/>; null to use <paramref name="bytes"/>.</param>
     /// <returns>Whether a snapshot is due.</returns>
     public bool AddSlot(int batchBytes, long bytes, long? weight = null)
     {
-        var before = Growth;
+        var previousGrowth = Growth;
         Growth += Math.Max(slotBytesMin, Math.Max(batchBytes, bytes - storeBytes));
         storeBytes = bytes;
 
-        // Snapshots of a large store are less frequent: the distance doubles until it is at least half of the store's size. With the
-        // whole size, a store that only grows would always exceed the distance just before it is reached.
-        var shift = 0;
-        while (shift < 24 && bytesMax << shift < (weight ?? bytes) / 2)
+        // A snapshot is due whenever Growth crosses a multiple of the interval. The interval doubles until it is at least half of the
+        // store's size. If it had to reach the full size, it would double just before each snapshot of a store that only grows.
+        var doublings = 0;
+        while (doublings < 24 && bytesMax << doublings < (weight ?? bytes) / 2)
         {
-            shift++;
+            doublings++;
         }
 
-        return Growth / (bytesMax << shift) != before / (bytesMax << shift);
+        return Growth / (bytesMax << doublings) != previousGrowth / (bytesMax << doublings);
     }
 }

@@ -14,13 +14,16 @@ public sealed record Caller(CallerKind Kind, string Name)
     /// <summary>For a token: the auth revision at which the user's password was last set, as of login (<see cref="User.Stamp"/>).</summary>
     public long Stamp { get; init; }
 
-    /// <summary>For a token: the <see cref="AccessState.KeyRevision"/> of the key that verified it.</summary>
+    /// <summary>For a token: the version (<see cref="AccessState.KeyRevision"/>) of the signing key that verified it.</summary>
     public long KeyRevision { get; init; }
 
-    /// <summary>For a token: the cluster time at which it expires, in milliseconds; 0 for one that is in use.</summary>
+    /// <summary>
+    /// For a token: when it expires, in milliseconds of cluster time (the replicated clock). 0 skips the expiry check, for a token that is
+    /// still in active use, as by an open watch stream.
+    /// </summary>
     public long EndsAt { get; init; }
 
-    /// <summary>The operation on behalf of <paramref name="caller"/>; without one it stays as it is.</summary>
+    /// <summary>Attaches <paramref name="caller"/> to an operation. Returns the operation unchanged if the caller is null.</summary>
     public static Operation Wrap(Caller? caller, Operation operation) =>
         caller is null ? operation : new CalledOperation(caller, operation);
 

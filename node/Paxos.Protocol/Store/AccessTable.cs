@@ -8,7 +8,7 @@ public sealed record AccessTable
     /// <summary>The name of the role that may do everything, and of the user who must have it.</summary>
     public const string Root = "root";
 
-    /// <summary>The maximum number of users, and of roles: their names fit into one result.</summary>
+    /// <summary>The maximum number of users, and of roles, so that a list of all names fits into one response.</summary>
     public const int EntriesMax = 10_000;
 
     /// <summary>The maximum number of a role's permissions, and of a user's roles.</summary>
@@ -17,7 +17,7 @@ public sealed record AccessTable
     /// <summary>The maximum length of a name in UTF-8, and of a password's hash.</summary>
     public const int NameBytesMax = 256;
 
-    /// <summary>The maximum size of a role, which is one item of a result and of a snapshot.</summary>
+    /// <summary>The maximum size of a role, because a role is never split across responses or snapshot records.</summary>
     public const int RoleBytesMax = 1 << 20;
 
     /// <summary>The maximum size of the table, which does not count for the store's quota.</summary>
@@ -56,26 +56,32 @@ public sealed record AccessTable
 
 /// <summary>Whether authentication is enabled, and how often users and roles have changed.</summary>
 /// <param name="Revision">etcd's auth revision: every change raises it, except enabling.</param>
-/// <param name="KeyRevision">The revision at which authentication was enabled; 0 while it is disabled.</param>
+/// <param name="KeyRevision">
+/// The signing key's version: the auth revision at which authentication was enabled; 0 while it is disabled.
+/// </param>
 /// <param name="TokenKey">The key that signs tokens.</param>
 public sealed record AccessState(long Revision, long KeyRevision, ReadOnlyMemory<byte> TokenKey)
 {
     /// <summary>The state before the first change.</summary>
     public static AccessState Initial { get; } = new(Revision: 1, KeyRevision: 0, TokenKey: default);
 
-    /// <summary>Whether nothing has ever changed. Until then log and snapshots have the formats of versions without users.</summary>
+    /// <summary>
+    /// Whether no user or role was ever created. While true, log and snapshots keep the formats of releases without authentication.
+    /// </summary>
     public bool IsInitial => Revision == Initial.Revision;
 
     /// <summary>Whether callers are checked.</summary>
     public bool IsEnabled => KeyRevision > 0;
 
-    /// <summary>A number that every change raises, enabling too.</summary>
+    /// <summary>A change counter. Unlike <see cref="Revision"/>, it also rises when authentication is enabled.</summary>
     public long Version => (2 * Revision) + (IsEnabled ? 1 : 0);
 }
 
 /// <summary>A user.</summary>
-/// <param name="PasswordHash">bcrypt's text; empty for a user without a password.</param>
-/// <param name="Stamp">The auth revision at which the user was added or got the password. Tokens with another one are invalid.</param>
+/// <param name="PasswordHash">The bcrypt hash string; empty for a user without a password.</param>
+/// <param name="Stamp">
+/// The auth revision at which the user was added or the password last changed. A token is valid only if it carries the same stamp.
+/// </param>
 /// <param name="Roles">The names of its roles, sorted.</param>
 public sealed record User(string Name, ReadOnlyMemory<byte> PasswordHash, long Stamp, IReadOnlyList<string> Roles)
 {

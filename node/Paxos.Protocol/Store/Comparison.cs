@@ -15,7 +15,7 @@ public enum KeyField
     /// <summary>The revision of its last change; 0 for a key that does not exist.</summary>
     ModRevision = 3,
 
-    /// <summary>The value. No comparison of it holds for a key that does not exist.</summary>
+    /// <summary>The value. A value comparison is always false for a key that does not exist.</summary>
     Value = 4,
 
     /// <summary>The lease; 0 for a key without one, and for a key that does not exist. Only for comparisons.</summary>

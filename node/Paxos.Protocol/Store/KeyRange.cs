@@ -20,7 +20,7 @@ public readonly record struct KeyRange(ReadOnlyMemory<byte> From, ReadOnlyMemory
         ? new(prefix, (byte[])[.. prefix.Span[..last], (byte)(prefix.Span[last] + 1)])
         : new(prefix, Unbounded);
 
-    /// <summary>Whether <paramref name="key"/> is below the upper bound. Not for a single key.</summary>
+    /// <summary>Whether <paramref name="key"/> is below the upper bound. Not valid for a single-key range.</summary>
     public bool EndsAbove(ReadOnlySpan<byte> key) => IsUnbounded || key.SequenceCompareTo(RangeEnd.Span) < 0;
 
     /// <summary>Whether the range contains <paramref name="key"/>.</summary>

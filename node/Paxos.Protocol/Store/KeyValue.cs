@@ -2,7 +2,7 @@ namespace Paxos.Protocol.Store;
 
 /// <summary>
 /// A key at some revision; etcd's <c>KeyValue</c>. <see cref="Version"/> 0 stands for a deletion, of which only the key and the mod
-/// revision are defined. Equality of records compares memory, not bytes: compare encodings instead.
+/// revision are defined. Record equality compares buffer references, not contents, so compare the encoded forms instead.
 /// </summary>
 /// <param name="Key">The key, 1 to <see cref="OperationLimits.KeyBytesMax"/> bytes.</param>
 /// <param name="Value">The value, at most <see cref="OperationLimits.ValueBytesMax"/> bytes.</param>

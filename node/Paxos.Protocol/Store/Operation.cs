@@ -2,7 +2,7 @@ namespace Paxos.Protocol.Store;
 
 /// <summary>
 /// A request to the store. Ranges are given as in etcd, by a key and a range end; see <see cref="KeyRange"/>. Equality of these records
-/// compares memory, not bytes: compare encodings instead.
+/// compares buffer references, not contents, so compare the encoded forms instead.
 /// </summary>
 public abstract record Operation
 {
@@ -59,19 +59,19 @@ public sealed record CompareAndSetOperation(
 public sealed record CompactOperation(long Revision) : Operation;
 
 /// <summary>
-/// Raises the revision without changing a key, and compacts everything before it, so that a restored store never gives another meaning to
-/// revisions that clients remember. As a read it changes nothing and succeeds, which shows that a learner knows the operation: learners of
-/// version 0.1.0 do not, and their state would differ from then on.
+/// Bumps the revision without changing a key, and compacts everything before it, so that a restored store never reuses revisions that
+/// clients have seen. Sent as a read, it changes nothing and only tests that a learner supports it. Learners of version 0.1.0 do not, and
+/// would diverge.
 /// </summary>
 /// <param name="Revision">
-/// The new revision, 1 to <see cref="StoreLimits.RevisionMax"/>. One that the store has passed changes nothing.
+/// The new revision, 1 to <see cref="StoreLimits.RevisionMax"/>. Ignored unless it is above the current revision.
 /// </param>
 public sealed record AdvanceOperation(long Revision) : Operation;
 
 /// <summary>
 /// Loads a part of a backup with its own revisions and versions, and returns <see cref="StatisticsResult"/>. It changes only a store that
 /// was never written to or is loading this backup, and repeating it is harmless. So several nodes may each send all parts, in their order.
-/// Learners know it from version 0.3.0 on.
+/// Learners support it from version 0.3.0 on.
 /// </summary>
 /// <param name="Revision">The backup's revision, at which the store is compacted.</param>
 /// <param name="Leases">Leases, which must not come after their keys.</param>
@@ -81,7 +81,7 @@ public sealed record LoadBackupOperation(
 {
     /// <summary>
     /// Some of the backup's roles and users; a role must not come after its users. Such parts come first, so that authentication is
-    /// enabled before there is a key. Learners know them from version 0.4.0 on.
+    /// enabled before there is a key. Learners support them from version 0.4.0 on.
     /// </summary>
     public BackupAccess? Access { get; init; }
 
@@ -135,7 +135,7 @@ public sealed record RangeOperation(
 /// Evaluates all comparisons on the store as it was before, and then executes one of the two lists in its order, at one revision. Reads
 /// in it see the writes before them. If one operation is rejected, nothing is changed.
 /// </summary>
-/// <param name="Comparisons">They hold if there are none.</param>
+/// <param name="Comparisons">The conditions. An empty list counts as true.</param>
 /// <param name="Then">
 /// Executed if every comparison holds: puts, deletions, ranges and transactions. No list may write a key twice.
 /// </param>
@@ -159,7 +159,9 @@ public sealed record RenewLeaseOperation(long Lease) : Operation;
 /// <summary>Revokes a lease, and deletes its keys.</summary>
 public sealed record RevokeLeaseOperation(long Lease) : Operation;
 
-/// <summary>Reads the remaining time of a lease. It goes through the log, because cluster time moves only with batches.</summary>
+/// <summary>
+/// Reads the remaining time of a lease. It goes through the log, because the replicated clock advances only when a batch is committed.
+/// </summary>
 /// <param name="HasKeys">Whether the result contains the lease's keys.</param>
 public sealed record TimeToLiveOperation(long Lease, bool HasKeys) : Operation;
 

@@ -4,17 +4,19 @@ namespace Paxos.Protocol.Store;
 /// <param name="KeyBytesMax">The maximum length of a key.</param>
 /// <param name="ValueBytesMax">The maximum length of a value.</param>
 /// <param name="TransactionOperationsMax">
-/// The maximum number of operations or comparisons in one list of a transaction. The length of a transaction's longest list is subtracted
-/// from the limit of the transactions nested in it.
+/// The maximum number of entries in a transaction's Compare, Then or Else list. As in etcd, a nested transaction's limit is its parent's
+/// limit minus the length of the parent's longest list.
 /// </param>
 public sealed record OperationLimits(int KeyBytesMax, int ValueBytesMax, int TransactionOperationsMax)
 {
     /// <summary>
-    /// The limits that learners of every version accept. A learner before 0.3.0 rejects larger operations, and would diverge.
+    /// The legacy limits, which learners of every version accept. A learner before 0.3.0 rejects larger operations, and would diverge.
     /// </summary>
     public static OperationLimits Basic { get; } = new(KeyBytesMax: 4096, ValueBytesMax: 1_572_864, TransactionOperationsMax: 128);
 
-    /// <summary>What the store accepts. It is not a setting, because all learners must decide alike.</summary>
+    /// <summary>
+    /// The current hard limits. They are not configurable, because all learners must accept and reject the same operations.
+    /// </summary>
     public static OperationLimits Full { get; } = new(StoreLimits.EntryBytesMax, StoreLimits.EntryBytesMax, 1 << 16);
 
     /// <summary>

@@ -2,7 +2,7 @@ namespace Paxos.Protocol.Store;
 
 /// <summary>
 /// The result of an <see cref="Operation"/>. Its revision is that of the store after the operation, even if an old one was read. Equality
-/// of these records compares memory, not bytes: compare encodings instead.
+/// of these records compares buffer references, not contents, so compare the encoded forms instead.
 /// </summary>
 public abstract record OperationResult
 {
@@ -81,7 +81,7 @@ public sealed record TimeToLiveResult(
     long Revision, long Lease, long RemainingSeconds, long GrantedSeconds, IReadOnlyList<ReadOnlyMemory<byte>> Keys) : OperationResult;
 
 /// <summary>The existing leases.</summary>
-/// <param name="Leases">Their ids, those that expire first in front; at most <see cref="StoreLimits.LeasesListedMax"/>.</param>
+/// <param name="Leases">Their ids, in order of expiry; at most <see cref="StoreLimits.LeasesListedMax"/>.</param>
 public sealed record LeasesResult(long Revision, IReadOnlyList<long> Leases) : OperationResult;
 
 /// <summary>Alarms were raised or cleared.</summary>
@@ -99,8 +99,8 @@ public sealed record AlarmResult(long Revision, IReadOnlyList<Alarm> Alarms) : O
 public sealed record ChangesResult(long Revision, long Next, IReadOnlyList<Change> Changes) : OperationResult
 {
     /// <summary>
-    /// 0, unless the changes at revision <see cref="Next"/> alone exceed <see cref="StoreLimits.ChangesBytesMax"/>. Then this result has
-    /// only a part of them, and this is the <see cref="ChangesOperation.FromOrder"/> to continue with.
+    /// The index within revision <see cref="Next"/> at which to resume; pass it as <see cref="ChangesOperation.FromOrder"/>. It is 0 unless
+    /// that revision's changes exceed <see cref="StoreLimits.ChangesBytesMax"/>, and this result has only a part of them.
     /// </summary>
     public int NextOrder { get; init; }
 
@@ -127,7 +127,7 @@ public sealed record StatisticsResult(long Revision, long CompactRevision, long 
 
 /// <summary>The operation was rejected and changed nothing.</summary>
 /// <param name="Message">
-/// A sentence with the rule and the value, but without any stored bytes. For a logged operation it is replicated state: sessions cache it
-/// and snapshots include it, so learners of different versions would diverge if its wording changed.
+/// The error text. It never contains stored data. For an operation in the Paxos log it is replicated state: sessions cache it and snapshots
+/// include it, so learners of different versions would diverge if its wording changed.
 /// </param>
 public sealed record FailedResult(StoreError Error, string Message) : OperationResult;

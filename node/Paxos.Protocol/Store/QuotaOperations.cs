@@ -1,6 +1,8 @@
 namespace Paxos.Protocol.Store;
 
-/// <summary>A limit for the current keys that begin with a prefix. Bytes are counted as for the size of the store.</summary>
+/// <summary>
+/// A size limit for the live keys under a prefix, excluding their history. Bytes are counted as for the size of the store.
+/// </summary>
 /// <param name="BytesMax">Above 0; in a <see cref="SetQuotaOperation"/>, 0 removes the quota.</param>
 public sealed record PrefixQuota(ReadOnlyMemory<byte> Prefix, long BytesMax)
 {
@@ -13,7 +15,9 @@ public sealed record PrefixQuota(ReadOnlyMemory<byte> Prefix, long BytesMax)
     /// <summary>The largest limit, so that no sum overflows.</summary>
     public const long LimitMax = 1L << 50;
 
-    /// <summary>Whether it comes from a PaxosCluster, and so is removed when that no longer lists it.</summary>
+    /// <summary>
+    /// Whether the operator manages it: it is declared in a PaxosCluster resource, and removed when no longer listed there.
+    /// </summary>
     public bool IsManaged { get; init; }
 }
 
@@ -23,7 +27,7 @@ public sealed record QuotaUse(PrefixQuota Quota, long Bytes);
 /// <summary>Sets, changes or removes a quota, without raising the revision. Requires learners of version 0.5.0 or later.</summary>
 public sealed record SetQuotaOperation(PrefixQuota Quota) : Operation;
 
-/// <summary>Lists the quotas of the prefixes whose keys the caller may all read.</summary>
+/// <summary>Lists the quotas of those prefixes that the caller may read entirely.</summary>
 public sealed record QuotasOperation : Operation;
 
 /// <summary>Quotas, sorted by prefix. After a <see cref="SetQuotaOperation"/> it has only the quota that was set, or none.</summary>

@@ -24,13 +24,13 @@ public enum StoreError
     /// <summary>The bytes are not an operation that this version knows.</summary>
     Malformed = 7,
 
-    /// <summary>A key that was to keep its value or lease does not exist (etcd's <c>ErrKeyNotFound</c>).</summary>
+    /// <summary>A put with ignore_value or ignore_lease names a missing key (etcd's <c>ErrKeyNotFound</c>).</summary>
     KeyNotFound = 8,
 
-    /// <summary>A value was given for a key that keeps its own (etcd's <c>ErrValueProvided</c>).</summary>
+    /// <summary>A put with ignore_value has a value (etcd's <c>ErrValueProvided</c>).</summary>
     ValueProvided = 9,
 
-    /// <summary>A lease was given for a key that keeps its own (etcd's <c>ErrLeaseProvided</c>).</summary>
+    /// <summary>A put with ignore_lease has a lease (etcd's <c>ErrLeaseProvided</c>).</summary>
     LeaseProvided = 10,
 
     /// <summary>There is no such lease (etcd's <c>ErrLeaseNotFound</c>).</summary>
@@ -45,7 +45,7 @@ public enum StoreError
     /// <summary>The transaction has too many operations (etcd's <c>ErrTooManyOps</c>).</summary>
     TooManyOperations = 14,
 
-    /// <summary>One list of a transaction would write a key twice (etcd's <c>ErrDuplicateKey</c>).</summary>
+    /// <summary>One branch of a transaction would write a key twice (etcd's <c>ErrDuplicateKey</c>).</summary>
     DuplicateKey = 15,
 
     /// <summary>The store has exceeded its quota, and the alarm is active (etcd's <c>ErrNoSpace</c>).</summary>
@@ -60,7 +60,7 @@ public enum StoreError
     /// <summary>Authentication is enabled, and the operation has no caller (etcd's <c>ErrUserEmpty</c>).</summary>
     NoCaller = 19,
 
-    /// <summary>The token has expired, or its user, password or key has changed (etcd's <c>ErrInvalidAuthToken</c>).</summary>
+    /// <summary>The token has expired, or its user, password or signing key has changed (etcd's <c>ErrInvalidAuthToken</c>).</summary>
     InvalidToken = 20,
 
     /// <summary>The caller lacks a right (etcd's <c>ErrPermissionDenied</c>).</summary>
@@ -99,7 +99,7 @@ public enum StoreError
     /// <summary>The change would lock root out, or a permission has no keys (etcd's <c>ErrInvalidAuthMgmt</c>).</summary>
     InvalidAuthChange = 32,
 
-    /// <summary>A limit of <see cref="AccessTable"/> would be exceeded.</summary>
+    /// <summary>A limit on the number or size of users and roles (see <see cref="AccessTable"/>) would be exceeded.</summary>
     AccessLimit = 33,
 
     /// <summary>
@@ -114,14 +114,14 @@ public enum StoreError
     /// <summary>The write would enlarge a prefix beyond its quota. Clients get etcd's <c>ErrNoSpace</c>.</summary>
     PrefixFull = 36,
 
-    /// <summary>A limit of <see cref="PrefixQuota"/> would be exceeded.</summary>
+    /// <summary>A <see cref="PrefixQuota"/> has an invalid prefix length or size, or there would be too many quotas.</summary>
     QuotaLimit = 37,
 
     /// <summary>A value that the read needs is damaged on this learner's disk, and no running learner has it.</summary>
     ValueLost = 38,
 }
 
-/// <summary>The results of operations whose callers are refused.</summary>
+/// <summary>The errors for failed authentication and authorization.</summary>
 public static class AccessFailures
 {
     /// <summary>See <see cref="StoreError.NoCaller"/>.</summary>

@@ -25,8 +25,8 @@ public static class StoreLimits
     public const int WriteResponseBytesMax = 12 * 1024 * 1024;
 
     /// <summary>
-    /// The maximum size of the result of a <see cref="ChangesOperation"/>, unless a single change is larger: 256 KiB. Some such results
-    /// wait for every watcher that reads slowly or not at all, and there may be thousands of watchers.
+    /// The maximum size of the result of a <see cref="ChangesOperation"/> (a read of events for watches), unless a single change is larger:
+    /// 256 KiB. A few such results are buffered for every watcher that reads slowly or not at all, and there may be thousands of watchers.
     /// </summary>
     public const int ChangesBytesMax = 256 * 1024;
 
@@ -41,8 +41,8 @@ public static class StoreLimits
     public const int ChangesVisitedMax = 50_000;
 
     /// <summary>
-    /// The minimum number of keys that the sweep after a compaction visits with each batch: about a millisecond of work, for which writes
-    /// wait.
+    /// The minimum number of keys that the sweep (the incremental freeing of compacted revisions) visits per applied batch of commands:
+    /// about a millisecond of work, for which writes wait.
     /// </summary>
     public const int CompactionSliceKeys = 10_000;
 
@@ -52,7 +52,10 @@ public static class StoreLimits
     /// </summary>
     public const int CompactionSlices = 64;
 
-    /// <summary>The highest revision that an <see cref="AdvanceOperation"/> may set. Enough revisions remain above it.</summary>
+    /// <summary>
+    /// The highest revision that an <see cref="AdvanceOperation"/> (a revision bump, as after a restore) may set. Enough revisions remain
+    /// above it.
+    /// </summary>
     public const long RevisionMax = 1L << 62;
 
     /// <summary>

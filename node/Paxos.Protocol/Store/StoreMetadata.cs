@@ -17,7 +17,7 @@ public sealed record StoreMetadata(long Revision, long CompactRevision)
     /// <summary>The prefix quotas, sorted by prefix.</summary>
     public IReadOnlyList<PrefixQuota> Quotas { get; init; } = [];
 
-    /// <summary>The progress of the sweep after the last compaction; null when it is complete.</summary>
+    /// <summary>The progress of the sweep, which incrementally frees compacted revisions; null when it is complete.</summary>
     public SweepPosition? Sweep { get; init; }
 }
 

@@ -27,13 +27,13 @@ public sealed record SurveyOperation(SurveyKind Kind, ReadOnlyMemory<byte> Prefi
     /// <summary>The maximum number of rows: a quarter of a megabyte with the longest names.</summary>
     public const int RowsMax = 250;
 
-    /// <summary>The maximum number of keys visited for one page (step): a few milliseconds, during which other large reads wait.</summary>
+    /// <summary>The maximum number of keys visited for one page: a few milliseconds, during which other large reads wait.</summary>
     public const int VisitsMax = 32_768;
 
     /// <summary>The first key to visit; empty for the first of the prefix.</summary>
     public ReadOnlyMemory<byte> From { get; init; }
 
-    /// <summary>For usage: how many slashes after the prefix end a row's name.</summary>
+    /// <summary>For usage: how many slash-separated levels below the prefix keys are grouped by.</summary>
     public int Depth { get; init; } = 1;
 
     /// <summary>For a search: the bytes that a key has somewhere after the prefix.</summary>
@@ -46,10 +46,10 @@ public enum RowKind
     /// <summary>One key.</summary>
     Key = 1,
 
-    /// <summary>All keys that begin with it. It ends with a slash.</summary>
+    /// <summary>All keys that start with the name, which ends with a slash.</summary>
     Prefix = 2,
 
-    /// <summary>The keys that begin with it, and whose names are too long to show.</summary>
+    /// <summary>The name is truncated: the row stands for all longer keys that start with it.</summary>
     Cut = 3,
 }
 
@@ -86,13 +86,13 @@ public sealed record SurveyRow(ReadOnlyMemory<byte> Name, RowKind Kind, long Key
         this with { Keys = Keys + other.Keys, Bytes = Bytes + other.Bytes, HistoryBytes = HistoryBytes + other.HistoryBytes };
 }
 
-/// <summary>The rows of one step, in the order of their names.</summary>
-/// <param name="Total">For usage: the sum of all that the step has visited.</param>
-/// <param name="Next">The <see cref="SurveyOperation.From"/> of the next step; empty after the last.</param>
+/// <summary>The rows of one page, in the order of their names.</summary>
+/// <param name="Total">For usage: the sum over all keys visited for this page.</param>
+/// <param name="Next">The <see cref="SurveyOperation.From"/> of the next page; empty after the last.</param>
 public sealed record SurveyResult(long Revision, IReadOnlyList<SurveyRow> Rows, SurveyRow Total, ReadOnlyMemory<byte> Next)
     : OperationResult;
 
-/// <summary>Reads the newest versions of one key between two revisions. A key that the caller may not read has none.</summary>
+/// <summary>Reads the newest versions of one key between two revisions. The result is empty if the caller may not read the key.</summary>
 /// <param name="IsCut">Whether the key is truncated. The first existing key with this prefix is read then.</param>
 /// <param name="After">Only versions above this revision.</param>
 /// <param name="Before">Only versions below this revision; 0 for no bound.</param>

@@ -9,7 +9,9 @@ public sealed record ValueLimits
     /// <summary>The default of <see cref="ApartBytes"/>. Below it, a snapshot that includes all values is cheap.</summary>
     public const long ApartBytesDefault = 32 << 20;
 
-    /// <summary>The maximum that one read or batch prefetches. It exceeds the response of any single command.</summary>
+    /// <summary>
+    /// The maximum bytes of values prefetched from disk for one read or batch of commands. It exceeds the response of any single command.
+    /// </summary>
     public const int LoadedBytesMax = 16 << 20;
 
     /// <summary>The learner proposes key-value separation when the store's large values exceed this total size.</summary>
@@ -18,13 +20,18 @@ public sealed record ValueLimits
     /// <summary>The maximum size of the value cache. The cache is smaller if the index leaves less memory.</summary>
     public long CacheBytes { get; init; } = long.MaxValue;
 
-    /// <summary>The size of the write queue, beyond which no batch is applied. The same limit applies to reads in flight.</summary>
+    /// <summary>
+    /// The size of the write queue, beyond which the learner pauses applying commands. The same limit applies to reads in flight.
+    /// </summary>
     public long QueueBytes { get; init; } = 64 << 20;
 
     /// <summary>The size of a value file.</summary>
     public int FileBytes { get; init; } = 64 << 20;
 
-    /// <summary>The shortest time between two snapshots that are made only to free value files.</summary>
+    /// <summary>
+    /// The shortest time between two snapshots that are taken only so that value files which the previous snapshot references can be
+    /// deleted.
+    /// </summary>
     public int ReleaseMilliseconds { get; init; } = 5_000;
 
     /// <summary>The time in which all values are read once, to find damage before a caller does: a day.</summary>

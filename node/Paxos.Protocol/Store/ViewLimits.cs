@@ -23,7 +23,10 @@ public sealed record ViewLimits(long ViewBytes, long StoreBytes)
     /// <summary>A store up to this size is hashed in the event loop, in about a millisecond.</summary>
     public const int LoopHashBytesMax = 1 << 20;
 
-    /// <summary>The keys measured when a view is opened: enough for a typical list page, which saves a round trip.</summary>
+    /// <summary>
+    /// The number of keys whose encoded size is computed (measured) when a view is opened: enough for a typical list page, which saves a
+    /// round trip.
+    /// </summary>
     public const int OpeningSteps = 4_096;
 
     /// <summary>The keys measured per further request: a few milliseconds, during which other views wait.</summary>
@@ -41,13 +44,14 @@ public sealed record ViewLimits(long ViewBytes, long StoreBytes)
     public const int RetainedMax = 64;
 
     /// <summary>
-    /// The retention that nodes use. It covers an idle watch's long poll, a learner failover, and ample time to catch up.
+    /// The value of <see cref="RetainedMilliseconds"/> in production. It covers an idle watch's long poll, a learner failover, and ample
+    /// time to catch up.
     /// </summary>
     public const int UsualRetainedMilliseconds = 20_000;
 
     /// <summary>How long existing watches can still read compacted history, memory permitting (rule X3 in protocol.md).</summary>
     public int RetainedMilliseconds { get; init; }
 
-    /// <summary>The limits of a process that does not know its memory.</summary>
+    /// <summary>The limits of a process that does not know its memory limit.</summary>
     public static ViewLimits Default { get; } = new(ViewBytes: 256L << 20, StoreBytes: 0);
 }

@@ -42,13 +42,13 @@ public sealed record OpenViewOperation(IReadOnlyList<Scan> Scans, int SliceBytes
 /// </summary>
 public sealed record RetainedChangesOperation(ChangesOperation Changes) : ViewOperation;
 
-/// <summary>A step in an open view. Its caller was checked when the view was opened.</summary>
+/// <summary>A request on an open view. Its caller was authorized when the view was opened.</summary>
 public abstract record ViewStep(ulong View) : ViewOperation;
 
 /// <summary>Continues computing the response size, for a few milliseconds; the result is a <see cref="ViewResult"/>.</summary>
 public sealed record MeasureViewOperation(ulong View) : ViewStep(View);
 
-/// <summary>Reads a slice of a view that is measured; the result is a <see cref="SliceResult"/>.</summary>
+/// <summary>Reads a slice of a view whose response size has been computed; the result is a <see cref="SliceResult"/>.</summary>
 public sealed record ReadSliceOperation(ulong View, int Index) : ViewStep(View);
 
 /// <summary>Frees a view.</summary>
@@ -86,7 +86,7 @@ public readonly record struct ScanSize(long Bytes, bool More, long Count);
 
 /// <summary>A view is open.</summary>
 /// <param name="Revision">The store's revision in the view.</param>
-/// <param name="Sizes">One for each scan; none until all are measured.</param>
+/// <param name="Sizes">One for each scan; empty until all are measured.</param>
 public sealed record ViewResult(ulong View, long Revision, IReadOnlyList<ScanSize> Sizes) : OperationResult
 {
     /// <summary>For a <see cref="BoundedReadOperation"/>: its result with the keys of every range omitted.</summary>

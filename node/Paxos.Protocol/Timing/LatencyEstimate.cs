@@ -10,7 +10,7 @@ internal sealed class LatencyEstimate(long milliseconds = 0)
     /// <summary>The maximum estimate, which bounds every timeout derived from it.</summary>
     public const long MillisecondsMax = 3_000;
 
-    private (long Sample, Instant At)? slower;
+    private (long Sample, Instant At)? lastSlowSample;
 
     public long Milliseconds { get; private set; } = Math.Min(milliseconds, MillisecondsMax);
 
@@ -20,16 +20,16 @@ internal sealed class LatencyEstimate(long milliseconds = 0)
         if (sample <= Milliseconds)
         {
             Milliseconds = sample;
-            slower = null;
+            lastSlowSample = null;
         }
-        else if (slower is not { } earlier)
+        else if (lastSlowSample is not { } earlier)
         {
-            slower = (sample, respondedAt);
+            lastSlowSample = (sample, respondedAt);
         }
         else if (sentAt.HasReached(earlier.At))
         {
             Milliseconds = Math.Min(sample, earlier.Sample);
-            slower = (sample, respondedAt);
+            lastSlowSample = (sample, respondedAt);
         }
     }
 }

@@ -2,7 +2,7 @@ namespace Paxos.Protocol.Timing;
 
 /// <summary>
 /// The median of the nodes' wall clocks, which a minority of wrong clocks does not move (rule H3 in protocol.md). The others' clocks are
-/// remembered as offsets to this process's monotonic clock, so a step of its own wall clock is outvoted at once. Dates are milliseconds
+/// remembered as offsets to this process's monotonic clock, so a jump of its own wall clock is outvoted at once. Dates are milliseconds
 /// since 1970.
 /// </summary>
 public sealed class MedianClock
@@ -23,7 +23,7 @@ public sealed class MedianClock
         if (roundTripMilliseconds <= 2 * ToleranceMilliseconds)
         {
             samples[name] = (date + (roundTripMilliseconds / 2) - now.Milliseconds, now);
-            FindBounds(now);
+            UpdateBounds(now);
         }
     }
 
@@ -32,21 +32,21 @@ public sealed class MedianClock
     {
         if (bounds is { } old && now.HasReached(old.Until))
         {
-            FindBounds(now);
+            UpdateBounds(now);
         }
 
         var median = bounds is var (low, high, _) ? Math.Clamp(ownDate - now.Milliseconds, low, high) + now.Milliseconds : ownDate;
         return Math.Abs(median - ownDate) <= ToleranceMilliseconds ? ownDate : median;
     }
 
-    private void FindBounds(Instant now)
+    private void UpdateBounds(Instant now)
     {
         foreach (var (name, _) in samples.Where(sample => now.Since(sample.Value.At) >= SampleAgeMillisecondsMax).ToList())
         {
             samples.Remove(name);
         }
 
-        // Of two clocks that differ, neither is known to be the wrong one.
+        // At least two other clocks are needed: with only one, there is no majority to tell whether it or the local clock is wrong.
         var offsets = samples.Values.Select(sample => sample.Offset).Order().ToList();
         bounds = offsets.Count < 2
             ? null

@@ -1,8 +1,8 @@
 namespace Paxos.Protocol.Timing;
 
 /// <summary>
-/// The clock that a process gives its roles: monotonic time, minus the time in which the process was stalled by CPU starvation or a signal.
-/// Peers' messages may be unread after a stall, so it must not count towards their timeouts.
+/// The clock that a process gives its Paxos roles (acceptor, proposer and so on): monotonic time, minus the time in which the process was
+/// stalled by CPU starvation or a signal. Peers' messages may be unread after a stall, so it must not count towards their timeouts.
 /// </summary>
 /// <param name="start">The monotonic clock when the roles start.</param>
 public sealed class RoleClock(Instant start)

@@ -18,15 +18,15 @@ internal sealed class CatchUp(WatchHub hub)
 
     private readonly SortedDictionary<GroupKey, (LinkedList<Watch> Watches, FairQueue<GroupKey>.Place Place)> groups = new(Order);
 
-    // Refused watches wait because their events did not fit into memory. Untried ones are read even while memory is low, because their
-    // events may fit into each stream's guaranteed memory.
+    // A group of watches that need the same read awaits memory if its events did not fit before. Untried groups are read even while memory
+    // is low, because their events may fit into each stream's guaranteed memory.
     private readonly FairQueue<GroupKey> untried = new();
-    private readonly FairQueue<GroupKey> refused = new();
-    private int reads;
-    private bool wasRefusedLast;
+    private readonly FairQueue<GroupKey> awaitingMemory = new();
+    private int readsInFlight;
+    private bool lastReadAwaitedMemory;
 
     /// <summary>Whether a watch with a responsive caller is waiting for the node's memory.</summary>
-    public bool IsStarved => refused.Count > 0 && hub.Memory.IsShort;
+    public bool IsStarved => awaitingMemory.Count > 0 && hub.Memory.IsShort;
 
     /// <summary>Serves a watch from its position on.</summary>
     public void Add(Watch watch)
@@ -90,9 +90,9 @@ internal sealed class CatchUp(WatchHub hub)
     /// <summary>Starts the reads that are due.</summary>
     public void Advance()
     {
-        while (reads < hub.Limits.CatchUpReadsMax && ChooseQueue() is { } queue)
+        while (readsInFlight < hub.Limits.CatchUpReadsMax && ChooseQueue() is { } queue)
         {
-            wasRefusedLast = queue == refused;
+            lastReadAwaitedMemory = queue == awaitingMemory;
             groups.Remove(queue.Dequeue(), out var group);
             foreach (var watch in group.Watches.ToArray())
             {
@@ -108,13 +108,13 @@ internal sealed class CatchUp(WatchHub hub)
 
     private static GroupKey KeyOf(Watch watch) => new(watch.Request.Keys, watch.Request.Options, watch.Position, watch.NeedsMemory);
 
-    private FairQueue<GroupKey> QueueOf(GroupKey key) => key.NeedsMemory ? refused : untried;
+    private FairQueue<GroupKey> QueueOf(GroupKey key) => key.NeedsMemory ? awaitingMemory : untried;
 
     private FairQueue<GroupKey>? ChooseQueue()
     {
-        if (refused.Count > 0 && !hub.Memory.IsShort && (untried.Count == 0 || !wasRefusedLast))
+        if (awaitingMemory.Count > 0 && !hub.Memory.IsShort && (untried.Count == 0 || !lastReadAwaitedMemory))
         {
-            return refused;
+            return awaitingMemory;
         }
 
         return untried.Count > 0 ? untried : null;
@@ -152,12 +152,12 @@ internal sealed class CatchUp(WatchHub hub)
     private void Read(LinkedList<Watch> watches)
     {
         var first = watches.First!.Value;
-        var reserved = hub.Memory.IsShort ? 0 : Math.Max(hub.Limits.ResultBytes, first.LastBytes);
-        hub.Memory.Total.Charge(reserved);
-        reads++;
+        var reservedBytes = hub.Memory.IsShort ? 0 : Math.Max(hub.Limits.ResultBytes, first.LastBytes);
+        hub.Memory.Total.Charge(reservedBytes);
+        readsInFlight++;
         hub.ReadChanges(first.ReadFrom(first.Position), RequestKind.SerializableRead, result =>
         {
-            hub.Memory.Total.Charge(-reserved);
+            hub.Memory.Total.Charge(-reservedBytes);
             if (result is FailedResult { Error: StoreError.Compacted })
             {
                 hub.Query(new(new StatisticsOperation(), RequestKind.SerializableRead), statistics => OnCompacted(watches, statistics));
@@ -166,7 +166,7 @@ internal sealed class CatchUp(WatchHub hub)
 
             if (result is ChangesResult changes)
             {
-                Deliver(watches, changes, isReserved: reserved > 0);
+                Deliver(watches, changes, isReserved: reservedBytes > 0);
             }
 
             EndRead(watches);
@@ -176,7 +176,7 @@ internal sealed class CatchUp(WatchHub hub)
     // Watches that made no progress are still in the list.
     private void EndRead(LinkedList<Watch> watches)
     {
-        reads--;
+        readsInFlight--;
         RetryLater(watches);
     }
 
@@ -185,6 +185,7 @@ internal sealed class CatchUp(WatchHub hub)
         var selector = new EventSelector(result.Changes, hub.Memory.BufferOf(result));
         foreach (var watch in watches.ToArray())
         {
+            // Next is the next revision to read. NextOrder > 0 means that the result ended inside it, so it must be streamed separately.
             if (result.NextOrder > 0)
             {
                 BeginLargeRevision(watch, result.Next);
@@ -195,7 +196,7 @@ internal sealed class CatchUp(WatchHub hub)
             }
             else if (result.Next >= hub.Feed.JoinsFrom && (hub.Feed.JoinsFrom > 0 || result.Next > result.Revision))
             {
-                // A watch that is far behind must not start the feed, or all watches that join it would have to wait.
+                // A watch that is far behind must not start an idle feed (JoinsFrom is 0), or all watches that join it would have to wait.
                 watch.Position = result.Next;
                 hub.Feed.Join(watch);
             }

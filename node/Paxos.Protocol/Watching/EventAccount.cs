@@ -25,6 +25,9 @@ internal sealed class EventAccount(EventAccount? parent)
         parent?.Charge(bytes);
     }
 
+    /// <summary>
+    /// Adds a reference to a batch of events. The first one charges the batch and the response buffer that it points into.
+    /// </summary>
     public void Hold(EventBatch batch)
     {
         if (batches.Add(batch))

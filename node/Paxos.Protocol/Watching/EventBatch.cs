@@ -5,7 +5,10 @@ namespace Paxos.Protocol.Watching;
 /// <summary>The events of one or more complete revisions. Watches with equal options share a batch, so its memory counts once.</summary>
 public sealed class EventBatch
 {
-    /// <summary>The host may cache encoded copies of keys and values up to this size. It must send longer ones without copying.</summary>
+    /// <summary>
+    /// The host (the server code that sends replies) may cache encoded copies of keys and values up to this size. It must send longer ones
+    /// without copying.
+    /// </summary>
     public const int CopiedBytesMax = 1 << 10;
 
     private readonly List<Change> changes;
@@ -26,15 +29,18 @@ public sealed class EventBatch
     /// <summary>The host's cached encoding, shared by all streams.</summary>
     public object? Encoded { get; set; }
 
-    /// <summary>The memory that they take, with their encoded form.</summary>
+    /// <summary>The memory of the events, including their encoded form.</summary>
     public long HeldBytes => OwnBytes + (Buffer?.Bytes ?? 0);
 
-    /// <summary>The buffer that they keep alive, possibly together with other batches; null if they are copied.</summary>
+    /// <summary>
+    /// The learner's response buffer that the events point into, possibly together with other batches; null if they are copied.
+    /// </summary>
     internal ResultBuffer? Buffer { get; }
 
-    /// <summary>The memory that they take apart from the buffer.</summary>
+    /// <summary>The memory of the events, excluding <see cref="Buffer"/>.</summary>
     internal long OwnBytes { get; }
 
+    /// <summary>The total size of the events.</summary>
     internal long Bytes { get; }
 
     /// <summary>The events of a watch among the changes of its keys; null if there are none.</summary>
@@ -43,8 +49,8 @@ public sealed class EventBatch
         var selected = new List<Change>(changes.Count);
         foreach (var change in changes)
         {
-            var filter = change.Current.IsTombstone ? EventOptions.NoDeletions : EventOptions.NoPuts;
-            if (change.Current.ModRevision >= from && !options.HasFlag(filter))
+            var excludingOption = change.Current.IsTombstone ? EventOptions.NoDeletions : EventOptions.NoPuts;
+            if (change.Current.ModRevision >= from && !options.HasFlag(excludingOption))
             {
                 selected.Add(change.Previous is null || options.HasFlag(EventOptions.Previous) ? change : new(change.Current, null));
             }

@@ -12,6 +12,7 @@ internal sealed class EventMemory(WatchLimits limits)
 
     public EventAccount Total { get; } = new(parent: null);
 
+    /// <summary>Whether the node's memory for events is used up.</summary>
     public bool IsShort => Total.Bytes >= limits.CapacityBytes;
 
     // The limit per stream shrinks as memory fills, which reserves the last quarter for callers without a backlog.
@@ -46,17 +47,17 @@ internal sealed class EventMemory(WatchLimits limits)
 
     public EventAccount OpenStream(ulong connection)
     {
-        var (account, streams) = connections.TryGetValue(connection, out var known) ? known : (new EventAccount(Total), 0);
+        var (account, streams) = connections.TryGetValue(connection, out var entry) ? entry : (new EventAccount(Total), 0);
         connections[connection] = (account, streams + 1);
         return new EventAccount(account);
     }
 
     public void CloseStream(ulong connection)
     {
-        connections.Remove(connection, out var known);
-        if (known.Streams > 1)
+        connections.Remove(connection, out var entry);
+        if (entry.Streams > 1)
         {
-            connections[connection] = (known.Account, known.Streams - 1);
+            connections[connection] = (entry.Account, entry.Streams - 1);
         }
     }
 
@@ -71,6 +72,7 @@ internal sealed class EventMemory(WatchLimits limits)
         return account.Bytes >= (isConnection ? limits.CapacityBytes / 2 : StreamBytesMax);
     }
 
+    /// <summary>Whether a stream may buffer a batch. Up to its guaranteed bytes, it always may.</summary>
     /// <param name="isReserved">Whether the node's memory for the events was reserved before they were read.</param>
     public bool Admits(EventAccount stream, EventBatch batch, bool isReserved)
     {
@@ -82,8 +84,8 @@ internal sealed class EventMemory(WatchLimits limits)
         // A batch that an account already holds is free. Small batches are excluded: they may be held only under another stream's
         // guarantee.
         var isLarge = batch.HeldBytes > limits.GuaranteedBytes;
-        return Takes(stream) && Takes(stream.Parent!) && (isReserved || Takes(Total));
+        return HasCapacity(stream) && HasCapacity(stream.Parent!) && (isReserved || HasCapacity(Total));
 
-        bool Takes(EventAccount account) => !IsFull(account) || (isLarge && account.Holds(batch));
+        bool HasCapacity(EventAccount account) => !IsFull(account) || (isLarge && account.Holds(batch));
     }
 }

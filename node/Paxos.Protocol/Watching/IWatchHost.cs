@@ -17,7 +17,10 @@ public interface IWatchHost
     /// <summary>How long the node has known no leader.</summary>
     public long MillisecondsWithoutLeader { get; }
 
-    /// <summary>Whether other responses are waiting for the memory that a large revision holds while it is streamed.</summary>
+    /// <summary>
+    /// Whether other responses are waiting for the memory that a large revision (one with too many events to buffer) holds while it is
+    /// streamed.
+    /// </summary>
     public bool IsStreamingMemoryShort { get; }
 
     /// <summary>Sends a query to a learner. <see cref="WatchHub.OnResult"/> must follow.</summary>

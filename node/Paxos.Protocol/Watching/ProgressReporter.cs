@@ -8,7 +8,7 @@ internal sealed class ProgressReporter(WatchHub hub, WatchSession session)
 {
     // The revisions that a requested report and the periodic notifications must reach; 0 while none is due.
     private long requested;
-    private long notified;
+    private long periodicRevision;
     private WatchTimer? timer;
 
     /// <summary>
@@ -24,9 +24,10 @@ internal sealed class ProgressReporter(WatchHub hub, WatchSession session)
         Resume();
     }
 
+    /// <summary>Sends the periodic notifications once the idle watches have reached a revision.</summary>
     public void Notify(long revision)
     {
-        notified = revision;
+        periodicRevision = revision;
         Resume();
     }
 
@@ -56,12 +57,13 @@ internal sealed class ProgressReporter(WatchHub hub, WatchSession session)
             RespondToRequest();
         }
 
-        if (notified > 0 && !IsWaiting)
+        if (periodicRevision > 0 && !IsWaiting)
         {
             SendNotifications();
         }
     }
 
+    /// <summary>Called when the feed has reached the awaited revision.</summary>
     public void OnFeedArrived()
     {
         IsWaiting = false;
@@ -81,6 +83,8 @@ internal sealed class ProgressReporter(WatchHub hub, WatchSession session)
     private void RespondToRequest()
     {
         var watches = session.Watches.Values;
+
+        // A watch's position is the first revision that it has not received.
         var revision = Math.Max(requested, watches.Select(hub.Feed.PositionOf).DefaultIfEmpty().Max() - 1);
         if (!HaveReached(watches, revision))
         {
@@ -99,12 +103,12 @@ internal sealed class ProgressReporter(WatchHub hub, WatchSession session)
     private void SendNotifications()
     {
         var watches = session.Watches.Values.Where(watch => watch.Request.NotifiesProgress && watch.IsSynced).ToList();
-        if (!HaveReached(watches.Where(watch => !watch.HasEvents), notified))
+        if (!HaveReached(watches.Where(watch => !watch.HasEvents), periodicRevision))
         {
             return;
         }
 
-        notified = 0;
+        periodicRevision = 0;
         foreach (var watch in watches)
         {
             var revision = hub.Feed.PositionOf(watch) - 1;

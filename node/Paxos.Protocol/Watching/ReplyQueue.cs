@@ -8,29 +8,30 @@ internal sealed class ReplyQueue(WatchHub hub, WatchSession session)
     private const int ReferenceBytes = 16;
 
     private readonly Queue<WatchReply> waiting = new();
-    private readonly List<WatchReply> taken = [];
-    private bool isAwaited;
-    private long count;
+    private readonly List<WatchReply> sending = [];
+    private bool isHostWaiting;
+    private long lastReplyNumber;
 
-    // Later events must not overtake a reply of another kind, which may report progress.
+    // The number of the last reply without events. Later events must not be merged into a reply before it, because it may report progress.
     private long lastBarrier;
 
     /// <summary>How long the caller has read nothing of the replies being sent.</summary>
     public int StalledSeconds { get; set; }
 
-    public bool IsSending => taken.Count > 0;
+    public bool IsSending => sending.Count > 0;
 
-    public bool IsSendingLarge => taken is [{ Kind: WatchReplyKind.LargeRevision }];
+    /// <summary>Whether a revision that is too large to buffer is being streamed.</summary>
+    public bool IsSendingLarge => sending is [{ Kind: WatchReplyKind.LargeRevision }];
 
     public void Add(WatchReply reply)
     {
-        reply.Number = ++count;
-        lastBarrier = reply.Kind == WatchReplyKind.Events ? lastBarrier : count;
+        reply.Number = ++lastReplyNumber;
+        lastBarrier = reply.Kind == WatchReplyKind.Events ? lastBarrier : lastReplyNumber;
         waiting.Enqueue(reply);
         session.Account.Charge(ReplyBytes);
-        if (isAwaited)
+        if (isHostWaiting)
         {
-            isAwaited = false;
+            isHostWaiting = false;
             hub.Host.Signal(session, SessionSignal.HasReplies);
         }
     }
@@ -69,9 +70,9 @@ internal sealed class ReplyQueue(WatchHub hub, WatchSession session)
     {
         var bytes = 0L;
         while (bytes < hub.Limits.ResultBytes && !IsSendingLarge && waiting.TryPeek(out var next)
-            && (taken.Count == 0 || next.Kind != WatchReplyKind.LargeRevision))
+            && (sending.Count == 0 || next.Kind != WatchReplyKind.LargeRevision))
         {
-            taken.Add(waiting.Dequeue());
+            sending.Add(waiting.Dequeue());
             bytes += ReplyBytes + next.EventBytes;
             if (next.Watch?.OpenReply == next)
             {
@@ -79,24 +80,24 @@ internal sealed class ReplyQueue(WatchHub hub, WatchSession session)
             }
         }
 
-        isAwaited = taken.Count == 0;
-        return taken;
+        isHostWaiting = sending.Count == 0;
+        return sending;
     }
 
     /// <summary>Frees the replies that were last taken.</summary>
     public void OnSent()
     {
-        foreach (var reply in taken)
+        foreach (var reply in sending)
         {
             Release(reply);
         }
 
         if (IsSendingLarge)
         {
-            hub.CatchUp.OnLargeRevisionEnded(taken[0]);
+            hub.CatchUp.OnLargeRevisionEnded(sending[0]);
         }
 
-        taken.Clear();
+        sending.Clear();
         StalledSeconds = 0;
     }
 

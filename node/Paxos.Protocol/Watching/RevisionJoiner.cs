@@ -12,11 +12,15 @@ internal sealed class RevisionJoiner(WatchHub hub, ChangesOperation read, Action
 {
     private readonly List<Change> changes = [];
     private KeyRange? omitted;
+
+    // The revision that is being reassembled; 0 before its first part.
     private long revision;
-    private long bytes;
+    private long totalBytes;
 
     public void OnResult(OperationResult? result)
     {
+        // Next and NextOrder are the revision and sub-revision at which to continue (From and FromOrder in a request). A first result with
+        // NextOrder 0 was not split, and is passed on unchanged.
         if (result is not ChangesResult part || (revision == 0 && part.NextOrder == 0))
         {
             done(result, null);
@@ -47,10 +51,10 @@ internal sealed class RevisionJoiner(WatchHub hub, ChangesOperation read, Action
         foreach (var change in part)
         {
             changes.Add(change);
-            bytes += change.Bytes;
+            totalBytes += change.Bytes;
         }
 
-        if (bytes > hub.Limits.RevisionBytesMax)
+        if (totalBytes > hub.Limits.RevisionBytesMax)
         {
             foreach (var key in changes.Select(change => new KeyRange(change.Current.Key, default)))
             {

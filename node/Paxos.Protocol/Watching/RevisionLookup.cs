@@ -11,10 +11,10 @@ namespace Paxos.Protocol.Watching;
 internal sealed class RevisionLookup(WatchHub hub, WatchSession session, Action<StatisticsResult, bool> done)
 {
     // Longer than an election, so that a watch created during one does not receive writes that were acknowledged before it.
-    private const int LeaderMilliseconds = 2_000;
+    private const int LeaderWaitMilliseconds = 2_000;
 
-    private readonly Instant began = hub.Timers.Now;
-    private bool hasWaitedLong;
+    private readonly Instant startedAt = hub.Timers.Now;
+    private bool hasUsedFullTimeout;
 
     public void Query()
     {
@@ -23,14 +23,14 @@ internal sealed class RevisionLookup(WatchHub hub, WatchSession session, Action<
             return;
         }
 
-        var withoutLeader = hub.Host.MillisecondsWithoutLeader;
-        var expectsLeader = Math.Max(hub.Timers.Now.Since(began), withoutLeader) < LeaderMilliseconds;
+        var leaderlessMilliseconds = hub.Host.MillisecondsWithoutLeader;
+        var expectsLeader = Math.Max(hub.Timers.Now.Since(startedAt), leaderlessMilliseconds) < LeaderWaitMilliseconds;
 
         // A known leader that has not confirmed yet may just be far away, so try once with the normal read timeout.
-        var waitsLong = !expectsLeader && !hasWaitedLong && withoutLeader == 0;
-        hasWaitedLong |= waitsLong;
-        var kind = expectsLeader || waitsLong ? RequestKind.LinearizableRead : RequestKind.SerializableRead;
-        var timeout = expectsLeader ? LeaderMilliseconds : WatchLimits.QueryMilliseconds;
+        var usesFullTimeout = !expectsLeader && !hasUsedFullTimeout && leaderlessMilliseconds == 0;
+        hasUsedFullTimeout |= usesFullTimeout;
+        var kind = expectsLeader || usesFullTimeout ? RequestKind.LinearizableRead : RequestKind.SerializableRead;
+        var timeout = expectsLeader ? LeaderWaitMilliseconds : WatchLimits.QueryMilliseconds;
         hub.Query(new(new StatisticsOperation(), kind) { TimeoutMilliseconds = timeout }, result =>
         {
             if (result is not StatisticsResult statistics)

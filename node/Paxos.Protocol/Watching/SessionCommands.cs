@@ -9,10 +9,12 @@ namespace Paxos.Protocol.Watching;
 internal sealed class SessionCommands(WatchHub hub, WatchSession session)
 {
     private readonly Queue<Pending> queue = new();
-    private (StatisticsResult Statistics, bool IsConfirmed) store;
+
+    // The result of the last revision lookup. IsConfirmed means that the read was linearizable.
+    private (StatisticsResult Statistics, bool IsConfirmed) lookup;
 
     // How many commands at the front of the queue the last lookup was for.
-    private int prepared;
+    private int readyCount;
     private int pendingQueries;
     private bool isHostWaiting;
     private bool hasFailed;
@@ -21,13 +23,13 @@ internal sealed class SessionCommands(WatchHub hub, WatchSession session)
     // Backpressure: run no commands for a caller that is not reading its replies.
     private bool IsBlocked => hasFailed || hub.Memory.IsFull(session.Account);
 
-    private bool TakesMore => queue.Count == 0 || (queue.Count < WatchLimits.CommandsMax && !IsBlocked);
+    private bool AcceptsCommands => queue.Count == 0 || (queue.Count < WatchLimits.CommandsMax && !IsBlocked);
 
     /// <returns>Whether another one may follow before <see cref="SessionSignal.TakesCommands"/>.</returns>
     public bool Submit(WatchCommand command)
     {
         Add(command);
-        isHostWaiting = !TakesMore;
+        isHostWaiting = !AcceptsCommands;
         return !isHostWaiting;
     }
 
@@ -41,9 +43,9 @@ internal sealed class SessionCommands(WatchHub hub, WatchSession session)
     {
         while (queue.Count > 0 && pendingQueries == 0 && !session.Progress.IsWaiting)
         {
-            if (prepared == 0)
+            if (readyCount == 0)
             {
-                prepared = queue.Count;
+                readyCount = queue.Count;
                 pendingQueries = 1;
                 new RevisionLookup(hub, session, OnRevision).Query();
             }
@@ -53,12 +55,12 @@ internal sealed class SessionCommands(WatchHub hub, WatchSession session)
             }
             else
             {
-                prepared--;
+                readyCount--;
                 Run(queue.Dequeue());
             }
         }
 
-        if (isHostWaiting && TakesMore)
+        if (isHostWaiting && AcceptsCommands)
         {
             isHostWaiting = false;
             hub.Host.Signal(session, SessionSignal.TakesCommands);
@@ -78,23 +80,25 @@ internal sealed class SessionCommands(WatchHub hub, WatchSession session)
 
     private void OnRevision(StatisticsResult statistics, bool isConfirmed)
     {
-        store = (statistics, isConfirmed);
+        lookup = (statistics, isConfirmed);
         pendingQueries = 0;
-        foreach (var pending in queue.Take(hub.Host.KnowsUsers ? prepared : 0))
+
+        // If authentication is enabled (KnowsUsers), check the read permission of each new watch.
+        foreach (var pending in queue.Take(hub.Host.KnowsUsers ? readyCount : 0))
         {
             if (pending.Command is CreateWatch create)
             {
                 pendingQueries++;
-                hub.Rights.Query(create, result => OnRight(pending, result));
+                hub.Rights.Query(create, result => OnPermissionResult(pending, result));
             }
         }
 
         Advance();
     }
 
-    private void OnRight(Pending pending, OperationResult? result)
+    private void OnPermissionResult(Pending pending, OperationResult? result)
     {
-        pending.Right = result;
+        pending.Permission = result;
         if (result is null && !hasFailed && !session.IsClosed)
         {
             hasFailed = true;
@@ -107,11 +111,11 @@ internal sealed class SessionCommands(WatchHub hub, WatchSession session)
 
     private void Run(Pending pending)
     {
-        var revision = store.Statistics.Revision;
+        var revision = lookup.Statistics.Revision;
         switch (pending.Command)
         {
             case CreateWatch create:
-                Create(create, pending.Right);
+                Create(create, pending.Permission);
                 break;
             case RejectWatch reject:
                 Reject(reject.Reason, refusal: null);
@@ -119,22 +123,22 @@ internal sealed class SessionCommands(WatchHub hub, WatchSession session)
             case CancelWatch cancel when session.Watches.TryGetValue(cancel.Id, out var watch):
                 hub.End(watch, new WatchReply(WatchReplyKind.Cancelled, watch.Id, revision));
                 break;
-            case RequestProgress when store.IsConfirmed:
+            case RequestProgress when lookup.IsConfirmed:
                 session.Progress.Request(revision);
                 break;
             case NotifyProgress when session.Watches.Values.Any(each => each.Request.NotifiesProgress):
-                session.Progress.Notify(store.IsConfirmed ? revision : 0);
+                session.Progress.Notify(lookup.IsConfirmed ? revision : 0);
                 session.Progress.Schedule();
                 break;
         }
     }
 
     private void Reject(string reason, FailedResult? refusal) => session.Replies.Add(
-        new WatchReply(WatchReplyKind.Rejected, WatchReply.NoWatch, store.Statistics.Revision) { Reason = reason, Refusal = refusal });
+        new WatchReply(WatchReplyKind.Rejected, WatchReply.NoWatch, lookup.Statistics.Revision) { Reason = reason, Refusal = refusal });
 
-    private void Create(CreateWatch request, OperationResult? right)
+    private void Create(CreateWatch request, OperationResult? permission)
     {
-        var refusal = WatchRights.FindRefusal(right);
+        var refusal = WatchRights.FindRefusal(permission);
         var reason = Validate(request);
         if (refusal is not null || reason.Length > 0)
         {
@@ -145,15 +149,15 @@ internal sealed class SessionCommands(WatchHub hub, WatchSession session)
 
         // The feed (the shared read of changes for all synced watches) may have advanced since the lookup. Starting at its position saves a
         // catch-up read.
-        var revision = Math.Max(store.Statistics.Revision, hub.Feed.JoinsFrom - 1);
+        var revision = Math.Max(lookup.Statistics.Revision, hub.Feed.JoinsFrom - 1);
         var watch = new Watch(request.Id != 0 ? request.Id : TakeFreeId(), request, session)
         {
             Position = request.StartRevision > 0 ? Math.Min(request.StartRevision, revision + 1) : revision + 1,
-            ConfirmedAt = (right as AccessResult)?.State.Version ?? 0,
+            ConfirmedAt = (permission as AccessResult)?.State.Version ?? 0,
         };
         session.Watches.Add(watch.Id, watch);
         session.Replies.Add(new WatchReply(WatchReplyKind.Created, watch.Id, revision));
-        Start(watch, isPast: watch.Position <= revision);
+        Start(watch, startsInPast: watch.Position <= revision);
     }
 
     // Returns etcd's error text, or an empty string for a valid request.
@@ -168,12 +172,12 @@ internal sealed class SessionCommands(WatchHub hub, WatchSession session)
         return isDuplicate ? "mvcc: duplicate watch ID provided on the WatchStream" : string.Empty;
     }
 
-    private void Start(Watch watch, bool isPast)
+    private void Start(Watch watch, bool startsInPast)
     {
         // A learner may retain compacted history, but only for watches that existed before the compaction (rule M2 in protocol.md).
-        if (watch.Position < store.Statistics.CompactRevision)
+        if (watch.Position < lookup.Statistics.CompactRevision)
         {
-            hub.End(watch, new WatchReply(WatchReplyKind.Compacted, watch.Id, store.Statistics.CompactRevision));
+            hub.End(watch, new WatchReply(WatchReplyKind.Compacted, watch.Id, lookup.Statistics.CompactRevision));
             return;
         }
 
@@ -183,7 +187,7 @@ internal sealed class SessionCommands(WatchHub hub, WatchSession session)
             session.Progress.Schedule();
         }
 
-        if (isPast)
+        if (startsInPast)
         {
             hub.CatchUp.Add(watch);
         }
@@ -208,6 +212,6 @@ internal sealed class SessionCommands(WatchHub hub, WatchSession session)
         public WatchCommand Command => command;
 
         /// <summary>Whether the caller of a new watch may read its keys; null if the store was not asked.</summary>
-        public OperationResult? Right { get; set; }
+        public OperationResult? Permission { get; set; }
     }
 }

@@ -17,15 +17,15 @@ internal sealed class SharedFeed(WatchHub hub)
 
     private readonly SyncedWatches watches = new();
     private readonly List<ChangesOperation> polls = [];
-    private readonly List<(long Revision, ProgressReporter Reporter)> awaited = [];
-    private bool isRefreshing;
+    private readonly List<(long Revision, ProgressReporter Reporter)> waitingReporters = [];
+    private bool isReadingForProgress;
     private bool isPaused;
 
-    // Every synced watch has its events below this revision.
+    // Every synced watch has received all its events below this revision.
     private long position;
 
     // The position that a learner reported as compacted; 0 for none.
-    private long compacted;
+    private long compactedPosition;
 
     /// <summary>The lowest position with which a watch can join.</summary>
     public long JoinsFrom => watches.Count > 0 ? position : 0;
@@ -37,7 +37,7 @@ internal sealed class SharedFeed(WatchHub hub)
         if (watches.Count == 0)
         {
             position = watch.Position;
-            compacted = 0;
+            compactedPosition = 0;
         }
 
         watches.Add(watch);
@@ -53,28 +53,28 @@ internal sealed class SharedFeed(WatchHub hub)
     /// <summary>
     /// Reads up to a revision without waiting for changes. Resumes the reporter when the feed reaches it or has no watches.
     /// </summary>
-    public void Await(long revision, ProgressReporter reporter) => awaited.Add((revision, reporter));
+    public void Await(long revision, ProgressReporter reporter) => waitingReporters.Add((revision, reporter));
 
-    public void Forget(ProgressReporter reporter) => awaited.RemoveAll(each => each.Reporter == reporter);
+    public void Forget(ProgressReporter reporter) => waitingReporters.RemoveAll(each => each.Reporter == reporter);
 
     /// <summary>Resumes progress reporters, and starts the reads that are needed.</summary>
     public void Advance()
     {
-        if (compacted == position && polls.Count == 0 && watches.Count > 0)
+        if (compactedPosition == position && polls.Count == 0 && watches.Count > 0)
         {
             // The feed's position is the lowest of all, so each watch must check whether its own position is compacted.
-            Drop([.. watches.All]);
+            MoveToCatchUp([.. watches.All]);
         }
 
         ResumeReporters();
-        if (watches.Count == 0 || isPaused || compacted == position)
+        if (watches.Count == 0 || isPaused || compactedPosition == position)
         {
             return;
         }
 
-        if (awaited.Count > 0 && !isRefreshing)
+        if (waitingReporters.Count > 0 && !isReadingForProgress)
         {
-            isRefreshing = true;
+            isReadingForProgress = true;
             Read(watches.Keys, RequestKind.SerializableRead);
         }
 
@@ -107,9 +107,9 @@ internal sealed class SharedFeed(WatchHub hub)
 
     private void ResumeReporters()
     {
-        while (awaited.Count > 0 && awaited.FindAll(IsReached) is [_, ..] reached)
+        while (waitingReporters.Count > 0 && waitingReporters.FindAll(IsReached) is [_, ..] reached)
         {
-            awaited.RemoveAll(IsReached);
+            waitingReporters.RemoveAll(IsReached);
             reached.ForEach(each => each.Reporter.OnFeedArrived());
         }
 
@@ -127,6 +127,7 @@ internal sealed class SharedFeed(WatchHub hub)
         return read;
     }
 
+    // omitted covers the keys of a revision that was too large to buffer. Watches on those keys must read it separately.
     private void OnRead(ChangesOperation read, RequestKind kind, OperationResult? result, KeyRange? omitted)
     {
         if (kind == RequestKind.Watch)
@@ -135,12 +136,12 @@ internal sealed class SharedFeed(WatchHub hub)
         }
         else
         {
-            isRefreshing = false;
+            isReadingForProgress = false;
         }
 
         if (result is FailedResult { Error: StoreError.Compacted })
         {
-            compacted = read.From >= position ? position : compacted;
+            compactedPosition = read.From >= position ? position : compactedPosition;
         }
         else if (result is not ChangesResult changes || (changes.Next <= read.From && kind != RequestKind.Watch))
         {
@@ -161,31 +162,31 @@ internal sealed class SharedFeed(WatchHub hub)
     {
         var servesAll = ServesAll(read);
         var buffer = hub.Memory.BufferOf(result);
-        var behind = omitted is { } keys ? watches.All.Where(watch => watch.Request.Keys.Overlaps(keys)).ToList() : [];
+        var lagging = omitted is { } keys ? watches.All.Where(watch => watch.Request.Keys.Overlaps(keys)).ToList() : [];
         var replies = 0L;
-        foreach (var (equal, changes) in watches.Distribute([.. result.Changes.Where(change => change.Current.ModRevision >= position)]))
+        foreach (var (watchers, changes) in watches.Distribute([.. result.Changes.Where(change => change.Current.ModRevision >= position)]))
         {
             var selector = new EventSelector(changes, buffer);
-            foreach (var watch in equal)
+            foreach (var watch in watchers)
             {
                 if ((servesAll || Serves(read, watch)) && selector.For(watch) is { } batch)
                 {
                     replies++;
                     if (!watch.Session.Replies.TryAdd(watch, batch, batch.Changes[^1].Current.ModRevision, isReserved: false))
                     {
-                        behind.Add(watch);
+                        lagging.Add(watch);
                     }
                 }
             }
         }
 
-        Drop(behind);
-        position = servesAll ? result.Next : MoveServed(read, result.Next);
+        MoveToCatchUp(lagging);
+        position = servesAll ? result.Next : AdvanceServedWatches(read, result.Next);
         return replies;
     }
 
     /// <returns>The lowest position afterwards.</returns>
-    private long MoveServed(ChangesOperation read, long next)
+    private long AdvanceServedWatches(ChangesOperation read, long next)
     {
         var lowest = next;
         foreach (var watch in watches.All)
@@ -197,9 +198,9 @@ internal sealed class SharedFeed(WatchHub hub)
         return lowest;
     }
 
-    private void Drop(List<Watch> behind)
+    private void MoveToCatchUp(List<Watch> lagging)
     {
-        foreach (var watch in behind)
+        foreach (var watch in lagging)
         {
             Leave(watch);
             hub.CatchUp.Add(watch);

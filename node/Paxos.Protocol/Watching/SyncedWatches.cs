@@ -10,28 +10,28 @@ internal sealed class SyncedWatches
 {
     private readonly SortedDictionary<KeyRange, LinkedList<Watch>> singleKeys = new(KeyRanges.Order);
     private readonly SortedDictionary<KeyRange, LinkedList<Watch>> ranges = new(KeyRanges.Order);
-    private int departures;
+    private int removalsSinceRecompute;
 
     public int Count { get; private set; }
 
     public IEnumerable<Watch> All => singleKeys.Values.Concat(ranges.Values).SelectMany(watches => watches);
 
-    /// <summary>A range that contains all of theirs; it may be larger for a while after some have left.</summary>
+    /// <summary>A range that contains the keys of all watches; it may be too large for a while after some were removed.</summary>
     public KeyRange Keys { get; private set; }
 
-    /// <summary>Whether one of them needs previous keys; it may stay set for a while after that one has left.</summary>
+    /// <summary>Whether any watch needs prev_kv; it may stay set for a while after that watch was removed.</summary>
     public bool NeedsPrevious { get; private set; }
 
     public void Add(Watch watch)
     {
         var keys = watch.Request.Keys;
-        if (!IndexOf(keys).TryGetValue(keys, out var watches))
+        if (!MapFor(keys).TryGetValue(keys, out var watches))
         {
             watches = [];
-            IndexOf(keys).Add(keys, watches);
+            MapFor(keys).Add(keys, watches);
         }
 
-        Cover(watch.Request, isFirst: Count == 0);
+        ExtendToCover(watch.Request, isFirst: Count == 0);
         watch.MoveTo(watches);
         watch.IsSynced = true;
         Count++;
@@ -42,65 +42,65 @@ internal sealed class SyncedWatches
         var keys = watch.Request.Keys;
         watch.MoveTo(null);
         watch.IsSynced = false;
-        if (IndexOf(keys)[keys].Count == 0)
+        if (MapFor(keys)[keys].Count == 0)
         {
-            IndexOf(keys).Remove(keys);
+            MapFor(keys).Remove(keys);
         }
 
         Count--;
-        Narrow();
+        RecomputeKeysIfDue();
     }
 
     /// <summary>Maps the watches of each affected range to the changes within that range, in order.</summary>
     public OrderedDictionary<LinkedList<Watch>, List<Change>> Distribute(List<Change> changes)
     {
-        var found = new OrderedDictionary<LinkedList<Watch>, List<Change>>();
+        var affected = new OrderedDictionary<LinkedList<Watch>, List<Change>>();
         foreach (var change in changes)
         {
-            if (singleKeys.TryGetValue(new KeyRange(change.Current.Key, default), out var watches) && !found.TryAdd(watches, [change]))
+            if (singleKeys.TryGetValue(new KeyRange(change.Current.Key, default), out var watches) && !affected.TryAdd(watches, [change]))
             {
-                found[watches].Add(change);
+                affected[watches].Add(change);
             }
         }
 
         foreach (var (range, watches) in ranges)
         {
-            List<Change>? within = null;
+            List<Change>? changesInRange = null;
             foreach (var change in changes)
             {
                 if (range.Contains(change.Current.Key.Span))
                 {
-                    (within ??= []).Add(change);
+                    (changesInRange ??= []).Add(change);
                 }
             }
 
-            if (within is not null)
+            if (changesInRange is not null)
             {
-                found.Add(watches, within);
+                affected.Add(watches, changesInRange);
             }
         }
 
-        return found;
+        return affected;
     }
 
-    private SortedDictionary<KeyRange, LinkedList<Watch>> IndexOf(KeyRange keys) => keys.IsSingle ? singleKeys : ranges;
+    private SortedDictionary<KeyRange, LinkedList<Watch>> MapFor(KeyRange keys) => keys.IsSingle ? singleKeys : ranges;
 
     // Computes the range again only after as many watches have left as remain, so that the cost per watch stays constant.
-    private void Narrow()
+    private void RecomputeKeysIfDue()
     {
-        if (++departures <= Count)
+        if (++removalsSinceRecompute <= Count)
         {
             return;
         }
 
-        departures = 0;
+        removalsSinceRecompute = 0;
         foreach (var (index, watch) in All.Index())
         {
-            Cover(watch.Request, isFirst: index == 0);
+            ExtendToCover(watch.Request, isFirst: index == 0);
         }
     }
 
-    private void Cover(CreateWatch request, bool isFirst)
+    private void ExtendToCover(CreateWatch request, bool isFirst)
     {
         Keys = isFirst ? request.Keys : Keys.With(request.Keys);
         NeedsPrevious = (NeedsPrevious && !isFirst) || request.Options.HasFlag(EventOptions.Previous);

@@ -2,7 +2,10 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Protocol.Watching;
 
-/// <summary>One watch. The <see cref="SharedFeed"/> serves it while it is synced, and <see cref="CatchUp"/> while it lags.</summary>
+/// <summary>
+/// One watch. The <see cref="SharedFeed"/> (one read of changes for all watches) serves it while it is caught up (synced), and
+/// <see cref="CatchUp"/> while it lags.
+/// </summary>
 internal sealed class Watch
 {
     private readonly LinkedListNode<Watch> listNode;

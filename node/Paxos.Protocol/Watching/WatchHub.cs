@@ -45,6 +45,7 @@ public sealed class WatchHub
 
     internal CatchUp CatchUp { get; }
 
+    /// <summary>Rechecks the watches' permissions after users or roles change.</summary>
     internal WatchRights Rights { get; }
 
     internal IEnumerable<Watch> Watches => sessions.SelectMany(session => session.Watches.Values);
@@ -67,9 +68,9 @@ public sealed class WatchHub
     public bool Submit(WatchSession session, WatchCommand command, Instant now)
     {
         Timers.Now = now;
-        var takesMore = session.Commands.Submit(command);
+        var acceptsMore = session.Commands.Submit(command);
         Advance();
-        return takesMore;
+        return acceptsMore;
     }
 
     /// <summary>Releases the replies of the previous call, which the caller has read, and returns the next ones.</summary>
@@ -133,16 +134,16 @@ public sealed class WatchHub
         {
             if (result is not FailedResult { Error: StoreError.Compacted })
             {
-                Pass(result);
+                Deliver(result);
                 return;
             }
 
-            // A learner before 0.6.0 does not know the operation.
+            // A learner before 0.6.0 rejects this operation as malformed. The original Compacted error is then reported.
             var retained = new WatchQuery(new RetainedChangesOperation(read), RequestKind.SerializableRead);
-            Query(retained, second => Pass(second is FailedResult { Error: StoreError.Malformed } ? result : second));
+            Query(retained, retry => Deliver(retry is FailedResult { Error: StoreError.Malformed } ? result : retry));
         });
 
-        void Pass(OperationResult? result)
+        void Deliver(OperationResult? result)
         {
             if (result is ChangesResult changes)
             {
@@ -227,6 +228,7 @@ public sealed class WatchHub
         }
     }
 
+    // Whether others wait for memory: streamed responses, lagging watches, or other streams of the connection (the parent account).
     private bool HoldsOthersBack(WatchSession session) =>
         (session.Replies.IsSendingLarge && Host.IsStreamingMemoryShort)
         || CatchUp.IsStarved

@@ -45,6 +45,8 @@ public sealed record WatchLimits(long CapacityBytes, long NotifyMilliseconds)
     /// <summary>The usual size of a learner's result. A queued reply grows to this size, far below clients' message limits.</summary>
     public long ResultBytes { get; init; } = StoreLimits.ChangesBytesMax;
 
-    /// <summary>The largest revision that the feed holds: a request of the default size, with the previous values.</summary>
+    /// <summary>
+    /// The largest revision that the feed buffers: enough for a write of the default maximum request size, with the previous values.
+    /// </summary>
     public long RevisionBytesMax { get; init; } = 4 << 20;
 }

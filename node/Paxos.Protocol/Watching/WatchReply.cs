@@ -35,7 +35,10 @@ public enum WatchReplyKind
     Unavailable,
 }
 
-/// <summary>A response on a stream of watches, before it is encoded. It no longer changes once the host has taken it.</summary>
+/// <summary>
+/// A response on a stream of watches, before it is encoded. It no longer changes once the host (the server code that sends it) has dequeued
+/// it.
+/// </summary>
 public sealed class WatchReply(WatchReplyKind kind, long watchId, long revision)
 {
     /// <summary>The id in a reply that does not belong to one watch.</summary>
@@ -61,10 +64,10 @@ public sealed class WatchReply(WatchReplyKind kind, long watchId, long revision)
     /// <summary>The store's error for an unauthorized caller.</summary>
     public FailedResult? Refusal { get; init; }
 
-    /// <summary>For events and a large revision: what their watch asks for.</summary>
+    /// <summary>For events and a large revision: the request that created the watch.</summary>
     public CreateWatch Request => Watch!.Request;
 
-    /// <summary>For a large revision: the read of its events.</summary>
+    /// <summary>For a large revision: the operation that reads its events.</summary>
     public ChangesOperation Source => Watch!.ReadFrom(Revision);
 
     /// <summary>Set by the host if it could not start to stream a large revision, which is then tried again.</summary>

@@ -13,14 +13,15 @@ internal sealed class WatchRights(WatchHub hub)
     private const int PendingQueriesMax = 500;
 
     private readonly HashSet<Watch> unconfirmed = [];
-    private readonly Queue<Watch> queued = new();
-    private readonly Queue<Action> held = new();
+    private readonly Queue<Watch> checkQueue = new();
+    private readonly Queue<Action> delayedDeliveries = new();
     private int pendingQueries;
 
     /// <summary>The newest version of users and roles that a result has had; 0 while authentication is disabled.</summary>
     public long Version { get; private set; }
 
-    public bool HasWork => (queued.Count > 0 && pendingQueries < PendingQueriesMax) || (held.Count > 0 && unconfirmed.Count == 0);
+    public bool HasWork =>
+        (checkQueue.Count > 0 && pendingQueries < PendingQueriesMax) || (delayedDeliveries.Count > 0 && unconfirmed.Count == 0);
 
     /// <summary>The result if it is an authentication or permission error; otherwise null.</summary>
     public static FailedResult? FindRefusal(OperationResult? result) =>
@@ -34,9 +35,10 @@ internal sealed class WatchRights(WatchHub hub)
     /// <summary>Schedules a permission check, unless the watch is verified at the current version.</summary>
     public void Check(Watch watch)
     {
+        // ConfirmedAt is the auth version at which the watch's permission was last verified.
         if (watch.ConfirmedAt < Version && unconfirmed.Add(watch))
         {
-            queued.Enqueue(watch);
+            checkQueue.Enqueue(watch);
         }
     }
 
@@ -56,10 +58,11 @@ internal sealed class WatchRights(WatchHub hub)
 
         if (unconfirmed.Count > 0)
         {
-            held.Enqueue(deliver);
+            delayedDeliveries.Enqueue(deliver);
             return;
         }
 
+        // Reset the version if both the result and the node (KnowsUsers) say that authentication is disabled.
         Version = version == 0 && !hub.Host.KnowsUsers ? 0 : Version;
         deliver();
     }
@@ -67,21 +70,21 @@ internal sealed class WatchRights(WatchHub hub)
     /// <summary>Sends the pending checks, and delivers the delayed results once all have completed.</summary>
     public void Advance()
     {
-        while (pendingQueries < PendingQueriesMax && queued.TryDequeue(out var watch))
+        while (pendingQueries < PendingQueriesMax && checkQueue.TryDequeue(out var watch))
         {
             if (!watch.IsClosed)
             {
-                Confirm(watch);
+                SendCheck(watch);
             }
         }
 
-        while (unconfirmed.Count == 0 && held.TryDequeue(out var deliver))
+        while (unconfirmed.Count == 0 && delayedDeliveries.TryDequeue(out var deliver))
         {
             deliver();
         }
     }
 
-    private void Confirm(Watch watch)
+    private void SendCheck(Watch watch)
     {
         pendingQueries++;
         Query(watch.Request, result =>
@@ -108,7 +111,7 @@ internal sealed class WatchRights(WatchHub hub)
         }
         else
         {
-            hub.Timers.After(WatchLimits.RetryMilliseconds, () => queued.Enqueue(watch));
+            hub.Timers.After(WatchLimits.RetryMilliseconds, () => checkQueue.Enqueue(watch));
         }
     }
 }

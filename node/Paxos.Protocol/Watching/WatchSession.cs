@@ -14,19 +14,22 @@ public sealed class WatchSession
         Progress = new(hub, this);
     }
 
-    /// <summary>The host's object for the stream.</summary>
+    /// <summary>The server's handler of the stream; opaque to the hub.</summary>
     public object Owner { get; }
 
     internal ulong Connection { get; }
 
+    /// <summary>The memory accounting of the stream's buffered replies.</summary>
     internal EventAccount Account { get; }
 
+    /// <summary>The stream's node in the hub's list of open streams.</summary>
     internal LinkedListNode<WatchSession> Place { get; }
 
     internal bool IsClosed => Place.List is null;
 
     internal SortedDictionary<long, Watch> Watches { get; } = [];
 
+    /// <summary>The number of its watches that are still catching up.</summary>
     internal int LaggingCount { get; set; }
 
     internal ReplyQueue Replies { get; }

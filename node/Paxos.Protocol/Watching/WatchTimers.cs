@@ -6,7 +6,7 @@ internal sealed class WatchTimers
     private readonly SortedSet<WatchTimer> timers = new(Comparer<WatchTimer>.Create(
         static (one, other) => (one.Due, one.Number).CompareTo((other.Due, other.Number))));
 
-    private long count;
+    private long lastTimerNumber;
 
     public Instant Now { get; set; }
 
@@ -14,7 +14,7 @@ internal sealed class WatchTimers
 
     public WatchTimer After(long milliseconds, Action action)
     {
-        var timer = new WatchTimer(Now.Plus(milliseconds), ++count, action);
+        var timer = new WatchTimer(Now.Plus(milliseconds), ++lastTimerNumber, action);
         timers.Add(timer);
         return timer;
     }

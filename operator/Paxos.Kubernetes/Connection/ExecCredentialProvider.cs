@@ -24,7 +24,7 @@ internal sealed class ExecCredentialProvider(ExternalExecution execution, Cluste
     private static readonly TimeSpan RenewBefore = TimeSpan.FromSeconds(30);
 
     private string token = "";
-    private DateTimeOffset expires = DateTimeOffset.MaxValue;
+    private DateTimeOffset expiresAt = DateTimeOffset.MaxValue;
 
     private bool IsInteractive => !Console.IsInputRedirected && (execution as KubeconfigExecution)?.InteractiveMode != "Never";
 
@@ -45,7 +45,7 @@ internal sealed class ExecCredentialProvider(ExternalExecution execution, Cluste
 
     public async Task<AuthenticationHeaderValue> GetAuthenticationHeaderAsync(CancellationToken cancellationToken)
     {
-        if (DateTimeOffset.UtcNow + RenewBefore > expires)
+        if (DateTimeOffset.UtcNow + RenewBefore > expiresAt)
         {
             ReadToken(await Task.Run(Run, cancellationToken));
         }
@@ -56,26 +56,26 @@ internal sealed class ExecCredentialProvider(ExternalExecution execution, Cluste
     private void ReadToken(JsonObject status)
     {
         token = (string?)status["token"] ?? "";
-        expires = status["expirationTimestamp"]?.GetValue<DateTimeOffset>() ?? DateTimeOffset.MaxValue;
+        expiresAt = status["expirationTimestamp"]?.GetValue<DateTimeOffset>() ?? DateTimeOffset.MaxValue;
     }
 
     private JsonObject Run()
     {
-        var start = new ProcessStartInfo(execution.Command ?? throw Failure("has no command"), execution.Arguments ?? [])
+        var startInfo = new ProcessStartInfo(execution.Command ?? throw Failure("has no command"), execution.Arguments ?? [])
         {
             RedirectStandardOutput = true,
             RedirectStandardInput = !IsInteractive,
         };
         foreach (var variable in execution.EnvironmentVariables ?? [])
         {
-            start.Environment[variable.GetValueOrDefault("name") ?? throw Failure("has a variable without a name")] =
+            startInfo.Environment[variable.GetValueOrDefault("name") ?? throw Failure("has a variable without a name")] =
                 variable.GetValueOrDefault("value");
         }
 
-        start.Environment["KUBERNETES_EXEC_INFO"] = BuildExecInfo().ToJsonString();
+        startInfo.Environment["KUBERNETES_EXEC_INFO"] = BuildExecInfo().ToJsonString();
         try
         {
-            using var process = Process.Start(start)!;
+            using var process = Process.Start(startInfo)!;
             return ParseStatus(ReadOutput(process));
         }
         catch (Win32Exception failure)
@@ -138,6 +138,6 @@ internal sealed class ExecCredentialProvider(ExternalExecution execution, Cluste
     private static string? ToBase64(JsonObject status, string name) =>
         (string?)status[name] is { Length: > 0 } text ? Convert.ToBase64String(Encoding.UTF8.GetBytes(text)) : null;
 
-    private KubeConfigException Failure(string what) =>
-        new($"The kubeconfig's credential plugin '{execution.Command}' (exec) {what}.");
+    private KubeConfigException Failure(string problem) =>
+        new($"The kubeconfig's credential plugin '{execution.Command}' (exec) {problem}.");
 }

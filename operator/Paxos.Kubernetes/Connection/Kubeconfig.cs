@@ -18,15 +18,15 @@ internal static class Kubeconfig
     /// <exception cref="FileNotFoundException">The variable names files, and none of them exists.</exception>
     public static IReadOnlyList<FileInfo> Find(Func<string, string?> variable)
     {
-        if (variable(Variable) is { Length: > 0 } named)
+        if (variable(Variable) is { Length: > 0 } pathList)
         {
             // kubectl ignores missing files, too.
-            var found = named.Split(Path.PathSeparator).Where(File.Exists).Select(name => new FileInfo(name)).ToList();
-            return found.Count > 0 ? found : throw new FileNotFoundException($"{Variable} must name a file. '{named}' does not exist.");
+            var found = pathList.Split(Path.PathSeparator).Where(File.Exists).Select(name => new FileInfo(name)).ToList();
+            return found.Count > 0 ? found : throw new FileNotFoundException($"{Variable} must name a file. '{pathList}' does not exist.");
         }
 
-        var usual = Path.Combine(variable("HOME") ?? "", ".kube", "config");
-        return File.Exists(usual) ? [new FileInfo(usual)] : [];
+        var defaultPath = Path.Combine(variable("HOME") ?? "", ".kube", "config");
+        return File.Exists(defaultPath) ? [new FileInfo(defaultPath)] : [];
     }
 
     /// <summary>Reads and merges files. If entries share a name, the first wins. Relative paths in a file start at its folder.</summary>
@@ -34,13 +34,13 @@ internal static class Kubeconfig
     /// <exception cref="KubeConfigException">A file is not a kubeconfig.</exception>
     public static K8SConfiguration Read(IReadOnlyList<FileInfo> files)
     {
-        var all = files.Select(KubeconfigFile.Read).ToList();
+        var configs = files.Select(KubeconfigFile.Read).ToList();
         return new K8SConfiguration
         {
-            CurrentContext = all.Select(one => one.CurrentContext).FirstOrDefault(name => !string.IsNullOrEmpty(name)),
-            Contexts = [.. all.SelectMany(one => one.Contexts).DistinctBy(context => context.Name)],
-            Clusters = [.. all.SelectMany(one => one.Clusters).DistinctBy(cluster => cluster.Name)],
-            Users = [.. all.SelectMany(one => one.Users).DistinctBy(user => user.Name)],
+            CurrentContext = configs.Select(config => config.CurrentContext).FirstOrDefault(name => !string.IsNullOrEmpty(name)),
+            Contexts = [.. configs.SelectMany(config => config.Contexts).DistinctBy(context => context.Name)],
+            Clusters = [.. configs.SelectMany(config => config.Clusters).DistinctBy(cluster => cluster.Name)],
+            Users = [.. configs.SelectMany(config => config.Users).DistinctBy(user => user.Name)],
         };
     }
 }

@@ -84,7 +84,7 @@ internal static class KubeconfigFile
         private AuthProvider? Provider(YamlNode? provider) => provider is null ? null : new AuthProvider
         {
             Name = Text(provider, "name"),
-            Config = Find(provider, "config") is { } config ? Texts(config) : null,
+            Config = Find(provider, "config") is { } config ? StringMap(config) : null,
         };
 
         private KubeconfigExecution? Execution(YamlNode? exec) => exec is null ? null : new KubeconfigExecution
@@ -92,7 +92,7 @@ internal static class KubeconfigFile
             ApiVersion = Text(exec, "apiVersion"),
             Command = ResolveCommand(Text(exec, "command")),
             Arguments = List(exec, "args", Scalar),
-            EnvironmentVariables = List(exec, "env", Texts),
+            EnvironmentVariables = List(exec, "env", StringMap),
             InstallHint = Text(exec, "installHint"),
             ProvideClusterInfo = Boolean(exec, "provideClusterInfo"),
             InteractiveMode = Text(exec, "interactiveMode"),
@@ -103,31 +103,31 @@ internal static class KubeconfigFile
         // A command without a folder is found through PATH.
         private string? ResolveCommand(string? command) => command?.Contains('/') == true ? ResolvePath(command) : command;
 
-        private Dictionary<string, string> Texts(YamlNode node) =>
+        private Dictionary<string, string> StringMap(YamlNode node) =>
             Mapping(node).Children.ToDictionary(pair => Scalar(pair.Key), pair => Scalar(pair.Value));
 
-        private List<TItem> List<TItem>(YamlNode owner, string name, Func<string?, YamlNode, TItem> read) =>
-            List(owner, name, item => read(Text(item, "name"), item));
+        private List<TItem> List<TItem>(YamlNode parent, string name, Func<string?, YamlNode, TItem> read) =>
+            List(parent, name, item => read(Text(item, "name"), item));
 
-        private List<TItem> List<TItem>(YamlNode owner, string name, Func<YamlNode, TItem> read) => Find(owner, name) switch
+        private List<TItem> List<TItem>(YamlNode parent, string name, Func<YamlNode, TItem> read) => Find(parent, name) switch
         {
             null => [],
             YamlSequenceNode items => [.. items.Select(read)],
             var other => throw Invalid(other, $"{name} must be a list"),
         };
 
-        private string? Text(YamlNode owner, string name) => Find(owner, name) is { } value ? Scalar(value) : null;
+        private string? Text(YamlNode parent, string name) => Find(parent, name) is { } value ? Scalar(value) : null;
 
         // kubectl reads YAML 1.1, which has these words for true and false.
-        private bool Boolean(YamlNode owner, string name) => Text(owner, name) switch
+        private bool Boolean(YamlNode parent, string name) => Text(parent, name) switch
         {
             null or "false" or "False" or "FALSE" or "no" or "No" or "NO" or "off" or "Off" or "OFF" or "n" or "N" => false,
             "true" or "True" or "TRUE" or "yes" or "Yes" or "YES" or "on" or "On" or "ON" or "y" or "Y" => true,
-            var other => throw Invalid(Find(owner, name)!, $"{name} must be true or false, and is '{other}'"),
+            var other => throw Invalid(Find(parent, name)!, $"{name} must be true or false, and is '{other}'"),
         };
 
-        private YamlNode? Find(YamlNode owner, string name) =>
-            Mapping(owner).Children.TryGetValue(name, out var value) && !IsNull(value) ? value : null;
+        private YamlNode? Find(YamlNode parent, string name) =>
+            Mapping(parent).Children.TryGetValue(name, out var value) && !IsNull(value) ? value : null;
 
         public static bool IsNull(YamlNode value) => value is YamlScalarNode { Value: "" or "~" or "null", Style: ScalarStyle.Plain };
 

@@ -32,18 +32,19 @@ public abstract record AccessChange(string Text)
     private static IEnumerable<AccessChange> ForRole(AuthRole role, IReadOnlyList<KeyGrant>? current)
     {
         var desired = role.Permissions.Select(KeyGrant.From).ToList();
-        var known = current ?? [];
+        var existing = current ?? [];
         return
         [
             .. current is null ? new[] { new AddRole(role.Name) } : [],
-            .. desired.Where(one => !known.Any(other => other.HasRangeOf(one) && other.Access == one.Access))
-                .Select(one => new GrantKeys(role.Name, one)),
-            .. known.Where(one => !desired.Any(one.HasRangeOf)).Select(one => new RevokeKeys(role.Name, one)),
+            .. desired.Where(grant => !existing.Any(other => other.HasRangeOf(grant) && other.Access == grant.Access))
+                .Select(grant => new GrantKeys(role.Name, grant)),
+            .. existing.Where(grant => !desired.Any(grant.HasRangeOf)).Select(grant => new RevokeKeys(role.Name, grant)),
         ];
     }
 
     private static IEnumerable<AccessChange> ForUser(AuthUser user, UserState? current)
     {
+        // A user that was created with etcd's no-password option can never get a password, so it must be recreated.
         if (current?.Password == PasswordState.Forbidden && user is { HasPassword: true, Name: not AuthSpec.Root })
         {
             return [new DeleteUser(user.Name), .. ForUser(user, current: null)];
@@ -77,4 +78,5 @@ public sealed record GrantRole(string User, string Role) : AccessChange($"grant 
 
 public sealed record RevokeRole(string User, string Role) : AccessChange($"revoke the role {Role} of {User}");
 
+/// <summary>Enables or disables authentication.</summary>
 public sealed record SwitchUsers(bool IsOn) : AccessChange(IsOn ? "enable authentication" : "disable authentication");

@@ -98,6 +98,7 @@ public sealed class AccessClient(CallInvoker invoker, IReadOnlyDictionary<string
         }
         catch (RpcException failure) when (failure.Status.Detail.Contains("authentication failed", StringComparison.Ordinal))
         {
+            // Forbidden: the user was created with no-password, so setting a password had no effect.
             return JustSet.Contains(user) ? PasswordState.Forbidden : PasswordState.Differs;
         }
     }

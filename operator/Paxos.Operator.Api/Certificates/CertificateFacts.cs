@@ -56,16 +56,16 @@ public sealed class CertificateFacts(X509Certificate2 certificate)
     public bool IsIssuedBy(string authorities, string intermediates = "")
     {
         using var leaf = X509Certificate2.CreateFromPem(Pem);
-        X509Certificate2Collection trusted = [], others = [];
+        X509Certificate2Collection trusted = [], untrusted = [];
         try
         {
             trusted.ImportFromPem(authorities);
-            others.ImportFromPem(intermediates);
-            return CertificateChain.Find(leaf, others, trusted, usage: null, now: null).IsValid;
+            untrusted.ImportFromPem(intermediates);
+            return CertificateChain.Find(leaf, untrusted, trusted, usage: null, now: null).IsValid;
         }
         finally
         {
-            Dispose([.. trusted, .. others]);
+            Dispose([.. trusted, .. untrusted]);
         }
     }
 

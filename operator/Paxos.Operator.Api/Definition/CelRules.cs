@@ -13,7 +13,7 @@ public static class CelRules
 {
     private const string Spec = "spec";
     private const string Acceptors = "spec.acceptors.replicas";
-    private const string Change = " before, now ";
+    private const string BeforeNowSeparator = " before, now ";
 
     public static IReadOnlyList<CelRule> All { get; } =
     [
@@ -24,7 +24,7 @@ public static class CelRules
         new("name-form", "", "metadata.name", $"self.metadata.name.matches('{TextPatterns.LabelPattern}')",
             $"metadata.name must be {TextPatterns.LabelText}.", "self.metadata.name") { ValidatorRule = "pattern" },
         .. LayoutCelRules.All,
-        .. Numbers(),
+        .. ReplicaCounts(),
         .. Durations(),
         .. Disks(),
         .. Resources("acceptors"),
@@ -41,7 +41,7 @@ public static class CelRules
         .. NodeNames.AllRoles.SelectMany(role => ReservedKeys($"{role}s.podTemplate")),
     ];
 
-    private static IEnumerable<CelRule> Numbers() =>
+    private static IEnumerable<CelRule> ReplicaCounts() =>
     [
         new("acceptors-odd", Spec, Acceptors, "self.acceptors.allowEven || self.acceptors.replicas % 2 == 1",
             $"{Acceptors} must be odd: an even number adds no fault tolerance. To allow it, set spec.acceptors.allowEven: true.",
@@ -84,40 +84,40 @@ public static class CelRules
                 $"spec.{storage}.size must be at least four times spec.consensus.journalSegmentMebibytes, to hold four journal segments.",
                 size, "self.consensus.journalSegmentMebibytes");
 
-            var most = $"self.{storage}.maxSize";
+            var maxSize = $"self.{storage}.maxSize";
             yield return new("storage-max", Spec, $"spec.{storage}.maxSize",
-                $"!has({most}) || quantity(string({most})).compareTo(quantity(string({size}))) >= 0",
-                $"spec.{storage}.maxSize must be at least spec.{storage}.size.", most, size);
+                $"!has({maxSize}) || quantity(string({maxSize})).compareTo(quantity(string({size}))) >= 0",
+                $"spec.{storage}.maxSize must be at least spec.{storage}.size.", maxSize, size);
 
             // The server also checks the rules when the operator writes the status, so an unchanged size must always be valid.
-            var now = $"self.spec.{storage}.size";
-            var before = $"oldSelf.spec.{storage}.size";
-            var claimed = $"self.status.{role}.claimed";
+            var newSize = $"self.spec.{storage}.size";
+            var oldSize = $"oldSelf.spec.{storage}.size";
+            var pvcSize = $"self.status.{role}.claimed";
             yield return new("storage-grows", "", $"spec.{storage}.size",
-                $"quantity(string({now})).compareTo(quantity(string({before}))) >= 0 || (has(self.status) && has(self.status.{role}) && "
-                    + $"has({claimed}) && quantity(string({now})).compareTo(quantity({claimed})) >= 0)",
+                $"quantity(string({newSize})).compareTo(quantity(string({oldSize}))) >= 0 || (has(self.status) && "
+                    + $"has(self.status.{role}) && has({pvcSize}) && quantity(string({newSize})).compareTo(quantity({pvcSize})) >= 0)",
                 $"spec.{storage}.size cannot be less than the size of the existing claims, because volumes cannot shrink.",
-                before, now)
-            { Separator = Change };
-            var kind = $"spec.{storage}.storageClassName";
-            yield return new("storage-class-fixed", "", kind,
+                oldSize, newSize)
+            { Separator = BeforeNowSeparator };
+            var path = $"spec.{storage}.storageClassName";
+            yield return new("storage-class-fixed", "", path,
                 "!has(self.status) || !has(self.status.initialized) || !self.status.initialized || "
-                    + $"(has(self.{kind}) == has(oldSelf.{kind}) && (!has(self.{kind}) || self.{kind} == oldSelf.{kind}))",
-                $"{kind} cannot be changed once the cluster is formed: a volume cannot change its storage class.",
-                $"(has(self.{kind}) ? self.{kind} : 'none')");
+                    + $"(has(self.{path}) == has(oldSelf.{path}) && (!has(self.{path}) || self.{path} == oldSelf.{path}))",
+                $"{path} cannot be changed once the cluster is formed: a volume cannot change its storage class.",
+                $"(has(self.{path}) ? self.{path} : 'none')");
         }
     }
 
     private static IEnumerable<CelRule> Resources(string role)
     {
-        foreach (var what in new[] { "cpu", "memory" })
+        foreach (var resource in new[] { "cpu", "memory" })
         {
             var path = $"spec.{role}.resources";
-            var limit = $"self.{role}.resources.limits.{what}";
-            var request = $"self.{role}.resources.requests.{what}";
-            yield return new("requests-limits", Spec, $"{path}.limits.{what}",
+            var limit = $"self.{role}.resources.limits.{resource}";
+            var request = $"self.{role}.resources.requests.{resource}";
+            yield return new("requests-limits", Spec, $"{path}.limits.{resource}",
                 $"!has({limit}) || quantity(string({limit})).compareTo(quantity(string({request}))) >= 0",
-                $"{path}.limits.{what} must be at least {path}.requests.{what}.",
+                $"{path}.limits.{resource} must be at least {path}.requests.{resource}.",
                 limit, request);
         }
     }
@@ -169,14 +169,14 @@ public static class CelRules
     private static IEnumerable<CelRule> Service()
     {
         const string Service = "self.clients.service";
-        foreach (var (field, taken, types) in new[]
+        foreach (var (field, isAllowed, types) in new[]
         {
             ("loadBalancerClass", $"{Service}.type == 'LoadBalancer'", "LoadBalancer"),
             ("loadBalancerSourceRanges", $"{Service}.type == 'LoadBalancer'", "LoadBalancer"),
             ("externalTrafficPolicy", $"{Service}.type != 'ClusterIP'", "LoadBalancer or NodePort"),
         })
         {
-            yield return new("service-type", Spec, $"spec.clients.service.{field}", $"{taken} || !has({Service}.{field})",
+            yield return new("service-type", Spec, $"spec.clients.service.{field}", $"{isAllowed} || !has({Service}.{field})",
                 $"spec.clients.service.{field} must be omitted unless spec.clients.service.type is {types}.", $"{Service}.type");
         }
 
@@ -216,16 +216,16 @@ public static class CelRules
             "spec.auth.enabled needs a spec.tls.source such as Operator: without TLS anybody can read passwords and impersonate a node.",
             Source);
 
-        const string Now = "self.spec.tls";
-        const string Before = "oldSelf.spec.tls";
+        const string NewTls = "self.spec.tls";
+        const string OldTls = "oldSelf.spec.tls";
         yield return new("tls-step", "", "spec.tls.clients",
             "!has(self.status) || !has(self.status.initialized) || !self.status.initialized || "
-                + $"({Now}.source == 'None') == ({Before}.source == 'None') || "
-                + $"({Now}.source == 'None' ? {Before}.clients : {Now}.clients) == 'Optional'",
+                + $"({NewTls}.source == 'None') == ({OldTls}.source == 'None') || "
+                + $"({NewTls}.source == 'None' ? {OldTls}.clients : {NewTls}.clients) == 'Optional'",
             "spec.tls.clients must be Optional when TLS is enabled on a running cluster, and before it is disabled, so that applications "
                 + "have time to switch.",
-            $"{Before}.source", $"{Now}.source")
-        { Separator = Change };
+            $"{OldTls}.source", $"{NewTls}.source")
+        { Separator = BeforeNowSeparator };
     }
 
     private static IEnumerable<CelRule> Backups()
@@ -238,9 +238,9 @@ public static class CelRules
         }
 
         const string From = "self.bootstrap.fromBackup";
-        const string Given = $"((has({From}.at) ? 1 : 0) + (has({From}.revision) ? 1 : 0) + (has({From}.name) ? 1 : 0))";
-        yield return new("bootstrap-state", Spec, "spec.bootstrap.fromBackup", $"!has(self.bootstrap) || {Given} <= 1",
-            "spec.bootstrap.fromBackup must have at most one of at, revision and name.", Given);
+        const string TargetCount = $"((has({From}.at) ? 1 : 0) + (has({From}.revision) ? 1 : 0) + (has({From}.name) ? 1 : 0))";
+        yield return new("bootstrap-state", Spec, "spec.bootstrap.fromBackup", $"!has(self.bootstrap) || {TargetCount} <= 1",
+            "spec.bootstrap.fromBackup must have at most one of at, revision and name.", TargetCount);
         yield return new("backup-version", Spec, "spec.version",
             "!(has(self.backup) || has(self.bootstrap)) || !self.version.matches('^0+[.]0*[0-4][.]')",
             $"spec.version must be {NodeVersion.Archive} or later with spec.backup or spec.bootstrap: older nodes have no archive.",
@@ -259,6 +259,7 @@ public static class CelRules
             $"spec.version must be {NodeVersion.Quotas} or later with spec.quotas: older nodes have no prefix quotas.",
             "self.version");
 
+        // Whether an S3 field is set that nodes before 0.6.0 do not support.
         static string HasNewerS3(string owner) =>
             $"(has({owner}.destination.s3) && (has({owner}.destination.s3.caSecret) || has({owner}.destination.s3.addressing)))";
     }

@@ -50,6 +50,8 @@ internal static class DefinitionSchema
                     ("type", "object"),
                     ("maxProperties", field.ItemsMax),
                     ("additionalProperties", Fields(TextKeywords(field))));
+
+            // A fragment of a Kubernetes pod spec, such as tolerations, which has its own schema.
             case FieldType.PodPart:
                 var part = field.Part!.ToSchema();
                 part["description"] = Description(field);
@@ -101,7 +103,7 @@ internal static class DefinitionSchema
     private static JsonValue? DefaultOf(FieldSchema field) => field.Default switch
     {
         int number => JsonValue.Create(number),
-        bool truth => JsonValue.Create(truth),
+        bool boolean => JsonValue.Create(boolean),
         Enum or string or Quantity => JsonValue.Create(field.Default.ToString()),
         _ => null,
     };
@@ -109,7 +111,7 @@ internal static class DefinitionSchema
     private static string Description(FieldSchema field)
     {
         var unit = field.Unit.Length > 0 ? $" In {field.Unit}." : "";
-        var form = field.PatternText is { } text ? $" It must be {text}." : "";
-        return field.Description + unit + form;
+        var patternHint = field.PatternText is { } text ? $" It must be {text}." : "";
+        return field.Description + unit + patternHint;
     }
 }

@@ -3,17 +3,20 @@ using Paxos.Operator.Api.Validation;
 
 namespace Paxos.Operator.Api.Definition;
 
-/// <summary>The CEL validation rules that depend on <c>spec.layout</c>.</summary>
+/// <summary>
+/// The CEL validation rules that depend on <c>spec.layout</c>: Separate runs one role per node, and Combined runs all roles on the
+/// acceptors.
+/// </summary>
 internal static class LayoutCelRules
 {
     private const string IsCombined = "(has(self.layout) && self.layout == 'Combined')";
-    private const string Now = "(has(self.layout) ? self.layout : 'Separate')";
-    private const string Before = "(has(oldSelf.layout) ? oldSelf.layout : 'Separate')";
+    private const string NewLayout = "(has(self.layout) ? self.layout : 'Separate')";
+    private const string OldLayout = "(has(oldSelf.layout) ? oldSelf.layout : 'Separate')";
 
     public static IEnumerable<CelRule> All =>
     [
         // This applies even before the status shows a formed cluster, because existing pods may form it at any time.
-        new("layout-fixed", "spec", "spec.layout", $"{Now} == {Before}", LayoutRules.ChangeRule, Before, Now)
+        new("layout-fixed", "spec", "spec.layout", $"{NewLayout} == {OldLayout}", LayoutRules.ChangeRule, OldLayout, NewLayout)
         {
             Separator = " before, now ",
         },
@@ -29,7 +32,7 @@ internal static class LayoutCelRules
             LayoutRules.DescribeUnused(unused.Path, unused.Instead),
             "self.layout")),
 
-        // Both role names have eight letters, and the node's number follows them.
+        // substring(8) is the node's number, because "acceptor" and "proposer" both have eight letters.
         new("preferred-leaders", "spec", "spec.preferredLeaders",
             $"!has(self.preferredLeaders) || self.preferredLeaders.all(name, name.startsWith({IsCombined} ? 'acceptor' : 'proposer') "
                 + $"&& int(name.substring(8)) <= {CountOf("proposer")})",
@@ -39,11 +42,11 @@ internal static class LayoutCelRules
             PlacementRules.LeadersVersionRule, "self.version"),
     ];
 
-    /// <summary>The number of all nodes.</summary>
+    /// <summary>The CEL expression for the total number of nodes.</summary>
     public static string NodeCount =>
         $"(self.acceptors.replicas + ({IsCombined} ? 0 : self.proposers.replicas + self.learners.replicas + self.clients.replicas))";
 
-    /// <summary>The number of nodes that have a role.</summary>
+    /// <summary>The CEL expression for the number of nodes that have a role.</summary>
     public static string CountOf(string role) => $"({IsCombined} ? self.acceptors.replicas : self.{role}s.replicas)";
 
     private static string HasDefault((string Path, FieldSchema Field) leaf) => leaf.Field.Default switch

@@ -35,15 +35,15 @@ public static partial class NodeArchive
     public static IReadOnlyList<ArchiveSecret> SecretsOf(ClusterSpec spec)
     {
         var backup = spec.Backup;
-        var from = spec.Bootstrap?.FromBackup;
+        var restore = spec.Bootstrap?.FromBackup;
         (string Setting, string? Name, string? Entry)[] secrets =
         [
             ("archive-key-file", backup?.EncryptionSecret, KeysEntry),
             ("archive-credentials", backup?.Destination.S3?.CredentialsSecret, null),
             ("archive-ca-file", backup?.Destination.S3?.CaSecret, ClusterSecrets.AuthorityKey),
-            ("begin-key-file", from?.EncryptionSecret, KeysEntry),
-            ("begin-credentials", from?.Destination.S3?.CredentialsSecret, null),
-            ("begin-ca-file", from?.Destination.S3?.CaSecret, ClusterSecrets.AuthorityKey),
+            ("begin-key-file", restore?.EncryptionSecret, KeysEntry),
+            ("begin-credentials", restore?.Destination.S3?.CredentialsSecret, null),
+            ("begin-ca-file", restore?.Destination.S3?.CaSecret, ClusterSecrets.AuthorityKey),
         ];
         return [.. secrets.Where(it => it.Name is not null).Select(it => new ArchiveSecret(it.Setting, it.Name!, it.Entry))];
     }
@@ -52,14 +52,14 @@ public static partial class NodeArchive
     public static IEnumerable<KeyValuePair<string, string>> Variables(ClusterSpec spec, Func<ArchiveSecret, string> pathOf)
     {
         var backup = spec.Backup;
-        var from = spec.Bootstrap?.FromBackup;
+        var restore = spec.Bootstrap?.FromBackup;
         (string Setting, string? Value)[] settings =
         [
             ("archive", backup is null ? null : UrlOf(backup.Destination)),
             ("archive-interval", backup is null ? null : $"{backup.IntervalSeconds}s"),
             ("archive-keep", backup?.Keep),
-            ("begin-from", from is null ? null : SourceOf(from)),
-            ("begin-allow-empty", from?.AllowEmpty == true ? "true" : null),
+            ("begin-from", restore is null ? null : SourceOf(restore)),
+            ("begin-allow-empty", restore?.AllowEmpty == true ? "true" : null),
             .. SecretsOf(spec).Select(secret => (secret.Setting, pathOf(secret))),
         ];
         return settings.Where(it => it.Value is not null).Select(it => KeyValuePair.Create(NodeImage.VariableOf(it.Setting), it.Value!));
@@ -75,13 +75,13 @@ public static partial class NodeArchive
     private static string OptionsOf(S3Spec s3) =>
         Join('&', ("endpoint", s3.Endpoint), ("region", s3.Region), ("addressing", s3.Addressing?.ToString().ToLowerInvariant()));
 
-    private static string RecoveryTargetOf(FromBackupSpec from) => Join(
+    private static string RecoveryTargetOf(FromBackupSpec restore) => Join(
         ',',
-        ("cluster", from.ClusterId),
-        ("timeline", from.Timeline),
-        ("at", NormalizeUtcOffset(from.At ?? "")),
-        ("revision", from.Revision),
-        ("backup", from.Name));
+        ("cluster", restore.ClusterId),
+        ("timeline", restore.Timeline),
+        ("at", NormalizeUtcOffset(restore.At ?? "")),
+        ("revision", restore.Revision),
+        ("backup", restore.Name));
 
     // Version 0.5.0 requires minutes in a UTC offset, and accepts no zone name after it.
     private static string NormalizeUtcOffset(string time) =>

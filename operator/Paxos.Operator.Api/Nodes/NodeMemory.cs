@@ -13,17 +13,17 @@ public static class NodeMemory
     /// <summary>
     /// The maximum store size in MiB, not counting large values, for a learner with this memory limit. Beyond it, writes are refused.
     /// </summary>
-    /// <param name="spec">Further roles and an archive take memory too; null for a learner without either.</param>
+    /// <param name="spec">Adds the memory for the Combined layout's other roles and for backups; null if neither applies.</param>
     public static long StoreMebibytesWithin(long limitBytes, ClusterSpec? spec = null)
     {
         var heap = Math.Max(limitBytes / 2, limitBytes - (48 * Mebibyte) - (limitBytes / 16));
         var bufferBudget = Math.Clamp(heap / 48, 8 * Mebibyte, 256 * Mebibyte);
-        var log = Math.Clamp(heap / 48, 4 * Mebibyte, 32 * Mebibyte);
-        var queue = Math.Min(bufferBudget, 64 * Mebibyte);
-        var otherRoles = spec?.IsCombined == true ? bufferBudget + queue + log : 0;
-        var archive = spec?.Backup is null ? 0 : 32 * Mebibyte;
-        var working = (16 * Mebibyte) + (4 * queue) + (3 * bufferBudget) + log + otherRoles + archive;
-        return Math.Max(1, (heap - working) / 2 / Mebibyte);
+        var logBytes = Math.Clamp(heap / 48, 4 * Mebibyte, 32 * Mebibyte);
+        var queueBytes = Math.Min(bufferBudget, 64 * Mebibyte);
+        var otherRolesBytes = spec?.IsCombined == true ? bufferBudget + queueBytes + logBytes : 0;
+        var archiveBytes = spec?.Backup is null ? 0 : 32 * Mebibyte;
+        var overheadBytes = (16 * Mebibyte) + (4 * queueBytes) + (3 * bufferBudget) + logBytes + otherRolesBytes + archiveBytes;
+        return Math.Max(1, (heap - overheadBytes) / 2 / Mebibyte);
     }
 
     /// <summary>The smallest memory limit for a store of this size, in MiB, rounded up to a multiple of 64.</summary>
@@ -50,6 +50,7 @@ public static class NodeMemory
             return null;
         }
 
+        // HolderOf is the role whose pods run the learners: acceptor in the Combined layout.
         var field = FieldOf(NodeNames.HolderOf(spec ?? new(), NodeNames.Learner));
         return $"writes are refused once the store reaches {capacity} MiB. Set {field} to {LimitMebibytesFor(quotaMebibytes, spec)}Mi, or "
             + $"spec.consensus.quotaMebibytes to {capacity}. Values of more than 256 bytes do not count: they are kept on disk.";

@@ -15,14 +15,14 @@ public static class NodeSettings
     /// <summary>
     /// Returns every setting with its value, in the schema's order. Defaults are included, so that a later version of the node with other
     /// defaults does not change the cluster. Settings that nodes of the resource's version do not know are left out, because such a node
-    /// would not start with them. So is an absent field without a default.
+    /// would not start with them. Unset fields without a default are left out too.
     /// </summary>
     public static IReadOnlyList<(string Setting, string Value)> For(PaxosCluster cluster) =>
     [
         .. from section in new object[] { cluster.Spec.Consensus, cluster.Spec.Gossip, cluster.Spec.Logging, cluster.Spec.Page }
            from field in ObjectSchema.Of(section.GetType()).Fields
            where field.Since.Length == 0 || NodeVersion.IsAtLeast(cluster, field.Since)
-           let value = field.ValueIn(section) ?? ValueOfAbsent(field.NodeSetting!, cluster)
+           let value = field.ValueIn(section) ?? ComputedDefault(field.NodeSetting!, cluster)
            where value is not null
            select (field.NodeSetting!, TextOf(value)),
     ];
@@ -49,11 +49,11 @@ public static class NodeSettings
             ("preferred-leaders", preferredLeaders.Count > 0 ? string.Join(',', preferredLeaders) : null),
             .. For(cluster),
         ];
-        return settings.Where(one => one.Value is not null)
-            .Select(one => KeyValuePair.Create(NodeImage.VariableOf(one.Setting), one.Value!));
+        return settings.Where(entry => entry.Value is not null)
+            .Select(entry => KeyValuePair.Create(NodeImage.VariableOf(entry.Setting), entry.Value!));
     }
 
-    /// <summary>Returns how many learners must have a snapshot of what the acceptors trim.</summary>
+    /// <summary>Returns how many learners must have a snapshot that covers a log entry before the acceptors may trim it.</summary>
     public static int TrimCopiesOf(ClusterSpec spec) =>
         spec.Consensus.TrimCopies ?? Math.Min(TrimCopiesDefault, NodeNames.CountOf(spec, NodeNames.Learner));
 
@@ -64,5 +64,5 @@ public static class NodeSettings
         _ => string.Format(CultureInfo.InvariantCulture, "{0}", value),
     };
 
-    private static int? ValueOfAbsent(string setting, PaxosCluster cluster) => setting == TrimCopies ? TrimCopiesOf(cluster.Spec) : null;
+    private static int? ComputedDefault(string setting, PaxosCluster cluster) => setting == TrimCopies ? TrimCopiesOf(cluster.Spec) : null;
 }

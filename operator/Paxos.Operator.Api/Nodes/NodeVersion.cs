@@ -5,7 +5,8 @@ using Paxos.Protocol.Gossip;
 namespace Paxos.Operator.Api.Nodes;
 
 /// <summary>
-/// Compares <c>spec.version</c> with the entries of <see cref="FeatureVersions"/>. A node does not start with an unknown setting.
+/// Compares <c>spec.version</c> with the first version that supports a feature; each field is such a version, from
+/// <see cref="FeatureVersions"/>. A node refuses to start with an unknown setting, so older nodes must not receive newer settings.
 /// </summary>
 public static class NodeVersion
 {

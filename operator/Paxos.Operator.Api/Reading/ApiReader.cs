@@ -18,7 +18,7 @@ public static class ApiReader
     public static (PaxosCluster Cluster, ClusterReadResult Result) Read(JsonObject resource)
     {
         var metadata = resource["metadata"] as JsonObject ?? [];
-        var written = new JsonObject
+        var userFields = new JsonObject
         {
             ["apiVersion"] = resource["apiVersion"]?.DeepClone(),
             ["kind"] = resource["kind"]?.DeepClone(),
@@ -29,7 +29,7 @@ public static class ApiReader
             },
             ["spec"] = resource["spec"]?.DeepClone(),
         };
-        var result = ClusterReader.Read((DocumentMapping)ToDocument(written));
+        var result = ClusterReader.Read((DocumentMapping)ToDocument(userFields));
         var cluster = result.Cluster ?? new PaxosCluster();
         cluster = cluster with { Metadata = MetadataOf(metadata), Status = StatusJson.Read(resource["status"]) };
         return (cluster, result with { Cluster = result.Cluster is null ? null : cluster });
@@ -38,17 +38,19 @@ public static class ApiReader
     // The positions are synthetic; they only keep the findings in field order.
     private static DocumentNode ToDocument(JsonObject root)
     {
-        var nodes = 0;
+        var nodeCount = 0;
         return Convert(root);
 
-        TextPosition Next() => new(1, ++nodes);
+        TextPosition NextPosition() => new(1, ++nodeCount);
 
         DocumentNode Convert(JsonNode? node) => node switch
         {
-            JsonObject members => new DocumentMapping(Next(), [.. members.Select(member => (Convert(member.Key), Convert(member.Value)))]),
-            JsonArray items => new DocumentSequence(Next(), [.. items.Select(Convert)]),
-            _ when node?.GetValueKind() == JsonValueKind.String => new DocumentScalar(Next(), node.GetValue<string>(), IsPlain: false),
-            _ => new DocumentScalar(Next(), node?.ToJsonString() ?? "null", IsPlain: true),
+            JsonObject members =>
+                new DocumentMapping(NextPosition(), [.. members.Select(member => (Convert(member.Key), Convert(member.Value)))]),
+            JsonArray items => new DocumentSequence(NextPosition(), [.. items.Select(Convert)]),
+            _ when node?.GetValueKind() == JsonValueKind.String =>
+                new DocumentScalar(NextPosition(), node.GetValue<string>(), IsPlain: false),
+            _ => new DocumentScalar(NextPosition(), node?.ToJsonString() ?? "null", IsPlain: true),
         };
     }
 
@@ -65,9 +67,9 @@ public static class ApiReader
         DeletionTimestamp = metadata["deletionTimestamp"]?.GetValue<DateTimeOffset>(),
     };
 
-    private static string? Text(JsonObject owner, string name) => owner[name]?.GetValue<string>();
+    private static string? Text(JsonObject parent, string name) => parent[name]?.GetValue<string>();
 
-    private static SortedDictionary<string, string> Map(JsonObject owner, string name) => new(
-        (owner[name] as JsonObject ?? []).ToDictionary(pair => pair.Key, pair => pair.Value?.GetValue<string>() ?? ""),
+    private static SortedDictionary<string, string> Map(JsonObject parent, string name) => new(
+        (parent[name] as JsonObject ?? []).ToDictionary(pair => pair.Key, pair => pair.Value?.GetValue<string>() ?? ""),
         StringComparer.Ordinal);
 }

@@ -46,7 +46,7 @@ public static class ClusterReader
         }
         catch (YamlException failure)
         {
-            return TabIn(text) is { } tab
+            return FindIndentTab(text) is { } tab
                 ? Failed("tab", tab, "YAML does not allow a tab here; indent with spaces.")
                 : Failed("yaml", DocumentParser.PositionOf(failure.Start), $"This is not YAML: {failure.Message}");
         }
@@ -77,7 +77,7 @@ public static class ClusterReader
         new(null, [new Finding(Severity.Error, rule, "", text) { Position = position }]);
 
     // The parser's own messages do not name tabs, which are the most frequent cause.
-    private static TextPosition? TabIn(string text)
+    private static TextPosition? FindIndentTab(string text)
     {
         var lines = text.Split('\n');
         for (var index = 0; index < lines.Length; index++)

@@ -29,7 +29,7 @@ public static class ClusterWriter
         PodPart part => part.ToJson(),
         _ when !field.IsRequired && value.Equals(field.Default) => null,
         int number => number,
-        bool truth => truth,
+        bool boolean => boolean,
         _ => value.ToString(),
     };
 }

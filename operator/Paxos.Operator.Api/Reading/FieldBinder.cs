@@ -7,10 +7,13 @@ using Paxos.Operator.Api.Schema;
 
 namespace Paxos.Operator.Api.Reading;
 
-/// <summary>Creates a resource from a document, by the schema. A field with an error keeps its default.</summary>
+/// <summary>
+/// Deserializes a parsed YAML or JSON document into a PaxosCluster, and records schema violations as findings. A field with an error keeps
+/// its default.
+/// </summary>
 internal sealed class FieldBinder(FindingCollector findings)
 {
-    private static readonly Regex KeyForm = TextPatterns.ToRegex(TextPatterns.KeyPattern);
+    private static readonly Regex KeyRegex = TextPatterns.ToRegex(TextPatterns.KeyPattern);
 
     /// <summary>
     /// Fields that an API server or kubectl adds. They are ignored, so that the output of <c>kubectl get -o yaml</c> can be read.
@@ -47,12 +50,12 @@ internal sealed class FieldBinder(FindingCollector findings)
     private object BindObject(DocumentMapping mapping, ObjectSchema schema, string path)
     {
         var result = schema.CreateDefault();
-        var given = new HashSet<string>(StringComparer.Ordinal);
+        var seenNames = new HashSet<string>(StringComparer.Ordinal);
         foreach (var (key, value) in mapping.Entries)
         {
             var name = NameOf(key);
-            var inner = ObjectSchema.Join(path, name);
-            if (ServerFields.Contains(inner))
+            var childPath = ObjectSchema.Join(path, name);
+            if (ServerFields.Contains(childPath))
             {
                 continue;
             }
@@ -61,21 +64,21 @@ internal sealed class FieldBinder(FindingCollector findings)
             {
                 findings.AddUnknown(name, path, schema.Fields.Select(known => known.Name), key.Position);
             }
-            else if (!given.Add(name))
+            else if (!seenNames.Add(name))
             {
-                findings.AddDuplicate(inner, key.Position);
+                findings.AddDuplicate(childPath, key.Position);
             }
             else
             {
-                positions[inner] = value.Position;
-                if (BindField(value, field, inner) is { } bound)
+                positions[childPath] = value.Position;
+                if (BindField(value, field, childPath) is { } bound)
                 {
                     field.Property.SetValue(result, bound);
                 }
             }
         }
 
-        foreach (var field in schema.Fields.Where(field => field.IsRequired && !given.Contains(field.Name)))
+        foreach (var field in schema.Fields.Where(field => field.IsRequired && !seenNames.Contains(field.Name)))
         {
             findings.AddMissing(field, path, PositionOf(path));
         }
@@ -124,8 +127,8 @@ internal sealed class FieldBinder(FindingCollector findings)
             case FieldType.Number when scalar.IsPlain
                 && int.TryParse(scalar.Text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number):
                 return field.Accepts(number) ? (number, null) : (null, "range");
-            case FieldType.Boolean when scalar?.Boolean is { } truth:
-                return (truth, null);
+            case FieldType.Boolean when scalar?.Boolean is { } boolean:
+                return (boolean, null);
             case FieldType.Quantity when !scalar.IsFraction:
                 return Quantity.TryParse(scalar.Text, out var quantity) ? (quantity, null) : (null, "pattern");
             case FieldType.Text when scalar.IsText && !field.Accepts(scalar.Text):
@@ -142,15 +145,15 @@ internal sealed class FieldBinder(FindingCollector findings)
         var items = new List<object>();
         foreach (var (index, item) in sequence.Items.Index())
         {
-            var inner = $"{path}[{index}]";
-            positions[inner] = item.Position;
+            var childPath = $"{path}[{index}]";
+            positions[childPath] = item.Position;
             if (item is DocumentMapping mapping)
             {
-                items.Add(BindObject(mapping, field.Fields!, inner));
+                items.Add(BindObject(mapping, field.Fields!, childPath));
             }
             else
             {
-                findings.AddWrongItem(field, inner, item);
+                findings.AddWrongItem(field, childPath, item);
             }
         }
 
@@ -187,13 +190,13 @@ internal sealed class FieldBinder(FindingCollector findings)
         foreach (var (key, value) in mapping.Entries)
         {
             var name = NameOf(key);
-            var inner = $"{path}[{name}]";
-            if (ServerFields.Contains(inner))
+            var childPath = $"{path}[{name}]";
+            if (ServerFields.Contains(childPath))
             {
                 continue;
             }
 
-            if (!KeyForm.IsMatch(name))
+            if (!KeyRegex.IsMatch(name))
             {
                 findings.Add(
                     "pattern",
@@ -203,7 +206,7 @@ internal sealed class FieldBinder(FindingCollector findings)
             }
             else if (map.ContainsKey(name))
             {
-                findings.AddDuplicate(inner, key.Position);
+                findings.AddDuplicate(childPath, key.Position);
             }
             else if (value is DocumentScalar { IsText: true } scalar && (field.Pattern is null || field.Accepts(scalar.Text)))
             {
@@ -211,7 +214,7 @@ internal sealed class FieldBinder(FindingCollector findings)
             }
             else
             {
-                findings.AddWrongItem(field, inner, value);
+                findings.AddWrongItem(field, childPath, value);
             }
         }
 

@@ -12,13 +12,13 @@ internal sealed class FindingCollector
     private const int ShortenedLengthMax = 80;
 
     private readonly List<Finding> findings = [];
-    private readonly HashSet<string> faulty = [];
+    private readonly HashSet<string> faultyPaths = [];
 
     public IReadOnlyList<Finding> Findings => findings;
 
     /// <summary>Whether a field, or an object that contains it, has an error.</summary>
     public bool IsFaulty(string path) => path.Length > 0
-        && faulty.Any(wrong => wrong == path || path.StartsWith(wrong + '.', StringComparison.Ordinal));
+        && faultyPaths.Any(faultyPath => faultyPath == path || path.StartsWith(faultyPath + '.', StringComparison.Ordinal));
 
     public void Add(string rule, string path, string text, TextPosition position)
     {
@@ -26,7 +26,7 @@ internal sealed class FindingCollector
 
         // The path of an item ends with its key in brackets. One wrong item makes the whole map or list faulty.
         var bracket = path.IndexOf('[', StringComparison.Ordinal);
-        faulty.Add(bracket < 0 ? path : path[..bracket]);
+        faultyPaths.Add(bracket < 0 ? path : path[..bracket]);
     }
 
     public void AddUnknown(string name, string path, IEnumerable<string> known, TextPosition position)
@@ -65,8 +65,8 @@ internal sealed class FindingCollector
 
     public void AddWrong(string rule, FieldSchema field, string path, DocumentNode value)
     {
-        var must = value is DocumentScalar scalar && field.Type == FieldType.Text ? field.RuleFor(scalar.Text) : RuleOf(field);
-        Add(rule, path, $"{path} must be {must}. It is {Describe(value, field)}.", value.Position);
+        var expected = value is DocumentScalar scalar && field.Type == FieldType.Text ? field.RuleFor(scalar.Text) : RuleOf(field);
+        Add(rule, path, $"{path} must be {expected}. It is {Describe(value, field)}.", value.Position);
     }
 
     public void AddWrongItem(FieldSchema field, string path, DocumentNode value) => Add(

@@ -13,16 +13,16 @@ internal sealed class PodPartReader(FindingCollector findings)
     /// <summary>Reads a part; null if it has errors.</summary>
     public PodPart? Read(DocumentNode value, FieldSchema field, string path)
     {
-        var before = findings.Findings.Count;
+        var findingsBefore = findings.Findings.Count;
         var json = Read(value, field.Part!, path);
-        return findings.Findings.Count == before ? new PodPart(json!.ToJsonString()) : null;
+        return findings.Findings.Count == findingsBefore ? new PodPart(json!.ToJsonString()) : null;
     }
 
     private JsonNode? Read(DocumentNode value, PodPartShape shape, string path) => (value, shape.Kind) switch
     {
         (DocumentSequence { Items.Count: <= PodPartShape.ItemsMax } list, PodPartKind.List) => new JsonArray(
             [.. list.Items.Select((item, index) => Read(item, shape.Item!, $"{path}[{index}]"))]),
-        (DocumentMapping map, PodPartKind.Map) => ReadNames(map, path, (_, _) => PodPartShape.Text),
+        (DocumentMapping map, PodPartKind.Map) => ReadEntries(map, path, (_, _) => PodPartShape.Text),
         (DocumentMapping members, PodPartKind.Members) => ReadMembers(members, shape, path),
         (DocumentScalar scalar, _) when ReadScalar(scalar, shape) is { } node => node,
         _ => Reject(value, shape, path),
@@ -35,48 +35,48 @@ internal sealed class PodPartReader(FindingCollector findings)
         PodPartKind.Number when scalar.IsPlain
             && long.TryParse(scalar.Text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) =>
             JsonValue.Create(number),
-        PodPartKind.Boolean when scalar?.Boolean is { } truth => JsonValue.Create(truth),
+        PodPartKind.Boolean when scalar?.Boolean is { } boolean => JsonValue.Create(boolean),
         PodPartKind.Quantity when Quantity.TryParse(scalar.Text, out _) => JsonValue.Create(scalar.Text),
         _ => null,
     };
 
     private JsonObject ReadMembers(DocumentMapping members, PodPartShape shape, string path)
     {
-        var read = ReadNames(members, path, (name, key) =>
+        var result = ReadEntries(members, path, (name, key) =>
         {
-            var known = shape.Members.FirstOrDefault(member => member.Name == name).Shape;
-            if (known is null)
+            var memberShape = shape.Members.FirstOrDefault(member => member.Name == name).Shape;
+            if (memberShape is null)
             {
                 findings.AddUnknown(name, path, shape.Members.Select(member => member.Name), key.Position);
             }
 
-            return known;
+            return memberShape;
         });
-        foreach (var missing in shape.RequiredNames.Where(name => !read.ContainsKey(name)))
+        foreach (var missing in shape.RequiredNames.Where(name => !result.ContainsKey(name)))
         {
             findings.Add("required", $"{path}.{missing}", $"{path}.{missing} is missing.", members.Position);
         }
 
-        return read;
+        return result;
     }
 
-    private JsonObject ReadNames(DocumentMapping mapping, string path, Func<string, DocumentNode, PodPartShape?> shapeOf)
+    private JsonObject ReadEntries(DocumentMapping mapping, string path, Func<string, DocumentNode, PodPartShape?> shapeOf)
     {
-        var read = new JsonObject();
+        var result = new JsonObject();
         foreach (var (key, value) in mapping.Entries)
         {
             var name = (key as DocumentScalar)?.Text ?? "";
-            if (read.ContainsKey(name))
+            if (result.ContainsKey(name))
             {
                 findings.AddDuplicate($"{path}.{name}", key.Position);
             }
             else if (shapeOf(name, key) is { } shape)
             {
-                read[name] = Read(value, shape, $"{path}.{name}");
+                result[name] = Read(value, shape, $"{path}.{name}");
             }
         }
 
-        return read;
+        return result;
     }
 
     private JsonNode? Reject(DocumentNode value, PodPartShape shape, string path)

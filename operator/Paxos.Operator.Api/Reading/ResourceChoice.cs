@@ -10,7 +10,7 @@ namespace Paxos.Operator.Api.Reading;
 /// cluster, such as a Namespace, are ignored with a warning.
 /// </summary>
 /// <param name="Cluster">The cluster; null if there is not exactly one.</param>
-/// <param name="Findings">Why there is none, or the warning.</param>
+/// <param name="Findings">The error if no cluster was chosen; otherwise any warning about ignored objects.</param>
 internal sealed record ResourceChoice(DocumentMapping? Cluster, IReadOnlyList<Finding> Findings)
 {
     private const string Rule = "The input must contain exactly one PaxosCluster";
@@ -21,15 +21,15 @@ internal sealed record ResourceChoice(DocumentMapping? Cluster, IReadOnlyList<Fi
         var clusters = objects.OfType<DocumentMapping>().Where(IsCluster).ToList();
         return (clusters, objects) switch
         {
-            (_, []) => None("one-document", null, $"{Rule}. It is empty."),
+            (_, []) => Failure("one-document", null, $"{Rule}. It is empty."),
             ([var cluster], _) => new ResourceChoice(cluster, WarnOfIgnored([.. objects.Where(other => other != cluster)])),
-            ([_, var second, ..], _) => None(
+            ([_, var second, ..], _) => Failure(
                 "one-document",
                 second.Position,
                 $"{Rule}. It has {clusters.Count}, {string.Join(", ", clusters.Select(NameOf))}; the second begins here."),
-            (_, [DocumentMapping other]) => OtherKind(other),
-            (_, [var other]) => None("one-document", other.Position, $"{Rule}: a mapping of fields."),
-            (_, [var first, ..]) => None(
+            (_, [DocumentMapping other]) => WrongKind(other),
+            (_, [var other]) => Failure("one-document", other.Position, $"{Rule}: a mapping of fields."),
+            (_, [var first, ..]) => Failure(
                 "one-document", first.Position, $"{Rule}. None of its {objects.Count} objects has that kind: {KindsOf(objects)}."),
         };
     }
@@ -50,11 +50,11 @@ internal sealed record ResourceChoice(DocumentMapping? Cluster, IReadOnlyList<Fi
         _ => document.Find("spec") is not null,
     };
 
-    private static ResourceChoice OtherKind(DocumentMapping other) => other.Find("kind") is DocumentScalar { IsEmpty: false } kind
-        ? None("enum", kind.Position, $"kind must be {PaxosCluster.KindName}. It is '{FindingCollector.Shorten(kind.Text)}'.", "kind")
-        : None("required", other.Position, $"kind is missing. It must be {PaxosCluster.KindName}.", "kind");
+    private static ResourceChoice WrongKind(DocumentMapping other) => other.Find("kind") is DocumentScalar { IsEmpty: false } kind
+        ? Failure("enum", kind.Position, $"kind must be {PaxosCluster.KindName}. It is '{FindingCollector.Shorten(kind.Text)}'.", "kind")
+        : Failure("required", other.Position, $"kind is missing. It must be {PaxosCluster.KindName}.", "kind");
 
-    private static ResourceChoice None(string rule, TextPosition? position, string text, string path = "") =>
+    private static ResourceChoice Failure(string rule, TextPosition? position, string text, string path = "") =>
         new(null, [new Finding(Severity.Error, rule, path, text) { Position = position }]);
 
     private static Finding[] WarnOfIgnored(IReadOnlyList<DocumentNode> others) => others.Count == 0 ? [] :

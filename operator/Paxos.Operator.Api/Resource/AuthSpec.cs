@@ -4,7 +4,7 @@ namespace Paxos.Operator.Api.Resource;
 
 public sealed record AuthSpec
 {
-    /// <summary>The user and the role that may do everything. Neither is listed.</summary>
+    /// <summary>The name of the built-in superuser and its role. Neither may be declared in the spec.</summary>
     public const string Root = "root";
 
     internal const string NamePattern = "^[A-Za-z0-9][-._@:A-Za-z0-9]{0,63}$";

@@ -8,14 +8,14 @@ public sealed class FieldSchema
 {
     private readonly Regex? pattern;
 
-    internal FieldSchema(PropertyInfo property, FieldAttribute field, FieldType type, Type valueType, object? fallback)
+    internal FieldSchema(PropertyInfo property, FieldAttribute field, FieldType type, Type valueType, object? initialValue)
     {
         Property = property;
         Attribute = field;
         Type = type;
         ValueType = valueType;
         Name = char.ToLowerInvariant(property.Name[0]) + property.Name[1..];
-        IsOwnRequired = property.IsDefined(typeof(RequiredAttribute));
+        HasRequiredAttribute = property.IsDefined(typeof(RequiredAttribute));
         NodeSetting = property.GetCustomAttribute<NodeSettingAttribute>()?.Name;
         Since = property.GetCustomAttribute<NodeSettingAttribute>()?.Since ?? "";
         Fields = type switch
@@ -25,8 +25,8 @@ public sealed class FieldSchema
             _ => null,
         };
         Part = type == FieldType.PodPart ? PodParts.ShapeOf(Name) : null;
-        IsOptionalSection = type == FieldType.Section && fallback is null;
-        Default = IsOwnRequired || Fields is not null ? null : fallback;
+        IsOptionalSection = type == FieldType.Section && initialValue is null;
+        Default = HasRequiredAttribute || Fields is not null ? null : initialValue;
         Values = valueType.IsEnum ? Enum.GetNames(valueType) : field.Values;
         if (field.Pattern.Length > 0)
         {
@@ -64,15 +64,16 @@ public sealed class FieldSchema
 
     public int? ItemsMax => Attribute.ItemsMax == 0 ? null : Attribute.ItemsMax;
 
+    /// <summary>For a list of objects, the field that identifies an item.</summary>
     public string Key => Attribute.Key;
 
     public IReadOnlyList<string> Values { get; }
 
     /// <summary>Whether it must be given: it is required itself, or is an object with a required field.</summary>
     public bool IsRequired =>
-        IsOwnRequired || (Type == FieldType.Section && !IsOptionalSection && Fields!.Fields.Any(inner => inner.IsRequired));
+        HasRequiredAttribute || (Type == FieldType.Section && !IsOptionalSection && Fields!.Fields.Any(inner => inner.IsRequired));
 
-    /// <summary>Whether it is an object that is absent unless it is given. Its fields are required only then.</summary>
+    /// <summary>Whether it is an object without a default. Its required fields apply only if the object is present.</summary>
     public bool IsOptionalSection { get; }
 
     /// <summary>The default value; null if there is none. An object's default consists of the defaults of its fields.</summary>
@@ -102,6 +103,7 @@ public sealed class FieldSchema
         _ => TextRule,
     };
 
+    /// <summary>The schema of a pod spec fragment, such as tolerations; null for other fields.</summary>
     internal PodPartShape? Part { get; }
 
     internal PropertyInfo Property { get; }
@@ -111,7 +113,7 @@ public sealed class FieldSchema
 
     private FieldAttribute Attribute { get; }
 
-    private bool IsOwnRequired { get; }
+    private bool HasRequiredAttribute { get; }
 
     private string PatternRule => PatternText ?? "a non-empty string";
 

@@ -16,7 +16,7 @@ public sealed class ObjectSchema
 {
     private const string NotTrimmed = "The projects of the operator and of paxosctl exclude this assembly from trimming.";
 
-    private static readonly ConcurrentDictionary<Type, ObjectSchema> Known = new();
+    private static readonly ConcurrentDictionary<Type, ObjectSchema> Cache = new();
 
     private ObjectSchema(Type type)
     {
@@ -37,7 +37,7 @@ public sealed class ObjectSchema
 
     public static string Join(string path, string name) => path.Length == 0 ? name : $"{path}.{name}";
 
-    internal static ObjectSchema Of(Type type) => Known.GetOrAdd(type, key => new ObjectSchema(key));
+    internal static ObjectSchema Of(Type type) => Cache.GetOrAdd(type, key => new ObjectSchema(key));
 
     /// <summary>Creates an object whose fields have their defaults.</summary>
     internal object CreateDefault() => Activator.CreateInstance(Type)!;
@@ -52,14 +52,14 @@ public sealed class ObjectSchema
 
     internal FieldSchema? Find(string name) => Fields.FirstOrDefault(field => field.Name == name);
 
-    // The fields of base types come last, so that a role begins with its own.
+    // The fields of base types come last, so that a section such as spec.acceptors lists its specific fields first.
     private static IEnumerable<PropertyInfo> Properties(Type? type) => type is null ? [] : type
         .GetProperties(BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly)
         .Where(property => property.IsDefined(typeof(FieldAttribute)))
         .OrderBy(property => property.GetCustomAttribute<FieldAttribute>()!.Line)
         .Concat(Properties(type.BaseType));
 
-    private static FieldSchema CreateField(PropertyInfo property, object? fallback)
+    private static FieldSchema CreateField(PropertyInfo property, object? initialValue)
     {
         var type = Nullable.GetUnderlyingType(property.PropertyType) ?? property.PropertyType;
         var field = property.GetCustomAttribute<FieldAttribute>()!;
@@ -76,6 +76,6 @@ public sealed class ObjectSchema
             _ when type.IsGenericType && type.GetGenericTypeDefinition() == typeof(IReadOnlyList<>) => FieldType.SectionList,
             _ => FieldType.Section,
         };
-        return new FieldSchema(property, field, kind, type, fallback);
+        return new FieldSchema(property, field, kind, type, initialValue);
     }
 }

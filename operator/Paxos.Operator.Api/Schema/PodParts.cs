@@ -10,24 +10,24 @@ internal static class PodParts
     private const string Required = "requiredDuringSchedulingIgnoredDuringExecution";
     private const string Preferred = "preferredDuringSchedulingIgnoredDuringExecution";
 
-    private static readonly PodPartShape Texts = ListOf(Text);
+    private static readonly PodPartShape Strings = ListOf(Text);
 
     private static readonly PodPartShape Selector = Of(("matchLabels", Map), ("matchExpressions", ListOf(
-        Of(("key", Text), ("operator", OneOf("In", "NotIn", "Exists", "DoesNotExist")), ("values", Texts)).Requires("key", "operator"))));
+        Of(("key", Text), ("operator", OneOf("In", "NotIn", "Exists", "DoesNotExist")), ("values", Strings)).Requires("key", "operator"))));
 
-    private static readonly PodPartShape HostRequirements = ListOf(
-        Of(("key", Text), ("operator", OneOf("In", "NotIn", "Exists", "DoesNotExist", "Gt", "Lt")), ("values", Texts))
+    private static readonly PodPartShape NodeRequirements = ListOf(
+        Of(("key", Text), ("operator", OneOf("In", "NotIn", "Exists", "DoesNotExist", "Gt", "Lt")), ("values", Strings))
             .Requires("key", "operator"));
 
-    private static readonly PodPartShape HostTerm = Of(("matchExpressions", HostRequirements), ("matchFields", HostRequirements));
+    private static readonly PodPartShape NodeTerm = Of(("matchExpressions", NodeRequirements), ("matchFields", NodeRequirements));
 
     private static readonly PodPartShape PodTerm = Of(
         ("labelSelector", Selector),
         ("topologyKey", Text),
-        ("namespaces", Texts),
+        ("namespaces", Strings),
         ("namespaceSelector", Selector),
-        ("matchLabelKeys", Texts),
-        ("mismatchLabelKeys", Texts)).Requires("topologyKey");
+        ("matchLabelKeys", Strings),
+        ("mismatchLabelKeys", Strings)).Requires("topologyKey");
 
     private static readonly PodPartShape PodTerms = Of(
         (Required, ListOf(PodTerm)),
@@ -38,7 +38,7 @@ internal static class PodParts
     private static readonly PodPartShape ResourceField =
         Of(("containerName", Text), ("resource", Text), ("divisor", PodPartShape.Quantity)).Requires("resource");
 
-    private static readonly PodPartShape KeyOf = Of(("name", Text), ("key", Text), ("optional", Bool)).Requires("name", "key");
+    private static readonly PodPartShape KeySelector = Of(("name", Text), ("key", Text), ("optional", Bool)).Requires("name", "key");
 
     private static readonly PodPartShape Files = ListOf(Of(("key", Text), ("path", Text), ("mode", Number)).Requires("key", "path"));
 
@@ -64,10 +64,10 @@ internal static class PodParts
         ("downwardAPI", Of(("items", PodFiles), ("defaultMode", Number))),
         ("projected", Of(("sources", Projections), ("defaultMode", Number)).Requires("sources"))).Requires("name");
 
-    private static readonly PodPartShape Profile = Of(
+    private static readonly PodPartShape SecurityProfile = Of(
         ("type", OneOf("RuntimeDefault", "Localhost", "Unconfined")), ("localhostProfile", Text)).Requires("type");
 
-    private static readonly Dictionary<string, PodPartShape> Known = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, PodPartShape> ShapesByField = new(StringComparer.Ordinal)
     {
         ["tolerations"] = ListOf(Of(
             ("key", Text),
@@ -77,8 +77,8 @@ internal static class PodParts
             ("tolerationSeconds", Number))),
         ["affinity"] = Of(
             ("nodeAffinity", Of(
-                (Required, Of(("nodeSelectorTerms", ListOf(HostTerm))).Requires("nodeSelectorTerms")),
-                (Preferred, ListOf(Of(("weight", Number), ("preference", HostTerm)).Requires("weight", "preference"))))),
+                (Required, Of(("nodeSelectorTerms", ListOf(NodeTerm))).Requires("nodeSelectorTerms")),
+                (Preferred, ListOf(Of(("weight", Number), ("preference", NodeTerm)).Requires("weight", "preference"))))),
             ("podAffinity", PodTerms),
             ("podAntiAffinity", PodTerms)),
         ["securityContext"] = Of(
@@ -88,16 +88,16 @@ internal static class PodParts
             ("fsGroup", Number),
             ("fsGroupChangePolicy", OneOf("OnRootMismatch", "Always")),
             ("supplementalGroups", ListOf(Number)),
-            ("seccompProfile", Profile),
-            ("appArmorProfile", Profile),
+            ("seccompProfile", SecurityProfile),
+            ("appArmorProfile", SecurityProfile),
             ("seLinuxOptions", Of(("user", Text), ("role", Text), ("type", Text), ("level", Text))),
             ("sysctls", ListOf(Of(("name", Text), ("value", Text)).Requires("name", "value")))),
         ["env"] = ListOf(Of(
             ("name", Text),
             ("value", Text),
             ("valueFrom", Of(
-                ("secretKeyRef", KeyOf),
-                ("configMapKeyRef", KeyOf),
+                ("secretKeyRef", KeySelector),
+                ("configMapKeyRef", KeySelector),
                 ("fieldRef", PodField),
                 ("resourceFieldRef", ResourceField)))).Requires("name")),
         ["volumes"] = ListOf(Volume),
@@ -110,5 +110,5 @@ internal static class PodParts
             ("mountPropagation", OneOf("None", "HostToContainer", "Bidirectional"))).Requires("name", "mountPath")),
     };
 
-    public static PodPartShape ShapeOf(string name) => Known[name];
+    public static PodPartShape ShapeOf(string name) => ShapesByField[name];
 }

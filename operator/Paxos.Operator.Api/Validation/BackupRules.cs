@@ -15,7 +15,7 @@ internal static class BackupRules
     public static void Check(PaxosCluster cluster, FindingList findings)
     {
         var backup = cluster.Spec.Backup;
-        var from = cluster.Spec.Bootstrap?.FromBackup;
+        var restore = cluster.Spec.Bootstrap?.FromBackup;
         var destinations = NodeArchive.DestinationsOf(cluster.Spec);
         foreach (var (path, destination) in destinations.Where(it => (it.Place.S3 is null) == (it.Place.Volume is null)))
         {
@@ -23,20 +23,20 @@ internal static class BackupRules
                 $"{path} must have either s3 or volume. It has {(destination.S3 is null ? "neither" : "both")}.");
         }
 
-        if (new[] { from?.At, from?.Revision, from?.Name }.OfType<string>().ToList() is { Count: > 1 } given)
+        if (new[] { restore?.At, restore?.Revision, restore?.Name }.OfType<string>().ToList() is { Count: > 1 } targets)
         {
             findings.AddError("bootstrap-state", "spec.bootstrap.fromBackup",
-                $"spec.bootstrap.fromBackup must have at most one of at, revision and name. It has {string.Join(" and ", given)}.");
+                $"spec.bootstrap.fromBackup must have at most one of at, revision and name. It has {string.Join(" and ", targets)}.");
         }
 
-        if ((backup is not null || from is not null) && !NodeVersion.IsAtLeast(cluster, NodeVersion.Archive))
+        if ((backup is not null || restore is not null) && !NodeVersion.IsAtLeast(cluster, NodeVersion.Archive))
         {
             findings.AddError("backup-version", "spec.version",
                 $"spec.version must be {NodeVersion.Archive} or later with spec.backup or spec.bootstrap: older nodes have no archive. "
                     + $"It is {cluster.Spec.Version}.");
         }
 
-        var hasNewerFields = from is { AllowEmpty: true } or { Timeline: not null }
+        var hasNewerFields = restore is { AllowEmpty: true } or { Timeline: not null }
             || destinations.Any(it => it.Place.S3 is { CaSecret: not null } or { Addressing: not null });
         if (hasNewerFields && !NodeVersion.IsAtLeast(cluster, NodeVersion.Timelines))
         {

@@ -13,14 +13,14 @@ public static class ClusterRules
     private const int SegmentsOnDiskMin = 4;
 
     /// <summary>A learner's peak memory before 0.5.0, as a multiple of the store size. The peak follows a restart.</summary>
-    private const int MemoryPerStoreMax = 3;
+    private const int PeakMemoryFactor = 3;
 
     /// <summary>Checks a resource. Each of its fields must already match its schema.</summary>
     public static IReadOnlyList<Finding> Check(PaxosCluster cluster)
     {
         var findings = new FindingList();
         LayoutRules.Check(cluster, findings);
-        CheckNumbers(cluster.Spec, findings);
+        CheckReplicas(cluster.Spec, findings);
         CheckDurations(cluster.Spec, findings);
         CheckDisks(cluster.Spec, findings);
         CheckResources(cluster.Spec, findings);
@@ -37,17 +37,17 @@ public static class ClusterRules
         return findings.All;
     }
 
-    private static void CheckNumbers(ClusterSpec spec, FindingList findings)
+    private static void CheckReplicas(ClusterSpec spec, FindingList findings)
     {
         var acceptors = spec.Acceptors.Replicas;
         const string Path = "spec.acceptors.replicas";
         if (acceptors % 2 == 0)
         {
-            var survives = (acceptors - 1) / 2;
+            var toleratedFailures = (acceptors - 1) / 2;
             if (spec.Acceptors.AllowEven)
             {
                 findings.AddWarning("acceptors-odd", Path,
-                    $"{Path} is {acceptors}, which tolerates {survives} failures, no more than {acceptors - 1} acceptors would.");
+                    $"{Path} is {acceptors}, which tolerates {toleratedFailures} failures, no more than {acceptors - 1} acceptors would.");
             }
             else
             {
@@ -131,27 +131,28 @@ public static class ClusterRules
         CheckMaximum("spec.acceptors.storage", spec.Acceptors.Storage.Size, spec.Acceptors.Storage.MaxSize);
         CheckMaximum("spec.learners.storage", spec.Learners.Storage.Size, spec.Learners.Storage.MaxSize);
 
-        void CheckMaximum(string path, Quantity? size, Quantity? most)
+        void CheckMaximum(string path, Quantity? size, Quantity? maxSize)
         {
-            if (most?.Value < size?.Value)
+            if (maxSize?.Value < size?.Value)
             {
-                findings.AddError("storage-max", ($"{path}.maxSize", most), ($"{path}.size", size), "must be at least", "the initial size");
+                findings.AddError(
+                    "storage-max", ($"{path}.maxSize", maxSize), ($"{path}.size", size), "must be at least", "the initial size");
             }
-            else if (most is not null && !NodeVersion.IsAtLeast(spec.Version, NodeVersion.DiskUsage))
+            else if (maxSize is not null && !NodeVersion.IsAtLeast(spec.Version, NodeVersion.DiskUsage))
             {
                 findings.AddWarning("setting-version", $"{path}.maxSize",
-                    $"{path}.maxSize ({most}) has no effect: nodes report their free space only since {NodeVersion.DiskUsage}, and "
+                    $"{path}.maxSize ({maxSize}) has no effect: nodes report their free space only since {NodeVersion.DiskUsage}, and "
                         + $"spec.version is {spec.Version}.");
             }
         }
 
         void CheckDisk(string path, Quantity? size)
         {
-            var least = SegmentsOnDiskMin * spec.Consensus.JournalSegmentMebibytes;
-            if (size is not null && size.Value < (decimal)least * (1 << 20))
+            var minMebibytes = SegmentsOnDiskMin * spec.Consensus.JournalSegmentMebibytes;
+            if (size is not null && size.Value < (decimal)minMebibytes * (1 << 20))
             {
                 findings.AddError("storage-size", path,
-                    $"{path} must be at least {least}Mi, to hold {SegmentsOnDiskMin} journal segments "
+                    $"{path} must be at least {minMebibytes}Mi, to hold {SegmentsOnDiskMin} journal segments "
                         + $"(spec.consensus.journalSegmentMebibytes is {spec.Consensus.JournalSegmentMebibytes}). It is {size}.",
                     "spec.consensus.journalSegmentMebibytes");
             }
@@ -171,14 +172,14 @@ public static class ClusterRules
             CheckAmount(path, "memory", role.Resources.Requests.Memory, role.Resources.Limits.Memory);
         }
 
-        void CheckAmount(string path, string what, Quantity request, Quantity? limit)
+        void CheckAmount(string path, string resource, Quantity request, Quantity? limit)
         {
             if (limit is not null && limit.Value < request.Value)
             {
                 findings.AddError(
                     "requests-limits",
-                    ($"{path}.resources.limits.{what}", limit),
-                    ($"{path}.resources.requests.{what}", request),
+                    ($"{path}.resources.limits.{resource}", limit),
+                    ($"{path}.resources.requests.{resource}", request),
                     "must be at least",
                     "the reserved amount");
             }
@@ -199,6 +200,8 @@ public static class ClusterRules
     private static void CheckQuota(PaxosCluster cluster, FindingList findings)
     {
         var quota = cluster.Spec.Consensus.QuotaMebibytes;
+
+        // HolderOf is the role whose pods run the learners: acceptor in the Combined layout, where each node has all roles.
         var field = NodeMemory.FieldOf(NodeNames.HolderOf(cluster.Spec, NodeNames.Learner));
         if (NodeNames.SpecOf(cluster.Spec, NodeNames.Learner).Resources.Limits.Memory is not { } limit)
         {
@@ -213,10 +216,10 @@ public static class ClusterRules
                     $"spec.consensus.quotaMebibytes is {quota}, but {field} is {limit}: {shortfall}");
             }
         }
-        else if (quota == 0 || limit.Value < (decimal)MemoryPerStoreMax * quota * (1 << 20))
+        else if (quota == 0 || limit.Value < (decimal)PeakMemoryFactor * quota * (1 << 20))
         {
             findings.AddWarning("quota-memory", "spec.consensus.quotaMebibytes",
-                $"spec.consensus.quotaMebibytes is {quota}, but {field} is {limit}: a learner needs up to {MemoryPerStoreMax} times the "
+                $"spec.consensus.quotaMebibytes is {quota}, but {field} is {limit}: a learner needs up to {PeakMemoryFactor} times the "
                     + "store's size in memory, so it would be OOM-killed before the NOSPACE alarm is raised.");
         }
     }

@@ -17,7 +17,7 @@ public sealed record Finding(Severity Severity, string Rule, string Path, string
     internal string OtherPath { get; init; } = "";
 
     /// <summary>Returns the message after its position.</summary>
-    public override string ToString() => Position is { } place ? $"{place}: {Text}" : Text;
+    public override string ToString() => Position is { } position ? $"{position}: {Text}" : Text;
 }
 
 public enum Severity

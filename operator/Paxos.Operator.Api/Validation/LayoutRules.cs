@@ -5,7 +5,8 @@ using Paxos.Operator.Api.Schema;
 namespace Paxos.Operator.Api.Validation;
 
 /// <summary>
-/// Validates the Combined layout. The API server fills in defaults, so a field counts as set only if it differs from its default.
+/// Validates the Combined layout, in which each acceptor node runs all four roles. The API server fills in defaults, so a field counts as
+/// set only if it differs from its default.
 /// </summary>
 public static class LayoutRules
 {
@@ -51,9 +52,9 @@ public static class LayoutRules
 
         foreach (var (path, instead) in UnusedFields)
         {
-            if (LeavesOf(path).FirstOrDefault(leaf => IsGiven(leaf.Field, ValueAt(spec, leaf.Path))).Path is { } given)
+            if (LeavesOf(path).FirstOrDefault(leaf => IsSet(leaf.Field, ValueAt(spec, leaf.Path))).Path is { } setPath)
             {
-                findings.AddError("layout-fields", $"spec.{path}", $"{DescribeUnused(path, instead)} Found spec.{given}.");
+                findings.AddError("layout-fields", $"spec.{path}", $"{DescribeUnused(path, instead)} Found spec.{setPath}.");
             }
         }
     }
@@ -65,7 +66,7 @@ public static class LayoutRules
     private static object? ValueAt(ClusterSpec spec, string path) =>
         path.Split('.').Aggregate<string, object?>(spec, (owner, name) => ObjectSchema.Of(owner!.GetType()).Find(name)!.ValueIn(owner));
 
-    private static bool IsGiven(FieldSchema field, object? value) => value switch
+    private static bool IsSet(FieldSchema field, object? value) => value switch
     {
         IReadOnlyList<string> list => list.Count > 0,
         IReadOnlyDictionary<string, string> map => map.Count > 0,

@@ -20,8 +20,8 @@ internal static class PlacementRules
         CheckCount(Acceptors, spec.Placement.AcceptorNodes, "spec.acceptors.replicas", spec.Acceptors.Replicas, findings);
         CheckCount(Learners, spec.Placement.LearnerNodes, "spec.learners.replicas", spec.Learners.Replicas, findings);
         CheckPreferredLeaders(spec, findings);
-        var shared = spec.Placement.AcceptorNodes.GroupBy(host => host, StringComparer.Ordinal).Where(group => group.Count() > 1);
-        foreach (var host in shared.Select(group => group.Key))
+        var repeated = spec.Placement.AcceptorNodes.GroupBy(host => host, StringComparer.Ordinal).Where(group => group.Count() > 1);
+        foreach (var host in repeated.Select(group => group.Key))
         {
             if (spec.Placement.AcceptorSpread == Spread.Required)
             {
@@ -41,6 +41,7 @@ internal static class PlacementRules
 
     private static void CheckPreferredLeaders(ClusterSpec spec, FindingList findings)
     {
+        // The role after which the nodes that propose are named: proposer, or acceptor in the Combined layout (all roles in each node).
         var role = NodeNames.HolderOf(spec, NodeNames.Proposer);
         var proposers = Enumerable.Range(1, NodeNames.CountOf(spec, role)).Select(number => NodeNames.NameOf(role, number)).ToList();
         foreach (var unknown in spec.PreferredLeaders.Except(proposers))

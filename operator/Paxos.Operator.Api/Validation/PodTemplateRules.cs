@@ -9,11 +9,11 @@ namespace Paxos.Operator.Api.Validation;
 internal static class PodTemplateRules
 {
     /// <summary>The variables that the operator sets in each node.</summary>
-    private static readonly string[] OwnVariables = ["POD_NAME", "POD_NUMBER"];
+    private static readonly string[] ReservedVariables = ["POD_NAME", "POD_NUMBER"];
 
-    private static readonly string[] OwnVolumes = ["data", "tmp", NodeImage.TlsVolume];
+    private static readonly string[] ReservedVolumes = ["data", "tmp", NodeImage.TlsVolume];
 
-    private static readonly string[] OwnFolders = [NodeImage.DataFolder, "/tmp", NodeImage.TlsFolder];
+    private static readonly string[] ReservedMountPaths = [NodeImage.DataFolder, "/tmp", NodeImage.TlsFolder];
 
     public static void Check(ClusterSpec spec, FindingList findings)
     {
@@ -28,9 +28,9 @@ internal static class PodTemplateRules
     {
         CheckKeys($"{path}.labels", template.Labels.Keys, findings);
         CheckKeys($"{path}.annotations", template.Annotations.Keys, findings);
-        CheckNames($"{path}.env", template.Env, "name", OwnVariables, findings);
-        CheckNames($"{path}.volumes", template.Volumes, "name", OwnVolumes, findings);
-        CheckNames($"{path}.volumeMounts", template.VolumeMounts, "mountPath", OwnFolders, findings);
+        CheckNames($"{path}.env", template.Env, "name", ReservedVariables, findings);
+        CheckNames($"{path}.volumes", template.Volumes, "name", ReservedVolumes, findings);
+        CheckNames($"{path}.volumeMounts", template.VolumeMounts, "mountPath", ReservedMountPaths, findings);
     }
 
     private static void CheckKeys(string path, IEnumerable<string> keys, FindingList findings)
@@ -47,28 +47,28 @@ internal static class PodTemplateRules
             key.StartsWith(ClusterLabels.Prefix, StringComparison.Ordinal) || key.StartsWith("com.docker.", StringComparison.Ordinal);
     }
 
-    private static void CheckNames(string path, PodPart? part, string member, string[] own, FindingList findings)
+    private static void CheckNames(string path, PodPart? part, string fieldName, string[] reserved, FindingList findings)
     {
-        var names = NamesIn(part, member).ToList();
-        foreach (var name in names.Where(name => own.Contains(name.TrimEnd('/'), StringComparer.Ordinal)))
+        var names = NamesIn(part, fieldName).ToList();
+        foreach (var name in names.Where(name => reserved.Contains(name.TrimEnd('/'), StringComparer.Ordinal)))
         {
             findings.AddError(
-                "reserved-names", path, $"{path} must not have a {member} that the operator reserves. It has '{name}'.");
+                "reserved-names", path, $"{path} must not have a {fieldName} that the operator reserves. It has '{name}'.");
         }
 
         foreach (var name in names.Where(name => name.StartsWith(NodeImage.EnvironmentPrefix, StringComparison.Ordinal)))
         {
             findings.AddError("reserved-names", path,
-                $"{path} must not have a {member} that begins with {NodeImage.EnvironmentPrefix}: the node's settings are fields of "
+                $"{path} must not have a {fieldName} that begins with {NodeImage.EnvironmentPrefix}: the node's settings are fields of "
                     + $"spec.consensus, spec.gossip and spec.logging. It has '{name}'.");
         }
 
         foreach (var name in names.CountBy(name => name).Where(count => count.Value > 1).Select(count => count.Key))
         {
-            findings.AddError("unique-names", path, $"{path} must have each {member} once. It has '{name}' more than once.");
+            findings.AddError("unique-names", path, $"{path} must have each {fieldName} once. It has '{name}' more than once.");
         }
     }
 
-    private static IEnumerable<string> NamesIn(PodPart? part, string member) =>
-        (part?.ToJson() as JsonArray ?? []).Select(item => (string?)item![member]).OfType<string>();
+    private static IEnumerable<string> NamesIn(PodPart? part, string fieldName) =>
+        (part?.ToJson() as JsonArray ?? []).Select(item => (string?)item![fieldName]).OfType<string>();
 }

@@ -7,8 +7,8 @@ namespace Paxos.Operator.Api.Validation;
 /// <summary>Rules about the ports that Swarm publishes on its hosts.</summary>
 internal static class PublishRules
 {
-    private const string Web = "spec.publish.webFrom";
-    private const string Client = "spec.publish.clientFrom";
+    private const string WebPath = "spec.publish.webFrom";
+    private const string ClientPath = "spec.publish.clientFrom";
     private const int PortMax = 65_535;
 
     /// <summary>The ports of Docker Swarm itself: management, and gossip between hosts.</summary>
@@ -17,17 +17,17 @@ internal static class PublishRules
     public static void Check(PaxosCluster cluster, FindingList findings)
     {
         var publish = cluster.Spec.Publish;
-        var nodes = NodeNames.Roles(cluster).Sum(role => role.Replicas);
-        var clients = NodeNames.CountOf(cluster.Spec, NodeNames.Client);
-        CheckRange(Web, publish.WebFrom, nodes, findings);
-        CheckRange(Client, publish.ClientFrom, clients, findings);
+        var nodeCount = NodeNames.Roles(cluster).Sum(role => role.Replicas);
+        var clientCount = NodeNames.CountOf(cluster.Spec, NodeNames.Client);
+        CheckRange(WebPath, publish.WebFrom, nodeCount, findings);
+        CheckRange(ClientPath, publish.ClientFrom, clientCount, findings);
         if (publish.WebFrom is { } web && publish.ClientFrom is { } client
-            && web < client + clients && client < web + nodes)
+            && web < client + clientCount && client < web + nodeCount)
         {
-            findings.AddError("ports-collide", Client,
-                $"The ports from {Client} must not overlap the web UI ports. The client ports are {RangeOf(client, clients)}, and the web "
-                    + $"UI ports are {RangeOf(web, nodes)} ({Web}).",
-                Web);
+            findings.AddError("ports-collide", ClientPath,
+                $"The ports from {ClientPath} must not overlap the web UI ports. The client ports are {RangeOf(client, clientCount)}, "
+                    + $"and the web UI ports are {RangeOf(web, nodeCount)} ({WebPath}).",
+                WebPath);
         }
 
         if (publish is { Mode: PublishMode.Ingress, EndpointMode: EndpointMode.DnsRoundRobin })

@@ -16,7 +16,7 @@ public sealed record Plan(IReadOnlyList<PlannedAction> Actions, IReadOnlyList<Pl
     /// <summary>Null for a cluster without TLS.</summary>
     public CertificateState? Certificates { get; init; }
 
-    /// <summary>Whether the next plan is likely to differ although no object changes.</summary>
+    /// <summary>Whether to reconcile again soon, because the plan may change without any Kubernetes event.</summary>
     public bool IsChanging => !IsSettled || Actions.Any(action => action is WriteSecret) || Certificates?.WaitsForNodes == true;
 
     /// <summary>
@@ -64,7 +64,7 @@ public sealed record PlannedWait(string Subject, string Reason, string Message, 
 /// <param name="Message">What it is, and what can be done.</param>
 public sealed record PlannedAdvice(string Reason, string Message);
 
-/// <summary>Collects what the rules of the planner find.</summary>
+/// <summary>Collects the actions, waits and advice of one plan.</summary>
 internal sealed class PlanBuilder
 {
     private readonly List<PlannedWait> waits = [];

@@ -11,7 +11,7 @@ namespace Paxos.Operator.Planning.Actions;
 /// <param name="Subject">The changed object, such as <c>Pod/orders-learner-1</c>.</param>
 public abstract record PlannedAction(string Reason, string Subject)
 {
-    /// <summary>Returns the action, its object and its reason, for logs and the reviewed plans of tests.</summary>
+    /// <summary>Returns the action, its object and its reason, for logs and tests' golden files.</summary>
     public sealed override string ToString() => $"{GetType().Name} {Subject} ({Reason})";
 }
 
@@ -66,7 +66,7 @@ public sealed record ChangeQuotas(string Pod, IReadOnlyList<QuotaChange> Changes
 /// <param name="Message">The Kubernetes event text. It fully describes the step, so equal messages mean the same step.</param>
 public abstract record AcceptorAction(string Reason, string Subject, string Message) : PlannedAction(Reason, Subject);
 
-/// <summary>Creates an acceptor's next claim. Its StatefulSet and its pod follow the newest claim.</summary>
+/// <summary>Creates a replacement claim for an acceptor. Its StatefulSet and pod then switch to that claim.</summary>
 /// <param name="Cause">A sentence that describes what happened to the current claim.</param>
 public sealed record ReplaceClaim(V1PersistentVolumeClaim Target, string Cause)
     : AcceptorAction(Reasons.DiskReplaced, Repair.SubjectOf(Target), $"{Cause} The empty claim {Target.Metadata.Name} replaces it.");
@@ -81,7 +81,9 @@ public sealed record RetireClaim(V1PersistentVolumeClaim Target) : AcceptorActio
 public sealed record RemoveAcceptor(V1StatefulSet Target)
     : AcceptorAction(Reasons.AcceptorRemoved, $"StatefulSet/{Target.Metadata.Name}", $"Deleted StatefulSet/{Target.Metadata.Name}.");
 
-/// <summary>Requests a membership change from the leader. The request names its epoch, so repeating it is safe.</summary>
+/// <summary>
+/// Requests a membership change from the leader. The request includes the expected epoch (membership version), so repeating it is safe.
+/// </summary>
 /// <param name="Pod">The leader's pod.</param>
 /// <param name="Names">All acceptors afterwards.</param>
 /// <param name="Replace">The existing members whose old disk is replaced by a new, empty one.</param>

@@ -85,7 +85,7 @@ public static class Reasons
     /// <summary>A node has exited for lack of memory.</summary>
     public const string OutOfMemory = "OutOfMemory";
 
-    /// <summary>Trimming is blocked, and an acceptor's disk is full within a day.</summary>
+    /// <summary>The log cannot be trimmed, and an acceptor's disk will be full within a day.</summary>
     public const string DiskFilling = "DiskFilling";
 
     public const string PodUnschedulable = "PodUnschedulable";
@@ -128,12 +128,12 @@ public static class Reasons
 
     public const string ClaimMissing = "ClaimMissing";
 
-    /// <summary>A claim is repaired.</summary>
+    /// <summary>A claim differs from its desired state, and is applied again.</summary>
     public const string ClaimChanged = "ClaimChanged";
 
     public const string ObjectMissing = "ObjectMissing";
 
-    /// <summary>An object is repaired.</summary>
+    /// <summary>An object differs from its desired state, and is applied again.</summary>
     public const string ObjectChanged = "ObjectChanged";
 
     /// <summary>An object is deleted, because the spec does not need it any more.</summary>
@@ -220,7 +220,7 @@ public static class Reasons
     /// <summary>The alarm CORRUPT is raised.</summary>
     public const string StoreCorrupt = "StoreCorrupt";
 
-    /// <summary>A proposer leads, and the store accepts no writes because another role or disk space is missing.</summary>
+    /// <summary>There is a leader, but writes fail because a role has no available node or disk space has run out.</summary>
     public const string NotServing = "NotServing";
 
     public const string NotFormed = "NotFormed";

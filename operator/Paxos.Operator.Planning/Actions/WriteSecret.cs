@@ -23,7 +23,7 @@ public sealed record KnownText(string Name, string Text) : SecretPart(Name)
     public static IEnumerable<KnownText> Of(string name, CertificatePair? pair) =>
         pair is null ? [] : [new($"{name}.crt", pair.Certificate), new($"{name}.key", pair.Key)];
 
-    /// <summary>Returns a pair together with its CAs.</summary>
+    /// <summary>Returns the entries for a certificate, its key and its issuing CAs.</summary>
     public static IReadOnlyList<SecretPart> Of(string name, StoredPair? pair) =>
         pair is null ? [] : [.. Of(name, pair.Pair), new KnownText(StoredPair.IssuerKey(name), pair.Issuers.ToBundle())];
 }

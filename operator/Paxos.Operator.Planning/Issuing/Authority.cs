@@ -13,7 +13,7 @@ namespace Paxos.Operator.Planning.Issuing;
 /// </summary>
 internal sealed class Authority
 {
-    private const string NextPair = "next";
+    private const string NextPairName = "next";
     private const string PreviousKey = "previous.crt";
     private const string PreviousUntilKey = "previous-until";
     private const string RequestKey = "request";
@@ -31,10 +31,12 @@ internal sealed class Authority
         this.isForNodes = isForNodes;
         request = new RenewalRequest(view.Cluster);
         name = isForNodes ? secrets.Names.NodesAuthority : secrets.Names.ClientsAuthority;
+
+        // Own finds an operator-managed Secret. A pair in it is a certificate with its key, and Facts is the parsed certificate.
         secret = secrets.Own(name);
         Current = Find(StoredSecret.MainPair);
         // Server-side apply does not remove keys that another tool has written, such as a backup tool during a restore.
-        Next = Find(NextPair) is { } next && next.Facts.Fingerprint != Current?.Facts.Fingerprint ? next : null;
+        Next = Find(NextPairName) is { } next && next.Facts.Fingerprint != Current?.Facts.Fingerprint ? next : null;
         PreviousUntil = DateTimeOffset.TryParse(secret?.Text(PreviousUntilKey), CultureInfo.InvariantCulture, out var until)
             && view.Now < until && !request.SkipsGracePeriod ? until : null;
 
@@ -88,35 +90,38 @@ internal sealed class Authority
     /// <returns>A description of the rotation's progress; null if there is no rotation.</returns>
     public CertificateState? Plan(SecretWrites writes)
     {
-        var handled = secret?.Text(RequestKey) ?? "";
-        var requested = request.UnknownWord is null ? request.For(Audience) : handled;
+        // Users request a rotation by annotation. The Secret records the last request, so that it runs once; a malformed one is ignored.
+        var lastHandled = secret?.Text(RequestKey) ?? "";
+        var requested = request.UnknownWord is null ? request.For(Audience) : lastHandled;
         var isDue = Current is null || view.Now >= Current.Facts.Validity.At(CertificateTimes.AuthorityRenewal);
         var current = KnownText.Of(StoredSecret.MainPair, Current?.Pair);
-        if ((isDue && Next is null) || (requested.Length > 0 && requested != handled))
+        if ((isDue && Next is null) || (requested.Length > 0 && requested != lastHandled))
         {
             var isFirst = Current is null && Trusted.Count == 0 && !view.TlsNodes().Any();
             var created = new NewAuthority(
-                isFirst ? StoredSecret.MainPair : NextPair,
+                isFirst ? StoredSecret.MainPair : NextPairName,
                 $"{view.Cluster.Metadata.Name} {Audience} CA",
                 Validity.From(view.Now, CertificateAuthority.DefaultLifetime));
             Write(Reasons.AuthorityCreated, [.. current, created], Previous, PreviousUntil);
-            return isFirst ? null : Step("the new CA is being created", waitsForNodes: true);
+            return isFirst ? null : RotationState("the new CA is being created", waitsForNodes: true);
         }
 
-        var withoutTrust = Next is null ? null : FindMissingTrust(Next.Facts);
+        var missingTrust = Next is null ? null : FindMissingTrust(Next.Facts);
         var graceEnd = Next is null || Current is null ? null : GracePeriodEnd(Next);
-        if (Next is not null && withoutTrust is null && graceEnd is null)
+        if (Next is not null && missingTrust is null && graceEnd is null)
         {
             Write(
                 Reasons.AuthorityChanged,
                 KnownText.Of(StoredSecret.MainPair, Next.Pair),
                 isForNodes ? [] : Trusted.Where(one => !Successors.Has(one)),
                 isForNodes ? null : view.Now + CertificateTimes.LifetimeOf(view.Cluster));
-            return Step("every node trusts the new CA", waitsForNodes: true);
+            return RotationState("every node trusts the new CA", waitsForNodes: true);
         }
 
-        Write(Reasons.AuthorityChanged, [.. current, .. KnownText.Of(NextPair, Next?.Pair)], Previous, PreviousUntil);
-        return withoutTrust is not null ? Step($"{withoutTrust} does not trust the new CA yet", waitsForNodes: true) : DescribeGrace();
+        Write(Reasons.AuthorityChanged, [.. current, .. KnownText.Of(NextPairName, Next?.Pair)], Previous, PreviousUntil);
+        return missingTrust is not null
+            ? RotationState($"{missingTrust} does not trust the new CA yet", waitsForNodes: true)
+            : DescribeGracePeriod();
 
         void Write(string reason, IEnumerable<SecretPart> pairs, IEnumerable<CertificateFacts> previous, DateTimeOffset? until) =>
             writes.Ensure(name, reason,
@@ -128,20 +133,20 @@ internal sealed class Authority
             ]);
     }
 
-    private CertificateState? DescribeGrace()
+    private CertificateState? DescribeGracePeriod()
     {
         const string Hint = $"{RenewalRequest.Annotation}=drop skips the wait";
         if ((Next ?? (Previous.Any() ? Current : null)) is { } newest && GracePeriodEnd(newest) is { } graceEnd)
         {
-            return Step($"applications must load ca.crt of Secret/{view.Observed.Secrets.Names.Trust} again before "
+            return RotationState($"applications must load ca.crt of Secret/{view.Observed.Secrets.Names.Trust} again before "
                 + $"{CertificateTimes.Format(graceEnd)}; {Hint}", waitsForNodes: false);
         }
 
         return Previous.Any()
-            ? Step($"the old CA is trusted until {CertificateTimes.Format(PreviousUntil!.Value)}; {Hint}", waitsForNodes: false)
+            ? RotationState($"the old CA is trusted until {CertificateTimes.Format(PreviousUntil!.Value)}; {Hint}", waitsForNodes: false)
             : null;
     }
 
-    private CertificateState Step(string text, bool waitsForNodes) =>
+    private CertificateState RotationState(string text, bool waitsForNodes) =>
         new(IsValid: true, Reasons.AuthorityChanging, $"The {Audience}' CA is being replaced: {text}.") { WaitsForNodes = waitsForNodes };
 }

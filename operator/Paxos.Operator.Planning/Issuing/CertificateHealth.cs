@@ -6,32 +6,36 @@ using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Issuing;
 
-/// <summary>Computes the CertificatesValid condition, from the most urgent problem.</summary>
+/// <summary>
+/// Computes the CertificatesValid condition, from the most urgent problem. A workload is a StatefulSet, a pair is a certificate with its
+/// key, and <c>Facts</c> is the parsed certificate.
+/// </summary>
 internal static class CertificateHealth
 {
     /// <param name="steps">The steps of renewals that are in progress.</param>
     public static CertificateState Evaluate(ClusterView view, IReadOnlyList<WorkloadSecret> workloads, IEnumerable<CertificateState?> steps)
     {
-        var changes = steps.Append(FindUnloaded(view, workloads)).OfType<CertificateState>().OrderBy(step => !step.WaitsForNodes).ToList();
+        var renewals = steps.Append(FindPendingReload(view, workloads)).OfType<CertificateState>()
+            .OrderBy(step => !step.WaitsForNodes).ToList();
         if (FindProblems(view, workloads).FirstOrDefault() is { } problem)
         {
-            // Also mention a delayed renewal, because finishing it may solve the problem.
-            return problem with { WaitsForNodes = problem.Reason == Reasons.CertificateEnding && changes.Any(step => step.WaitsForNodes) };
+            // If a certificate is expiring while a renewal waits for nodes, keep polling them: the renewal may solve the problem.
+            return problem with { WaitsForNodes = problem.Reason == Reasons.CertificateEnding && renewals.Any(step => step.WaitsForNodes) };
         }
 
-        if (changes.Count > 0)
+        if (renewals.Count > 0)
         {
-            return changes[0] with { Message = string.Join(" ", changes.Select(step => step.Message)) };
+            return renewals[0] with { Message = string.Join(" ", renewals.Select(step => step.Message)) };
         }
 
         var end = workloads.SelectMany(workload => workload.Desired.Select(workload.Current)).Min(pair => pair!.Facts.Validity.NotAfter);
-        var plain = view.Observed.Reports.Sum(report => report.Tls?.PlainConnections.Client ?? 0);
-        var valid = $"All certificates are valid. The earliest expires at {CertificateTimes.Format(end)}.";
+        var plaintextCount = view.Observed.Reports.Sum(report => report.Tls?.PlainConnections.Client ?? 0);
+        var validText = $"All certificates are valid. The earliest expires at {CertificateTimes.Format(end)}.";
         return view.TlsStage != TlsStage.Enabled || view.TlsNodes().Any(node => PodTls.StageOf(node.Pod) != TlsStage.Enabled)
-            ? new(IsValid: true, Reasons.TlsMoving, $"TLS: moving. Nodes still accept plaintext from each other. {valid}")
+            ? new(IsValid: true, Reasons.TlsMoving, $"TLS: moving. Nodes still accept plaintext from each other. {validText}")
             : new(IsValid: true, Reasons.CertificatesCurrent, view.Cluster.Spec.Tls.Clients == ClientTls.Optional
-                ? $"{valid} Plaintext connections from applications: {plain}."
-                : valid);
+                ? $"{validText} Plaintext connections from applications: {plaintextCount}."
+                : validText);
     }
 
     private static IEnumerable<CertificateState> FindProblems(ClusterView view, IReadOnlyList<WorkloadSecret> workloads)
@@ -44,11 +48,11 @@ internal static class CertificateHealth
 
         foreach (var node in view.TlsNodes())
         {
-            if (node.Report?.Tls?.Certificates.FirstOrDefault(one => one.Refused is not null) is { } kept)
+            if (node.Report?.Tls?.Certificates.FirstOrDefault(one => one.Refused is not null) is { } rejected)
             {
                 yield return new(
                     IsValid: false, Reasons.CertificateRefused,
-                        $"{node.Identity.Name} rejected its new {kept.Pair} certificate files: {kept.Refused}");
+                        $"{node.Identity.Name} rejected its new {rejected.Pair} certificate files: {rejected.Refused}");
             }
         }
 
@@ -64,15 +68,15 @@ internal static class CertificateHealth
             var end = workload.Nodes.Select(node => node.Report?.Tls?.Find(desired.IsForPeers)?.NotAfter).Append(validity.NotAfter).Min();
             if (view.Now >= end - (validity.NotAfter - validity.At(CertificateTimes.Warning)))
             {
-                var next = desired.Source is null ? "" : $" Renew it in Secret/{desired.Source}.";
+                var hint = desired.Source is null ? "" : $" Renew it in Secret/{desired.Source}.";
                 yield return new(IsValid: false, Reasons.CertificateEnding,
-                    $"The certificate {desired.Name} of {workload.Workload} is valid until {CertificateTimes.Format(end!.Value)}.{next}");
+                    $"The certificate {desired.Name} of {workload.Workload} is valid until {CertificateTimes.Format(end!.Value)}.{hint}");
             }
         }
     }
 
     // Count only nodes that report different certificates. A restarting node is not a certificate problem.
-    private static CertificateState? FindUnloaded(ClusterView view, IReadOnlyList<WorkloadSecret> workloads)
+    private static CertificateState? FindPendingReload(ClusterView view, IReadOnlyList<WorkloadSecret> workloads)
     {
         var lagging = workloads.Select(workload => workload.LaggingNode)
             .FirstOrDefault(node => node is { IsReady: true, IsResponding: true })

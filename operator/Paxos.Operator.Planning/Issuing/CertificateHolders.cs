@@ -14,6 +14,7 @@ internal static class CertificateHolders
     public static IEnumerable<NodeView> TlsNodes(this ClusterView view) => view.Nodes.Where(node =>
         node.IsRunning && !node.HasLeft && PodTls.StageOf(node.Pod) != TlsStage.None && (node.IsResponding || !view.IsLongDown(node)));
 
+    /// <summary>Whether the node's pod has been unready for longer than the progress deadline.</summary>
     public static bool IsLongDown(this ClusterView view, NodeView node) =>
         !node.IsPodReady && view.Now >= view.UnreadySinceOf(node) + PlannedWait.ProgressDeadline;
 }

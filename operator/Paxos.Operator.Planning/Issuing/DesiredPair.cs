@@ -13,6 +13,7 @@ namespace Paxos.Operator.Planning.Issuing;
 /// <param name="SourcePair">The pair's name in the source Secret.</param>
 internal sealed record DesiredPair(string Name, CertificateProfile Profile, string? Source, string SourcePair = StoredSecret.MainPair)
 {
+    /// <summary>Whether it is for connections between nodes, rather than for the client and web ports.</summary>
     public bool IsForPeers => Name != PodTls.ServerPair;
 
     /// <summary>Whether cert-manager is asked to fill <see cref="Source"/>.</summary>
@@ -30,6 +31,7 @@ internal sealed record DesiredPair(string Name, CertificateProfile Profile, stri
             return default;
         }
 
+        // Given looks up any Secret by name, including user-provided ones. Facts is the parsed certificate.
         var pair = secrets.Given(Source)?.Pair(SourcePair);
         var file = $"{SourcePair}.crt of Secret/{Source}";
         var fault = pair?.Facts switch
@@ -68,8 +70,8 @@ internal sealed record DesiredPair(string Name, CertificateProfile Profile, stri
         var tls = cluster.Spec.Tls;
         var peers = ObjectNames.PeerService(cluster);
         var service = ObjectNames.ClientService(cluster);
-        var space = cluster.Metadata.Namespace ?? "default";
-        string[] domains = [$".{space}", $".{space}.svc", $".{space}.svc.cluster.local"];
+        var namespaceName = cluster.Metadata.Namespace ?? "default";
+        string[] domains = [$".{namespaceName}", $".{namespaceName}.svc", $".{namespaceName}.svc.cluster.local"];
         string[] forApplications = isClient ? [service, .. domains.Select(domain => service + domain), .. tls.ServerNames] : [];
         string[] hosts = [.. forApplications, peers, .. domains.Select(domain => $"*.{peers}{domain}"), "localhost", "127.0.0.1", "::1"];
         var profile = CertificateProfile.Server(hosts[0], hosts.Select(CertificateHosts.Normalize).Distinct());

@@ -4,9 +4,9 @@ using Paxos.Operator.Api.Resource;
 namespace Paxos.Operator.Planning.Issuing;
 
 /// <summary>
-/// A CA rotation requested by an annotation, such as <c>paxos.dev/renew-ca: nodes,clients,drop</c>. The operator cannot remove the
-/// annotation, so the CA's Secret records the last request handled. To repeat a request, users add a word that starts with a digit, such as
-/// a date.
+/// A CA rotation requested by an annotation, such as <c>paxos.dev/renew-ca: nodes,clients,drop</c>. The words nodes and clients select the
+/// CAs, and drop skips the grace period. The operator cannot remove the annotation, so the CA's Secret records the last request handled. To
+/// repeat a request, users add a word that starts with a digit, such as a date.
 /// </summary>
 internal sealed class RenewalRequest(PaxosCluster cluster)
 {
@@ -23,10 +23,10 @@ internal sealed class RenewalRequest(PaxosCluster cluster)
     public bool SkipsGracePeriod => UnknownWord is null && words.Contains(Drop);
 
     /// <summary>An unknown word, which invalidates the request; null if there is none.</summary>
-    public string? UnknownWord => words.FirstOrDefault(word => word is not (Nodes or Clients or Drop) && !IsTag(word));
+    public string? UnknownWord => words.FirstOrDefault(word => word is not (Nodes or Clients or Drop) && !IsRepeatTag(word));
 
     /// <summary>Returns the request for one CA; empty if there is none.</summary>
-    public string For(string authority) => words.Contains(authority) ? string.Join(',', words.Where(IsTag).Prepend(authority)) : "";
+    public string For(string authority) => words.Contains(authority) ? string.Join(',', words.Where(IsRepeatTag).Prepend(authority)) : "";
 
-    private static bool IsTag(string word) => char.IsAsciiDigit(word[0]);
+    private static bool IsRepeatTag(string word) => char.IsAsciiDigit(word[0]);
 }

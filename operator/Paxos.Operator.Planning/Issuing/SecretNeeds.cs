@@ -11,7 +11,10 @@ public static class SecretNeeds
     public static IEnumerable<string> ForProbes(ClusterSecrets names) =>
         [names.NodesAuthority, names.ClientsAuthority, names.Trust, names.Web, names.Root];
 
-    /// <summary>Returns the other Secrets, which depend on what the nodes report.</summary>
+    /// <summary>
+    /// Returns the other Secrets, which depend on the observed nodes: each StatefulSet's TLS Secret, the Secrets from which its
+    /// certificates are copied (<c>Source</c>), and the users' Secrets.
+    /// </summary>
     public static IEnumerable<string> ForPlan(ClusterView view)
     {
         var workloads = WorkloadSecret.AllOf(view);
@@ -30,6 +33,7 @@ public static class SecretNeeds
     public static IEnumerable<string> Requests(ClusterView view) =>
         Requested(WorkloadSecret.AllOf(view)).Select(desired => desired.Source!);
 
+    /// <summary>Returns the certificates that cert-manager must issue, one per Secret.</summary>
     internal static IEnumerable<DesiredPair> Requested(IEnumerable<WorkloadSecret> workloads) =>
         workloads.SelectMany(workload => workload.Desired).Where(desired => desired.IsRequested).DistinctBy(desired => desired.Source);
 }

@@ -9,19 +9,22 @@ namespace Paxos.Operator.Planning.Issuing;
 /// <remarks><c>Secrets.Own</c> finds a Secret only if it has this cluster's label; <c>Secrets.Given</c> finds any Secret by name.</remarks>
 internal sealed class SecretWrites(ClusterView view, PlanBuilder plan)
 {
-    /// <summary>Plans a write unless the Secret has these parts already. Keys that others have added are ignored.</summary>
+    /// <summary>
+    /// Plans a write unless the Secret already has these entries (parts) and is owned by the cluster. An entry that must be generated,
+    /// unlike a <see cref="KnownText"/>, always needs a write. Keys that others have added are ignored.
+    /// </summary>
     public void Ensure(string name, string reason, IReadOnlyList<SecretPart> parts)
     {
-        var present = view.Observed.Secrets.Own(name);
-        if (present is null && view.Observed.Secrets.Given(name) is not null)
+        var existing = view.Observed.Secrets.Own(name);
+        if (existing is null && view.Observed.Secrets.Given(name) is not null)
         {
             plan.AddWait(new PlannedWait($"Secret/{name}", Reasons.SecretUnusable,
                 $"Secret/{name} exists but does not belong to this cluster: it has no label "
                     + $"{ClusterLabels.Cluster}={view.Cluster.Metadata.Name}. Give the cluster another name, or delete that "
                     + "Secret.", view.Now));
         }
-        else if (present?.Secret.Metadata.OwnerReferences?.Any(owner => owner.Uid == view.Cluster.Metadata.Uid) != true
-            || !parts.All(part => part is KnownText known && (present.Text(known.Name) ?? "") == known.Text))
+        else if (existing?.Secret.Metadata.OwnerReferences?.Any(owner => owner.Uid == view.Cluster.Metadata.Uid) != true
+            || !parts.All(part => part is KnownText known && (existing.Text(known.Name) ?? "") == known.Text))
         {
             plan.Actions.Add(new WriteSecret(ObjectMetadata.Owned(view.Cluster, name), parts, reason));
         }
@@ -31,7 +34,8 @@ internal sealed class SecretWrites(ClusterView view, PlanBuilder plan)
         Ensure(name, Reasons.PasswordCreated, [new KnownText(ClusterSecrets.UserNameKey, user), KeepOrCreatePassword(name)]);
 
     /// <summary>Keeps the password that the Secret has, whoever has set it.</summary>
-    public SecretPart KeepOrCreatePassword(string name) => view.Observed.Secrets.Own(name) is { } present && present.Password() is not null
-        ? new KnownText(ClusterSecrets.PasswordKey, present.Text(ClusterSecrets.PasswordKey)!)
-        : new NewPassword(ClusterSecrets.PasswordKey);
+    public SecretPart KeepOrCreatePassword(string name) =>
+        view.Observed.Secrets.Own(name) is { } existing && existing.Password() is not null
+            ? new KnownText(ClusterSecrets.PasswordKey, existing.Text(ClusterSecrets.PasswordKey)!)
+            : new NewPassword(ClusterSecrets.PasswordKey);
 }

@@ -14,28 +14,30 @@ internal static class TrustBundles
     public static IReadOnlyList<KnownText> Build(
         ObservedSecrets secrets, Authority nodes, Authority clients, IReadOnlyList<WorkloadSecret> workloads)
     {
-        List<CertificateFacts> forPeers = [.. nodes.Certificates], forUsers = [.. clients.Certificates];
+        List<CertificateFacts> peerCas = [.. nodes.Certificates], clientCas = [.. clients.Certificates];
         var providedServers = new List<StoredPair>();
         foreach (var (workload, desired) in workloads.SelectMany(workload => workload.Desired.Select(desired => (workload, desired))))
         {
+            // Current is the certificate in the StatefulSet's Secret now. Provided is the one that the user or cert-manager supplies.
             var current = workload.Current(desired);
             var provided = workload.Provided(desired);
             if (desired.IsForPeers)
             {
-                forPeers.AddRange([.. current?.Issuers ?? [], .. provided?.Issuers ?? []]);
+                peerCas.AddRange([.. current?.Issuers ?? [], .. provided?.Issuers ?? []]);
                 continue;
             }
 
+            // The CA of an externally provided server certificate must not be trusted to authenticate users.
             providedServers.AddRange(new[] { provided, workload.HasProvidedServer ? current : null }.OfType<StoredPair>());
-            forUsers.AddRange(workload.HasProvidedServer ? [] : current?.Issuers ?? []);
+            clientCas.AddRange(workload.HasProvidedServer ? [] : current?.Issuers ?? []);
         }
 
         var mayRemove = workloads.All(workload => workload.LaggingNode is null);
         return
         [
-            Bundle(ClusterSecrets.NodesTrustKey, forPeers),
-            Bundle(ClusterSecrets.ClientsTrustKey, forUsers),
-            Bundle(ClusterSecrets.AuthorityKey, forUsers.Concat(providedServers.SelectMany(pair => pair.Issuers))),
+            Bundle(ClusterSecrets.NodesTrustKey, peerCas),
+            Bundle(ClusterSecrets.ClientsTrustKey, clientCas),
+            Bundle(ClusterSecrets.AuthorityKey, clientCas.Concat(providedServers.SelectMany(pair => pair.Issuers))),
             Bundle(ClusterSecrets.ServersKey, providedServers.Select(pair => pair.Facts)),
         ];
 

@@ -36,7 +36,8 @@ public sealed class UserPasswords
             }
             else if (byUser.TryGetValue(AuthSpec.Root, out var root))
             {
-                // The API cannot remove a password, so a former one is replaced by one that only root could compute.
+                // This user has only a certificate. The API cannot remove an earlier password, so overwrite it with a value derived from
+                // root's password.
                 byUser[user.Name] = Convert.ToBase64String(
                     HMACSHA256.HashData(Encoding.UTF8.GetBytes(root), Encoding.UTF8.GetBytes(user.Name)));
             }
@@ -46,6 +47,7 @@ public sealed class UserPasswords
     /// <summary>The passwords by user name, except for the users in <see cref="Faults"/>.</summary>
     public IReadOnlyDictionary<string, string> ByUser => byUser;
 
+    /// <summary>An error message for each user whose password is missing or invalid.</summary>
     public IReadOnlyList<string> Faults => faults;
 
     internal static bool IsValid(string password) => Encoding.UTF8.GetByteCount(password) is > 0 and <= BytesMax;

@@ -23,26 +23,27 @@ internal sealed class UserSecrets(ClusterView view, Authority clients, PlanBuild
     public void Plan()
     {
         var auth = view.Cluster.Spec.Auth;
-        foreach (var left in auth.AbsentUsers.Select(user => secrets.Own(secrets.Names.OfUser(user.Name))).OfType<StoredSecret>())
+        foreach (var obsolete in auth.AbsentUsers.Select(user => secrets.Own(secrets.Names.OfUser(user.Name))).OfType<StoredSecret>())
         {
-            plan.Actions.Add(new DeleteObject(left.Secret, Reasons.ObjectNotWanted));
+            plan.Actions.Add(new DeleteObject(obsolete.Secret, Reasons.ObjectNotWanted));
         }
 
-        if (clients.Current is { } signer && secrets.Own(secrets.Names.Trust)?.Text(ClusterSecrets.AuthorityKey) is { } trusted)
+        if (clients.Current is { } signer && secrets.Own(secrets.Names.Trust)?.Text(ClusterSecrets.AuthorityKey) is { } caBundle)
         {
             foreach (var user in auth.PresentUsers)
             {
-                Plan(user, signer, trusted);
+                Plan(user, signer, caBundle);
             }
         }
     }
 
-    private void Plan(AuthUser user, StoredPair signer, string trusted)
+    private void Plan(AuthUser user, StoredPair signer, string caBundle)
     {
         var name = secrets.Names.OfUser(user.Name);
 
-        // A user with a passwordSecret does not need this Secret, and the two may have the same name.
-        if (user is { PasswordSecret: { } given, Certificate: false } && (given.Name == name || secrets.Given(name) != secrets.Own(name)))
+        // A user with a passwordSecret and no certificate can do without this Secret. Skip it if its name is taken by the passwordSecret or
+        // another Secret that the operator does not manage.
+        if (user is { PasswordSecret: { } source, Certificate: false } && (source.Name == name || secrets.Given(name) != secrets.Own(name)))
         {
             return;
         }
@@ -52,7 +53,7 @@ internal sealed class UserSecrets(ClusterView view, Authority clients, PlanBuild
             new KnownText(ClusterSecrets.EndpointsKey, $"https://{ObjectNames.ClientEndpoint(view.Cluster)}"),
             new KnownText(ClusterSecrets.HostKey, ObjectNames.ClientHost(view.Cluster)),
             new KnownText(ClusterSecrets.PortKey, $"{NodeImage.ClientPort}"),
-            new KnownText(ClusterSecrets.AuthorityKey, trusted),
+            new KnownText(ClusterSecrets.AuthorityKey, caBundle),
             new KnownText(ClusterSecrets.UserNameKey, user.Name),
             .. user.Certificate ? CertificateOf(user, name, signer) : [],
             .. user.HasPassword ? PasswordOf(user, name) : [],
@@ -66,13 +67,13 @@ internal sealed class UserSecrets(ClusterView view, Authority clients, PlanBuild
 
     private IReadOnlyList<SecretPart> PasswordOf(AuthUser user, string name)
     {
-        if (user.PasswordSecret is not { } given)
+        if (user.PasswordSecret is not { } source)
         {
             return [writes.KeepOrCreatePassword(name)];
         }
 
         // While the user-provided Secret is missing or invalid, the store keeps the last password, so this Secret keeps it too.
-        var password = secrets.Given(given.Name)?.Password(given.Key) is { } text && UserPasswords.IsValid(text)
+        var password = secrets.Given(source.Name)?.Password(source.Key) is { } text && UserPasswords.IsValid(text)
             ? text
             : secrets.Own(name)?.Password();
         return password is null ? [] : [new KnownText(ClusterSecrets.PasswordKey, password)];

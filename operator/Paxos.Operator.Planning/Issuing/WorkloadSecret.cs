@@ -5,7 +5,10 @@ using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Issuing;
 
-/// <summary>The TLS Secret of one StatefulSet: its current content, its desired content, and what the nodes have loaded.</summary>
+/// <summary>
+/// The TLS Secret of one StatefulSet: its current content, its desired content, and what the nodes have loaded. A pair is a certificate
+/// with its key, and <c>Facts</c> is the parsed certificate.
+/// </summary>
 internal sealed class WorkloadSecret
 {
     /// <summary>
@@ -32,6 +35,7 @@ internal sealed class WorkloadSecret
 
     public bool IsComplete => Desired.All(desired => Current(desired) is not null);
 
+    /// <summary>Whether the server certificate came from the user or cert-manager, rather than from the operator's CA.</summary>
     public bool HasProvidedServer => secret?.Text(ServerSourceKey) is not null;
 
     /// <summary>A node that has not loaded the Secret's certificates yet; null if all have.</summary>
@@ -67,13 +71,13 @@ internal sealed class WorkloadSecret
         foreach (var desired in Desired)
         {
             var authority = desired.IsForPeers ? nodes : clients;
-            var isUrgent = IsUrgent(desired);
-            var next = isUrgent || mayRenew ? FindReplacement(desired, authority, isUrgent) : null;
-            parts.AddRange(next ?? KnownText.Of(desired.Name, Current(desired)));
-            isChanged |= next is not null;
+            var isUrgent = MustReplaceNow(desired);
+            var replacement = isUrgent || mayRenew ? FindReplacement(desired, authority, isUrgent) : null;
+            parts.AddRange(replacement ?? KnownText.Of(desired.Name, Current(desired)));
+            isChanged |= replacement is not null;
             if (!desired.IsForPeers)
             {
-                parts.Add(new KnownText(ServerSourceKey, (next is null ? secret?.Text(ServerSourceKey) : desired.Source) ?? ""));
+                parts.Add(new KnownText(ServerSourceKey, (replacement is null ? secret?.Text(ServerSourceKey) : desired.Source) ?? ""));
             }
         }
 
@@ -92,18 +96,18 @@ internal sealed class WorkloadSecret
     {
         if (desired.Source is not null)
         {
-            return Copy(desired, authority);
+            return CopyFromSource(desired, authority);
         }
 
         return isUrgent || NeedsIssue(desired, authority) ? authority.Issue(desired.Name, desired.Profile) : null;
     }
 
-    private bool IsUrgent(DesiredPair desired) => Current(desired) is not { } pair
+    private bool MustReplaceNow(DesiredPair desired) => Current(desired) is not { } pair
         || view.Now >= pair.Facts.Validity.At(CertificateTimes.Urgent)
         || (pair.Issuers.Count > 0 && pair.Issuers.All(issuer => view.Now >= issuer.Validity.NotAfter))
         || (desired.Source is not null && Nodes.Any(node => node.Report?.Tls?.Find(desired.IsForPeers)?.Refused is not null));
 
-    private IReadOnlyList<SecretPart>? Copy(DesiredPair desired, Authority authority)
+    private IReadOnlyList<SecretPart>? CopyFromSource(DesiredPair desired, Authority authority)
     {
         if (Provided(desired) is not { } provided
             || KnownText.Of(desired.Name, provided).SequenceEqual(KnownText.Of(desired.Name, Current(desired))))
@@ -125,7 +129,8 @@ internal sealed class WorkloadSecret
             return false;
         }
 
-        // While TLS is being disabled, the spec no longer says where the pairs came from, and applications still depend on them.
+        // While TLS is being disabled, the spec no longer says where the pairs came from, and applications still depend on them. So they
+        // are then reissued only because of their age.
         var pair = Current(desired)!;
         return view.Now >= pair.Facts.Validity.At(CertificateTimes.Renewal) || (view.Cluster.Spec.Tls.IsEnabled
             && (!pair.Facts.Profile.Hosts.SequenceEqual(desired.Profile.Hosts)

@@ -13,7 +13,7 @@ public sealed record AcceptorLayout
     /// <summary>The number of acceptors at bootstrap. It never changes afterwards.</summary>
     public required int Founders { get; init; }
 
-    /// <summary>The newest epoch that is known to have started.</summary>
+    /// <summary>The newest epoch that is known to be in effect.</summary>
     public long Epoch { get; init; }
 
     /// <summary>The acceptors of that epoch.</summary>
@@ -28,7 +28,7 @@ public sealed record AcceptorLayout
     /// <summary>Whether an acceptor with an empty disk is forbidden to form a cluster.</summary>
     public bool IsJoinOnly { get; init; }
 
-    /// <summary>Whether a membership change is prepared or in progress. It is complete only when learners have a snapshot.</summary>
+    /// <summary>Whether learners are needed for a pending membership change, which completes only once they have a snapshot.</summary>
     public bool NeedsLearners { get; init; }
 
     /// <summary>Returns the layout of a new cluster.</summary>
@@ -67,11 +67,11 @@ public sealed record AcceptorLayout
 /// </summary>
 internal static class AcceptorNumbers
 {
-    private const int Step = 10;
+    private const int NumberStride = 10;
 
-    public static int PositionOf(int number) => number % Step;
+    public static int PositionOf(int number) => number % NumberStride;
 
-    public static IEnumerable<int> AtPosition(int position) => Enumerable.InfiniteSequence(position, Step);
+    public static IEnumerable<int> AtPosition(int position) => Enumerable.InfiniteSequence(position, NumberStride);
 
     public static IReadOnlyList<int> First(int count) => [.. Enumerable.Range(1, count)];
 

@@ -17,6 +17,7 @@ internal static class CertificateTimes
     /// <summary>When renewal stops waiting for other nodes, because expiry has become the greater risk.</summary>
     public const double Urgent = 5 / 6.0;
 
+    /// <summary>When the rotation of a CA starts.</summary>
     public const double AuthorityRenewal = 4 / 5.0;
 
     private const int DefaultDays = 90;

@@ -25,6 +25,7 @@ internal static class Claims
 
         if (identity.IsAcceptor)
         {
+            // Founders is the number of acceptors at bootstrap.
             metadata.Annotations[ObjectMetadata.AcceptorsAnnotation] = layout.Founders.ToString(CultureInfo.InvariantCulture);
         }
 
@@ -33,6 +34,7 @@ internal static class Claims
             metadata.Annotations[ObjectMetadata.LayoutAnnotation] = nameof(NodeLayout.Combined);
         }
 
+        // The epoch counts membership changes. After the first one, the claim also records the current membership.
         if (identity.IsAcceptor && layout.Epoch > 0)
         {
             metadata.Annotations[ObjectMetadata.EpochAnnotation] = layout.Epoch.ToString(CultureInfo.InvariantCulture);
@@ -53,13 +55,15 @@ internal static class Claims
         };
     }
 
-    /// <summary>Returns the claim with the retired label. Its size and epoch are no longer updated.</summary>
+    /// <summary>
+    /// Returns the claim with the retired label, which marks it as no longer needed. Its size and epoch are no longer updated.
+    /// </summary>
     public static V1PersistentVolumeClaim BuildRetired(
-        PaxosCluster cluster, PodIdentity identity, string? clusterId, AcceptorLayout layout, V1PersistentVolumeClaim present)
+        PaxosCluster cluster, PodIdentity identity, string? clusterId, AcceptorLayout layout, V1PersistentVolumeClaim existing)
     {
         var claim = Build(cluster, identity, clusterId, layout with { Epoch = 0 });
         claim.Metadata.Labels[ObjectMetadata.RetiredLabel] = "true";
-        claim.Spec = BuildSpec(RequestOf(present).ToString(), present.Spec.StorageClassName);
+        claim.Spec = BuildSpec(RequestOf(existing).ToString(), existing.Spec.StorageClassName);
         return ObjectJson.WithHash(claim);
     }
 

@@ -25,9 +25,11 @@ public static class DesiredObjects
         layout ??= AcceptorLayout.ForNew(cluster);
         var stage = tls ?? (cluster.Spec.Tls.IsEnabled ? TlsStage.Enabled : TlsStage.None);
         var objects = new List<IKubernetesObject<V1ObjectMeta>>(ServiceAccounts.Build(cluster));
-        var shared = NodeNames.Roles(cluster).Where(nodes => nodes.Role != NodeNames.Acceptor).ToList();
+
+        // Each acceptor has its own StatefulSet. The nodes of every other role share one ("Shared" below).
+        var otherRoles = NodeNames.Roles(cluster).Where(nodes => nodes.Role != NodeNames.Acceptor).ToList();
         objects.AddRange(layout.All
-            .Concat(shared.SelectMany(nodes => PodIdentity.ForRole(cluster, nodes.Role, nodes.Replicas)))
+            .Concat(otherRoles.SelectMany(nodes => PodIdentity.ForRole(cluster, nodes.Role, nodes.Replicas)))
             .Where(identity => identity.HasDisk)
             .Select(identity => Claims.Build(cluster, identity, clusterId, layout)));
         objects.Add(Services.Peers(cluster));
@@ -43,9 +45,9 @@ public static class DesiredObjects
             objects.Add(budget);
         }
 
-        objects.AddRange(shared.Select(nodes => DisruptionBudgets.Shared(cluster, nodes.Role, layout)));
+        objects.AddRange(otherRoles.Select(nodes => DisruptionBudgets.Shared(cluster, nodes.Role, layout)));
         objects.AddRange(layout.All.Select(identity => Workloads.Acceptor(cluster, identity, layout, stage)));
-        foreach (var (role, replicas) in shared)
+        foreach (var (role, replicas) in otherRoles)
         {
             objects.Add(Workloads.Shared(cluster, role, role == NodeNames.Learner ? learners ?? replicas : replicas, layout, stage));
         }

@@ -26,8 +26,8 @@ internal static class DisruptionBudgets
     }
 
     /// <summary>
-    /// Returns the budget of a role other than acceptor: one pod at a time. Learners cannot be evicted during a membership change. That
-    /// avoids a deadlock: the change would wait for the learner, the learner for the drain, and the drain for the change.
+    /// Returns the budget of a role whose nodes share a StatefulSet (all but acceptors): one pod at a time. Learners cannot be evicted
+    /// during a membership change, or the change would wait for the learner, the learner for the drain, and the drain for the change.
     /// </summary>
     public static V1PodDisruptionBudget Shared(PaxosCluster cluster, string role, AcceptorLayout layout)
     {

@@ -25,7 +25,7 @@ internal static class NetworkPolicies
         },
         new V1NetworkPolicyIngressRule
         {
-            FromProperty = [new() { NamespaceSelector = Labelled(ScrapeLabel, "true") }],
+            FromProperty = [new() { NamespaceSelector = LabelSelectorFor(ScrapeLabel, "true") }],
             Ports = [Port(NodeImage.WebPort)],
         });
 
@@ -33,6 +33,7 @@ internal static class NetworkPolicies
     public static V1NetworkPolicy Clients(PaxosCluster cluster) => Build(
         cluster,
         ObjectNames.ForRole(cluster, NodeNames.Client),
+        // HolderOf returns the role whose pods run the client nodes, because one pod may combine several roles.
         ObjectMetadata.Selector(cluster, NodeNames.HolderOf(cluster.Spec, NodeNames.Client)),
         new V1NetworkPolicyIngressRule { Ports = [Port(NodeImage.ClientPort)] });
 
@@ -40,10 +41,10 @@ internal static class NetworkPolicies
     {
         // In any namespace.
         NamespaceSelector = new V1LabelSelector(),
-        PodSelector = Labelled(NameLabel, ObjectMetadata.FieldManager),
+        PodSelector = LabelSelectorFor(NameLabel, ObjectMetadata.FieldManager),
     };
 
-    private static V1LabelSelector Labelled(string key, string value) => new()
+    private static V1LabelSelector LabelSelectorFor(string key, string value) => new()
     {
         MatchLabels = new Dictionary<string, string> { [key] = value },
     };
@@ -51,14 +52,14 @@ internal static class NetworkPolicies
     private static V1NetworkPolicyPort Port(int port) => new() { Port = port, Protocol = "TCP" };
 
     private static V1NetworkPolicy Build(
-        PaxosCluster cluster, string name, Dictionary<string, string> pods, params V1NetworkPolicyIngressRule[] rules) => new()
+        PaxosCluster cluster, string name, Dictionary<string, string> podLabels, params V1NetworkPolicyIngressRule[] rules) => new()
         {
             ApiVersion = "networking.k8s.io/v1",
             Kind = "NetworkPolicy",
             Metadata = ObjectMetadata.Owned(cluster, name),
             Spec = new V1NetworkPolicySpec
             {
-                PodSelector = new V1LabelSelector { MatchLabels = pods },
+                PodSelector = new V1LabelSelector { MatchLabels = podLabels },
                 PolicyTypes = ["Ingress"],
                 Ingress = rules,
             },

@@ -23,14 +23,14 @@ internal static class NodeEnvironment
     /// </param>
     public static List<V1EnvVar> Build(PaxosCluster cluster, PodIdentity identity, AcceptorLayout layout, bool isForHash)
     {
-        var variables = new List<V1EnvVar> { Field(PodName, "metadata.name") };
+        var variables = new List<V1EnvVar> { FromPodField(PodName, "metadata.name") };
         if (!identity.IsAcceptor)
         {
-            variables.Add(Field(PodNumber, "metadata.labels['apps.kubernetes.io/pod-index']"));
+            variables.Add(FromPodField(PodNumber, "metadata.labels['apps.kubernetes.io/pod-index']"));
         }
 
-        // All addresses of both families, because some clusters only have IPv6.
-        var listen = NodeVersion.IsAtLeast(cluster, NodeVersion.AnyAddress) ? "::" : "0.0.0.0";
+        // "::" listens on both IPv4 and IPv6, because some Kubernetes clusters only have IPv6. Older nodes do not support it.
+        var listenAddress = NodeVersion.IsAtLeast(cluster, NodeVersion.AnyAddress) ? "::" : "0.0.0.0";
 
         // The names are relative, because the cluster's domain need not be cluster.local.
         var domain = ObjectNames.PeerService(cluster);
@@ -38,14 +38,17 @@ internal static class NodeEnvironment
         if (identity.Has(NodeNames.Client) && !isForHash)
         {
             // Applications in any namespace get this name from etcd's member list, and the server's certificate covers it.
-            variables.Add(Field(PodNamespace, "metadata.namespace"));
+            variables.Add(FromPodField(PodNamespace, "metadata.namespace"));
             host += $".$({PodNamespace}).svc";
         }
 
+        // Seeds are the acceptors that a node contacts first. Founders is the acceptor count at bootstrap, which never changes.
         var seeds = isForHash ? AcceptorNumbers.First(layout.Founders) : layout.SeedsOf(identity);
         var acceptors = seeds.Select(number => new PodIdentity(cluster.Metadata.Name, NodeNames.Acceptor, number))
             .Select(acceptor => (acceptor.Name, $"{acceptor.Pod}.{domain}"));
-        var settings = NodeSettings.Variables(cluster, identity.Role, listen, host, acceptors);
+        var settings = NodeSettings.Variables(cluster, identity.Role, listenAddress, host, acceptors);
+
+        // A join-only acceptor with an empty disk waits to be added, and never bootstraps a new cluster.
         if (layout.IsJoinOnly && identity.IsAcceptor && !isForHash)
         {
             settings = settings.Append(KeyValuePair.Create(NodeImage.VariableOf("join-only"), "true"));
@@ -54,7 +57,7 @@ internal static class NodeEnvironment
         return [.. variables, .. settings.Select(setting => new V1EnvVar { Name = setting.Key, Value = setting.Value })];
     }
 
-    private static V1EnvVar Field(string name, string path) => new()
+    private static V1EnvVar FromPodField(string name, string path) => new()
     {
         Name = name,
         ValueFrom = new V1EnvVarSource { FieldRef = new V1ObjectFieldSelector { ApiVersion = "v1", FieldPath = path } },

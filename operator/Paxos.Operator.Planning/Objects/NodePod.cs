@@ -17,7 +17,7 @@ internal static class NodePod
     /// After this time the kubelet kills a stopping node. The node needs less: up to two seconds each for open requests and for the
     /// transfer of its leadership, and a little for its disk.
     /// </summary>
-    private const int StopSeconds = 20;
+    private const int GracePeriodSeconds = 20;
 
     /// <summary>
     /// Lets the Cluster Autoscaler remove a host although a pod has local volumes there. They have only temporary files, and without the
@@ -26,12 +26,12 @@ internal static class NodePod
     private const string SafeToEvictAnnotation = "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
 
     /// <summary>The image's user and group. The group owns the files on the disk.</summary>
-    private const int User = 10_001;
+    private const int UserId = 10_001;
 
-    private const string WebPort = "web";
+    private const string WebPortName = "web";
     private const string TemporaryVolume = "tmp";
 
-    /// <param name="identity">An acceptor, or any node of another role, because all of its nodes share a template.</param>
+    /// <param name="identity">The acceptor. For other roles, any node of the role, because they all share a template.</param>
     public static V1PodTemplateSpec Template(PaxosCluster cluster, PodIdentity identity, AcceptorLayout layout, TlsStage tls)
     {
         // The hash omits what only new pods need, so that changing it does not restart running pods.
@@ -41,12 +41,15 @@ internal static class NodePod
 
         // A node reads its memory limit only when it starts.
         template.Spec.Containers[0].ResizePolicy = [new() { ResourceName = "memory", RestartPolicy = "RestartContainer" }];
+
+        // Seeds are the acceptors that a node contacts first. They are recorded if they differ from the initial acceptors (Founders).
         var seeds = layout.SeedsOf(identity);
         if (!seeds.SequenceEqual(AcceptorNumbers.First(layout.Founders)))
         {
             template.Metadata.Annotations[ObjectMetadata.SeedsAnnotation] = AcceptorNumbers.Format(seeds);
         }
 
+        // The generation increases each time that an acceptor's disk is replaced.
         if (identity.ClaimGeneration > 1)
         {
             template.Metadata.Annotations[ObjectMetadata.ClaimAnnotation] = identity.Claim;
@@ -61,7 +64,7 @@ internal static class NodePod
     }
 
     /// <summary>
-    /// Builds the pod that verifies the archive. It replays the store, so it is based on a learner's pod, without volume and ports.
+    /// Builds the pod that verifies the backup archive by replaying it. It is a learner's pod without data volume and ports.
     /// </summary>
     public static V1PodTemplateSpec Verification(PaxosCluster cluster, string clusterId)
     {
@@ -112,7 +115,7 @@ internal static class NodePod
         PodTls.AddTo(template, identity, tls);
 
         // The source of a finished restore may be deleted, so new pods must not depend on it.
-        var archives = cluster.Spec with
+        var archiveSpec = cluster.Spec with
         {
             Bootstrap = isForHash || cluster.Status.Restore?.FinishedAt is null ? cluster.Spec.Bootstrap : null,
             Backup = cluster.Status.Backup?.SuspendedSince is null ? cluster.Spec.Backup : null,
@@ -121,7 +124,7 @@ internal static class NodePod
         [
             .. NodeEnvironment.Build(cluster, identity, layout, isForHash),
             .. PodTls.Variables(cluster, identity, tls),
-            .. identity.Has(NodeNames.Learner) ? PodArchive.AddTo(pod, archives, areSecretsOptional: !isForHash) : [],
+            .. identity.Has(NodeNames.Learner) ? PodArchive.AddTo(pod, archiveSpec, areSecretsOptional: !isForHash) : [],
             .. extras.Env,
         ];
         return template;
@@ -135,7 +138,7 @@ internal static class NodePod
         // Otherwise the nodes of a cluster with the name paxos would have variables such as PAXOS_CLIENT_PORT and read them as settings.
         EnableServiceLinks = false,
         PriorityClassName = extras.PriorityClassName,
-        TerminationGracePeriodSeconds = StopSeconds + StopDelayOf(cluster, identity),
+        TerminationGracePeriodSeconds = GracePeriodSeconds + StopDelayOf(cluster, identity),
         SecurityContext = BuildSecurityContext(cluster, extras.SecurityContext ?? new V1PodSecurityContext()),
         ImagePullSecrets = cluster.Spec.Image.PullSecrets.Count == 0
             ? null
@@ -148,17 +151,17 @@ internal static class NodePod
         Volumes = [.. Volumes(identity), .. extras.Volumes],
     };
 
-    private static V1PodSecurityContext BuildSecurityContext(PaxosCluster cluster, V1PodSecurityContext given)
+    private static V1PodSecurityContext BuildSecurityContext(PaxosCluster cluster, V1PodSecurityContext context)
     {
         // With PodUser.Platform, the platform (such as OpenShift) assigns the user ID and rejects pods that set one.
-        long? user = cluster.Spec.PodUser == PodUser.Platform ? null : User;
-        given.RunAsNonRoot ??= true;
-        given.RunAsUser ??= user;
-        given.RunAsGroup ??= user;
-        given.FsGroup ??= user;
-        given.FsGroupChangePolicy ??= "OnRootMismatch";
-        given.SeccompProfile ??= new V1SeccompProfile { Type = "RuntimeDefault" };
-        return given;
+        long? user = cluster.Spec.PodUser == PodUser.Platform ? null : UserId;
+        context.RunAsNonRoot ??= true;
+        context.RunAsUser ??= user;
+        context.RunAsGroup ??= user;
+        context.FsGroup ??= user;
+        context.FsGroupChangePolicy ??= "OnRootMismatch";
+        context.SeccompProfile ??= new V1SeccompProfile { Type = "RuntimeDefault" };
+        return context;
     }
 
     private static int StopDelayOf(PaxosCluster cluster, PodIdentity identity) =>
@@ -196,7 +199,7 @@ internal static class NodePod
 
     private static List<V1ContainerPort> Ports(PodIdentity identity)
     {
-        List<V1ContainerPort> ports = [Port(WebPort, NodeImage.WebPort), Port("peer", NodeImage.PeerPort)];
+        List<V1ContainerPort> ports = [Port(WebPortName, NodeImage.WebPort), Port("peer", NodeImage.PeerPort)];
         return identity.Has(NodeNames.Client) ? [.. ports, Port("client", NodeImage.ClientPort)] : ports;
 
         static V1ContainerPort Port(string name, int number) => new() { Name = name, ContainerPort = number, Protocol = "TCP" };
@@ -204,7 +207,7 @@ internal static class NodePod
 
     private static V1Probe Probe(string path, int periodSeconds, int failures) => new()
     {
-        HttpGet = new V1HTTPGetAction { Path = path, Port = WebPort, Scheme = "HTTP" },
+        HttpGet = new V1HTTPGetAction { Path = path, Port = WebPortName, Scheme = "HTTP" },
         PeriodSeconds = periodSeconds,
         TimeoutSeconds = 3,
         FailureThreshold = failures,

@@ -13,7 +13,7 @@ internal static class ObjectJson
 
     public static JsonObject Serialize(object value) => JsonNode.Parse(KubernetesJson.Serialize(value))!.AsObject();
 
-    // Only the size in a claim's spec can change, and ClaimRule compares that separately.
+    // Omits the spec of a PVC: only its size can change, and ClaimRule compares that separately.
     public static JsonObject SerializeComparable(IKubernetesObject<V1ObjectMeta> desired)
     {
         var content = ObjectJson.Serialize(desired);
@@ -25,7 +25,7 @@ internal static class ObjectJson
         return content;
     }
 
-    /// <summary>Adds the hash of a finished object to it.</summary>
+    /// <summary>Annotates a fully built object with the hash of its content.</summary>
     public static T WithHash<T>(T target)
         where T : IKubernetesObject<V1ObjectMeta>
     {
@@ -33,7 +33,7 @@ internal static class ObjectJson
         return target;
     }
 
-    /// <summary>Returns a short hash that is the same in every process. It depends on the order of the members, which is fixed.</summary>
+    /// <summary>Returns a short hash that is the same in every process. It depends on the order of properties, which is fixed.</summary>
     public static string Hash(JsonNode document) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(document.ToJsonString())))[..HashDigits];
 }

@@ -17,7 +17,7 @@ public static class ObjectMetadata
     /// <summary>The annotation with the number of acceptors that formed the cluster, on their claims.</summary>
     public const string AcceptorsAnnotation = $"{ClusterLabels.Prefix}acceptors";
 
-    /// <summary>The annotation of the acceptors' claims with the newest epoch that has started; absent in epoch 0.</summary>
+    /// <summary>The annotation of acceptors' claims with the newest epoch (membership version) in effect; absent in epoch 0.</summary>
     public const string EpochAnnotation = $"{ClusterLabels.Prefix}epoch";
 
     /// <summary>The annotation with the acceptors of that epoch. A recreated resource uses it to start the right acceptors.</summary>
@@ -29,7 +29,7 @@ public static class ObjectMetadata
     /// <summary>The annotation that a user sets to <c>true</c> on a claim to move its acceptor to another host.</summary>
     public const string MoveAnnotation = $"{ClusterLabels.Prefix}move";
 
-    /// <summary>The annotation of claims with the layout of their cluster; absent for the Separate layout.</summary>
+    /// <summary>The annotation of claims with <c>spec.layout</c>; absent for Separate, in which each role has its own pods.</summary>
     public const string LayoutAnnotation = $"{ClusterLabels.Prefix}layout";
 
     /// <summary>The label with the cluster's name on the Jobs and pods that verify its archive.</summary>
@@ -38,7 +38,7 @@ public static class ObjectMetadata
     /// <summary>The label of claims that the cluster does not need any more.</summary>
     public const string RetiredLabel = $"{ClusterLabels.Prefix}retired";
 
-    /// <summary>The annotation of a pod with the acceptors in its settings; absent if they are those that formed the cluster.</summary>
+    /// <summary>The annotation of a pod with its seeds (the acceptors that it contacts first); absent for the initial acceptors.</summary>
     public const string SeedsAnnotation = $"{ClusterLabels.Prefix}seeds";
 
     /// <summary>The annotation of an acceptor's pod with its claim, because cached pods have no spec; absent for the first claim.</summary>
@@ -47,7 +47,7 @@ public static class ObjectMetadata
     /// <summary>The annotation with the hash of a pod's template. It shows whether the pod is outdated.</summary>
     public const string TemplateHash = $"{ClusterLabels.Prefix}template-hash";
 
-    /// <summary>The annotation with the hash of the applied object. It shows whether a field has to be removed.</summary>
+    /// <summary>The annotation with the hash of the applied object. It also changes when a field is no longer desired.</summary>
     public const string AppliedHash = $"{ClusterLabels.Prefix}applied-hash";
 
     /// <summary>

@@ -6,7 +6,7 @@ using Paxos.Operator.Api.Resource;
 namespace Paxos.Operator.Planning.Objects;
 
 /// <summary>
-/// Adds the archive's volumes and Secrets to a pod. Learners reload the mounted files, so changing a Secret needs no restart.
+/// Adds the backup archive's volumes and Secrets to a pod. Learners reload the mounted files, so changing a Secret needs no restart.
 /// </summary>
 internal static class PodArchive
 {
@@ -19,7 +19,7 @@ internal static class PodArchive
     {
         foreach (var secret in NodeArchive.SecretsOf(spec))
         {
-            // The Secret with a CA's certificate often has a private key too.
+            // Mount only the certificate of a CA, because its Secret often contains the private key too.
             var source = new V1SecretProjection
             {
                 Name = secret.Name,
@@ -30,7 +30,7 @@ internal static class PodArchive
             Mount(new() { Name = $"paxos-{secret.Setting}", Projected = files }, FolderOf(secret));
         }
 
-        // A kubelet does not start a pod that has one claim in two volumes.
+        // Backups and the restore source may use the same PVC. Mount it once: a kubelet does not start a pod that lists a PVC twice.
         var claims = NodeArchive.DestinationsOf(spec).Select(it => it.Place.Volume).OfType<VolumeSpec>().Distinct();
         foreach (var (index, volume) in claims.Index())
         {

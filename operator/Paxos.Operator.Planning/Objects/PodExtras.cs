@@ -11,17 +11,17 @@ namespace Paxos.Operator.Planning.Objects;
 /// Merges <c>spec.podTemplate</c> with a role's own podTemplate. The role's items override those of the same name. Tolerations have no
 /// name, so all are used.
 /// </summary>
-internal sealed class PodExtras(PodTemplateSpec all, RolePodTemplateSpec own)
+internal sealed class PodExtras(PodTemplateSpec common, RolePodTemplateSpec role)
 {
-    private readonly V1PodSpec pod = MergePod(all, own);
+    private readonly V1PodSpec pod = MergePod(common, role);
 
-    public IReadOnlyDictionary<string, string> Labels { get; } = ClusterLabels.MergeSorted(all.Labels, own.Labels);
+    public IReadOnlyDictionary<string, string> Labels { get; } = ClusterLabels.MergeSorted(common.Labels, role.Labels);
 
-    public IReadOnlyDictionary<string, string> Annotations { get; } = ClusterLabels.MergeSorted(all.Annotations, own.Annotations);
+    public IReadOnlyDictionary<string, string> Annotations { get; } = ClusterLabels.MergeSorted(common.Annotations, role.Annotations);
 
-    public IReadOnlyDictionary<string, string> NodeSelector { get; } = own.NodeSelector;
+    public IReadOnlyDictionary<string, string> NodeSelector { get; } = role.NodeSelector;
 
-    public string? PriorityClassName { get; } = own.PriorityClassName ?? all.PriorityClassName;
+    public string? PriorityClassName { get; } = role.PriorityClassName ?? common.PriorityClassName;
 
     public IList<V1Toleration>? Tolerations => pod.Tolerations;
 
@@ -35,37 +35,37 @@ internal sealed class PodExtras(PodTemplateSpec all, RolePodTemplateSpec own)
 
     public IList<V1VolumeMount> Mounts => pod.Containers[0].VolumeMounts ?? [];
 
-    // The parts have Kubernetes' own form, so its JSON reader converts them.
-    private static V1PodSpec MergePod(PodTemplateSpec all, PodTemplateSpec own)
+    // Each PodPart is a raw JSON fragment of a pod spec, so the fragments are merged as JSON and then deserialized.
+    private static V1PodSpec MergePod(PodTemplateSpec common, PodTemplateSpec role)
     {
         var container = JsonNodes.Fields(
             ("name", NodePod.Container),
-            ("env", MergeLists(all.Env, own.Env, "name")),
-            ("volumeMounts", MergeLists(all.VolumeMounts, own.VolumeMounts, "mountPath")));
+            ("env", MergeLists(common.Env, role.Env, "name")),
+            ("volumeMounts", MergeLists(common.VolumeMounts, role.VolumeMounts, "mountPath")));
         var spec = JsonNodes.Fields(
             ("containers", new JsonArray(container)),
-            ("tolerations", MergeLists(all.Tolerations, own.Tolerations, nameOfItem: null)),
-            ("affinity", MergeMembers(all.Affinity, own.Affinity)),
-            ("securityContext", MergeMembers(all.SecurityContext, own.SecurityContext)),
-            ("volumes", MergeLists(all.Volumes, own.Volumes, "name")));
+            ("tolerations", MergeLists(common.Tolerations, role.Tolerations, mergeKey: null)),
+            ("affinity", MergeObjects(common.Affinity, role.Affinity)),
+            ("securityContext", MergeObjects(common.SecurityContext, role.SecurityContext)),
+            ("volumes", MergeLists(common.Volumes, role.Volumes, "name")));
         if (spec.Count == 1 && container.Count == 1)
         {
-            // A shortcut for most clusters, because templates are built in every reconciliation.
+            // Fast path when nothing is customized, because templates are built in every reconciliation.
             return new V1PodSpec { Containers = [new V1Container()] };
         }
 
         return KubernetesJson.Deserialize<V1PodSpec>(spec.ToJsonString());
     }
 
-    private static JsonNode? MergeMembers(PodPart? all, PodPart? own)
+    private static JsonNode? MergeObjects(PodPart? common, PodPart? role)
     {
-        if (all is null || own is null)
+        if (common is null || role is null)
         {
-            return (own ?? all)?.ToJson();
+            return (role ?? common)?.ToJson();
         }
 
-        var merged = all.ToJson();
-        foreach (var (name, value) in own.ToJson().AsObject())
+        var merged = common.ToJson();
+        foreach (var (name, value) in role.ToJson().AsObject())
         {
             merged[name] = value?.DeepClone();
         }
@@ -73,11 +73,12 @@ internal sealed class PodExtras(PodTemplateSpec all, RolePodTemplateSpec own)
         return merged;
     }
 
-    private static JsonArray? MergeLists(PodPart? all, PodPart? own, string? nameOfItem)
+    private static JsonArray? MergeLists(PodPart? common, PodPart? role, string? mergeKey)
     {
-        var ownItems = ItemsOf(own);
-        var names = ownItems.Select(item => (string?)item[nameOfItem ?? ""]).ToHashSet();
-        var items = ItemsOf(all).Where(item => nameOfItem is null || !names.Contains((string?)item[nameOfItem])).Concat(ownItems).ToArray();
+        var roleItems = ItemsOf(role);
+        var roleKeys = roleItems.Select(item => (string?)item[mergeKey ?? ""]).ToHashSet();
+        var items = ItemsOf(common).Where(item => mergeKey is null || !roleKeys.Contains((string?)item[mergeKey]))
+            .Concat(roleItems).ToArray();
         return items.Length == 0 ? null : new JsonArray([.. items.Select(item => item.DeepClone())]);
     }
 

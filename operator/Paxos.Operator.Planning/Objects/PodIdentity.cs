@@ -4,14 +4,15 @@ using Paxos.Operator.Api.Resource;
 namespace Paxos.Operator.Planning.Objects;
 
 /// <summary>
-/// A node of a cluster and the names of its objects in Kubernetes. Each acceptor has a StatefulSet of its own, so that it can be stopped
-/// and changed by itself. The nodes of another role share one. Its pods are numbered from 1, like nodes.
+/// A node of a cluster and the names of its objects in Kubernetes. Each acceptor has its own StatefulSet, so that it can be stopped and
+/// changed independently. Every other role has one StatefulSet, whose pods are numbered from 1, like nodes.
 /// </summary>
 /// <param name="Cluster">The name of the resource.</param>
 /// <param name="Role">The node's primary role, which is part of its name. <see cref="Roles"/> has all of its roles.</param>
 /// <param name="Number">The node's number in its role, from 1.</param>
 public sealed record PodIdentity(string Cluster, string Role, int Number)
 {
+    /// <summary>Whether each role has its own pods (Separate, the default), or each pod runs all roles (Combined).</summary>
     public NodeLayout? Layout { get; init; }
 
     public IReadOnlyList<string> Roles => NodeNames.RolesOf(Layout, Role);
@@ -52,7 +53,7 @@ public sealed record PodIdentity(string Cluster, string Role, int Number)
     public static PodIdentity Of(PaxosCluster cluster, string role, int number) =>
         new(cluster.Metadata.Name, role, number) { Layout = cluster.Spec.Layout };
 
-    /// <summary>Returns the first nodes of a role.</summary>
+    /// <summary>Returns the nodes of a role with the numbers 1 to <paramref name="replicas"/>.</summary>
     public static IEnumerable<PodIdentity> ForRole(PaxosCluster cluster, string role, int replicas) =>
         Enumerable.Range(1, replicas).Select(number => Of(cluster, role, number));
 }

@@ -14,7 +14,9 @@ internal static class PodPlacement
     public static OrderedDictionary<string, string>? BuildSelector(PaxosCluster cluster, PodExtras extras) =>
         ClusterLabels.Merge(cluster.Spec.Placement.NodeSelector, extras.NodeSelector) is { Count: > 0 } selector ? selector : null;
 
-    /// <summary>Returns the host that the spec names for an acceptor; null if it names none.</summary>
+    /// <summary>
+    /// Returns the host that the spec assigns to an acceptor, or null. A replacement acceptor has its predecessor's position in that list.
+    /// </summary>
     public static string? HostOf(PaxosCluster cluster, int number) =>
         cluster.Spec.Placement.AcceptorNodes.ElementAtOrDefault(AcceptorNumbers.PositionOf(number) - 1);
 
@@ -29,7 +31,7 @@ internal static class PodPlacement
     /// </summary>
     public static void RequireOwnHost(PaxosCluster cluster, V1PodAntiAffinity affinity) =>
         affinity.RequiredDuringSchedulingIgnoredDuringExecution =
-            [.. affinity.RequiredDuringSchedulingIgnoredDuringExecution ?? [], AcceptorsIn(cluster, HostLabel)];
+            [.. affinity.RequiredDuringSchedulingIgnoredDuringExecution ?? [], AcceptorAffinityTerm(cluster, HostLabel)];
 
     /// <summary>Returns the spec's affinity, plus the node's host constraints and, for acceptors, pod anti-affinity.</summary>
     public static V1Affinity? BuildAffinity(PaxosCluster cluster, PodIdentity identity, PodExtras extras)
@@ -66,9 +68,9 @@ internal static class PodPlacement
             constraints.Add(SpreadEvenly(cluster, identity, cluster.Spec.Placement.TopologyKey, Spread.Preferred));
         }
 
-        if (cluster.Spec.Placement.ZoneSpread is { } zones)
+        if (cluster.Spec.Placement.ZoneSpread is { } zoneSpread)
         {
-            constraints.Add(SpreadEvenly(cluster, identity, ZoneLabel, zones));
+            constraints.Add(SpreadEvenly(cluster, identity, ZoneLabel, zoneSpread));
         }
 
         return constraints.Count == 0 ? null : constraints;
@@ -99,7 +101,7 @@ internal static class PodPlacement
         return affinity;
     }
 
-    private static V1PodAffinityTerm AcceptorsIn(PaxosCluster cluster, string topologyKey) => new()
+    private static V1PodAffinityTerm AcceptorAffinityTerm(PaxosCluster cluster, string topologyKey) => new()
     {
         TopologyKey = topologyKey,
         LabelSelector = new V1LabelSelector { MatchLabels = ObjectMetadata.Selector(cluster, NodeNames.Acceptor) },
@@ -107,7 +109,7 @@ internal static class PodPlacement
 
     private static V1PodAntiAffinity AddAntiAffinity(PaxosCluster cluster, V1PodAntiAffinity affinity)
     {
-        var term = AcceptorsIn(cluster, cluster.Spec.Placement.TopologyKey);
+        var term = AcceptorAffinityTerm(cluster, cluster.Spec.Placement.TopologyKey);
         if (cluster.Spec.Placement.AcceptorSpread == Spread.Required)
         {
             affinity.RequiredDuringSchedulingIgnoredDuringExecution =

@@ -21,7 +21,7 @@ public enum TlsStage
 /// </summary>
 public static class PodTls
 {
-    /// <summary>The name of the pair for client and web ports in a workload's Secret. The other pairs are named after nodes.</summary>
+    /// <summary>The base name of the certificate and key files for client and web ports. Peer certificates are named after nodes.</summary>
     public const string ServerPair = "server";
 
     /// <summary>Octal 440: readable by the pod's group, which the kubelet gives to the files.</summary>
@@ -38,17 +38,17 @@ public static class PodTls
             return;
         }
 
-        var names = new ClusterSecrets(identity.Cluster);
+        var secretNames = new ClusterSecrets(identity.Cluster);
         var container = template.Spec.Containers[0];
         template.Metadata.Labels[ClusterLabels.Tls] = stage.ToString().ToLowerInvariant();
-        // One volume, so that the kubelet changes all files at once. It would never change one that is mounted by subPath.
+        // One projected volume, so that the kubelet updates all files atomically. Files mounted by subPath are never updated.
         template.Spec.Volumes.Add(new V1Volume
         {
             Name = NodeImage.TlsVolume,
             Projected = new V1ProjectedVolumeSource
             {
                 DefaultMode = FileMode,
-                Sources = [.. new[] { names.Trust, names.Web, ClusterSecrets.OfWorkload(identity.Workload) }
+                Sources = [.. new[] { secretNames.Trust, secretNames.Web, ClusterSecrets.OfWorkload(identity.Workload) }
                     .Select(name => new V1VolumeProjection { Secret = new V1SecretProjection { Name = name } })],
             },
         });
@@ -64,7 +64,7 @@ public static class PodTls
         const string Folder = NodeImage.TlsFolder;
         var node = NodeEnvironment.NameOf(identity);
         var isClient = identity.Has(NodeNames.Client);
-        var plainPorts = isClient && cluster.Spec.Tls.Clients == ClientTls.Optional ? "client" : null;
+        var plaintextPorts = isClient && cluster.Spec.Tls.Clients == ClientTls.Optional ? "client" : null;
         (string Name, string? Value)[] settings =
         [
             ("cluster-name", cluster.Metadata.Name),
@@ -77,7 +77,7 @@ public static class PodTls
             ("web-password-file", $"{Folder}/{ClusterSecrets.PasswordKey}"),
             ("client-cert-auth", isClient ? "true" : null),
             ("client-cert-optional", isClient ? "true" : null),
-            ("allow-plain", stage == TlsStage.Moving ? "client,peer,web" : plainPorts),
+            ("allow-plain", stage == TlsStage.Moving ? "client,peer,web" : plaintextPorts),
         ];
         return settings.Where(setting => stage != TlsStage.None && setting.Value is not null)
             .Select(setting => new V1EnvVar { Name = NodeImage.VariableOf(setting.Name), Value = setting.Value });

@@ -5,23 +5,23 @@ using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Planning.Objects;
 
-/// <summary>The nodes' service accounts. Learners may have their own, so that no other role gets the rights to the archive.</summary>
+/// <summary>Builds the nodes' service accounts. Learners may have a separate account, so that only they can access backups.</summary>
 internal static class ServiceAccounts
 {
     private const string HashAnnotation = $"{ClusterLabels.Prefix}account-hash";
 
     public static string NameOf(PaxosCluster cluster, string role) =>
-        IsLearner(cluster, role) && cluster.Spec.Learners.ServiceAccount is { } own
-            ? own.Name ?? $"{cluster.Metadata.Name}-{NodeNames.Learner}"
+        IsLearner(cluster, role) && cluster.Spec.Learners.ServiceAccount is { } accountSpec
+            ? accountSpec.Name ?? $"{cluster.Metadata.Name}-{NodeNames.Learner}"
             : ObjectNames.ServiceAccount(cluster);
 
     public static IEnumerable<V1ServiceAccount> Build(PaxosCluster cluster)
     {
         yield return Create(cluster, ObjectNames.ServiceAccount(cluster));
-        if (cluster.Spec.Learners.ServiceAccount is { Name: null } own)
+        if (cluster.Spec.Learners.ServiceAccount is { Name: null } accountSpec)
         {
             var account = Create(cluster, NameOf(cluster, NodeNames.Learner));
-            account.Metadata.Annotations = Sorted(own);
+            account.Metadata.Annotations = SortedAnnotations(accountSpec);
             yield return account;
         }
     }
@@ -32,9 +32,9 @@ internal static class ServiceAccounts
     /// </summary>
     public static void AddTo(V1PodTemplateSpec template, PaxosCluster cluster, string role)
     {
-        if (IsLearner(cluster, role) && cluster.Spec.Learners.ServiceAccount is { Annotations.Count: > 0 } own)
+        if (IsLearner(cluster, role) && cluster.Spec.Learners.ServiceAccount is { Annotations.Count: > 0 } accountSpec)
         {
-            var annotated = new V1ServiceAccount { Metadata = new() { Annotations = Sorted(own) } };
+            var annotated = new V1ServiceAccount { Metadata = new() { Annotations = SortedAnnotations(accountSpec) } };
             template.Metadata.Annotations[HashAnnotation] = ObjectJson.Hash(ObjectJson.Serialize(annotated));
         }
     }
@@ -42,7 +42,7 @@ internal static class ServiceAccounts
     private static bool IsLearner(PaxosCluster cluster, string role) =>
         NodeNames.RolesOf(cluster.Spec.Layout, role).Contains(NodeNames.Learner);
 
-    private static Dictionary<string, string> Sorted(ServiceAccountSpec account) =>
+    private static Dictionary<string, string> SortedAnnotations(ServiceAccountSpec account) =>
         account.Annotations.OrderBy(pair => pair.Key, StringComparer.Ordinal).ToDictionary();
 
     private static V1ServiceAccount Create(PaxosCluster cluster, string name) => new()

@@ -49,6 +49,7 @@ internal static class Services
                 TrafficDistribution = service.TrafficDistribution,
                 IpFamilyPolicy = cluster.Spec.Network.IpFamilyPolicy?.ToString(),
                 IpFamilies = FamiliesOf(cluster),
+                // HolderOf returns the role whose pods run the client nodes, because one pod may combine several roles.
                 Selector = ObjectMetadata.Selector(cluster, NodeNames.HolderOf(cluster.Spec, NodeNames.Client)),
                 Ports = [Port("client", NodeImage.ClientPort)],
             },
@@ -58,7 +59,7 @@ internal static class Services
     private static List<string>? FamiliesOf(PaxosCluster cluster) =>
         cluster.Spec.Network.IpFamilies.Count == 0 ? null : [.. cluster.Spec.Network.IpFamilies];
 
-    // Each port may speak TLS, and is called by pod address. A mesh such as Istio would route HTTP by host name, and find no route.
+    // Declared as plain TCP: ports may use TLS and are called by pod IP, so a mesh such as Istio would find no HTTP route by host name.
     private static V1ServicePort Port(string name, int port) =>
         new() { Name = name, Port = port, TargetPort = name, Protocol = "TCP", AppProtocol = "tcp" };
 }

@@ -11,11 +11,12 @@ namespace Paxos.Operator.Planning.Objects;
 internal static class Workloads
 {
     /// <summary>A placeholder for the size that <see cref="FitClaimTemplate"/> sets, so that a resize does not change the hash.</summary>
-    private const string TemplateSize = "1Gi";
+    private const string PlaceholderSize = "1Gi";
 
     public static V1StatefulSet Acceptor(PaxosCluster cluster, PodIdentity identity, AcceptorLayout layout, TlsStage tls) =>
         Build(cluster, identity, ObjectMetadata.Selector(cluster, identity.Role, identity.Name), replicas: 1, layout, tls);
 
+    /// <summary>Returns the StatefulSet that all nodes of a role share. Only acceptors have one each.</summary>
     public static V1StatefulSet Shared(PaxosCluster cluster, string role, int replicas, AcceptorLayout layout, TlsStage tls)
     {
         var workload = Build(
@@ -30,7 +31,7 @@ internal static class Workloads
                 new V1PersistentVolumeClaim
                 {
                     Metadata = new V1ObjectMeta { Name = NodePod.DataVolume },
-                    Spec = Claims.BuildSpec(TemplateSize, cluster.Spec.Learners.Storage.StorageClassName),
+                    Spec = Claims.BuildSpec(PlaceholderSize, cluster.Spec.Learners.Storage.StorageClassName),
                 },
             ];
         }
@@ -39,15 +40,16 @@ internal static class Workloads
     }
 
     /// <summary>
-    /// Gives a new claim template the size of the spec, and keeps class and size of an existing one, which are immutable. Kubernetes
-    /// recreates a deleted claim (PVC) from it, often before the operator does, and a local volume cannot grow afterwards.
+    /// Sets the claim template's size from the spec for a new StatefulSet. An existing template keeps its class and size, which are
+    /// immutable. The size matters: Kubernetes recreates a deleted PVC from the template, often before the operator does, and a local
+    /// volume cannot grow afterwards.
     /// </summary>
-    public static void FitClaimTemplate(PaxosCluster cluster, V1StatefulSet desired, V1StatefulSet? present)
+    public static void FitClaimTemplate(PaxosCluster cluster, V1StatefulSet desired, V1StatefulSet? current)
     {
         if (desired.Spec.VolumeClaimTemplates is [var template])
         {
-            template.Spec = present?.Spec.VolumeClaimTemplates is [var known]
-                ? Claims.BuildSpec(known.Spec.Resources.Requests["storage"].ToString(), known.Spec.StorageClassName)
+            template.Spec = current?.Spec.VolumeClaimTemplates is [var existing]
+                ? Claims.BuildSpec(existing.Spec.Resources.Requests["storage"].ToString(), existing.Spec.StorageClassName)
                 : Claims.BuildSpec(cluster.Spec.Learners.Storage.Size.Text, template.Spec.StorageClassName);
         }
     }

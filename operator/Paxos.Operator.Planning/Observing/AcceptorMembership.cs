@@ -28,13 +28,14 @@ internal sealed class AcceptorMembership
         this.now = now;
         Hosts = new LostHosts(cluster, observed, now);
         Objects = new AcceptorObjects(cluster, observed);
-        var recorded = Objects.Claims.MaxBy(claim => claim.Epoch);
-        var newest = observed.Reports.Where(report => report.KnownCluster == clusterId).Max(report => (long?)report.Epoch) ?? 0;
+        var latestClaim = Objects.Claims.MaxBy(claim => claim.Epoch);
+        var newestEpoch = observed.Reports.Where(report => report.KnownCluster == clusterId).Max(report => (long?)report.Epoch) ?? 0;
         Report = observed.Acceptors is { } reported && reported.ClusterId == clusterId
-            && reported.Epoch >= Math.Max(newest, recorded?.Epoch ?? 0)
+            && reported.Epoch >= Math.Max(newestEpoch, latestClaim?.Epoch ?? 0)
             ? reported
             : null;
 
+        // After bootstrap, an acceptor with an empty disk may only join, and must never form a new cluster.
         var isJoinOnly = clusterId is not null && NodeVersion.CanReconfigure(cluster.Spec.Version);
         OlderNodes = [.. observed.Reports.Where(report => !NodeVersion.CanReconfigure(report.Version)).Select(it => it.Name).Order()];
         CanChange = isJoinOnly && OlderNodes.Count == 0;
@@ -44,8 +45,10 @@ internal sealed class AcceptorMembership
             .Select(claim => claim.Founders).FirstOrDefault(count => count is not null) ?? cluster.Spec.Acceptors.Replicas;
         (var epoch, members) = Report is { HasStarted: true }
             ? (Report.Epoch, AcceptorNumbers.FromNames(Report.Names))
-            : (recorded?.Epoch ?? 0, recorded?.Members ?? AcceptorNumbers.First(founders));
-        var wanted = CanChange ? ChooseDesired() : members;
+            : (latestClaim?.Epoch ?? 0, latestClaim?.Members ?? AcceptorNumbers.First(founders));
+        var desired = CanChange ? ChooseDesired() : members;
+
+        // A removed acceptor keeps running until its claim is retired (labelled as no longer needed).
         var unretired = Objects.Claims.Select(claim => claim.Identity.Number)
             .Where(number => Objects.NewestClaimOf(number) is { HasClusterId: true, IsRetired: false, IsTerminating: false });
         Layout = new AcceptorLayout
@@ -53,11 +56,11 @@ internal sealed class AcceptorMembership
             Founders = founders,
             Epoch = epoch,
             Members = members,
-            Wanted = wanted,
-            All = [.. members.Union(wanted).Union(unretired).Order().Select(number => Identify(number, wanted.Contains(number)))],
+            Wanted = desired,
+            All = [.. members.Union(desired).Union(unretired).Order().Select(number => Identify(number, desired.Contains(number)))],
             IsJoinOnly = isJoinOnly,
         };
-        MayBeChanging = Report is null ? Layout.All.Count > members.Count || newest > epoch : !Report.IsComplete;
+        MayBeChanging = Report is null ? Layout.All.Count > members.Count || newestEpoch > epoch : !Report.IsComplete;
         Layout = Layout with { NeedsLearners = MayBeChanging || Layout.All.Count > members.Count };
     }
 
@@ -65,6 +68,7 @@ internal sealed class AcceptorMembership
 
     public LostHosts Hosts { get; }
 
+    /// <summary>The result: the current members, the desired members (Wanted), and all acceptors that need a pod.</summary>
     public AcceptorLayout Layout { get; }
 
     /// <summary>The leader's report; null if none responds, or a newer epoch is known than the one that it reports.</summary>
@@ -100,19 +104,19 @@ internal sealed class AcceptorMembership
         }
 
         var scheduling = pod.Status?.Conditions?.FirstOrDefault(condition => condition.Type == "PodScheduled");
-        var isStranded = scheduling?.Status == "False"
+        var isUnschedulable = scheduling?.Status == "False"
             && Objects.NewestClaimOf(number) is { Claim.Status.Phase: "Bound", IsTerminating: false, IsRetired: false };
         var seemsToRun = pod.Status?.ContainerStatuses?.Any(container =>
             container is { Name: NodePod.Container, State.Running: not null, Started: not false }) == true;
-        if (!isStranded && !seemsToRun && pod.Metadata.DeletionTimestamp is null)
+        if (!isUnschedulable && !seemsToRun && pod.Metadata.DeletionTimestamp is null)
         {
             return null;
         }
 
         // Ignore the time before this pod was scheduled: it says nothing about the pod's host.
-        var known = cluster.Status.Members.FirstOrDefault(member => member.Id == name)?.SilentSince;
-        var placed = (scheduling?.Status == "True" ? scheduling.LastTransitionTime : null) ?? pod.Metadata.CreationTimestamp;
-        return known is null || known < NodeView.ToUtc(placed) ? now : known;
+        var recordedSince = cluster.Status.Members.FirstOrDefault(member => member.Id == name)?.SilentSince;
+        var scheduledAt = (scheduling?.Status == "True" ? scheduling.LastTransitionTime : null) ?? pod.Metadata.CreationTimestamp;
+        return recordedSince is null || recordedSince < NodeView.ToUtc(scheduledAt) ? now : recordedSince;
     }
 
     public bool HasLostHost(int number) => now >= SilentSince(number) + cluster.Spec.Acceptors.OnDataLoss.ParseNodeLossDelay();
@@ -130,8 +134,8 @@ internal sealed class AcceptorMembership
             .DistinctBy(AcceptorNumbers.PositionOf)
             .Take(count)
             .ToList();
-        var added = AcceptorNumbers.First(count).Except(staying.Select(AcceptorNumbers.PositionOf)).Take(count - staying.Count);
-        return [.. staying.Select(number => MustMove(number) ? JoinerFor(number) : number).Concat(added.Select(JoinerFor)).Order()];
+        var newPositions = AcceptorNumbers.First(count).Except(staying.Select(AcceptorNumbers.PositionOf)).Take(count - staying.Count);
+        return [.. staying.Select(number => MustMove(number) ? JoinerFor(number) : number).Concat(newPositions.Select(JoinerFor)).Order()];
     }
 
     private bool MustMove(int number)
@@ -154,17 +158,17 @@ internal sealed class AcceptorMembership
         .Concat(AcceptorNumbers.AtPosition(AcceptorNumbers.PositionOf(number)).Where(other => Objects.PodOf(other) is null))
         .First(other => !members.Contains(other));
 
-    // A change would wait for ever for a joining acceptor on a lost host. An unreachable former member was probably removed for that
-    // reason.
+    // An unreachable acceptor is not chosen to join, because the change would wait for it forever. A former member that does not respond
+    // counts too: it was probably removed because its host was lost.
     private bool IsUnreachable(int number) => Hosts.IsLost(Objects.IdentityOf(number))
         || (Objects.NewestClaimOf(number) is { IsRetired: false, BelongedToMember: true }
             && observed.ReportOf(AcceptorNumbers.NameOf(number)) is null);
 
     // An acceptor that is to leave stays on the host that has its disk.
-    private PodIdentity Identify(int number, bool isWanted) => Objects.Identify(number, members.Contains(number)) with
+    private PodIdentity Identify(int number, bool isDesired) => Objects.Identify(number, members.Contains(number)) with
     {
         Host = cluster.Spec.Placement.AcceptorNodes.Count == 0
             ? null
-            : (isWanted ? PodPlacement.HostOf(cluster, number) : null) ?? PodPlacement.HostOf(Objects.WorkloadOf(number)),
+            : (isDesired ? PodPlacement.HostOf(cluster, number) : null) ?? PodPlacement.HostOf(Objects.WorkloadOf(number)),
     };
 }

@@ -44,14 +44,15 @@ internal sealed class AcceptorObjects
 
     public AcceptorClaim? NewestClaimOf(int number) => Claims.LastOrDefault(claim => claim.Identity.Number == number);
 
-    /// <summary>Returns an acceptor with the claim that it uses or is to use.</summary>
+    /// <summary>Returns an acceptor's identity, with the generation of the claim that it uses or should use next.</summary>
     public PodIdentity Identify(int number, bool isMember)
     {
         // The StatefulSet's annotation still names the claim after the claim was deleted.
-        var named = GenerationOf(number, WorkloadOf(number)?.Spec?.Template?.GetAnnotation(ObjectMetadata.ClaimAnnotation)) ?? 1;
-        if (NewestClaimOf(number) is not { } newest || newest.Identity.ClaimGeneration < named)
+        var templateGeneration =
+            GenerationOf(number, WorkloadOf(number)?.Spec?.Template?.GetAnnotation(ObjectMetadata.ClaimAnnotation)) ?? 1;
+        if (NewestClaimOf(number) is not { } newest || newest.Identity.ClaimGeneration < templateGeneration)
         {
-            return IdentityOf(number) with { ClaimGeneration = named };
+            return IdentityOf(number) with { ClaimGeneration = templateGeneration };
         }
 
         // A retired claim that was never bound holds no data, so it can be reused.
@@ -83,6 +84,6 @@ internal sealed record AcceptorClaim(PodIdentity Identity, V1PersistentVolumeCla
 
     public IReadOnlyList<int>? Members => AcceptorNumbers.Parse(Claim.GetAnnotation(ObjectMetadata.MembersAnnotation));
 
-    /// <summary>Whether its acceptor was a member when it was last written.</summary>
+    /// <summary>Whether its acceptor was a member when the claim's annotations were last updated.</summary>
     public bool BelongedToMember => Members?.Contains(Identity.Number) ?? Identity.Number <= Founders;
 }

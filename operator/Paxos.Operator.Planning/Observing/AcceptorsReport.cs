@@ -6,7 +6,7 @@ namespace Paxos.Operator.Planning.Observing;
 /// while it is empty and has not joined.
 /// </remarks>
 /// <param name="Epoch">The newest epoch that is decided.</param>
-/// <param name="Names">Its acceptors.</param>
+/// <param name="Names">The acceptors of that epoch.</param>
 /// <param name="WaitsFor">A human-readable description of what the change is waiting for; empty if no step is left.</param>
 /// <param name="Disks">All needed disks, and all others that respond. An acceptor has two while its disk is being replaced.</param>
 public sealed record AcceptorsReport(
@@ -23,6 +23,7 @@ public sealed record AcceptorsReport(
     /// <summary>Returns the ID of the acceptor's needed disk; null if there is none.</summary>
     public string? NeededDiskOf(string name) => Disks.FirstOrDefault(disk => disk.Name == name && disk.IsNeeded)?.Id;
 
+    /// <summary>Whether the acceptor can vote: it responds to the leader with a needed disk.</summary>
     public bool Votes(string name) => Disks.Any(disk => disk.Name == name && disk is { IsNeeded: true, Answers: true });
 
     public bool IsBlank(string name) => Disks.Any(disk => disk.Name == name && disk is { IsBlank: true, Answers: true });

@@ -18,28 +18,30 @@ internal static class ArchiveSuspension
     /// <summary>Returns since when the archive is suspended; null if it is not.</summary>
     public static DateTimeOffset? Decide(PaxosCluster cluster, ObservedState observed, DateTimeOffset now)
     {
+        // HasServed: the cluster has been available at least once.
         if (cluster.Spec.Backup?.Destination.Volume is not { } volume || !cluster.Status.HasServed())
         {
             return null;
         }
 
-        var ready = observed.Reports.Count(report => report is { Ready: true, Learner: not null });
+        var readyLearners = observed.Reports.Count(report => report is { Ready: true, Learner: not null });
         if (cluster.Status.Backup?.SuspendedSince is { } since)
         {
             // Resuming is a rolling update, which stops at the first pod that cannot start. With one learner that is an outage, so a user
             // must request it.
-            var isRequested = RestartRequests.TimesOf(cluster, [NodeNames.Learner]).Any(time => time > since && time <= now);
-            return isRequested || (ready > 1 && now >= since + RetryAfter) ? null : since;
+            var isRestartRequested = RestartRequests.TimesOf(cluster, [NodeNames.Learner]).Any(time => time > since && time <= now);
+            return isRestartRequested || (readyLearners > 1 && now >= since + RetryAfter) ? null : since;
         }
 
         var pods = observed.PodsOf(cluster, NodeNames.Learner).ToList();
-        var isDown = ready == 0 && !pods.Any(pod => pod.Status?.Conditions?.Any(it => it is { Type: "Ready", Status: "True" }) == true);
-        return isDown && pods.Any(pod => now >= NodeView.ToUtc(pod.CreationTimestamp()) + MountTimeout && MayWaitFor(volume, pod))
+        var isDown = readyLearners == 0
+            && !pods.Any(pod => pod.Status?.Conditions?.Any(it => it is { Type: "Ready", Status: "True" }) == true);
+        return isDown && pods.Any(pod => now >= NodeView.ToUtc(pod.CreationTimestamp()) + MountTimeout && MayBeWaitingFor(volume, pod))
             ? now
             : null;
     }
 
-    private static bool MayWaitFor(VolumeSpec volume, V1Pod pod) =>
+    private static bool MayBeWaitingFor(VolumeSpec volume, V1Pod pod) =>
         pod.Status?.ContainerStatuses?.Any(container => container.State?.Waiting?.Reason == "ContainerCreating") == true
         || pod.Status?.Conditions?.Any(it => it.Message?.Contains($"\"{volume.ClaimName}\"", StringComparison.Ordinal) == true) == true;
 }

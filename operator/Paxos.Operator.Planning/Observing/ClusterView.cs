@@ -17,7 +17,7 @@ public sealed class ClusterView
         Cluster = cluster;
         Observed = observed;
         Now = now;
-        ClusterIds = IdsOf(cluster, observed);
+        ClusterIds = CollectClusterIds(cluster, observed);
         Membership = new AcceptorMembership(cluster, observed, ClusterId, now);
         Learners = LearnerScaling.Decide(cluster, observed, Membership, now);
         TlsStage = TlsMove.Decide(cluster, observed);
@@ -25,7 +25,7 @@ public sealed class ClusterView
         ArchiveSuspendedSince = ArchiveSuspension.Decide(cluster, observed, now);
         var status = cluster.Status with { Restore = Restore, Backup = new() { SuspendedSince = ArchiveSuspendedSince } };
         Desired = DesiredObjects.Build(cluster with { Status = status }, ClusterId, Learners.Replicas, Membership.Layout, TlsStage);
-        Nodes = Join();
+        Nodes = BuildNodeViews();
         Leader = FindLeader();
     }
 
@@ -58,7 +58,8 @@ public sealed class ClusterView
     public TlsStage TlsStage { get; }
 
     /// <summary>
-    /// The client node through which users are managed; null if the operator manages none, or some node cannot support them yet.
+    /// The client node through which users are managed. Null if the operator does not manage authentication (it owns no Secret for root),
+    /// there is no leader, or a pod has no TLS yet.
     /// </summary>
     public NodeView? AccessNode => Observed.Secrets.Own(Observed.Secrets.Names.Root) is not null && Leader is not null
         && Observed.ActivePods.All(pod => PodTls.StageOf(pod) != TlsStage.None)
@@ -107,13 +108,13 @@ public sealed class ClusterView
     public V1StatefulSet? WorkloadOf(NodeView node) => Observed.Find<V1StatefulSet>(node.Identity.Workload);
 
     /// <summary>
-    /// When the cluster stopped being ready, according to its status. It is the start of every problem without a time of its own.
+    /// When the cluster became unready, according to its status. Deadlines start here if a problem has no timestamp.
     /// </summary>
     public DateTimeOffset UnreadySince => Cluster.Status.FindUnreadySince() ?? Now;
 
     /// <summary>
-    /// Returns when a node stopped being ready. The last transition of a ready pod may be days ago, and the cluster's may be the start of a
-    /// long update. So the status keeps the time for a node that is unready before Kubernetes notices.
+    /// Returns when a node became unready. If its pod is still Ready, the time comes from the node's entry in the status, because the pod's
+    /// last transition may be days old, and the cluster's may be the start of a long update.
     /// </summary>
     public DateTimeOffset UnreadySinceOf(NodeView node) => node switch
     {
@@ -123,7 +124,7 @@ public sealed class ClusterView
         _ => node.LastTransition ?? UnreadySince,
     };
 
-    private static List<string> IdsOf(PaxosCluster cluster, ObservedState observed) =>
+    private static List<string> CollectClusterIds(PaxosCluster cluster, ObservedState observed) =>
     [
         .. new[] { cluster.Status.ClusterId }
             .Concat(observed.Objects.OfType<V1PersistentVolumeClaim>()
@@ -135,9 +136,9 @@ public sealed class ClusterView
             .Order(StringComparer.Ordinal),
     ];
 
-    private List<NodeView> Join()
+    private List<NodeView> BuildNodeViews()
     {
-        var templates = Desired.OfType<V1StatefulSet>().ToDictionary(
+        var templateHashes = Desired.OfType<V1StatefulSet>().ToDictionary(
             workload => workload.Metadata.Name,
             workload => workload.Spec.Template.Metadata.Annotations[ObjectMetadata.TemplateHash]);
         return
@@ -147,18 +148,20 @@ public sealed class ClusterView
                 .SelectMany(role => role.Role == NodeNames.Acceptor
                     ? Membership.Layout.All
                     : PodIdentity.ForRole(Cluster, role.Role, role.Replicas))
-                .Select(identity => Join(identity, templates[identity.Workload])),
+                .Select(identity => BuildNodeView(identity, templateHashes[identity.Workload])),
         ];
     }
 
-    private NodeView Join(PodIdentity identity, string template)
+    private NodeView BuildNodeView(PodIdentity identity, string templateHash)
     {
         var pod = Observed.FindPod(identity.Pod);
         var layout = Membership.Layout;
+
+        // Seeds are the acceptors that the pod contacts first. Without the annotation, they are the initial acceptors (Founders).
         var seeds = AcceptorNumbers.Parse(pod?.GetAnnotation(ObjectMetadata.SeedsAnnotation)) ?? AcceptorNumbers.First(layout.Founders);
         return new NodeView(
             identity,
-            template,
+            templateHash,
             pod,
             identity.Claim is { } claim ? Observed.Find<V1PersistentVolumeClaim>(claim) : null,
             Observed.ReportOf(identity.Name),
@@ -173,7 +176,7 @@ public sealed class ClusterView
         };
     }
 
-    // A pod that is being deleted still leads during its stop delay.
+    // Includes terminating pods, which still lead during their preStop delay.
     private NodeView? FindLeader() =>
         NodeReport.FindLeader(OfRole(NodeNames.Proposer).Where(node => node.Pod is not null).Select(node => node.Report)) is { } leader
             ? Nodes.First(node => node.Identity.Name == leader.Name)

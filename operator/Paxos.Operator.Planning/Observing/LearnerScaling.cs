@@ -9,7 +9,7 @@ namespace Paxos.Operator.Planning.Observing;
 /// Decides how many learners to run now. Scaling up is immediate. Scaling down removes one at a time, and only when the remaining learners
 /// have every slot that the acceptors have trimmed, because a departing learner may hold the only snapshot of them.
 /// </summary>
-/// <param name="Obstacle">Why there are still more than in the spec; empty if nothing prevents the removal.</param>
+/// <param name="Obstacle">What blocks a scale-down; empty if nothing does.</param>
 public sealed record LearnerScaling(int Replicas, string Obstacle)
 {
     /// <summary>The learners without a usable host. One extra learner runs for each.</summary>
@@ -17,14 +17,15 @@ public sealed record LearnerScaling(int Replicas, string Obstacle)
 
     internal static LearnerScaling Decide(PaxosCluster cluster, ObservedState observed, AcceptorMembership acceptors, DateTimeOffset now)
     {
-        // In the Combined layout, learners join and leave as acceptors, so none is listed here.
-        var listed = NodeNames.Roles(cluster).FirstOrDefault(nodes => nodes.Role == NodeNames.Learner).Replicas;
+        // Zero in the Combined layout, where learners run in the acceptors' pods and scale with them.
+        var specCount = NodeNames.Roles(cluster).FirstOrDefault(nodes => nodes.Role == NodeNames.Learner).Replicas;
         var workload = new PodIdentity(cluster.Metadata.Name, NodeNames.Learner, 1).Workload;
         var current = observed.Find<V1StatefulSet>(workload)?.Spec?.Replicas ?? 0;
 
-        // A learner's claim is tied to its name, and the operator deletes no data. So a temporary learner replaces it, under the next name.
+        // A learner's PVC is tied to its name, and the operator deletes no data. So a learner on a lost host cannot move, and a temporary
+        // learner with the next number is added instead.
         var stranded = new List<string>();
-        for (var number = 1; acceptors.Hosts.AreReplaced && number <= listed + stranded.Count && stranded.Count < listed; number++)
+        for (var number = 1; acceptors.Hosts.AreReplaced && number <= specCount + stranded.Count && stranded.Count < specCount; number++)
         {
             var learner = new PodIdentity(cluster.Metadata.Name, NodeNames.Learner, number);
             if (acceptors.Hosts.IsStranded(learner, isUrgent: acceptors.Layout.NeedsLearners))
@@ -33,12 +34,12 @@ public sealed record LearnerScaling(int Replicas, string Obstacle)
             }
         }
 
-        var desired = listed + stranded.Count;
-        var obstacle = current <= desired ? "" : ObstacleTo(cluster, observed, acceptors.Layout, current, now);
-        return new LearnerScaling(Math.Max(desired, obstacle.Length == 0 ? current - 1 : current), obstacle) { Stranded = stranded };
+        var desired = specCount + stranded.Count;
+        var blocker = current <= desired ? "" : FindRemovalBlocker(cluster, observed, acceptors.Layout, current, now);
+        return new LearnerScaling(Math.Max(desired, blocker.Length == 0 ? current - 1 : current), blocker) { Stranded = stranded };
     }
 
-    private static string ObstacleTo(
+    private static string FindRemovalBlocker(
         PaxosCluster cluster, ObservedState observed, AcceptorLayout acceptors, int current, DateTimeOffset now)
     {
         var leaving = new PodIdentity(cluster.Metadata.Name, NodeNames.Learner, current + 1);
@@ -48,9 +49,9 @@ public sealed record LearnerScaling(int Replicas, string Obstacle)
         }
 
         var members = acceptors.Members.Select(AcceptorNumbers.NameOf);
-        if (members.FirstOrDefault(name => observed.ReportOf(name)?.Acceptor is null) is { } silent)
+        if (members.FirstOrDefault(name => observed.ReportOf(name)?.Acceptor is null) is { } unresponsive)
         {
-            return $"{silent} has not reported how far it has trimmed its log.";
+            return $"{unresponsive} has not reported how far it has trimmed its log.";
         }
 
         var copies = new StoreCopies(observed, cluster.Status.FindUnreadySince() ?? now, now);

@@ -8,36 +8,36 @@ namespace Paxos.Operator.Planning.Observing;
 internal sealed class LostHosts(PaxosCluster cluster, ObservedState observed, DateTimeOffset now)
 {
     /// <summary>A kubelet removes a pod within seconds of its grace period.</summary>
-    private static readonly TimeSpan RemovalMax = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan PodRemovalTimeout = TimeSpan.FromMinutes(1);
 
     /// <summary>How long a cordoned host is waited for.</summary>
-    private static readonly TimeSpan Maintenance = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan MaintenanceWait = TimeSpan.FromMinutes(10);
 
     /// <summary>An autoscaler does not bring its host back, but provides another one within this time.</summary>
-    private static readonly TimeSpan Provisioning = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan ProvisioningWait = TimeSpan.FromMinutes(3);
 
     /// <summary>
     /// Scheduler messages that indicate a drain: kubectl cordons the host, while Karpenter and the Cluster Autoscaler taint it. Some
     /// schedulers do not name the taint, so an unnamed one counts too.
     /// </summary>
-    private static readonly (string Words, TimeSpan Wait)[] Drains =
+    private static readonly (string Words, TimeSpan Wait)[] DrainMessages =
     [
-        ("were unschedulable", Maintenance),
-        ("karpenter.sh/", Provisioning),
-        ("ToBeDeletedByClusterAutoscaler", Provisioning),
-        ("untolerated taint(s)", Provisioning),
+        ("were unschedulable", MaintenanceWait),
+        ("karpenter.sh/", ProvisioningWait),
+        ("ToBeDeletedByClusterAutoscaler", ProvisioningWait),
+        ("untolerated taint(s)", ProvisioningWait),
     ];
 
     /// <summary>Whether the operator may replace nodes on lost hosts, instead of only reporting them.</summary>
     public bool AreReplaced => cluster.Spec.Acceptors.OnDataLoss.Policy == DataLossPolicy.Replace && observed.Reports.Count > 0;
 
-    private TimeSpan Delay => cluster.Spec.Acceptors.OnDataLoss.ParseNodeLossDelay();
+    private TimeSpan HostLossDelay => cluster.Spec.Acceptors.OnDataLoss.ParseNodeLossDelay();
 
     /// <summary>
     /// Whether a pod is still waiting for its host's maintenance to end. If the scheduler reports a cordoned host, it is probably the pod's
     /// own. The host-loss delay starts only afterwards, because an uncordoned host briefly keeps its taint.
     /// </summary>
-    public bool AwaitsCordonedHost(V1Pod pod) => SchedulingFailureOf(pod)?.Message is { } message && Drains.Any(drain =>
+    public bool AwaitsCordonedHost(V1Pod pod) => SchedulingFailureOf(pod)?.Message is { } message && DrainMessages.Any(drain =>
         message.Contains(drain.Words, StringComparison.Ordinal) && now < NodeView.ToUtc(pod.Metadata.CreationTimestamp) + drain.Wait);
 
     /// <summary>
@@ -53,16 +53,16 @@ internal sealed class LostHosts(PaxosCluster cluster, ObservedState observed, Da
         }
 
         var ready = pod.Status?.Conditions?.FirstOrDefault(condition => condition.Type == "Ready");
-        var overdue = NodeView.ToUtc(pod.Metadata.DeletionTimestamp) + RemovalMax;
+        var removalDeadline = NodeView.ToUtc(pod.Metadata.DeletionTimestamp) + PodRemovalTimeout;
         if (ready?.Status == "False" && pod.Status!.ContainerStatuses is [_, ..] containers && containers.All(one => one.Ready))
         {
             return NodeView.ToUtc(ready.LastTransitionTime);
         }
 
-        return now >= overdue ? overdue : null;
+        return now >= removalDeadline ? removalDeadline : null;
     }
 
-    public bool IsLost(PodIdentity identity) => now >= FindLoss(identity) + Delay;
+    public bool IsLost(PodIdentity identity) => now >= FindLoss(identity) + HostLossDelay;
 
     /// <summary>Whether a learner's host is lost, or it cannot be scheduled with its volume.</summary>
     /// <param name="isUrgent">Whether learners are needed now, so that host maintenance is not waited for.</param>
@@ -71,7 +71,8 @@ internal sealed class LostHosts(PaxosCluster cluster, ObservedState observed, Da
         var pod = observed.FindPod(learner.Pod);
         return IsLost(learner) || (SchedulingFailureOf(pod) is not null
             && observed.Find<V1PersistentVolumeClaim>(learner.Claim!) is { Status.Phase: "Bound", Metadata.DeletionTimestamp: null }
-            && now >= NodeView.ToUtc(pod!.Metadata.CreationTimestamp) + (isUrgent || Delay > Maintenance ? Delay : Maintenance));
+            && now >= NodeView.ToUtc(pod!.Metadata.CreationTimestamp)
+                + (isUrgent || HostLossDelay > MaintenanceWait ? HostLossDelay : MaintenanceWait));
     }
 
     private static V1PodCondition? SchedulingFailureOf(V1Pod? pod) =>

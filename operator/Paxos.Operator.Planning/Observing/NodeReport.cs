@@ -18,7 +18,7 @@ public sealed partial record NodeReport
 
     public string ClusterId { get; init; } = UnknownCluster;
 
-    /// <summary>The epoch of the node's configuration.</summary>
+    /// <summary>The epoch (acceptor membership version) that the node knows.</summary>
     public long Epoch { get; init; }
 
     /// <summary>The leader, as far as the node knows.</summary>
@@ -56,7 +56,7 @@ public sealed partial record NodeReport
     /// <summary>Null unless the node is a learner with an archive.</summary>
     public ArchiveReport? Archive { get; init; }
 
-    /// <summary>The file system of its data folder; null without one, and before version 0.6.0.</summary>
+    /// <summary>The file system of its data folder; null for a diskless node, and before version 0.6.0.</summary>
     public DiskReport? Disk { get; init; }
 
     /// <summary>The cluster's id; null before the node knows it.</summary>
@@ -88,9 +88,9 @@ public sealed partial record NodeReport
     public sealed record ProposerReport(string State, string Ballot);
 
     /// <param name="DiskId">The disk's id; empty while the disk is blank.</param>
-    /// <param name="DiskState">Blank, Recorded or Active; only an active disk votes.</param>
+    /// <param name="DiskState">Blank (empty), Recorded (has an id, but does not vote yet) or Active (votes).</param>
     /// <param name="TrimmedTo">The last slot whose votes it has trimmed.</param>
-    /// <param name="DiskFullInSeconds">While trimming is blocked, when its disk is full at the present rate.</param>
+    /// <param name="DiskFullInSeconds">The estimated time until its disk is full; set only while log trimming is blocked.</param>
     public sealed record AcceptorReport(string DiskId, string DiskState, long TrimmedTo, long? DiskFullInSeconds = null);
 
     /// <param name="AppliedTo">The last slot that it applied.</param>
@@ -102,7 +102,7 @@ public sealed partial record NodeReport
 
         public long SnapshotBytes { get; init; }
 
-        /// <summary>The state that this process has restored; null after its restart, and before version 0.6.0.</summary>
+        /// <summary>The backup that this process restored; null after a restart, and before version 0.6.0.</summary>
         public RestoreReport? RestoredFrom { get; init; }
     }
 
@@ -113,7 +113,8 @@ public sealed partial record NodeReport
     /// <param name="Managed">How many quotas come from the resource.</param>
     public sealed record QuotaCounts(int Managed);
 
-    /// <param name="Sentence">Why it is healthy or not, for people.</param>
+    /// <param name="Uploads">Whether this learner is the uploader: the one that writes to the backup archive.</param>
+    /// <param name="Sentence">A human-readable explanation of the archive's health.</param>
     /// <param name="Damaged">Whether the verification at <paramref name="VerifiedAt"/> found damage.</param>
     public sealed record ArchiveReport(bool Uploads, bool Healthy, string Sentence, DateTimeOffset? VerifiedAt, bool Damaged)
     {
@@ -125,6 +126,7 @@ public sealed partial record NodeReport
         /// </summary>
         public string? OtherClusters { get; init; }
 
+        /// <summary>The ID of the archive's current history branch, like a PostgreSQL timeline.</summary>
         public string? Timeline { get; init; }
 
         /// <summary>The start of the newest window that can be restored; only the uploader knows it.</summary>
@@ -143,9 +145,9 @@ public sealed partial record NodeReport
         public PairReport? Find(bool isForPeers) => Certificates.FirstOrDefault(one => one.Pair == (isForPeers ? "peer" : "server"));
     }
 
-    /// <summary>A certificate that the node uses.</summary>
+    /// <summary>A certificate and key pair that the node uses: <c>peer</c> or <c>server</c>.</summary>
     /// <param name="Trusted">The fingerprints of the CAs that it trusts on the same ports.</param>
-    /// <param name="Refused">Why it does not use the newest files; null if it does.</param>
+    /// <param name="Refused">Why the node rejected the newest certificate files; null if it loaded them.</param>
     public sealed record PairReport(
         string Pair, string Fingerprint, DateTimeOffset NotAfter, IReadOnlyList<string> Trusted, string? Refused);
 

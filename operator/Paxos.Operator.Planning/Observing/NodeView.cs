@@ -6,14 +6,14 @@ namespace Paxos.Operator.Planning.Observing;
 
 /// <summary>The operator's combined information about one cluster node: its identity, pod, claim (PVC) and self-reported status.</summary>
 public sealed class NodeView(
-    PodIdentity identity, string desiredTemplate, V1Pod? pod, V1PersistentVolumeClaim? claim, NodeReport? report, bool needsRestart)
+    PodIdentity identity, string desiredHash, V1Pod? pod, V1PersistentVolumeClaim? claim, NodeReport? report, bool needsRestart)
 {
     private const string ActiveDisk = "Active";
     private const string BlankDisk = "Blank";
     private const string ReadyCondition = "Ready";
 
     /// <summary>Most kubelets grow the file system under the running pod, at their next sync, every 60 to 90 s.</summary>
-    private static readonly TimeSpan OnlineResizeMax = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan OnlineResizeTimeout = TimeSpan.FromMinutes(3);
 
     public required DateTimeOffset Now { get; init; }
 
@@ -41,7 +41,7 @@ public sealed class NodeView(
     /// <summary>The epoch (membership version) that <see cref="IsMember"/> refers to.</summary>
     public required long Epoch { get; init; }
 
-    /// <summary>Whether its pod needs a new seed list, because too few of the acceptors in the current list are still members.</summary>
+    /// <summary>Whether its pod needs new seeds (the acceptors that it contacts first), because too few are still members.</summary>
     public required bool NeedsSeeds { get; init; }
 
     /// <summary>Whether its disk can never vote again. A disk that a later epoch removes votes until that epoch starts.</summary>
@@ -77,11 +77,11 @@ public sealed class NodeView(
     /// <summary>Whether it is an acceptor that runs and does not report a blank disk.</summary>
     public bool MayVote => Identity.IsAcceptor && IsRunning && (Report?.Acceptor?.DiskState != BlankDisk || IsVotingForLeader);
 
-    public bool HasDesiredTemplate { get; } = pod?.GetAnnotation(ObjectMetadata.TemplateHash) == desiredTemplate;
+    public bool HasDesiredTemplate { get; } = pod?.GetAnnotation(ObjectMetadata.TemplateHash) == desiredHash;
 
     /// <summary>Whether its disk has grown and the file system can grow only with a new pod.</summary>
     public bool NeedsResize => Claim?.Status?.Conditions?.Any(condition => condition is { Type: "FileSystemResizePending", Status: "True" }
-        && !(Now < ToUtc(condition.LastTransitionTime) + OnlineResizeMax)) == true;
+        && !(Now < ToUtc(condition.LastTransitionTime) + OnlineResizeTimeout)) == true;
 
     /// <summary>Whether a user requested a restart after its pod was created.</summary>
     public bool NeedsRestart => needsRestart;
@@ -116,10 +116,12 @@ public sealed class NodeView(
             ? limit
             : null;
 
-    /// <summary>When its program last exited, if that was for lack of memory: by itself, or killed by the kernel.</summary>
-    public DateTimeOffset? RanOutOfMemoryAt => (Container?.State?.Terminated ?? Container?.LastState?.Terminated) is { } end
-        && (end.Reason == "OOMKilled" || end.Message?.Contains(NodeMemory.LastWords, StringComparison.Ordinal) == true)
-            ? ToUtc(end.FinishedAt) ?? CreatedAt
+    /// <summary>
+    /// When its process last exited, if it ran out of memory: the kernel killed it, or its termination message says so (LastWords).
+    /// </summary>
+    public DateTimeOffset? RanOutOfMemoryAt => (Container?.State?.Terminated ?? Container?.LastState?.Terminated) is { } exit
+        && (exit.Reason == "OOMKilled" || exit.Message?.Contains(NodeMemory.LastWords, StringComparison.Ordinal) == true)
+            ? ToUtc(exit.FinishedAt) ?? CreatedAt
             : null;
 
     private V1ContainerStatus? Container =>

@@ -21,6 +21,7 @@ public sealed record ObservedSecrets(ClusterSecrets Names, IReadOnlyDictionary<s
     public StoredSecret? Own(string name) =>
         Given(name) is { } found && found.Secret.GetLabel(ClusterLabels.Cluster) == Names.Cluster ? found : null;
 
+    /// <summary>Returns the CA certificates under a key of the cluster's trust bundle Secret.</summary>
     public IReadOnlyList<CertificateFacts> Trusted(string key) => Own(Names.Trust)?.Bundle(key) ?? [];
 }
 

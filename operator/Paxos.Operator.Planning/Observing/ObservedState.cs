@@ -20,15 +20,15 @@ public sealed record ObservedState
     /// <summary>The status of the nodes that respond. They are joined to pods by the node's name.</summary>
     public required IReadOnlyList<NodeReport> Reports { get; init; }
 
-    /// <summary>What the leader says about the acceptors; null if none responds, or its version cannot change them.</summary>
+    /// <summary>The leader's report on acceptor membership; null if no leader responds, or it predates membership changes.</summary>
     public AcceptorsReport? Acceptors { get; init; }
 
     public ObservedSecrets Secrets { get; init; } = ObservedSecrets.None;
 
-    /// <summary>What <see cref="ClusterView.AccessNode"/> says about users and roles; null if none was asked.</summary>
+    /// <summary>The users and roles, read from the client node <see cref="ClusterView.AccessNode"/>; null if not queried.</summary>
     public AccessReport? Access { get; init; }
 
-    /// <summary>What <see cref="ClusterView.QuotaNode"/> says about quotas; null if none was asked.</summary>
+    /// <summary>The key-prefix quotas, read from the client node <see cref="ClusterView.QuotaNode"/>; null if not queried.</summary>
     public QuotaReport? Quotas { get; init; }
 
     /// <summary>All pods except the terminating pods of former acceptors, which remain on a lost host until that host is removed.</summary>
@@ -38,14 +38,16 @@ public sealed record ObservedState
     /// <summary>The operator's recent drift corrections.</summary>
     public IReadOnlyList<Repair> Repairs { get; init; } = [];
 
-    /// <summary>Whether the spec lists quotas, or the store still has some from an earlier spec.</summary>
+    /// <summary>Whether quotas need reconciling: the spec lists some, or the store still has some from an earlier spec.</summary>
     public bool HasQuotasToKeep(PaxosCluster cluster) =>
         cluster.Spec.Quotas.Count > 0 || Reports.Any(report => report.Learner?.Quotas?.Managed > 0);
 
     /// <summary>Returns the status of a node; null if it does not respond.</summary>
     public NodeReport? ReportOf(string node) => Reports.FirstOrDefault(report => report.Name == node);
 
-    /// <summary>Returns the active pods whose nodes have a role.</summary>
+    /// <summary>
+    /// Returns the active pods that run a role. A pod that combines roles is labelled only with its primary role (HolderOf).
+    /// </summary>
     public IEnumerable<V1Pod> PodsOf(PaxosCluster cluster, string role) =>
         ActivePods.Where(pod => pod.GetLabel(ClusterLabels.Role) == NodeNames.HolderOf(cluster.Spec, role));
 

@@ -16,5 +16,5 @@ internal static class PreviousStatus
     /// Whether the cluster has ever been available. False while the first pods start, also after the resource is recreated.
     /// </summary>
     public static bool HasServed(this ClusterStatus status) =>
-        status.Find("QuorumAvailable") is { } known ? known.Reason != "NotFormed" : status.Initialized == true;
+        status.Find("QuorumAvailable") is { } quorum ? quorum.Reason != "NotFormed" : status.Initialized == true;
 }

@@ -10,7 +10,7 @@ namespace Paxos.Operator.Planning.Observing;
 /// </summary>
 /// <param name="Subject">The object, such as <c>StatefulSet/orders-client</c>.</param>
 /// <param name="Content">The hash of the applied content.</param>
-/// <param name="Count">How often this content was applied, each time before the last repair expired.</param>
+/// <param name="Count">How many times in a row this content was applied. It restarts at 1 once the record has expired.</param>
 public sealed record Repair(string Subject, string Content, int Count, DateTimeOffset AppliedAt)
 {
     /// <summary>Longer than a watch needs to report what was written.</summary>

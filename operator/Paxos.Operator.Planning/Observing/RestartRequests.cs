@@ -16,13 +16,13 @@ public static class RestartRequests
     public const string Annotation = $"{ClusterLabels.Prefix}restartedAt";
 
     /// <summary>The annotation of <c>kubectl rollout restart</c>.</summary>
-    private const string Rollout = "kubectl.kubernetes.io/restartedAt";
+    private const string RolloutAnnotation = "kubectl.kubernetes.io/restartedAt";
 
     /// <summary>
     /// How long the annotation of kubectl is valid. Operators up to 0.1.0 ignored it, and a newer one must not restart a cluster for a
     /// request of last year.
     /// </summary>
-    private static readonly TimeSpan RolloutMax = TimeSpan.FromDays(1);
+    private static readonly TimeSpan RolloutRequestLifetime = TimeSpan.FromDays(1);
 
     /// <summary>Returns the annotation of the resource for the pods of one role.</summary>
     public static string AnnotationOf(string role) => $"{Annotation}.{role}";
@@ -33,10 +33,10 @@ public static class RestartRequests
 
     internal static bool IsRequested(PaxosCluster cluster, PodIdentity identity, V1StatefulSet? workload, V1Pod pod, DateTimeOffset now)
     {
-        var requests = TimesOf(cluster, identity.Roles);
+        var requestTimes = TimesOf(cluster, identity.Roles);
 
         // A request with a time in the future would restart pods again and again until then.
-        return requests.Any(time => time <= now && NodeView.ToUtc(pod.Metadata.CreationTimestamp) < time)
+        return requestTimes.Any(time => time <= now && NodeView.ToUtc(pod.Metadata.CreationTimestamp) < time)
             || IsRolloutRequested(workload?.Spec?.Template?.Metadata?.Annotations, pod.Metadata.Annotations, now);
     }
 
@@ -45,9 +45,9 @@ public static class RestartRequests
         roles.Select(AnnotationOf).Append(Annotation).Select(name => Parse(cluster.Metadata.Annotations.GetValueOrDefault(name)));
 
     private static bool IsRolloutRequested(IDictionary<string, string>? template, IDictionary<string, string>? pod, DateTimeOffset now) =>
-        template?.TryGetValue(Rollout, out var requested) == true
-        && !(pod?.TryGetValue(Rollout, out var done) == true && done == requested)
-        && Parse(requested) is { } time && now < time + RolloutMax;
+        template?.TryGetValue(RolloutAnnotation, out var requested) == true
+        && !(pod?.TryGetValue(RolloutAnnotation, out var applied) == true && applied == requested)
+        && Parse(requested) is { } time && now < time + RolloutRequestLifetime;
 
     private static DateTimeOffset? Parse(string? text) =>
         DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time) ? time : null;

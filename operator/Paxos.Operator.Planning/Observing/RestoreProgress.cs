@@ -16,6 +16,7 @@ internal static class RestoreProgress
 
     private const long EmptyStoreRevision = 1;
 
+    /// <summary>Returns the next value of <c>status.restore</c>; null if there is no restore to report.</summary>
     public static RestoreStatus? Follow(PaxosCluster cluster, ObservedState observed, bool isFormed, DateTimeOffset now)
     {
         var previous = cluster.Status.Restore;
@@ -30,35 +31,37 @@ internal static class RestoreProgress
         }
 
         var source = NodeArchive.SourceOf(from);
-        var templates = observed.Objects.OfType<V1StatefulSet>().Select(workload => workload.Spec.Template)
+
+        // The hashes of the pod templates that are configured with this restore source.
+        var hashesWithSource = observed.Objects.OfType<V1StatefulSet>().Select(workload => workload.Spec.Template)
             .Where(template => template.Spec.Containers.Any(container => container.Env?.Any(one => one.Value == source) == true))
             .Select(template => template.GetAnnotation(ObjectMetadata.TemplateHash))
             .ToList();
 
         // Templates with a restore source but no status.restore are from an operator before 0.6.0.
         var wasEmpty = !isFormed || previous?.Phase == RestoreStatus.Restoring
-            || (previous is null && cluster.Status.Initialized == true && templates.Count > 0);
+            || (previous is null && cluster.Status.Initialized == true && hashesWithSource.Count > 0);
         var unfinished = new RestoreStatus { Phase = wasEmpty ? RestoreStatus.Restoring : RestoreStatus.Pending, Source = source };
         if (observed.Reports.Where(report => report.Ready).Max(report => report.Learner?.Revision) is not { } revision)
         {
             return unfinished;
         }
 
-        var restored = observed.Reports.Select(report => report.Learner?.RestoredFrom).FirstOrDefault(state => state is not null);
-        if ((restored is not null && templates.Count > 0) || (wasEmpty && revision >= RevisionBump))
+        var restoredFrom = observed.Reports.Select(report => report.Learner?.RestoredFrom).FirstOrDefault(state => state is not null);
+        if ((restoredFrom is not null && hashesWithSource.Count > 0) || (wasEmpty && revision >= RevisionBump))
         {
             return unfinished with
             {
                 Phase = RestoreStatus.Restored,
-                ClusterId = restored?.ClusterId,
-                Revision = restored?.Revision,
+                ClusterId = restoredFrom?.ClusterId,
+                Revision = restoredFrom?.Revision,
                 FinishedAt = now,
             };
         }
 
-        // A learner with a restore source becomes ready only after the restore. One without it is also ready with an empty store.
+        // A learner with a restore source is ready only after the restore, but a pod of an older template is ready with an empty store.
         var allHaveSource = observed.PodsOf(cluster, NodeNames.Learner)
-            .All(pod => templates.Contains(pod.GetAnnotation(ObjectMetadata.TemplateHash)));
+            .All(pod => hashesWithSource.Contains(pod.GetAnnotation(ObjectMetadata.TemplateHash)));
         if (revision <= EmptyStoreRevision && !allHaveSource)
         {
             return unfinished with { Phase = RestoreStatus.Restoring };

@@ -38,6 +38,8 @@ internal sealed class StoreCopies(ObservedState observed, DateTimeOffset? waitin
 
         var readySince = observed.FindPod(learner.Pod)?.Status?.Conditions?.FirstOrDefault(it => it.Type == "Ready")?.LastTransitionTime;
         var since = new[] { NodeView.ToUtc(readySince) ?? now, waitingSince ?? default }.Max();
+
+        // Checks that the learner has every slot that the acceptors have trimmed from their log.
         return new StoreCopy(report.SnapshotSlot, report.AppliedTo).Covers(trimmedTo, now - since)
             ? null
             : $"The remaining learner {learner.Name} has a snapshot only up to slot {report.SnapshotSlot}, but the acceptors have trimmed "

@@ -9,10 +9,10 @@ namespace Paxos.Operator.Planning.Observing;
 /// <summary>One version of a Secret. It caches parsed values, because parsing a private key takes longer than planning a cluster.</summary>
 public sealed class StoredSecret(V1Secret secret)
 {
-    /// <summary>The name of the pair in a Secret that has one: <c>tls.crt</c> and <c>tls.key</c>.</summary>
+    /// <summary>The default base name of a certificate and key pair in a Secret: <c>tls.crt</c> and <c>tls.key</c>.</summary>
     public const string MainPair = "tls";
 
-    // The probes of all nodes read the same Secrets at once.
+    // Concurrent, because the status requests to all nodes run in parallel and read the same Secrets.
     private readonly ConcurrentDictionary<string, IReadOnlyList<CertificateFacts>> bundles = [];
     private readonly ConcurrentDictionary<string, StoredPair?> pairs = [];
 
@@ -27,10 +27,12 @@ public sealed class StoredSecret(V1Secret secret)
 
     /// <summary>Returns the certificates of a value; none if it is missing or malformed.</summary>
     public IReadOnlyList<CertificateFacts> Bundle(string key) =>
-        bundles.TryGetValue(key, out var known) ? known : bundles[key] = Parse(() => CertificateFacts.ReadAll(Text(key) ?? "")) ?? [];
+        bundles.TryGetValue(key, out var cached)
+            ? cached
+            : bundles[key] = ParseOrNull(() => CertificateFacts.ReadAll(Text(key) ?? "")) ?? [];
 
     /// <summary>Returns NAME.crt and NAME.key; null if one is missing or malformed, or they do not match.</summary>
-    public StoredPair? Pair(string name = MainPair) => pairs.TryGetValue(name, out var known) ? known : pairs[name] = Parse(() =>
+    public StoredPair? Pair(string name = MainPair) => pairs.TryGetValue(name, out var cached) ? cached : pairs[name] = ParseOrNull(() =>
     {
         if (Text($"{name}.crt") is not { } certificate || Text($"{name}.key") is not { } key)
         {
@@ -43,7 +45,7 @@ public sealed class StoredSecret(V1Secret secret)
         return new StoredPair(pair, new CertificateFacts(loaded), issuers);
     });
 
-    private static T? Parse<T>(Func<T?> parse)
+    private static T? ParseOrNull<T>(Func<T?> parse)
         where T : class
     {
         try
@@ -68,10 +70,10 @@ public sealed class StoredPair(CertificatePair pair, CertificateFacts facts, IRe
 
     public IReadOnlyList<CertificateFacts> Issuers => issuers;
 
-    /// <summary>Whether one of <see cref="Issuers"/> is really its root.</summary>
+    /// <summary>Whether the certificate chains to one of <see cref="Issuers"/>.</summary>
     public bool IsChained => isChained ??= issuers.Count > 0 && facts.IsIssuedBy(issuers.ToBundle(), pair.Certificate);
 
-    /// <summary>Returns the key under which the operator keeps a pair's CAs. A lost trust bundle is made again from them.</summary>
+    /// <summary>Returns the Secret key that stores a pair's CA certificates, from which a lost trust bundle is rebuilt.</summary>
     public static string IssuerKey(string pair) => $"{pair}.issuer";
 }
 

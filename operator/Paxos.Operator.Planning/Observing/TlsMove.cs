@@ -19,11 +19,11 @@ public static class TlsMove
 
     internal static TlsStage Decide(PaxosCluster cluster, ObservedState observed)
     {
-        var (start, goal) = cluster.Spec.Tls.IsEnabled ? (TlsStage.None, TlsStage.Enabled) : (TlsStage.Enabled, TlsStage.None);
+        var (source, target) = cluster.Spec.Tls.IsEnabled ? (TlsStage.None, TlsStage.Enabled) : (TlsStage.Enabled, TlsStage.None);
         var stages = StagesOf(observed).ToHashSet();
         // Do not revert the second rolling update just because its own restarts make nodes unready.
-        var mayFinish = stages.Count == 0 || stages.Contains(goal) || ObstacleOf(cluster, observed) is null;
-        return mayFinish && !stages.Contains(start) ? goal : TlsStage.Moving;
+        var mayFinish = stages.Count == 0 || stages.Contains(target) || ObstacleOf(cluster, observed) is null;
+        return mayFinish && !stages.Contains(source) ? target : TlsStage.Moving;
     }
 
     /// <summary>Returns what the second rolling update waits for once the first is done; null if nothing.</summary>
@@ -31,20 +31,21 @@ public static class TlsMove
     {
         if (!cluster.Spec.Tls.IsEnabled)
         {
-            // The operator authenticates as root with a certificate, so it needs TLS to disable authentication.
+            // The operator authenticates as root with a certificate, so it needs TLS to disable authentication. It deletes root's Secret
+            // once that is done.
             return observed.Secrets.Own(observed.Secrets.Names.Root) is null ? null : "authentication is not disabled yet";
         }
 
-        var nodes = observed.Objects.OfType<V1StatefulSet>().Sum(workload => workload.Spec.Replicas ?? 1);
-        var ready = observed.Reports.Count(report => report is { Ready: true, Tls: not null });
-        if (ready < nodes)
+        var nodeCount = observed.Objects.OfType<V1StatefulSet>().Sum(workload => workload.Spec.Replicas ?? 1);
+        var readyCount = observed.Reports.Count(report => report is { Ready: true, Tls: not null });
+        if (readyCount < nodeCount)
         {
-            return $"{ready} of {nodes} nodes are ready with certificates";
+            return $"{readyCount} of {nodeCount} nodes are ready with certificates";
         }
 
-        if (observed.Reports.FirstOrDefault(report => report.Tls?.PlainConnections.Peer > 0) is { } plain)
+        if (observed.Reports.FirstOrDefault(report => report.Tls?.PlainConnections.Peer > 0) is { } plaintextNode)
         {
-            return $"{plain.Name} has a plaintext connection to another node";
+            return $"{plaintextNode.Name} has a plaintext connection to another node";
         }
 
         return null;

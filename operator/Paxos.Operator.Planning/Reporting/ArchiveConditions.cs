@@ -12,19 +12,19 @@ namespace Paxos.Operator.Planning.Reporting;
 /// </summary>
 public static class ArchiveConditions
 {
-    /// <summary>The newest state could be restored now.</summary>
+    /// <summary>The archive is up to date, so the latest data can be restored.</summary>
     public const string Healthy = "BackupHealthy";
 
     /// <summary>The last verification found no damage. Unknown before the first.</summary>
     public const string Verified = "BackupVerified";
 
-    /// <summary>The cluster started empty although its archive has another's data. Present only while it is true.</summary>
+    /// <summary>The cluster started empty although its archive has another cluster's data. Present only while it is true.</summary>
     public const string NotRestored = "BackupNotRestored";
 
     /// <summary>The store was not restored as <c>spec.bootstrap</c> says. Present only while it is true.</summary>
     public const string BootstrapIgnored = "BootstrapIgnored";
 
-    private static readonly TimeSpan WeeklyAgeMax = TimeSpan.FromDays(8);
+    private static readonly TimeSpan WeeklyOverdueAge = TimeSpan.FromDays(8);
 
     /// <summary>Longer than an uploader needs to start, or to take over from another.</summary>
     private static readonly TimeSpan FailureGrace = TimeSpan.FromMinutes(2);
@@ -41,17 +41,17 @@ public static class ArchiveConditions
             return null;
         }
 
-        var known = (view.Cluster.Status.Backup ?? new()) with { SuspendedSince = view.ArchiveSuspendedSince };
+        var previous = (view.Cluster.Status.Backup ?? new()) with { SuspendedSince = view.ArchiveSuspendedSince };
         if (ReportsOf(view).Find(report => report.Uploads) is not { } uploader)
         {
-            return known;
+            return previous;
         }
 
-        // The status has whole seconds, and both ends must lie inside the window.
+        // Round the start up: the status stores whole seconds, and both times must lie inside the recovery window.
         var from = uploader.Damaged ? null : uploader.RestorableFrom?.AddMilliseconds(999);
-        var isFresh = known.RestorableTo >= uploader.BackupAt && view.Now < known.RestorableTo + WindowStep;
-        var to = isFresh ? known.RestorableTo : new[] { from, uploader.RestorableTo }.Max();
-        return known with
+        var isFresh = previous.RestorableTo >= uploader.BackupAt && view.Now < previous.RestorableTo + WindowStep;
+        var to = isFresh ? previous.RestorableTo : new[] { from, uploader.RestorableTo }.Max();
+        return previous with
         {
             RestorableFrom = from,
             RestorableTo = from is null ? null : to,
@@ -69,9 +69,9 @@ public static class ArchiveConditions
                 + $"{view.Cluster.Spec.Backup!.Destination.Volume!.ClaimName}, so they run without it.");
         }
 
-        return view.Cluster.Status.Find(Healthy) is { Status: "False" } known && view.Now >= known.LastTransitionTime + FailureGrace
-            && ReportsOf(view) is [{ Healthy: false } best, ..]
-                ? new(Reasons.ArchiveFailing, best.Sentence)
+        return view.Cluster.Status.Find(Healthy) is { Status: "False" } previous && view.Now >= previous.LastTransitionTime + FailureGrace
+            && ReportsOf(view) is [{ Healthy: false } preferred, ..]
+                ? new(Reasons.ArchiveFailing, preferred.Sentence)
                 : null;
     }
 
@@ -81,48 +81,48 @@ public static class ArchiveConditions
     internal static string? FindTimeline(ClusterView view) => view.Cluster.Spec.Backup is null ? null
         : ReportsOf(view).Find(report => report is { Uploads: true, Timeline.Length: > 0 })?.Timeline ?? view.Cluster.Status.Timeline;
 
-    internal static void AddTo(ConditionList found, ClusterView view)
+    internal static void AddTo(ConditionList conditions, ClusterView view)
     {
-        AddIgnored(found, view);
+        AddBootstrapIgnored(conditions, view);
         if (view.Cluster.Spec.Backup is not { } spec)
         {
             return;
         }
 
         var reports = ReportsOf(view);
-        var best = reports.FirstOrDefault();
+        var preferred = reports.FirstOrDefault();
         if (FindFailure(view) is { Reason: Reasons.ArchiveSuspended } suspended)
         {
-            found.Add(Healthy, false, suspended.Reason, suspended.Message);
+            conditions.Add(Healthy, false, suspended.Reason, suspended.Message);
         }
-        else if (best is null)
+        else if (preferred is null)
         {
-            found.Add(Healthy, "Unknown", "ArchiveNotReported", "No learner that is configured for archiving has responded yet.");
+            conditions.Add(Healthy, "Unknown", "ArchiveNotReported", "No learner that is configured for archiving has responded yet.");
         }
         else
         {
             // The node's message contains a timestamp, which would change the status at every reconciliation.
-            found.Add(Healthy, best.Healthy, best.Healthy ? "ArchiveCurrent" : "ArchiveBehind", best.Healthy
+            conditions.Add(Healthy, preferred.Healthy, preferred.Healthy ? "ArchiveCurrent" : "ArchiveBehind", preferred.Healthy
                 ? $"The learners archive every {spec.IntervalSeconds} s."
-                : best.Sentence);
+                : preferred.Sentence);
         }
 
-        AddVerified(found, best?.Verification is null ? reports.MaxBy(report => report.VerifiedAt) : best, spec, view);
-        if (best?.OtherClusters is { Length: > 0 } others)
+        AddVerified(conditions, preferred?.Verification is null ? reports.MaxBy(report => report.VerifiedAt) : preferred, spec, view);
+        if (preferred?.OtherClusters is { Length: > 0 } others)
         {
-            found.Add(NotRestored, true, "ArchiveHasOtherClusters",
+            conditions.Add(NotRestored, true, "ArchiveHasOtherClusters",
                 $"{others} In Kubernetes a restore needs spec.bootstrap.fromBackup in a PaxosCluster with another name.");
         }
     }
 
     // With allowEmpty and no recovery target, spec.bootstrap is meant to stay in the manifest of a cluster that has data.
-    private static void AddIgnored(ConditionList found, ClusterView view)
+    private static void AddBootstrapIgnored(ConditionList conditions, ClusterView view)
     {
         if (view.Cluster.Spec.Bootstrap?.FromBackup is { } from and not { AllowEmpty: true, At: null, Revision: null, Name: null }
             && view.Restore is { FinishedAt: not null } restore
             && (restore.Phase != RestoreStatus.Restored || restore.Source != NodeArchive.SourceOf(from)))
         {
-            found.Add(BootstrapIgnored, true, Reasons.StoreNotEmpty,
+            conditions.Add(BootstrapIgnored, true, Reasons.StoreNotEmpty,
                 $"spec.bootstrap is ignored, because the store was in use already: {NodeArchive.SourceOf(from)} is not restored.");
         }
     }
@@ -134,8 +134,9 @@ public static class ArchiveConditions
             .OrderByDescending(report => (report is { Uploads: true, Verification: not null }, report.Healthy, report.Uploads)),
     ];
 
-    private static void AddVerified(ConditionList found, NodeReport.ArchiveReport? report, BackupSpec spec, ClusterView view)
+    private static void AddVerified(ConditionList conditions, NodeReport.ArchiveReport? report, BackupSpec spec, ClusterView view)
     {
+        // ArchiveDrill is the CronJob that verifies the archive.
         var job = ArchiveDrill.NameOf(view.Cluster);
         var detail = report?.VerificationSentence + (spec.VerifySchedule == BackupSpec.Never ? "" : $" See the Jobs of the CronJob {job}.");
         var (status, reason, message) = report switch
@@ -148,12 +149,13 @@ public static class ArchiveConditions
                 + "on the damaged data."),
 
             // Only the operator knows the schedule.
-            { Verification: null or "Good", VerifiedAt: { } at } when spec.VerifySchedule == "@weekly" && view.Now - at > WeeklyAgeMax =>
+            { Verification: null or "Good", VerifiedAt: { } at }
+                when spec.VerifySchedule == "@weekly" && view.Now - at > WeeklyOverdueAge =>
                 ("False", "VerificationOverdue", $"The last verification was at {at:u}. Look at the Jobs of the CronJob {job}."),
             { Verification: null or "Good", VerifiedAt: { } at } =>
                 ("True", "ArchiveGood", report.VerificationSentence ?? $"The archive was verified at {at:u}."),
             _ => ("Unknown", "NotVerifiedYet", $"To verify the archive now: kubectl create job verify-now --from=cronjob/{job}"),
         };
-        found.Add(Verified, status, reason, message);
+        conditions.Add(Verified, status, reason, message);
     }
 }

@@ -21,11 +21,13 @@ internal sealed record Availability(bool? AcceptsWrites, string Reason, string M
 
     public static Availability Of(ClusterView view)
     {
-        var found = Evaluate(view);
-        var isAlarm = found.Reason is Reasons.StoreFull or Reasons.StoreCorrupt;
-        return found.AcceptsWrites == false && !isAlarm && !view.Cluster.Status.HasServed()
-            ? found with { Reason = Reasons.NotFormed }
-            : found;
+        var result = Evaluate(view);
+        var isAlarm = result.Reason is Reasons.StoreFull or Reasons.StoreCorrupt;
+
+        // A cluster that has never been available is reported as still forming, not as an outage.
+        return result.AcceptsWrites == false && !isAlarm && !view.Cluster.Status.HasServed()
+            ? result with { Reason = Reasons.NotFormed }
+            : result;
     }
 
     private static Availability Evaluate(ClusterView view)
@@ -47,19 +49,20 @@ internal sealed record Availability(bool? AcceptsWrites, string Reason, string M
             };
         }
 
-        // The leader learns of a failure by gossip, seconds after Kubernetes may know.
-        var refusal = ServiceRule.FindReason(view);
-        if (ServingRoles.FirstOrDefault(role => !view.OfRole(role).Any(node => Works(node) || IsUnreachable(node))) is { } lacking)
+        // Check the pods as well as the leader's report: the leader learns of a failure by gossip, seconds later than Kubernetes.
+        var rejectionReason = ServiceRule.FindReason(view);
+        if (ServingRoles.FirstOrDefault(role => !view.OfRole(role).Any(node => ReportsReady(node) || IsUnreachable(node)))
+            is { } downRole)
         {
-            return new(false, refusal ?? Reasons.NotServing, $"{counts}, and no {lacking} is ready.")
+            return new(false, rejectionReason ?? Reasons.NotServing, $"{counts}, and no {downRole} is ready.")
             {
-                Missing = [.. view.OfRole(lacking)],
+                Missing = [.. view.OfRole(downRole)],
             };
         }
 
-        if (refusal is not null)
+        if (rejectionReason is not null)
         {
-            return new(false, refusal, $"{counts}.");
+            return new(false, rejectionReason, $"{counts}.");
         }
 
         return voting >= view.Majority && view.Leader is not null
@@ -69,7 +72,7 @@ internal sealed record Availability(bool? AcceptsWrites, string Reason, string M
                 + $"Kubernetes. {NetworkAdvice}");
     }
 
-    private static bool Works(NodeView node) => node is { IsRunning: true, Report.Ready: true };
+    private static bool ReportsReady(NodeView node) => node is { IsRunning: true, Report.Ready: true };
 
     private static bool IsUnreachable(NodeView node) => node is { IsMember: true, IsPodReady: true, IsResponding: false };
 }

@@ -9,7 +9,7 @@ namespace Paxos.Operator.Planning.Reporting;
 
 /// <summary>
 /// Builds the conditions of the status. Ready, QuorumAvailable and Degraded always exist, and CertificatesValid with TLS; Reconciling,
-/// Stalled, Paused and Advice only while they are true.
+/// Stalled, Paused and Advice only while they are true. A wait is something that the plan is waiting for, with a deadline.
 /// </summary>
 public static class ConditionReport
 {
@@ -62,29 +62,29 @@ public static class ConditionReport
 
     internal static IReadOnlyList<StatusCondition> Build(ClusterView view, Plan plan)
     {
-        var found = new ConditionList(view.Cluster.Status.Conditions, view.Cluster.Metadata.Generation, view.Now);
+        var conditions = new ConditionList(view.Cluster.Status.Conditions, view.Cluster.Metadata.Generation, view.Now);
         var overdue = plan.Waits.Where(wait => wait.IsOverdue(view.Now)).ToList();
         var availability = Availability.Of(view);
-        AddReady(found, view, plan, availability);
-        found.Add(
+        AddReady(conditions, view, plan, availability);
+        conditions.Add(
             QuorumAvailable,
             availability.AcceptsWrites?.ToString() ?? Unknown,
             availability.Reason,
             availability.AcceptsWrites is null ? availability.Message : ServiceSummary.PrependTo(view, availability.Message));
-        AddDegraded(found, view, plan, availability);
+        AddDegraded(conditions, view, plan, availability);
         if (plan.Certificates is { } certificates)
         {
-            found.Add(CertificatesValid, certificates.IsValid, certificates.Reason, certificates.Message);
+            conditions.Add(CertificatesValid, certificates.IsValid, certificates.Reason, certificates.Message);
         }
 
-        ArchiveConditions.AddTo(found, view);
+        ArchiveConditions.AddTo(conditions, view);
         if (overdue.Count > 0)
         {
-            found.Add(Stalled, true, overdue[0].Reason, Summarize(overdue, ""));
+            conditions.Add(Stalled, true, overdue[0].Reason, Summarize(overdue, ""));
         }
         else if (!plan.IsSettled && !view.Cluster.Spec.Paused)
         {
-            // There is one event for each reason, so the condition's event must not overwrite an action's event.
+            // Events are deduplicated by reason. Use a generic reason here, so that this event does not overwrite the action's own.
             var reason = plan.Actions switch
             {
                 [AcceptorAction, ..] => Reasons.AcceptorsChanging,
@@ -92,97 +92,97 @@ public static class ConditionReport
                 [var next, ..] => next.Reason,
                 _ => plan.Waits[0].Reason,
             };
-            found.Add(Reconciling, true, reason, Progress(plan));
+            conditions.Add(Reconciling, true, reason, DescribeProgress(plan));
         }
 
         if (view.Cluster.Spec.Paused)
         {
-            found.Add(Paused, true, Reasons.SpecPaused,
+            conditions.Add(Paused, true, Reasons.SpecPaused,
                 $"spec.paused is true, so nothing is changed. {plan.Withheld.Count} changes are pending.");
         }
 
-        AddAdvice(found, view, plan);
-        return found.All;
+        AddAdvice(conditions, view, plan);
+        return conditions.All;
     }
 
     internal static IReadOnlyList<StatusCondition> BuildRejected(PaxosCluster cluster, IReadOnlyList<Finding> errors, DateTimeOffset now)
     {
-        var found = new ConditionList(cluster.Status.Conditions, cluster.Metadata.Generation, now);
+        var conditions = new ConditionList(cluster.Status.Conditions, cluster.Metadata.Generation, now);
         var text = string.Join(" ", errors.Take(WaitsShownMax).Select(error => error.Text));
-        found.Add(Ready, false, Reasons.SpecRefused, text);
+        conditions.Add(Ready, false, Reasons.SpecRefused, text);
 
         // The nodes are not queried meanwhile, so what was last seen may have become wrong.
-        foreach (var known in cluster.Status.Conditions.Where(condition =>
+        foreach (var previousCondition in cluster.Status.Conditions.Where(condition =>
             condition.Type is QuorumAvailable or Degraded or ArchiveConditions.Healthy or ArchiveConditions.Verified))
         {
-            var reason = known.Reason == Reasons.NotFormed ? known.Reason : Reasons.SpecRefused;
-            found.Add(known.Type, Unknown, reason, "The operator does not query the nodes until the spec is corrected.");
+            var reason = previousCondition.Reason == Reasons.NotFormed ? previousCondition.Reason : Reasons.SpecRefused;
+            conditions.Add(previousCondition.Type, Unknown, reason, "The operator does not query the nodes until the spec is corrected.");
         }
 
-        found.Add(Stalled, true, Reasons.SpecRefused, $"Nothing is changed until the spec is corrected: {text}");
-        return found.All;
+        conditions.Add(Stalled, true, Reasons.SpecRefused, $"Nothing is changed until the spec is corrected: {text}");
+        return conditions.All;
     }
 
-    private static void AddReady(ConditionList found, ClusterView view, Plan plan, Availability availability)
+    private static void AddReady(ConditionList conditions, ClusterView view, Plan plan, Availability availability)
     {
-        var missing = view.Nodes.Count(node => !node.IsReady);
+        var unready = view.Nodes.Count(node => !node.IsReady);
         var unresponsive = view.Nodes.Count(node => !node.IsResponding);
-        var isReady = missing + unresponsive == 0 && availability.AcceptsWrites == true && plan.IsSettled && plan.Withheld.Count == 0
+        var isReady = unready + unresponsive == 0 && availability.AcceptsWrites == true && plan.IsSettled && plan.Withheld.Count == 0
             && !view.Nodes.Any(node => node.IsOutdated);
         if (isReady)
         {
-            found.Add(Ready, true, Reasons.AllNodesReady, ServiceSummary.PrependTo(view,
+            conditions.Add(Ready, true, Reasons.AllNodesReady, ServiceSummary.PrependTo(view,
                 $"All {view.Nodes.Count} nodes are ready, and {view.Leader!.Identity.Name} leads."));
         }
-        else if (missing > 0)
+        else if (unready > 0)
         {
-            found.Add(Ready, false, Reasons.NodesNotReady, ServiceSummary.PrependTo(view, Summarize(plan.Waits,
-                $"{missing} of {view.Nodes.Count} nodes are not ready.")));
+            conditions.Add(Ready, false, Reasons.NodesNotReady, ServiceSummary.PrependTo(view, Summarize(plan.Waits,
+                $"{unready} of {view.Nodes.Count} nodes are not ready.")));
         }
         else if (unresponsive > 0)
         {
-            found.Add(Ready, Unknown, Reasons.NodeNotHeard, ServiceSummary.PrependTo(view,
+            conditions.Add(Ready, Unknown, Reasons.NodeNotHeard, ServiceSummary.PrependTo(view,
                 $"All pods are Ready, but {unresponsive} of {view.Nodes.Count} do not respond to the operator. "
                     + Availability.NetworkAdvice));
         }
         else if (ServiceRule.FindReason(view) is { } reason)
         {
-            found.Add(Ready, false, reason, ServiceSummary.PrependTo(view, $"All {view.Nodes.Count} nodes are running."));
+            conditions.Add(Ready, false, reason, ServiceSummary.PrependTo(view, $"All {view.Nodes.Count} nodes are running."));
         }
         else
         {
-            found.Add(Ready, false, Reasons.ChangesPending, ServiceSummary.PrependTo(view, Progress(plan)));
+            conditions.Add(Ready, false, Reasons.ChangesPending, ServiceSummary.PrependTo(view, DescribeProgress(plan)));
         }
     }
 
-    private static void AddDegraded(ConditionList found, ClusterView view, Plan plan, Availability availability)
+    private static void AddDegraded(ConditionList conditions, ClusterView view, Plan plan, Availability availability)
     {
         var degraded = plan.Waits.Where(wait => wait.IsDegraded || wait.IsOverdue(view.Now)).ToList();
         if (availability is { AcceptsWrites: false, Reason: not Reasons.NotFormed })
         {
-            AddOutage(found, view, plan, availability);
+            AddOutage(conditions, view, plan, availability);
         }
         else if (degraded is [var worst, ..])
         {
-            found.Add(Degraded, true, worst.Reason, Summarize(degraded, ""));
+            conditions.Add(Degraded, true, worst.Reason, Summarize(degraded, ""));
         }
         else if (availability.AcceptsWrites is null)
         {
-            found.Add(Degraded, Unknown, availability.Reason, availability.Message);
+            conditions.Add(Degraded, Unknown, availability.Reason, availability.Message);
         }
         else if (ArchiveConditions.FindFailure(view) is { } failure)
         {
-            found.Add(Degraded, true, failure.Reason, failure.Message);
+            conditions.Add(Degraded, true, failure.Reason, failure.Message);
         }
         else
         {
             var message = availability.AcceptsWrites == true ? "No problems were found." : "The cluster is starting.";
-            found.Add(Degraded, false, Reasons.AllNodesWell, message);
+            conditions.Add(Degraded, false, Reasons.AllNodesWell, message);
         }
     }
 
-    // All other nodes become unready too, so only the waits of the missing ones name the cause.
-    private static void AddOutage(ConditionList found, ClusterView view, Plan plan, Availability outage)
+    // In an outage every node becomes unready, so report only the waits of the nodes that caused it.
+    private static void AddOutage(ConditionList conditions, ClusterView view, Plan plan, Availability outage)
     {
         var causes = plan.Waits.Where(wait => outage.Missing.Any(node => node.Identity.Name == wait.Subject))
             .OrderBy(wait => wait.Reason != outage.Reason)
@@ -192,13 +192,13 @@ public static class ConditionReport
         {
             // The disk of a node that ran out of memory is intact.
             var rescue = outage.Reason == Reasons.QuorumLost ? RescueAdvice : "";
-            found.Add(Degraded, true, outage.Reason,
+            conditions.Add(Degraded, true, outage.Reason,
                 $"The quorum is lost: writes fail until enough acceptors are back. {Summarize(causes, outage.Message)}{rescue}");
             return;
         }
 
         var reason = causes is [{ IsDegraded: true } failure, ..] ? failure.Reason : outage.Reason;
-        found.Add(Degraded, true, reason, ServiceSummary.PrependTo(view, Summarize(causes, outage.Message)));
+        conditions.Add(Degraded, true, reason, ServiceSummary.PrependTo(view, Summarize(causes, outage.Message)));
     }
 
     private static IEnumerable<PlannedAdvice> AdviseOnHosts(ClusterView view)
@@ -214,7 +214,7 @@ public static class ConditionReport
     }
 
     // The warnings of the spec come last, because they were known when it was applied.
-    private static void AddAdvice(ConditionList found, ClusterView view, Plan plan)
+    private static void AddAdvice(ConditionList conditions, ClusterView view, Plan plan)
     {
         var cluster = view.Cluster;
         var observed = plan.Advice.Take(WaitsShownMax).Concat(AdviseOnHosts(view)).ToList();
@@ -229,23 +229,23 @@ public static class ConditionReport
 
         if (advice.Count > 0)
         {
-            found.Add(Advice, true, observed is [var first, ..] ? first.Reason : Reasons.SpecAdvice, string.Join(" ", advice));
+            conditions.Add(Advice, true, observed is [var first, ..] ? first.Reason : Reasons.SpecAdvice, string.Join(" ", advice));
         }
     }
 
-    private static string Progress(Plan plan)
+    private static string DescribeProgress(Plan plan)
     {
         var texts = plan.Actions.Take(WaitsShownMax).Select(action => $"{action.Reason}: {action.Subject}.").ToList();
         return texts.Count > 0 ? string.Join(" ", texts) : Summarize(plan.Waits, "Changes are pending.");
     }
 
-    private static string Summarize(IReadOnlyList<PlannedWait> waits, string nothing)
+    private static string Summarize(IReadOnlyList<PlannedWait> waits, string fallback)
     {
         var shown = string.Join(" ", waits.Take(WaitsShownMax).Select(wait => wait.Message));
         var more = waits.Count > WaitsShownMax
             ? $" And {waits.Count - WaitsShownMax} more."
             : "";
-        return waits.Count == 0 ? nothing : shown + more;
+        return waits.Count == 0 ? fallback : shown + more;
     }
 }
 

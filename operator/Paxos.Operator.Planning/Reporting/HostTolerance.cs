@@ -12,7 +12,7 @@ internal sealed record HostTolerance(int MayFail, string? Sharing)
 {
     /// <summary>Returns the tolerance of the role that tolerates the fewest host failures.</summary>
     public static HostTolerance Of(ClusterView view) =>
-        NodeNames.AllRoles.Select(role => Of(view, role)).MinBy(one => (one.MayFail, one.Sharing is null))!;
+        NodeNames.AllRoles.Select(role => Of(view, role)).MinBy(tolerance => (tolerance.MayFail, tolerance.Sharing is null))!;
 
     public static HostTolerance Of(ClusterView view, string role)
     {
@@ -21,12 +21,12 @@ internal sealed record HostTolerance(int MayFail, string? Sharing)
             .Where(node => node is { IsMember: true, IsRunning: true }
                 && (needsQuorum ? node.IsVoting : node.Report?.Ready ?? node.IsPodReady))
             .ToList();
-        var spare = working.Count - (needsQuorum ? view.Majority : 1);
+        var spareNodes = working.Count - (needsQuorum ? view.Majority : 1);
 
-        // In the worst case the fullest hosts fail.
+        // In the worst case, the hosts with the most nodes fail.
         var hosts = working.GroupBy(node => node.Pod?.Spec?.NodeName).OrderByDescending(host => host.Count()).ToList();
-        var mayFail = Enumerable.Range(1, hosts.Count).Count(failed => hosts.Take(failed).Sum(host => host.Count()) <= spare);
-        return new(mayFail, mayFail < spare
+        var mayFail = Enumerable.Range(1, hosts.Count).Count(failed => hosts.Take(failed).Sum(host => host.Count()) <= spareNodes);
+        return new(mayFail, mayFail < spareNodes
             ? $"{string.Join(" and ", hosts[0].Select(node => node.Identity.Name))} share the host {hosts[0].Key}"
             : null);
     }

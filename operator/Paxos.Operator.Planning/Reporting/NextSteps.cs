@@ -6,7 +6,7 @@ using Paxos.Operator.Planning.Actions;
 
 namespace Paxos.Operator.Planning.Reporting;
 
-/// <summary>The advice for users for each of <see cref="Reasons"/>.</summary>
+/// <summary>The troubleshooting advice for each condition reason in <see cref="Reasons"/>.</summary>
 public static class NextSteps
 {
     private const string OpenClientPort = "Once all nodes are ready, let the operator's pods connect to port 6001 of the client nodes: "
@@ -16,7 +16,7 @@ public static class NextSteps
     private const string Selector = "-n {namespace} -l paxos.dev/cluster={cluster}";
     private const string Pod = "{pod} -n {namespace}";
 
-    private static readonly FrozenDictionary<string, string> Texts = new Dictionary<string, string>
+    private static readonly FrozenDictionary<string, string> AdviceByReason = new Dictionary<string, string>
     {
         [Reasons.ClusterIdMismatch] = $"Find the disks of the other cluster: kubectl get pvc {Selector} -L paxos.dev/cluster-id. They may "
             + "be its last copies, so retain their volumes before you delete those claims. Nothing is changed until then.",
@@ -93,18 +93,19 @@ public static class NextSteps
 
     /// <summary>Returns the advice for a reason; null if no action is needed, or if the reason is of a later version.</summary>
     /// <param name="cluster">The resource, with its namespace and status.</param>
-    /// <param name="message">The message with the reason. The commands are for the first pod that it names.</param>
+    /// <param name="message">The condition's message. The first pod that it mentions is used in the suggested commands.</param>
     public static string? For(PaxosCluster cluster, string reason, string message) =>
-        Texts.TryGetValue(reason, out var text)
+        AdviceByReason.TryGetValue(reason, out var text)
             ? text
                 .Replace("{cluster}", cluster.Metadata.Name, StringComparison.Ordinal)
                 .Replace("{namespace}", cluster.Metadata.Namespace ?? "default", StringComparison.Ordinal)
+                // HolderOf returns the role label of the pods that run a role, because one pod may combine several roles.
                 .Replace("{learner}", NodeNames.HolderOf(cluster.Spec, NodeNames.Learner), StringComparison.Ordinal)
                 .Replace("{proposer}", NodeNames.HolderOf(cluster.Spec, NodeNames.Proposer), StringComparison.Ordinal)
-                .Replace("{pod}", PodIn(message, cluster.Status.Members) ?? "POD", StringComparison.Ordinal)
+                .Replace("{pod}", FirstPodMentioned(message, cluster.Status.Members) ?? "POD", StringComparison.Ordinal)
             : null;
 
-    private static string? PodIn(string message, IReadOnlyList<MemberStatus> members) => members
+    private static string? FirstPodMentioned(string message, IReadOnlyList<MemberStatus> members) => members
         .Select(member => (member.Pod, Mention: FindMention(message, member)))
         .Where(named => named.Mention.Success)
         .OrderBy(named => named.Mention.Index)

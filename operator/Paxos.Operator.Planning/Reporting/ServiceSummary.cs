@@ -12,12 +12,12 @@ internal static class ServiceSummary
     /// <summary>Returns the sentence, such as <c>serves, and 1 may fail</c>; null if no node reports one.</summary>
     public static string? Find(ClusterView view)
     {
-        // A partitioned node reports a wrong summary. So use the leader's, or without a leader the most frequent one.
+        // A partitioned node reports a wrong summary. Prefer a report of rejected writes, then the leader's, then the most frequent.
         var reported = (ServiceRule.FindRefusal(view) ?? view.Leader?.Report)?.Service ?? view.Nodes
             .Select(node => node.Report?.Service)
             .OfType<NodeReport.ServiceReport>()
             .GroupBy(service => service)
-            .MaxBy(same => same.Count())?.Key;
+            .MaxBy(identical => identical.Count())?.Key;
         if (reported is not { State: "Serves" or "ServesWithoutSpare" })
         {
             return reported?.Sentence;
@@ -28,14 +28,16 @@ internal static class ServiceSummary
             return "does not serve";
         }
 
-        var hosts = HostTolerance.Of(view);
-        if (hosts.MayFail >= reported.MayFail)
+        var hostTolerance = HostTolerance.Of(view);
+        if (hostTolerance.MayFail >= reported.MayFail)
         {
             return reported.Sentence;
         }
 
-        var verdict = hosts.MayFail == 0 ? "serves, none may fail" : $"serves, and {hosts.MayFail} may fail";
-        var cause = hosts.Sharing ?? "not all nodes are known to be ready";
+        var verdict = hostTolerance.MayFail == 0 ? "serves, none may fail" : $"serves, and {hostTolerance.MayFail} may fail";
+        var cause = hostTolerance.Sharing ?? "not all nodes are known to be ready";
+
+        // Replace the first clause of the reported sentence, and keep the rest.
         return string.Join(';', reported.Sentence.Split(';').Skip(1).Prepend($"{verdict}: {cause}"));
     }
 

@@ -82,7 +82,8 @@ public static class StatusReport
         };
     }
 
-    // While no learner is known to have the store, a retired disk may be the last one with the data.
+    // Lists the PVCs that are labelled as no longer needed. Lists nothing while no learner is known to have a complete copy of the store,
+    // because a retired disk may then hold the last copy.
     private static List<string>? ListRetired(ClusterView view, IEnumerable<V1PersistentVolumeClaim> claims)
     {
         var retired = claims.Where(claim => claim.GetLabel(ObjectMetadata.RetiredLabel) is not null).Take(RetiredClaimsMax).ToList();
@@ -151,19 +152,19 @@ public static class StatusReport
     /// <summary>Returns the most urgent of the phases that apply: the state in one word, for people only.</summary>
     private static string ChoosePhase(ClusterView view, Plan plan, IReadOnlyList<StatusCondition> conditions)
     {
-        bool Is(string type) => conditions.Any(condition => condition.Type == type && condition.Status == "True");
+        bool IsTrue(string type) => conditions.Any(condition => condition.Type == type && condition.Status == "True");
 
         var quorum = conditions.First(condition => condition.Type == ConditionReport.QuorumAvailable);
         (string Name, bool Applies)[] phases =
         [
             ("Deleting", view.Cluster.Metadata.DeletionTimestamp is not null),
             ("Paused", view.Cluster.Spec.Paused),
-            (StalledPhase, Is(ConditionReport.Stalled)),
+            (StalledPhase, IsTrue(ConditionReport.Stalled)),
             ("Forming", quorum.Reason == Reasons.NotFormed),
             ("QuorumLost", quorum.Reason is Reasons.QuorumLost or Reasons.OutOfMemory),
             ("NotHeard", quorum.Reason == Reasons.NodeNotHeard),
-            ("Degraded", Is(ConditionReport.Degraded)),
-            ("Ready", Is(ConditionReport.Ready)),
+            ("Degraded", IsTrue(ConditionReport.Degraded)),
+            ("Ready", IsTrue(ConditionReport.Ready)),
             ("ChangingAcceptors", BuildChange(view, plan) is not null),
             ("Rolling", view.Nodes.Any(node => node.IsOutdated) || plan.Actions.OfType<DeletePod>().Any()),
         ];
@@ -182,7 +183,7 @@ internal static class MemberReport
         Node = node.Pod?.Spec?.NodeName,
         Claim = node.Identity.Claim,
         ClaimUid = node.Claim?.Metadata.Uid,
-        DiskId = DiskOf(node.Report),
+        DiskId = DiskIdOf(node.Report),
         State = StateOf(node),
         Reason = string.IsNullOrEmpty(node.Report?.Reason) ? null : node.Report.Reason,
         Ready = node.IsReady,
@@ -201,7 +202,7 @@ internal static class MemberReport
         ? Math.Max(0, view.Nodes.Max(other => other.Report?.ChosenSlot ?? 0) - learner.AppliedTo)
         : null;
 
-    private static string? DiskOf(NodeReport? report) =>
+    private static string? DiskIdOf(NodeReport? report) =>
         (report?.Acceptor?.DiskId ?? report?.Learner?.DiskId) is { Length: > 0 } id ? id : null;
 
     private static string StateOf(NodeView node) => node switch

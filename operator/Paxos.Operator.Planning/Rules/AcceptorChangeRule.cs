@@ -12,7 +12,7 @@ namespace Paxos.Operator.Planning.Rules;
 /// </summary>
 internal static class AcceptorChangeRule
 {
-    /// <summary>The subject of this rule's wait. There is one as long as a change is not finished.</summary>
+    /// <summary>The subject of the wait (a pending item in the status) that this rule adds until a change has finished.</summary>
     public const string Subject = "acceptors";
 
     /// <summary>How long a replacement waits for another starting one, so that both join in the same membership change.</summary>
@@ -23,19 +23,20 @@ internal static class AcceptorChangeRule
         var membership = view.Membership;
         if (!membership.CanChange)
         {
-            ReportImpossible(view, plan);
+            ReportBlockedChange(view, plan);
             return;
         }
 
-        var hasFormer = view.Nodes.Any(node => node.HasLeft) || membership.Surplus.Any();
+        // Surplus lists removed acceptors whose StatefulSet still exists.
+        var hasRemoved = view.Nodes.Any(node => node.HasLeft) || membership.Surplus.Any();
         var message = membership.Report switch
         {
-            null or { Phase: ChangePhase.Recovering } => hasFormer || IsDue(view) || membership is { Report: null, MayBeChanging: true }
+            null or { Phase: ChangePhase.Recovering } => hasRemoved || IsDue(view) || membership is { Report: null, MayBeChanging: true }
                 ? $"The acceptor membership change is waiting for a leader that the operator can reach on port {NodeImage.PeerPort}."
                 : null,
             { IsComplete: false } report => $"The acceptor membership change is not complete: {report.WaitsFor}.",
-            var report when IsDue(view) => Request(view, report, plan),
-            _ => hasFormer ? "The objects of former acceptors are being removed." : null,
+            var report when IsDue(view) => PlanChange(view, report, plan),
+            _ => hasRemoved ? "The objects of former acceptors are being removed." : null,
         };
         if (message is not null)
         {
@@ -54,12 +55,12 @@ internal static class AcceptorChangeRule
     public static bool IsJoining(ClusterView view, NodeView node) => node.IsWanted
         && (!node.IsMember || (node.Identity.ReplacedDisk is { } disk && disk == view.Membership.Report?.NeededDiskOf(node.Identity.Name)));
 
-    private static string Request(ClusterView view, AcceptorsReport report, PlanBuilder plan)
+    private static string PlanChange(ClusterView view, AcceptorsReport report, PlanBuilder plan)
     {
         var layout = view.Membership.Layout;
         var joining = view.Nodes.Where(node => IsJoining(view, node)).ToList();
         var names = layout.Wanted.Select(AcceptorNumbers.NameOf).ToList();
-        if (TryAdd(view, report, names, joining, plan) is not { } obstacle)
+        if (TryPlan(view, report, names, joining, plan) is not { } obstacle)
         {
             return $"Requesting a membership change to the acceptors {string.Join(", ", names)}.";
         }
@@ -70,7 +71,7 @@ internal static class AcceptorChangeRule
             && !replacing.Except(ready).Any(node => view.Now < NodeView.ToUtc(node.Claim?.Metadata.CreationTimestamp) + BatchingDelayMax))
         {
             var leaving = ready.Select(node => layout.PredecessorOf(node.Identity.Number)).OfType<int>().Select(AcceptorNumbers.NameOf);
-            TryAdd(view, report, [.. report.Names.Except(leaving).Union(ready.Select(node => node.Identity.Name))], ready, plan);
+            TryPlan(view, report, [.. report.Names.Except(leaving).Union(ready.Select(node => node.Identity.Name))], ready, plan);
         }
 
         return $"The membership change to {string.Join(", ", names)} is waiting for {obstacle}.";
@@ -82,30 +83,30 @@ internal static class AcceptorChangeRule
 
     // Returns what the change is waiting for; null if it was planned. The leader checks the same conditions, but its refusal would count as
     // a failure.
-    private static string? TryAdd(ClusterView view, AcceptorsReport report, List<string> names, List<NodeView> joining, PlanBuilder plan)
+    private static string? TryPlan(ClusterView view, AcceptorsReport report, List<string> names, List<NodeView> joining, PlanBuilder plan)
     {
-        var blank = joining.ConvertAll(node => node.Identity.Name);
-        var absent = joining.Where(node => !CanJoin(report, node)).Select(node => node.Identity.Name).ToList();
-        var missing = names.Except(blank).Where(name => !report.Votes(name)).ToList();
+        var joiners = joining.ConvertAll(node => node.Identity.Name);
+        var notReadyToJoin = joining.Where(node => !CanJoin(report, node)).Select(node => node.Identity.Name).ToList();
+        var notVoting = names.Except(joiners).Where(name => !report.Votes(name)).ToList();
         var grows = names.Count > report.Names.Count;
-        var isBudgetOld = plan.Actions.Any(it => it is ApplyObject { Target: V1PodDisruptionBudget, Reason: not Reasons.FieldHeld });
+        var isBudgetStale = plan.Actions.Any(it => it is ApplyObject { Target: V1PodDisruptionBudget, Reason: not Reasons.FieldHeld });
         (bool Applies, string Text)[] obstacles =
         [
-            (absent.Count > 0, $"{string.Join(", ", absent)} to respond to the leader with an empty disk"),
-            (missing.Count > (grows ? 0 : (names.Count - 1) / 2), $"{string.Join(", ", missing)} to vote"),
-            (grows && isBudgetOld, "the disruption budget"),
+            (notReadyToJoin.Count > 0, $"{string.Join(", ", notReadyToJoin)} to respond to the leader with an empty disk"),
+            (notVoting.Count > (grows ? 0 : (names.Count - 1) / 2), $"{string.Join(", ", notVoting)} to vote"),
+            (grows && isBudgetStale, "the disruption budget"),
             (view.Leader is null || !report.HasQuorum, "a leader with a quorum"),
         ];
         var obstacle = obstacles.FirstOrDefault(one => one.Applies).Text;
         if (obstacle is null)
         {
-            plan.Actions.Add(new ChangeAcceptors(view.Leader!.Identity.Pod, report.Epoch, names, [.. blank.Intersect(report.Names)]));
+            plan.Actions.Add(new ChangeAcceptors(view.Leader!.Identity.Pod, report.Epoch, names, [.. joiners.Intersect(report.Names)]));
         }
 
         return obstacle;
     }
 
-    private static void ReportImpossible(ClusterView view, PlanBuilder plan)
+    private static void ReportBlockedChange(ClusterView view, PlanBuilder plan)
     {
         var spec = view.Cluster.Spec;
         var count = view.Membership.Layout.Members.Count;

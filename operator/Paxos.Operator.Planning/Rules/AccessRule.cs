@@ -16,44 +16,46 @@ internal static class AccessRule
     {
         var auth = view.Cluster.Spec.Auth;
         var secrets = view.Observed.Secrets;
-        var root = secrets.Own(secrets.Names.Root);
+        var rootSecret = secrets.Own(secrets.Names.Root);
         if (auth.Enabled)
         {
             new SecretWrites(view, plan).EnsurePassword(secrets.Names.Root, AuthSpec.Root);
         }
-        else if (root is null)
+        else if (rootSecret is null)
         {
             return;
         }
 
-        if (root is null || view.Observed.Access is not { State: { } state } report)
+        if (rootSecret is null || view.Observed.Access is not { State: { } state } report)
         {
             var cause = view.Observed.Access?.Failure ?? "the cluster must be available, with certificates on every node";
-            Wait(Reasons.UsersPending, $"The users and roles in spec.auth are not reconciled yet: {cause.TrimEnd('.')}.");
+            AddWait(Reasons.UsersPending, $"The users and roles in spec.auth are not reconciled yet: {cause.TrimEnd('.')}.");
             return;
         }
 
         var passwords = new UserPasswords(auth, secrets);
         if (passwords.Faults is [var fault, ..])
         {
-            Wait(Reasons.SecretUnusable, state.IsEnabled ? fault : $"{fault} Authentication stays disabled until this is fixed.");
+            AddWait(Reasons.SecretUnusable, state.IsEnabled ? fault : $"{fault} Authentication stays disabled until this is fixed.");
             if (!state.IsEnabled)
             {
                 return;
             }
         }
 
-        var possible = auth.Users.Where(user => passwords.ByUser.ContainsKey(user.Name) || state.Users.ContainsKey(user.Name));
-        if (AccessChange.Between(state, auth with { Users = [.. possible] }) is { Count: > 0 } changes)
+        // A new user cannot be created without a readable password.
+        var applicableUsers = auth.Users.Where(user => passwords.ByUser.ContainsKey(user.Name) || state.Users.ContainsKey(user.Name));
+        if (AccessChange.Between(state, auth with { Users = [.. applicableUsers] }) is { Count: > 0 } changes)
         {
             plan.Actions.Add(new ChangeAccess(report.Pod, changes));
         }
         else if (!auth.Enabled)
         {
-            plan.Actions.Add(new DeleteObject(root.Secret, Reasons.ObjectNotWanted));
+            plan.Actions.Add(new DeleteObject(rootSecret.Secret, Reasons.ObjectNotWanted));
         }
 
-        void Wait(string reason, string message) =>
+        // The deadline counts from the latest pod replacement (RolledAt), so that a rolling update does not use it up.
+        void AddWait(string reason, string message) =>
             plan.AddWait(new PlannedWait("users", reason, message, view.RolledAt + PlannedWait.ProgressDeadline));
     }
 }

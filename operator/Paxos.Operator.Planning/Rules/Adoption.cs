@@ -19,44 +19,46 @@ internal static class Adoption
     {
         if (view.ClusterIds.Count > 1)
         {
-            return Stop(view, Reasons.ClusterIdMismatch,
+            return Block(view, Reasons.ClusterIdMismatch,
                 $"Disks of different clusters are mixed up: {string.Join(" and ", view.ClusterIds)}. Compare status.clusterId, the label "
                     + $"{ObjectMetadata.ClusterIdLabel} of the acceptors' claims and the acceptors' status pages, and remove the disks of "
                     + "the other cluster.");
         }
 
-        if (FindOtherLayout(view) is { } claim)
+        if (FindClaimOfOtherLayout(view) is { } claim)
         {
-            return Stop(view, Reasons.LayoutMismatch,
+            return Block(view, Reasons.LayoutMismatch,
                 $"spec.layout is {view.Cluster.Spec.Layout ?? NodeLayout.Separate}, and the claim {claim} belongs to a cluster in the "
                     + $"other layout. {LayoutRules.ChangeRule}");
         }
 
         if (view.Observed.Secrets.Refusal is { } refusal)
         {
-            return Stop(view, Reasons.SecretsForbidden,
+            return Block(view, Reasons.SecretsForbidden,
                 $"TLS needs Secrets, which the operator may not read: {refusal.TrimEnd('.')}. Install its chart with secrets: true.");
         }
 
         var version = view.Cluster.Spec.Version;
         if (view.TlsStage != TlsStage.None && !NodeVersion.IsAtLeast(view.Cluster, NodeVersion.Security))
         {
-            return Stop(view, Reasons.VersionTooOld,
+            return Block(view, Reasons.VersionTooOld,
                 $"spec.version is {version}, and the nodes still have TLS. Keep it at {NodeVersion.Security} or later until the cluster is "
                     + "ready with spec.tls.source None; nothing is changed until then.");
         }
 
-        return view.Membership.Layout.Epoch == 0 || NodeVersion.CanReconfigure(version) ? null : Stop(view, Reasons.VersionTooOld,
+        // Epoch 0 means that the acceptor membership has never changed.
+        return view.Membership.Layout.Epoch == 0 || NodeVersion.CanReconfigure(version) ? null : Block(view, Reasons.VersionTooOld,
             $"spec.version is {version}, and nodes before {NodeVersion.Reconfiguration} cannot read the disks of a cluster whose acceptors "
                 + $"have changed. Set it to {NodeVersion.Reconfiguration} or later; nothing is changed until then.");
     }
 
-    // The API server refuses a change of the layout, but not a new resource over retained claims. A claim without a volume has no data.
-    private static string? FindOtherLayout(ClusterView view) => view.Membership.Objects.Claims
+    // The layout (separate pods per role, or combined) is immutable, but the API server cannot stop a recreated resource with another
+    // layout from finding the retained claims. Unbound claims have no data, and are ignored.
+    private static string? FindClaimOfOtherLayout(ClusterView view) => view.Membership.Objects.Claims
         .Where(claim => claim.HasClusterId || claim.Claim.Status?.Phase == "Bound")
         .FirstOrDefault(claim => claim.Claim.GetAnnotation(ObjectMetadata.LayoutAnnotation) is not null != view.Cluster.Spec.IsCombined)
         ?.Identity.Claim;
 
-    private static PlannedWait Stop(ClusterView view, string reason, string message) =>
+    private static PlannedWait Block(ClusterView view, string reason, string message) =>
         new(view.Cluster.Metadata.Name, reason, message, view.Now);
 }

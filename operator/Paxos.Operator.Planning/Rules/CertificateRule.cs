@@ -22,38 +22,39 @@ internal static class CertificateRule
         var secrets = view.Observed.Secrets;
         var writes = new SecretWrites(view, plan);
         var workloads = WorkloadSecret.AllOf(view);
-        var nodes = new Authority(view, isForNodes: true);
-        var clients = new Authority(view, isForNodes: false);
-        List<CertificateState?> steps = [nodes.Plan(writes), clients.Plan(writes)];
+        var nodeCa = new Authority(view, isForNodes: true);
+        var clientCa = new Authority(view, isForNodes: false);
+        List<CertificateState?> steps = [nodeCa.Plan(writes), clientCa.Plan(writes)];
         writes.EnsurePassword(secrets.Names.Web, ClusterSecrets.WebUser);
-        if ((nodes.Current ?? nodes.Next) is not null && (clients.Current ?? clients.Next) is not null)
+        if ((nodeCa.Current ?? nodeCa.Next) is not null && (clientCa.Current ?? clientCa.Next) is not null)
         {
-            writes.Ensure(secrets.Names.Trust, Reasons.TrustChanged, TrustBundles.Build(secrets, nodes, clients, workloads));
+            writes.Ensure(secrets.Names.Trust, Reasons.TrustChanged, TrustBundles.Build(secrets, nodeCa, clientCa, workloads));
         }
 
-        var busy = workloads.Where(workload => workload.LaggingNode is not null).ToHashSet();
+        // A lagging node has not confirmed that it loaded the current certificates of its StatefulSet (workload).
+        var renewing = workloads.Where(workload => workload.LaggingNode is not null).ToHashSet();
         foreach (var workload in workloads)
         {
-            if (workload.Plan(writes, nodes, clients, mayRenew: busy.All(other => other == workload)))
+            if (workload.Plan(writes, nodeCa, clientCa, mayRenew: renewing.All(other => other == workload)))
             {
-                busy.Add(workload);
+                renewing.Add(workload);
             }
         }
 
-        new UserSecrets(view, clients, plan).Plan();
+        new UserSecrets(view, clientCa, plan).Plan();
         if (plan.Actions.OfType<WriteSecret>().FirstOrDefault() is { } write)
         {
             steps.Add(CertificateHealth.Renewing($"{write.Subject} is written."));
         }
-        else if (WasChanging(view) && busy.FirstOrDefault()?.LaggingNode is { } node && !(node.IsReady && node.IsResponding))
+        else if (WasRenewing(view) && renewing.FirstOrDefault()?.LaggingNode is { } node && !(node.IsReady && node.IsResponding))
         {
             steps.Add(CertificateHealth.Renewing($"Certificate renewal continues when {node.Identity.Name} is ready and responds."));
         }
 
         plan.Certificates = CertificateHealth.Evaluate(view, workloads, steps);
-        Request(view, workloads, plan);
+        PlanCertManagerRequests(view, workloads, plan);
         HoldWorkloads(view, workloads, plan);
-        Advise(new RenewalRequest(view.Cluster), plan);
+        AdviseOnRenewalRequest(new RenewalRequest(view.Cluster), plan);
     }
 
     /// <summary>Adds what the migration between plaintext and TLS waits for, after the waits that may explain it.</summary>
@@ -71,17 +72,17 @@ internal static class CertificateRule
     }
 
     // Without this check, a node restart during a renewal would make the renewal appear finished.
-    private static bool WasChanging(ClusterView view) =>
+    private static bool WasRenewing(ClusterView view) =>
         view.Cluster.Status.Conditions.Any(condition => condition.Reason is Reasons.CertificatesRenewing or Reasons.AuthorityChanging);
 
-    private static void Request(ClusterView view, IReadOnlyList<WorkloadSecret> workloads, PlanBuilder plan)
+    private static void PlanCertManagerRequests(ClusterView view, IReadOnlyList<WorkloadSecret> workloads, PlanBuilder plan)
     {
         foreach (var pair in SecretNeeds.Requested(workloads))
         {
             var desired = CertManagerCertificate.Build(view.Cluster, pair.Source!, pair.Profile);
-            if (view.Observed.Find<CertManagerCertificate>(pair.Source!) is { } present)
+            if (view.Observed.Find<CertManagerCertificate>(pair.Source!) is { } current)
             {
-                DriftCorrection.Plan(view, desired, present, Reasons.ObjectChanged, plan);
+                DriftCorrection.Plan(view, desired, current, Reasons.ObjectChanged, plan);
             }
             else
             {
@@ -90,24 +91,24 @@ internal static class CertificateRule
         }
     }
 
-    // A pod without its files would not start, so neither a template nor a pod is changed before they exist.
+    // Blocks changes to a StatefulSet and its pods until its Secrets exist, because a new pod could not start without them.
     private static void HoldWorkloads(ClusterView view, IReadOnlyList<WorkloadSecret> workloads, PlanBuilder plan)
     {
         var secrets = view.Observed.Secrets;
-        var shared = new[] { secrets.Names.Trust, secrets.Names.Web }.FirstOrDefault(name => secrets.Own(name) is null);
-        foreach (var workload in workloads.Where(one => view.TlsStage != TlsStage.None && (shared is not null || !one.IsComplete)))
+        var missingSecret = new[] { secrets.Names.Trust, secrets.Names.Web }.FirstOrDefault(name => secrets.Own(name) is null);
+        foreach (var workload in workloads.Where(one => view.TlsStage != TlsStage.None && (missingSecret is not null || !one.IsComplete)))
         {
             var fault = workload.Desired.Select(pair => pair.FindProvided(secrets, view.Now).Fault).OfType<string>().FirstOrDefault();
             plan.HeldWorkloads.Add(workload.Workload);
             plan.AddWait(new PlannedWait(
                 "certificates",
                 fault is null ? Reasons.CertificatesPending : Reasons.SecretUnusable,
-                fault ?? $"{workload.Workload} waits for Secret/{shared ?? workload.Name}.",
+                fault ?? $"{workload.Workload} waits for Secret/{missingSecret ?? workload.Name}.",
                 view.UnreadySince + PlannedWait.ProgressDeadline));
         }
     }
 
-    private static void Advise(RenewalRequest request, PlanBuilder plan)
+    private static void AdviseOnRenewalRequest(RenewalRequest request, PlanBuilder plan)
     {
         if (request.UnknownWord is { } word)
         {

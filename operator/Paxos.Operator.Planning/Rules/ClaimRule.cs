@@ -12,7 +12,7 @@ namespace Paxos.Operator.Planning.Rules;
 internal static class ClaimRule
 {
     /// <summary>How long a storage system may need to resize a disk.</summary>
-    private static readonly TimeSpan GrowthMax = TimeSpan.FromHours(1);
+    private static readonly TimeSpan ResizeTimeout = TimeSpan.FromHours(1);
 
     public static void Apply(ClusterView view, PlanBuilder plan)
     {
@@ -20,14 +20,14 @@ internal static class ClaimRule
         foreach (var node in view.Nodes.Where(node => node.Identity.HasDisk && !node.HasLeft))
         {
             // The desired objects have no claim for a learner that is about to be removed, but its claim is still in use.
-            var claim = desired.TryGetValue(node.Identity.Claim!, out var known)
-                ? known
+            var claim = desired.TryGetValue(node.Identity.Claim!, out var desiredClaim)
+                ? desiredClaim
                 : ObjectJson.WithHash(Claims.Build(view.Cluster, node.Identity, view.ClusterId, view.Membership.Layout));
-            Check(view, node, claim, plan);
+            PlanClaim(view, node, claim, plan);
         }
     }
 
-    private static void Check(ClusterView view, NodeView node, V1PersistentVolumeClaim desired, PlanBuilder plan)
+    private static void PlanClaim(ClusterView view, NodeView node, V1PersistentVolumeClaim desired, PlanBuilder plan)
     {
         if (node.Claim is null && !(node.Identity.IsAcceptor && node.IsMember && view.IsFormed))
         {
@@ -35,11 +35,12 @@ internal static class ClaimRule
         }
         else if (node.HasLostDisk)
         {
-            var next = LostDiskRule.DescribeRemedy(view, node);
-            var isRepaired = node is { Identity.IsAcceptor: true, IsVoting: false }
+            var remedy = LostDiskRule.DescribeRemedy(view, node);
+            var willBeReplaced = node is { Identity.IsAcceptor: true, IsVoting: false }
                 && view.Membership is { ReplacesLosses: true, Report.HasQuorum: true };
-            var deadline = isRepaired ? view.UnreadySince + PlannedWait.ProgressDeadline : view.Now;
-            plan.AddWait(new PlannedWait(node.Identity.Name, Reasons.VolumeLost, $"{LostDiskRule.DescribeLoss(node)} {next}", deadline)
+            var deadline = willBeReplaced ? view.UnreadySince + PlannedWait.ProgressDeadline : view.Now;
+            plan.AddWait(new PlannedWait(node.Identity.Name, Reasons.VolumeLost, $"{LostDiskRule.DescribeLoss(node)} {remedy}",
+                deadline)
             {
                 IsDegraded = true,
             });
@@ -54,32 +55,32 @@ internal static class ClaimRule
         ClusterView view, NodeView node, V1PersistentVolumeClaim claim, V1PersistentVolumeClaim desired, PlanBuilder plan)
     {
         var desiredClass = desired.Spec.StorageClassName;
-        var presentClass = claim.Spec.StorageClassName;
-        if (claim.Status?.Phase == "Pending" && desiredClass is not null && presentClass != desiredClass)
+        var currentClass = claim.Spec.StorageClassName;
+        if (claim.Status?.Phase == "Pending" && desiredClass is not null && currentClass != desiredClass)
         {
             // The operator never deletes claims, not even those without a volume.
             plan.AddWait(new PlannedWait(
                 node.Identity.Name,
                 Reasons.ClaimNotBound,
-                $"The claim {claim.Metadata.Name} has no volume, and its storage class is '{presentClass}' instead of '{desiredClass}'. A "
+                $"The claim {claim.Metadata.Name} has no volume, and its storage class is '{currentClass}' instead of '{desiredClass}'. A "
                     + $"claim's class cannot change. Run kubectl delete pvc {claim.Metadata.Name} -n {claim.Metadata.NamespaceProperty}, "
                     + "and the operator recreates it with the new class.",
                 view.Now));
         }
 
         var size = Claims.RequestOf(desired);
-        var present = Claims.RequestOf(claim);
+        var currentSize = Claims.RequestOf(claim);
 
         // Compare at the current size, so that a storage class that cannot resize does not block other changes, such as the owner. Keep the
         // class too: it is immutable, and an apply without it would try to remove it.
-        if (DriftCorrection.Plan(view, WithSpec(desired, present, presentClass), claim, Reasons.ClaimChanged, plan))
+        if (DriftCorrection.Plan(view, WithSpec(desired, currentSize, currentClass), claim, Reasons.ClaimChanged, plan))
         {
             return;
         }
 
-        if (size.ToDecimal() > present.ToDecimal())
+        if (size.ToDecimal() > currentSize.ToDecimal())
         {
-            plan.Actions.Add(new GrowClaim(WithSpec(desired, size, presentClass), Reasons.StorageGrows));
+            plan.Actions.Add(new GrowClaim(WithSpec(desired, size, currentClass), Reasons.StorageGrows));
         }
         else if (claim.Status?.Capacity?.TryGetValue("storage", out var capacity) == true && capacity.ToDecimal() < size.ToDecimal())
         {
@@ -89,11 +90,11 @@ internal static class ClaimRule
                 $"The disk of {claim.Metadata.Name} has {capacity} and must grow to {size}. kubectl describe pvc {claim.Metadata.Name} "
                     + "shows the progress.",
                 (NodeView.ToUtc(claim.Status.Conditions?.Max(condition => condition.LastTransitionTime)) ?? view.UnreadySince)
-                    + GrowthMax));
+                    + ResizeTimeout));
         }
-        else if (VolumeExpansion.Decide(view, node, claim, plan) is { } larger)
+        else if (VolumeExpansion.Decide(view, node, claim, plan) is { } expandedSize)
         {
-            plan.Actions.Add(new GrowClaim(WithSpec(desired, larger, presentClass), Reasons.StorageExpanded));
+            plan.Actions.Add(new GrowClaim(WithSpec(desired, expandedSize, currentClass), Reasons.StorageExpanded));
         }
     }
 

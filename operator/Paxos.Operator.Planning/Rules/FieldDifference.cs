@@ -15,30 +15,30 @@ internal sealed record FieldDifference(string Path, IReadOnlyList<string> Others
     /// fields is the hash of the desired object, so that fields that are no longer applied are found, too. Fields and merged list items
     /// that others have added are ignored: users, webhooks and controllers add variables, sidecars, volumes and ports.
     /// </summary>
-    public static FieldDifference? FindFirst(IKubernetesObject<V1ObjectMeta> desired, IKubernetesObject<V1ObjectMeta> present)
+    public static FieldDifference? FindFirst(IKubernetesObject<V1ObjectMeta> desired, IKubernetesObject<V1ObjectMeta> current)
     {
-        var live = ObjectJson.Serialize(present);
+        var live = ObjectJson.Serialize(current);
         return CompareObjects(ObjectJson.SerializeComparable(desired), live, FieldOwners.FromManagedFields(live), "");
     }
 
     private static FieldDifference? Compare(
-        JsonNode? desired, JsonNode? present, FieldOwners owners, string path) => (desired, present) switch
+        JsonNode? desired, JsonNode? current, FieldOwners owners, string path) => (desired, current) switch
         {
-            (JsonObject members, JsonObject others) => CompareObjects(members, others, owners, path),
-            (JsonArray items, JsonArray others) when owners.Keys is { Count: > 0 } keys => CompareItems(items, others, keys, owners, path),
-            (JsonArray items, JsonArray others) when owners.IsSet =>
-                items.All(item => others.Any(other => JsonNode.DeepEquals(item, other))) ? null : new(path, owners.Others),
-            (JsonArray items, JsonArray others) => CompareLists(items, others, owners, path),
-            _ => JsonNode.DeepEquals(desired, present) ? null : new(path, owners.Others),
+            (JsonObject members, JsonObject actual) => CompareObjects(members, actual, owners, path),
+            (JsonArray items, JsonArray actual) when owners.Keys is { Count: > 0 } keys => CompareByKeys(items, actual, keys, owners, path),
+            (JsonArray items, JsonArray actual) when owners.IsSet =>
+                items.All(item => actual.Any(other => JsonNode.DeepEquals(item, other))) ? null : new(path, owners.Others),
+            (JsonArray items, JsonArray actual) => CompareAtomicLists(items, actual, owners, path),
+            _ => JsonNode.DeepEquals(desired, current) ? null : new(path, owners.Others),
         };
 
-    private static FieldDifference? CompareObjects(JsonObject desired, JsonObject present, FieldOwners owners, string path)
+    private static FieldDifference? CompareObjects(JsonObject desired, JsonObject current, FieldOwners owners, string path)
     {
         foreach (var (name, value) in desired)
         {
             // The server omits kind and apiVersion from list items. A server without in-place resize drops resizePolicy.
             if (name is not ("apiVersion" or "kind" or "resizePolicy")
-                && Compare(value, present[name], owners.Field(name), path.Length == 0 ? name : $"{path}.{name}") is { } difference)
+                && Compare(value, current[name], owners.Field(name), path.Length == 0 ? name : $"{path}.{name}") is { } difference)
             {
                 return difference;
             }
@@ -47,21 +47,22 @@ internal sealed record FieldDifference(string Path, IReadOnlyList<string> Others
         return null;
     }
 
-    private static FieldDifference? CompareItems(
-        JsonArray desired, JsonArray present, IReadOnlyList<string> keys, FieldOwners owners, string path)
+    private static FieldDifference? CompareByKeys(
+        JsonArray desired, JsonArray current, IReadOnlyList<string> keys, FieldOwners owners, string path)
     {
         foreach (var item in desired.OfType<JsonObject>())
         {
-            // A missing key has a default, such as TCP.
-            var given = keys.Where(key => item[key] is not null).ToList();
-            var place = $"{path}[{string.Join(',', given.Select(key => item[key]))}]";
-            var same = present.OfType<JsonObject>().FirstOrDefault(other => given.All(key => JsonNode.DeepEquals(item[key], other[key])));
-            if (same is null)
+            // Match only on the merge keys that the item sets. The server defaults the others, such as a port's protocol.
+            var specifiedKeys = keys.Where(key => item[key] is not null).ToList();
+            var itemPath = $"{path}[{string.Join(',', specifiedKeys.Select(key => item[key]))}]";
+            var match = current.OfType<JsonObject>().FirstOrDefault(other =>
+                specifiedKeys.All(key => JsonNode.DeepEquals(item[key], other[key])));
+            if (match is null)
             {
-                return new FieldDifference(place, owners.Others);
+                return new FieldDifference(itemPath, owners.Others);
             }
 
-            if (CompareObjects(item, same, owners.Item(same), place) is { } difference)
+            if (CompareObjects(item, match, owners.Item(match), itemPath) is { } difference)
             {
                 return difference;
             }
@@ -70,12 +71,12 @@ internal sealed record FieldDifference(string Path, IReadOnlyList<string> Others
         return null;
     }
 
-    // Defaults that the server adds to the items are ignored. But another manager that writes to such a list owns all of it.
-    private static FieldDifference? CompareLists(JsonArray desired, JsonArray present, FieldOwners owners, string path)
+    // An atomic list is owned as a whole, so it differs if another manager has taken it over. Server defaults in items are ignored.
+    private static FieldDifference? CompareAtomicLists(JsonArray desired, JsonArray current, FieldOwners owners, string path)
     {
         var unowned = owners.Field("");
-        return desired.Count == present.Count && !owners.IsOwnedByOthers
-            && desired.Zip(present).All(pair => Compare(pair.First, pair.Second, unowned, path) is null)
+        return desired.Count == current.Count && !owners.IsOwnedByOthers
+            && desired.Zip(current).All(pair => Compare(pair.First, pair.Second, unowned, path) is null)
                 ? null
                 : new FieldDifference(path, owners.Others);
     }

@@ -9,20 +9,20 @@ namespace Paxos.Operator.Planning.Rules;
 /// </summary>
 internal sealed class FieldOwners
 {
-    private const string FieldStep = "f:";
-    private const string KeyStep = "k:";
-    private const string ValueStep = "v:";
+    private const string FieldPrefix = "f:";
+    private const string KeyPrefix = "k:";
+    private const string ValuePrefix = "v:";
 
-    private readonly Func<IEnumerable<(string Manager, JsonObject Fields)>> find;
+    private readonly Func<IEnumerable<(string Manager, JsonObject Fields)>> findEntries;
 
-    private FieldOwners(Func<IEnumerable<(string Manager, JsonObject Fields)>> find) => this.find = find;
+    private FieldOwners(Func<IEnumerable<(string Manager, JsonObject Fields)>> findEntries) => this.findEntries = findEntries;
 
     /// <summary>Whether the field is a list that the server merges by values, such as that of finalizers.</summary>
-    public bool IsSet => Steps(ValueStep).Any();
+    public bool IsSet => ChildNames(ValuePrefix).Any();
 
     /// <summary>The fields that identify the items of this list; empty if the server does not merge the list by keys.</summary>
-    public IReadOnlyList<string> Keys => Steps(KeyStep).FirstOrDefault() is { } step
-        ? [.. JsonNode.Parse(step[KeyStep.Length..])!.AsObject().Select(key => key.Key)]
+    public IReadOnlyList<string> Keys => ChildNames(KeyPrefix).FirstOrDefault() is { } childName
+        ? [.. JsonNode.Parse(childName[KeyPrefix.Length..])!.AsObject().Select(key => key.Key)]
         : [];
 
     /// <summary>The managers other than the operator.</summary>
@@ -33,28 +33,28 @@ internal sealed class FieldOwners
     public bool IsOwnedByOthers => Entries.Count > 0 && Others.Count == Entries.Count;
 
     // One for each manager that set this field or a field in it. They are looked up when needed, which for most fields is never.
-    private IReadOnlyList<(string Manager, JsonObject Fields)> Entries => field ??= [.. find()];
+    private IReadOnlyList<(string Manager, JsonObject Fields)> Entries => field ??= [.. findEntries()];
 
     /// <summary>Returns the owners of an object that the server returned.</summary>
-    public static FieldOwners FromManagedFields(JsonObject present) => new(() =>
-        (present["metadata"]?["managedFields"] as JsonArray ?? [])
+    public static FieldOwners FromManagedFields(JsonObject liveObject) => new(() =>
+        (liveObject["metadata"]?["managedFields"] as JsonArray ?? [])
             .Where(entry => entry?["fieldsV1"] is JsonObject)
             .Select(entry => ((string?)entry!["manager"] ?? "", entry["fieldsV1"]!.AsObject())));
 
-    public FieldOwners Field(string name) => new(() => Below(FieldStep + name));
+    public FieldOwners Field(string name) => new(() => EntriesUnder(FieldPrefix + name));
 
     /// <summary>Returns the owners of an item of a list that is merged by keys.</summary>
     public FieldOwners Item(JsonObject item) => new(() =>
     {
-        var step = Steps(KeyStep).FirstOrDefault(candidate =>
-            JsonNode.Parse(candidate[KeyStep.Length..])!.AsObject().All(key => JsonNode.DeepEquals(key.Value, item[key.Key])));
-        return step is null ? [] : Below(step);
+        var childName = ChildNames(KeyPrefix).FirstOrDefault(candidate =>
+            JsonNode.Parse(candidate[KeyPrefix.Length..])!.AsObject().All(key => JsonNode.DeepEquals(key.Value, item[key.Key])));
+        return childName is null ? [] : EntriesUnder(childName);
     });
 
-    private IEnumerable<(string Manager, JsonObject Fields)> Below(string step) =>
-        Entries.Where(entry => entry.Fields[step] is JsonObject).Select(entry => (entry.Manager, entry.Fields[step]!.AsObject()));
+    private IEnumerable<(string Manager, JsonObject Fields)> EntriesUnder(string childName) =>
+        Entries.Where(entry => entry.Fields[childName] is JsonObject).Select(entry => (entry.Manager, entry.Fields[childName]!.AsObject()));
 
-    private IEnumerable<string> Steps(string prefix) => Entries
+    private IEnumerable<string> ChildNames(string prefix) => Entries
         .SelectMany(entry => entry.Fields)
         .Select(field => field.Key)
         .Where(name => name.StartsWith(prefix, StringComparison.Ordinal));

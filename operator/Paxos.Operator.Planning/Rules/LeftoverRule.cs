@@ -15,15 +15,15 @@ internal static class LeftoverRule
     {
         var desired = view.Desired.Select(target => (target.GetType(), target.Metadata.Name)).ToHashSet();
         var leftovers = view.Observed.Objects
-            .Where(present => present is V1PodDisruptionBudget or V1NetworkPolicy or V1Service or V1ServiceAccount)
-            .Where(present => present.Metadata.DeletionTimestamp is null && IsOurs(view, present))
-            .Where(present => !desired.Contains((present.GetType(), present.Metadata.Name)));
+            .Where(existing => existing is V1PodDisruptionBudget or V1NetworkPolicy or V1Service or V1ServiceAccount)
+            .Where(existing => existing.Metadata.DeletionTimestamp is null && IsOwnedByCluster(view, existing))
+            .Where(existing => !desired.Contains((existing.GetType(), existing.Metadata.Name)));
         foreach (var leftover in leftovers)
         {
             plan.Actions.Add(new DeleteObject(leftover, Reasons.ObjectNotWanted));
         }
     }
 
-    private static bool IsOurs(ClusterView view, IKubernetesObject<V1ObjectMeta> present) =>
-        present.Metadata.OwnerReferences?.Any(owner => owner.Uid == view.Cluster.Metadata.Uid) == true;
+    private static bool IsOwnedByCluster(ClusterView view, IKubernetesObject<V1ObjectMeta> existing) =>
+        existing.Metadata.OwnerReferences?.Any(owner => owner.Uid == view.Cluster.Metadata.Uid) == true;
 }

@@ -58,12 +58,12 @@ internal static class LostDiskRule
             return $"Delete the claim and the pod {node.Identity.Pod}: the learner then copies its data from the others.";
         }
 
-        var others = view.Acceptors.Count(other => other != node && other is { IsVoting: true, HasLostDisk: false });
+        var otherVoters = view.Acceptors.Count(other => other != node && other is { IsVoting: true, HasLostDisk: false });
         return view.Membership switch
         {
             _ when CanReplace(view, node) => "The operator replaces it.",
             { CanChange: false } => $"{Restore}, or upgrade: versions since {NodeVersion.Reconfiguration} replace a lost disk.",
-            _ when others < view.Majority => $"It cannot be replaced unless the other acceptors form a quorum. {Restore}.",
+            _ when otherVoters < view.Majority => $"It cannot be replaced unless the other acceptors form a quorum. {Restore}.",
             { ReplacesLosses: false } => $"{Restore}, or set spec.acceptors.onDataLoss.policy to Replace.",
             _ when node.IsVoting =>
                 $"The acceptor still votes. After kubectl delete pod {node.Identity.Pod} the operator replaces it.",
@@ -98,7 +98,7 @@ internal static class LostDiskRule
 
     private static string DescribeLostHost(ClusterView view, NodeView node)
     {
-        var what = node.Pod!.Spec?.NodeName is { } host && node.Unschedulable is null ? "unreachable on the host "
+        var state = node.Pod!.Spec?.NodeName is { } host && node.Unschedulable is null ? "unreachable on the host "
             + $"{host}" : "without a host";
         var next = node switch
         {
@@ -107,7 +107,7 @@ internal static class LostDiskRule
             _ => "Bring the host back, or replace the acceptor: "
                 + $"kubectl annotate pvc {node.Identity.Claim} {ObjectMetadata.MoveAnnotation}=true.",
         };
-        return $"{node.Identity.Name} has been {what} for more than {view.Cluster.Spec.Acceptors.OnDataLoss.NodeLossDelay}. {next}";
+        return $"{node.Identity.Name} has been {state} for more than {view.Cluster.Spec.Acceptors.OnDataLoss.NodeLossDelay}. {next}";
     }
 
     private static void AddWait(ClusterView view, NodeView node, string reason, string message, PlanBuilder plan) => plan.AddWait(

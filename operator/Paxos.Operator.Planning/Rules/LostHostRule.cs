@@ -16,7 +16,7 @@ internal static class LostHostRule
         var hosts = view.Membership.Hosts;
         foreach (var node in view.Nodes.Where(node => !node.Identity.IsAcceptor))
         {
-            var since = hosts.FindLoss(node.Identity);
+            var lostSince = hosts.FindLoss(node.Identity);
             var hasSubstitute = view.Learners.Stranded.Contains(node.Identity.Name);
             if (!node.Identity.HasDisk && hosts.AreReplaced && hosts.IsLost(node.Identity)
                 && node.Pod!.Metadata.DeletionGracePeriodSeconds != 0)
@@ -24,9 +24,9 @@ internal static class LostHostRule
                 plan.Actions.Add(PodReplacement.Delete(node, Reasons.HostLost) with { IsForced = true });
             }
 
-            if (since is not null || hasSubstitute)
+            if (lostSince is not null || hasSubstitute)
             {
-                var deadline = (since ?? view.UnreadySinceOf(node)) + PlannedWait.ProgressDeadline;
+                var deadline = (lostSince ?? view.UnreadySinceOf(node)) + PlannedWait.ProgressDeadline;
                 plan.AddWait(new PlannedWait(node.Identity.Name, Reasons.HostLost, Describe(view, node, hasSubstitute), deadline)
                 {
                     IsDegraded = true,
@@ -39,19 +39,19 @@ internal static class LostHostRule
     {
         var name = node.Identity.Name;
         var pod = node.Identity.Pod;
-        var what = node.Unschedulable is null
+        var loss = node.Unschedulable is null
             ? $"{name} is on the host {node.Pod!.Spec?.NodeName}, which does not respond to Kubernetes."
             : $"{name} cannot be scheduled on any host that can attach its volume.";
         if (!StoreCopies.CanSpare(view, node))
         {
-            return $"{what} No other learner is known to have a copy of the store, so keep its claim and bring the host back. If the disks "
+            return $"{loss} No other learner is known to have a copy of the store, so keep its claim and bring the host back. If the disks "
                 + "of all learners are permanently lost, restore a backup into a new cluster.";
         }
 
         var delay = view.Cluster.Spec.Acceptors.OnDataLoss.NodeLossDelay;
-        var later = view.Membership.Hosts.AreReplaced ? $" It is replaced after {delay}." : "";
-        var meanwhile = hasSubstitute ? " A temporary learner replaces it." : later;
-        var claim = node.Identity.Role == NodeNames.Learner ? $"kubectl delete pvc {node.Identity.Claim} --wait=false, and " : "";
-        return $"{what}{meanwhile} If the host does not return: {claim}kubectl delete pod {pod} --force.";
+        var plannedReplacement = view.Membership.Hosts.AreReplaced ? $" It is replaced after {delay}." : "";
+        var replacement = hasSubstitute ? " A temporary learner replaces it." : plannedReplacement;
+        var deleteClaim = node.Identity.Role == NodeNames.Learner ? $"kubectl delete pvc {node.Identity.Claim} --wait=false, and " : "";
+        return $"{loss}{replacement} If the host does not return: {deleteClaim}kubectl delete pod {pod} --force.";
     }
 }

@@ -8,10 +8,10 @@ namespace Paxos.Operator.Planning.Rules;
 internal static class NodeDisruption
 {
     /// <summary>
-    /// Whether every role of the node tolerates stopping it. A voting acceptor can stop if the other voters are a majority and no other
-    /// acceptor is about to come back, so that the operator never stops two at once. That does not apply before the cluster is formed. No
-    /// acceptor stops during a membership change, which needs a quorum of both sets. Other roles need one other ready node, unless they
-    /// have only one.
+    /// Whether every role of the node tolerates stopping it. Once the cluster is formed, a voting acceptor can stop only if the other
+    /// voters are a majority and no other acceptor is restarting, so that the operator never stops two at once. No acceptor stops during a
+    /// membership change, which needs a quorum of both the old and the new set. Any other role needs another ready node, unless it has a
+    /// single replica.
     /// </summary>
     public static bool IsAllowed(ClusterView view, NodeView node) => node.Identity.Roles.All(role => RoleToleratesStop(view, node, role));
 
@@ -33,8 +33,7 @@ internal static class NodeDisruption
             return true;
         }
 
-        // One or two acceptors never have a quorum without one of them, so an interruption cannot be avoided, unless more are
-        // about to join.
+        // With one or two acceptors, any restart loses the quorum. Accept that interruption, unless more acceptors are about to join.
         var willGrow = node.IsReady && view.Membership.Layout.Wanted.Count > view.Membership.Layout.Members.Count;
         return others.Count <= 1
             ? others.All(other => other.IsVoting) && !willGrow

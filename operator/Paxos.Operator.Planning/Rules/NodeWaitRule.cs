@@ -5,27 +5,30 @@ using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Rules;
 
-/// <summary>Adds a wait for each node that is not ready or cannot be removed yet, with the reason and the next step for users.</summary>
+/// <summary>
+/// Reports each node that is not ready or cannot be removed yet as a wait: a status entry with a reason, a next step and a deadline.
+/// </summary>
 internal static class NodeWaitRule
 {
     /// <summary>The reasons that mean a failure. The others also occur during changes.</summary>
-    private static readonly string[] Failures = [Reasons.ImageNotPulled, Reasons.PodCrashes, Reasons.OutOfMemory, Reasons.AcceptorBlank];
+    private static readonly string[] FailureReasons =
+        [Reasons.ImageNotPulled, Reasons.PodCrashes, Reasons.OutOfMemory, Reasons.AcceptorBlank];
 
     /// <summary>For this long, a terminating or unresponsive pod is assumed to be restarting.</summary>
-    private static readonly TimeSpan RestartMax = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan RestartGracePeriod = TimeSpan.FromSeconds(30);
 
     public static void Apply(ClusterView view, PlanBuilder plan)
     {
-        var replaced = plan.Actions.OfType<DeletePod>().Select(action => action.Node).ToHashSet();
+        var beingReplaced = plan.Actions.OfType<DeletePod>().Select(action => action.Node).ToHashSet();
 
         // Nodes that do not run come first, because the others may wait for them.
-        var unready = view.Nodes.Where(node => (!node.IsReady || !node.IsResponding) && !replaced.Contains(node.Identity.Name));
+        var unready = view.Nodes.Where(node => (!node.IsReady || !node.IsResponding) && !beingReplaced.Contains(node.Identity.Name));
         foreach (var node in unready.Where(node => !node.HasLeft).OrderBy(node => node.IsRunning))
         {
             var (reason, message) = Describe(view, node);
             plan.AddWait(new PlannedWait(node.Identity.Name, reason, message, view.UnreadySinceOf(node) + PlannedWait.ProgressDeadline)
             {
-                IsDegraded = Failures.Contains(reason),
+                IsDegraded = FailureReasons.Contains(reason),
             });
         }
 
@@ -41,7 +44,7 @@ internal static class NodeWaitRule
         }
     }
 
-    // A kubelet names a volume that it cannot mount only in an event, which the operator may not list.
+    // Lists all required volumes: the kubelet names the failing one only in an event, which the operator has no permission to list.
     private static string DescribeStart(ClusterView view, NodeView node, bool isRecent)
     {
         var pod = node.Identity.Pod;
@@ -62,7 +65,7 @@ internal static class NodeWaitRule
         _ => [],
     };
 
-    private static string DescribeAdmission(ClusterView view, NodeView node) => view.Membership switch
+    private static string DescribeEmptyDiskRemedy(ClusterView view, NodeView node) => view.Membership switch
     {
         { CanChange: false } => $"Restore its old volume under the claim {node.Identity.Claim}, or upgrade: versions since "
             + $"{NodeVersion.Reconfiguration} replace a lost disk.",
@@ -74,7 +77,7 @@ internal static class NodeWaitRule
     {
         var name = node.Identity.Name;
         var pod = node.Identity.Pod;
-        var isRecent = view.Now < view.UnreadySinceOf(node) + RestartMax;
+        var isRecent = view.Now < view.UnreadySinceOf(node) + RestartGracePeriod;
         return node switch
         {
             { Pod: null } => (Reasons.PodMissing,
@@ -101,7 +104,7 @@ internal static class NodeWaitRule
             { Report.Condition: "Blank" } when node.IsVotingForLeader || AcceptorChangeRule.IsJoining(view, node) =>
                 (Reasons.AcceptorsChanging, $"{name} is about to join."),
             { Report.Condition: "Blank" } when view.IsFormed => (Reasons.AcceptorBlank,
-                $"{name} has an empty disk though the cluster is formed. {DescribeAdmission(view, node)}"),
+                $"{name} has an empty disk though the cluster is formed. {DescribeEmptyDiskRemedy(view, node)}"),
             { Report.Ready: true } => (Reasons.NodeNotReady, $"{name} reports that it is ready, but Kubernetes has not probed it yet."),
             _ => (Reasons.NodeNotReady, $"{name} is not ready ({node.Report!.Condition}): {node.Report.Reason.TrimEnd('.')}."),
         };

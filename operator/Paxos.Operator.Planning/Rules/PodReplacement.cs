@@ -5,7 +5,7 @@ using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Rules;
 
-/// <summary>What the rules that replace pods have in common.</summary>
+/// <summary>Helpers for the planner rules that replace a pod by deleting it, so that its StatefulSet recreates it.</summary>
 internal static class PodReplacement
 {
     /// <summary>
@@ -15,16 +15,17 @@ internal static class PodReplacement
     public static bool IsRecreatedAsDesired(ClusterView view, NodeView node)
     {
         var desired = view.Desired.OfType<V1StatefulSet>().Single(workload => workload.Metadata.Name == node.Identity.Workload);
-        return view.WorkloadOf(node) is { } present
-            && present.Metadata.DeletionTimestamp is null
-            && TemplateVersionOf(present) == TemplateVersionOf(desired)
-            && present.Status?.ObservedGeneration >= present.Metadata.Generation
+        return view.WorkloadOf(node) is { } current
+            && current.Metadata.DeletionTimestamp is null
+            && TemplateVersionOf(current) == TemplateVersionOf(desired)
+            && current.Status?.ObservedGeneration >= current.Metadata.Generation
             && (node.Identity.Claim is null || node.Claim is { Metadata.DeletionTimestamp: null });
     }
 
     public static DeletePod Delete(NodeView node, string reason) =>
         new(node.Identity.Name, node.Identity.Pod, node.Pod!.Metadata.Uid, reason);
 
+    /// <summary>Returns why an outdated pod must be replaced.</summary>
     public static string ReasonOf(NodeView node)
     {
         if (node.HasFormerClaim)
@@ -50,6 +51,7 @@ internal static class PodReplacement
         return Reasons.FileSystemResize;
     }
 
+    // The seeds (the acceptors that a node contacts first) are not part of the template hash, so they are compared separately.
     private static (string? Hash, string? Seeds) TemplateVersionOf(V1StatefulSet workload) => (
         workload.Spec?.Template?.GetAnnotation(ObjectMetadata.TemplateHash),
         workload.Spec?.Template?.GetAnnotation(ObjectMetadata.SeedsAnnotation));

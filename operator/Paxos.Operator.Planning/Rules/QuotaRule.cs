@@ -12,21 +12,23 @@ internal static class QuotaRule
 {
     public static void Apply(ClusterView view, PlanBuilder plan)
     {
+        // Nothing to do if the spec lists no quotas and the store has none left from an earlier spec.
         if (!view.Observed.HasQuotasToKeep(view.Cluster))
         {
             return;
         }
 
-        if (view.Observed.Quotas is not { Quotas: { } present } report)
+        if (view.Observed.Quotas is not { Quotas: { } current } report)
         {
             var cause = view.Observed.Quotas?.Failure ?? "the cluster must be available, and every node must run a version with quotas";
             plan.AddWait(new PlannedWait(
                 "quotas",
                 Reasons.QuotasPending,
                 $"The quotas in spec.quotas are not reconciled yet: {cause.TrimEnd('.')}.",
+                // Counted from the latest pod replacement, so that a rolling update does not use up the deadline.
                 view.RolledAt + PlannedWait.ProgressDeadline));
         }
-        else if (QuotaChange.Between(present, view.Cluster.Spec.Quotas) is { Count: > 0 } changes)
+        else if (QuotaChange.Between(current, view.Cluster.Spec.Quotas) is { Count: > 0 } changes)
         {
             plan.Actions.Add(new ChangeQuotas(report.Pod, changes));
         }

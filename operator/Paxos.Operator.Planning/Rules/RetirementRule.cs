@@ -18,11 +18,11 @@ internal static class RetirementRule
     {
         RetireLearners(view, plan);
         if (view.Leader is { HasLeft: true } leader
-            && view.Acceptors.FirstOrDefault(node => node is { IsReady: true, IsResponding: true }) is { } member)
+            && view.Acceptors.FirstOrDefault(node => node is { IsReady: true, IsResponding: true }) is { } successor)
         {
             // Choose the next leader explicitly, or it might be another node that is being removed.
             plan.Actions.Add(new RequestLeadershipTransfer(
-                leader.Identity.Name, leader.Identity.Pod, member.Identity.Name, Reasons.AcceptorsChanging));
+                leader.Identity.Name, leader.Identity.Pod, successor.Identity.Name, Reasons.AcceptorsChanging));
             return;
         }
 
@@ -68,20 +68,21 @@ internal static class RetirementRule
             {
                 DriftCorrection.Plan(view, retired, claim.Claim, Reasons.ClaimChanged, plan);
             }
-            else if (report is not null && (report.NeededDiskOf(claim.Identity.Name) is not { } needed || HasOnNewClaim(node, needed)))
+            else if (report is not null && (report.NeededDiskOf(claim.Identity.Name) is not { } needed || IsOnNewClaim(node, needed)))
             {
                 Retire(view, claim.Identity, retired, plan);
             }
         }
 
+        // Surplus lists removed acceptors whose StatefulSet still exists.
         foreach (var workload in membership.Surplus
             .Where(number => report is not null && report.NeededDiskOf(AcceptorNumbers.NameOf(number)) is null)
             .Select(number => membership.Objects.WorkloadOf(number)!))
         {
             // Delete the Secret first: without the StatefulSet, the operator would no longer find it.
-            if (view.Observed.Secrets.Own(ClusterSecrets.OfWorkload(workload.Metadata.Name)) is { } keys)
+            if (view.Observed.Secrets.Own(ClusterSecrets.OfWorkload(workload.Metadata.Name)) is { } tlsSecret)
             {
-                plan.Actions.Add(new DeleteObject(keys.Secret, Reasons.ObjectNotWanted));
+                plan.Actions.Add(new DeleteObject(tlsSecret.Secret, Reasons.ObjectNotWanted));
             }
 
             plan.Actions.Add(new RemoveAcceptor(workload));
@@ -102,9 +103,11 @@ internal static class RetirementRule
             view.UnreadySince + PlannedWait.ProgressDeadline));
     }
 
+    // Requires as many complete copies of the store as log trimming does, or one on every learner if there are fewer learners.
     private static bool HasEnoughCopies(ClusterView view) => StoreCopies.CountWithout(view, node: null)
         >= Math.Min(NodeSettings.TrimCopiesOf(view.Cluster.Spec), view.OfRole(NodeNames.Learner).Count(node => node.IsMember));
 
-    private static bool HasOnNewClaim(NodeView? node, string disk) =>
-        node is { HasLeft: false, HasFormerClaim: false } && node.Report?.Acceptor?.DiskId == disk;
+    // Whether the disk that the leader still needs is on the node's new claim, which makes the old claim unnecessary.
+    private static bool IsOnNewClaim(NodeView? node, string diskId) =>
+        node is { HasLeft: false, HasFormerClaim: false } && node.Report?.Acceptor?.DiskId == diskId;
 }

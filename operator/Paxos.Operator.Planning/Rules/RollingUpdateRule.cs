@@ -5,19 +5,20 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>
-/// Replaces healthy outdated pods one by one: learners, acceptors, standby proposers, the leader after a transfer of its leadership, client
-/// nodes. The update pauses while a replaced pod is not ready, so it stops at the first pod of a bad version. A node that was broken before
-/// delays it only for a while. It then replaces every pod that the others can do without, and reports the rest.
+/// Replaces healthy outdated pods one by one: learners, acceptors, standby proposers, the leader after a leadership transfer, client nodes.
+/// The update pauses while a replaced pod is not ready, so it stops at the first pod of a bad version. A node that was already down delays
+/// the update only until the progress deadline. After that, pods that can safely stop are replaced, and the rest reported.
 /// </summary>
 internal static class RollingUpdateRule
 {
-    /// <summary>A node that has been ready for less time may fail again at once.</summary>
+    /// <summary>How long a node must have been ready before the update continues, in case it fails right after starting.</summary>
     public static readonly TimeSpan ReadyTimeMin = TimeSpan.FromSeconds(10);
 
-    private static readonly string[] Order = [NodeNames.Learner, NodeNames.Acceptor, NodeNames.Proposer, NodeNames.Client];
+    private static readonly string[] RoleOrder = [NodeNames.Learner, NodeNames.Acceptor, NodeNames.Proposer, NodeNames.Client];
 
     public static void Apply(ClusterView view, PlanBuilder plan)
     {
+        // Held workloads are StatefulSets that are waiting for their TLS Secrets.
         if (plan.Actions.Any(action => action is DeletePod or AcceptorAction) || view.Membership.MayBeChanging
             || plan.HeldWorkloads.Count > 0 || !view.Nodes.Any(node => node.IsOutdated) || !CanContinue(view, plan))
         {
@@ -25,13 +26,14 @@ internal static class RollingUpdateRule
         }
 
         // A node whose claim is being deleted would lose its disk with its pod. ClaimRule reports it.
-        foreach (var next in InOrder(view)
+        foreach (var next in InUpdateOrder(view)
             .Where(node => node is { IsOutdated: true, IsReady: true, IsResponding: true, HasLostDisk: false }))
         {
             if (plan.Actions.OfType<ApplyObject>().Any(
                 apply => !Plan.IsContestedRepair(apply) && apply.Target.Metadata.Name == next.Identity.Workload))
             {
-                // The StatefulSet needs its new template before the pod is deleted.
+                // The StatefulSet needs its new template before the pod is deleted. A contested repair (of a field that another controller
+                // keeps reverting) is not waited for.
                 return;
             }
 
@@ -49,42 +51,42 @@ internal static class RollingUpdateRule
                 return;
             }
 
-            plan.AddWait(NotAllowed(view, next));
+            plan.AddWait(BuildBlockedWait(view, next));
         }
     }
 
     // NodeWaitRule reports the nodes that are down.
     private static bool CanContinue(ClusterView view, PlanBuilder plan)
     {
-        if (view.Leader is null || view.Nodes.Any(node => node.IsMember && (!node.IsReady || !node.IsResponding) && !IsIgnored(view, node)))
+        if (view.Leader is null || view.Nodes.Any(node => node.IsMember && (!node.IsReady || !node.IsResponding) && !CanSkip(view, node)))
         {
             return false;
         }
 
-        var started = view.Nodes.FirstOrDefault(node => node.IsReady && view.Now < (node.LastTransition ?? view.Now) + ReadyTimeMin);
-        if (started is not null)
+        var newlyReady = view.Nodes.FirstOrDefault(node => node.IsReady && view.Now < (node.LastTransition ?? view.Now) + ReadyTimeMin);
+        if (newlyReady is not null)
         {
             plan.AddWait(new PlannedWait(
-                started.Identity.Name,
+                newlyReady.Identity.Name,
                 Reasons.Settling,
-                $"{started.Identity.Name} has been ready for less than ten seconds.",
-                (started.LastTransition ?? view.Now) + PlannedWait.ProgressDeadline));
+                $"{newlyReady.Identity.Name} has been ready for less than ten seconds.",
+                (newlyReady.LastTransition ?? view.Now) + PlannedWait.ProgressDeadline));
         }
 
-        return started is null;
+        return newlyReady is null;
     }
 
     /// <summary>
     /// Whether the update continues although this node is down, because the new template cannot be the cause: the node does not run it, has
     /// lost its disk, or was already down when it was replaced. Any other failure may indicate a bad version.
     /// </summary>
-    private static bool IsIgnored(ClusterView view, NodeView node) => NodeDisruption.IsConsideredFailed(view, node)
+    private static bool CanSkip(ClusterView view, NodeView node) => NodeDisruption.IsConsideredFailed(view, node)
         && (!node.HasDesiredTemplate || node.IsPodReady || (node.Identity.IsAcceptor && node.HasLostDisk)
-            || InOrder(view).TakeWhile(other => other != node).Any(other => other.IsOutdated || other.CreatedAt > node.CreatedAt));
+            || InUpdateOrder(view).TakeWhile(other => other != node).Any(other => other.IsOutdated || other.CreatedAt > node.CreatedAt));
 
     private static void Replace(ClusterView view, NodeView next, PlanBuilder plan)
     {
-        if (next == view.Leader && Successor(view) is { } successor)
+        if (next == view.Leader && ChooseNextLeader(view) is { } successor)
         {
             plan.Actions.Add(new RequestLeadershipTransfer(
                 next.Identity.Name, next.Identity.Pod, successor.Identity.Name, PodReplacement.ReasonOf(next)));
@@ -95,7 +97,7 @@ internal static class RollingUpdateRule
         }
     }
 
-    private static PlannedWait NotAllowed(ClusterView view, NodeView node) => new(
+    private static PlannedWait BuildBlockedWait(ClusterView view, NodeView node) => new(
         node.Identity.Name,
         node.Identity.IsAcceptor ? Reasons.NoQuorumWithoutIt : Reasons.NoOtherReady,
         node.Identity.IsAcceptor
@@ -103,11 +105,11 @@ internal static class RollingUpdateRule
             : $"{node.Identity.Name} cannot be replaced yet: no other {node.Identity.Role} is ready.",
         view.UnreadySince + PlannedWait.ProgressDeadline);
 
-    private static IEnumerable<NodeView> InOrder(ClusterView view) => view.Nodes
+    private static IEnumerable<NodeView> InUpdateOrder(ClusterView view) => view.Nodes
         .Where(node => node.IsMember)
-        .OrderBy(node => Array.IndexOf(Order, node.Identity.Role))
+        .OrderBy(node => Array.IndexOf(RoleOrder, node.Identity.Role))
         .ThenBy(node => node == view.Leader);
 
-    private static NodeView? Successor(ClusterView view) => view.OfRole(NodeNames.Proposer)
+    private static NodeView? ChooseNextLeader(ClusterView view) => view.OfRole(NodeNames.Proposer)
         .FirstOrDefault(node => node != view.Leader && node is { IsOutdated: false, IsReady: true, IsResponding: true });
 }

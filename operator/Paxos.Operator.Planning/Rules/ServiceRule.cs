@@ -11,7 +11,8 @@ internal static class ServiceRule
     {
         if (FindReason(view) is { } reason && view.IsFormed)
         {
-            // An alarm stays until a person disarms it. The other causes have waits of their own while nodes are not ready.
+            // An alarm is reported at once, because only a person can disarm it. Other causes are reported only if all nodes are ready,
+            // because unready nodes are already reported separately.
             var isAlarm = reason != Reasons.NotServing;
             if (isAlarm || view.Nodes.All(node => node.IsReady))
             {

@@ -10,8 +10,8 @@ namespace Paxos.Operator.Planning.Rules;
 /// </summary>
 internal static class StoppedPodRule
 {
-    /// <summary>A new pod may start at any time, unless the kubelet reports why it cannot.</summary>
-    private static readonly TimeSpan StartMax = TimeSpan.FromSeconds(60);
+    /// <summary>How long a pod counts as still starting, unless the kubelet reports why it cannot start.</summary>
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(60);
 
     public static void Apply(ClusterView view, PlanBuilder plan)
     {
@@ -29,5 +29,5 @@ internal static class StoppedPodRule
         node.Waiting?.Reason is "ImagePullBackOff" or "ErrImagePull" or "InvalidImageName" or "CrashLoopBackOff"
             or "CreateContainerConfigError"
         || node.Unschedulable is not null
-        || view.Now >= (node.LastTransition ?? view.UnreadySince) + StartMax;
+        || view.Now >= (node.LastTransition ?? view.UnreadySince) + StartTimeout;
 }

@@ -5,8 +5,8 @@ namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>
 /// Replaces outdated pods that are running but have been unready for a minute. They are replaced before healthy pods, but one at a time,
-/// because an unready node may still vote. Short interruptions are ignored, because no node is ready during an election. So is a node that
-/// only fails to respond to the operator, because the cause may be a blocked network path.
+/// because an unready node may still vote. Shorter interruptions are ignored, because no node is ready during an election. A Ready pod that
+/// does not respond to the operator is ignored too, because the cause may be a blocked network path.
 /// </summary>
 internal static class StuckPodRule
 {
@@ -14,6 +14,7 @@ internal static class StuckPodRule
 
     public static void Apply(ClusterView view, PlanBuilder plan)
     {
+        // Held workloads are StatefulSets that are waiting for their TLS Secrets.
         if (plan.Actions.Any(action => action is DeletePod or ChangeAcceptors) || plan.HeldWorkloads.Count > 0)
         {
             return;
@@ -32,7 +33,7 @@ internal static class StuckPodRule
     private static bool IsStuck(ClusterView view, NodeView node) =>
         node is { IsRunning: true, IsPodReady: false } && view.Now >= (node.LastTransition ?? view.Now) + StuckAfter;
 
-    // For example the node that was replaced before this one.
+    // Whether an up-to-date node is still starting, typically because this rule has just replaced it.
     private static bool IsStarting(ClusterView view, NodeView node) =>
         node.IsMember && !node.IsPodReady && !node.IsOutdated && !(node.Identity.IsAcceptor && node.HasLostDisk)
         && (node.Pod is null || view.Now < view.UnreadySinceOf(node) + StuckAfter);

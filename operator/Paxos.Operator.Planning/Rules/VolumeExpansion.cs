@@ -7,7 +7,7 @@ namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>
 /// Expands volumes that are filling up, to <c>storage.maxSize</c> at most. Each step doubles the size at least, because providers limit how
-/// often a volume may change. The claims (PVCs) hold the sizes, and the spec is never written.
+/// often a volume may change. Only the claims (PVCs) are resized; the cluster's spec is not modified.
 /// </summary>
 internal static class VolumeExpansion
 {
@@ -17,7 +17,7 @@ internal static class VolumeExpansion
     private const long ReserveBytes = 256 * Mebibyte;
 
     /// <summary>A volume is expanded when less than a third of it is free, because an expansion takes minutes.</summary>
-    private const int FreeShareMin = 3;
+    private const int FreeSpaceDivisor = 3;
 
     /// <summary>The minimum ratio of file system size to volume size. Below it, the file system has not been resized yet.</summary>
     private const double FileSystemShareMin = 0.8;
@@ -34,31 +34,32 @@ internal static class VolumeExpansion
         // A local volume may share a much larger file system, whose free share says nothing about this claim.
         var requested = Claims.RequestOf(claim);
         var reserve = ReserveBytes + (2 * (node.Report.Learner?.SnapshotBytes ?? 0));
-        if (disk.FreeBytes >= Math.Max(Math.Min(disk.TotalBytes, requested.ToInt64()) / FreeShareMin, 2 * reserve))
+        if (disk.FreeBytes >= Math.Max(Math.Min(disk.TotalBytes, requested.ToInt64()) / FreeSpaceDivisor, 2 * reserve))
         {
             return null;
         }
 
-        var capacity = claim.Status?.Capacity?.TryGetValue("storage", out var known) == true ? known.ToInt64() : 0;
-        var filling = $"The volume of {claim.Metadata.Name} is filling up";
+        var capacity = claim.Status?.Capacity?.TryGetValue("storage", out var reported) == true ? reported.ToInt64() : 0;
+        var warning = $"The volume of {claim.Metadata.Name} is filling up";
         if (capacity < requested.ToInt64() || disk.TotalBytes < capacity * FileSystemShareMin)
         {
             plan.Advice.Add(new PlannedAdvice(Reasons.StorageGrows,
-                $"{filling}, and the storage class '{claim.Spec.StorageClassName}' has not expanded it to {requested} yet. "
+                $"{warning}, and the storage class '{claim.Spec.StorageClassName}' has not expanded it to {requested} yet. "
                     + $"kubectl describe pvc {claim.Metadata.Name} shows the progress."));
             return null;
         }
 
+        // Whole is the quantity in bytes.
         if (capacity >= maxSize.Whole)
         {
             plan.Advice.Add(new PlannedAdvice(Reasons.StorageAtMaximum,
-                $"{filling}, and has reached spec.{node.Identity.Role}s.storage.maxSize ({maxSize}). Raise that, or free space."));
+                $"{warning}, and has reached spec.{node.Identity.Role}s.storage.maxSize ({maxSize}). Raise that, or free space."));
             return null;
         }
 
-        // Include a small remainder now, to save a separate resize later.
-        var next = Math.Max(2 * capacity, capacity + (4 * reserve));
-        return new ResourceQuantity(next + (next / 2) > maxSize.Whole ? maxSize.Text : $"{next / Mebibyte}Mi");
+        // Go straight to maxSize if the new size is close to it, to save a separate resize later.
+        var nextBytes = Math.Max(2 * capacity, capacity + (4 * reserve));
+        return new ResourceQuantity(nextBytes + (nextBytes / 2) > maxSize.Whole ? maxSize.Text : $"{nextBytes / Mebibyte}Mi");
     }
 
     /// <summary>Gives a new claim the size to which the others of its role have grown, because it is to hold the same data.</summary>

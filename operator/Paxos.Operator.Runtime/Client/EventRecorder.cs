@@ -20,7 +20,7 @@ internal sealed partial class EventRecorder(
     private static readonly TimeSpan RepeatInterval = TimeSpan.FromMinutes(1);
 
     private readonly Lock gate = new();
-    private readonly OrderedDictionary<string, Series> known = [];
+    private readonly OrderedDictionary<string, Series> seriesByName = [];
 
     /// <summary>
     /// Publishes an event, to be called once for each transition. A failed write is only logged, because an event must not fail a
@@ -35,7 +35,7 @@ internal sealed partial class EventRecorder(
         CancellationToken cancellationToken = default)
     {
         var name = NameOf(entity, reason, type);
-        if (!ShouldWrite(name, message, out var pending))
+        if (!ShouldWrite(name, message, out var pendingCount))
         {
             return;
         }
@@ -43,8 +43,8 @@ internal sealed partial class EventRecorder(
         try
         {
             var @namespace = entity.Metadata.NamespaceProperty ?? "default";
-            var before = await client.GetAsync<Corev1Event>(name, @namespace, cancellationToken);
-            await client.ApplyAsync(Build(entity, name, reason, message, type, pending, before), cancellationToken);
+            var existing = await client.GetAsync<Corev1Event>(name, @namespace, cancellationToken);
+            await client.ApplyAsync(Build(entity, name, reason, message, type, pendingCount, existing), cancellationToken);
         }
         catch (Exception e) when (e is ApiServerException or LeadershipLostException)
         {
@@ -64,8 +64,8 @@ internal sealed partial class EventRecorder(
         string reason,
         string message,
         EventType type,
-        int pending,
-        Corev1Event? before)
+        int pendingCount,
+        Corev1Event? existing)
     {
         var ticks = time.GetUtcNow().Ticks;
         var now = new DateTime(ticks - (ticks % TimeSpan.TicksPerSecond), DateTimeKind.Utc);
@@ -83,8 +83,8 @@ internal sealed partial class EventRecorder(
             Reason = reason,
             Message = message,
             Type = type.ToString(),
-            Count = (before?.Count ?? 0) + pending,
-            FirstTimestamp = before?.FirstTimestamp ?? now,
+            Count = (existing?.Count ?? 0) + pendingCount,
+            FirstTimestamp = existing?.FirstTimestamp ?? now,
             LastTimestamp = now,
             Source = new V1EventSource { Component = settings.Name },
             ReportingComponent = settings.Name,
@@ -93,21 +93,21 @@ internal sealed partial class EventRecorder(
     }
 
     // Counts the event. Returns whether to write it now, together with the events that were counted since the last write.
-    private bool ShouldWrite(string name, string message, out int pending)
+    private bool ShouldWrite(string name, string message, out int pendingCount)
     {
         lock (gate)
         {
-            if (!known.TryGetValue(name, out var series))
+            if (!seriesByName.TryGetValue(name, out var series))
             {
-                if (known.Count >= SeriesMax)
+                if (seriesByName.Count >= SeriesMax)
                 {
-                    known.RemoveAt(0);
+                    seriesByName.RemoveAt(0);
                 }
 
-                known[name] = series = new Series();
+                seriesByName[name] = series = new Series();
             }
 
-            pending = ++series.Pending;
+            pendingCount = ++series.Pending;
             var isDue = message != series.Message || time.GetUtcNow() - series.WrittenAt >= RepeatInterval;
             if (isDue)
             {

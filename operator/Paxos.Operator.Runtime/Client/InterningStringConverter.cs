@@ -13,11 +13,11 @@ internal sealed class InterningStringConverter : JsonConverter<string>
     /// <summary>Longer strings are messages and certificates, which hardly ever repeat.</summary>
     private const int BytesMax = 128;
 
-    /// <summary>A few times the number of strings that clusters have in common. A string that was overwritten is read again.</summary>
+    /// <summary>Several times the number of strings that clusters share. A hash collision evicts a string, which is harmless.</summary>
     private const int Capacity = 1 << 12;
 
     // No lock is needed: a race only leaves a duplicate string.
-    private readonly string?[] known = new string?[Capacity];
+    private readonly string?[] cache = new string?[Capacity];
 
     public override string? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) => Intern(ref reader);
 
@@ -38,7 +38,7 @@ internal sealed class InterningStringConverter : JsonConverter<string>
 
         var hash = new HashCode();
         hash.AddBytes(reader.ValueSpan);
-        ref var entry = ref known[(uint)hash.ToHashCode() % Capacity];
-        return entry is { } shared && Ascii.Equals(reader.ValueSpan, shared) ? shared : entry = reader.GetString();
+        ref var entry = ref cache[(uint)hash.ToHashCode() % Capacity];
+        return entry is { } cached && Ascii.Equals(reader.ValueSpan, cached) ? cached : entry = reader.GetString();
     }
 }

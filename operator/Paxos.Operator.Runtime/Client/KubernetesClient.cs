@@ -37,12 +37,12 @@ internal sealed class KubernetesClient(KubernetesApi api, OperatorSettings setti
     {
         var type = EntityType.Of<TEntity>();
         var items = new List<TEntity>();
-        string? next = null;
+        string? continueToken = null;
         while (true)
         {
             var request = new ApiRequest(HttpMethod.Get, type, type.CollectionPath(@namespace))
             {
-                Query = [("limit", PageSize), ("labelSelector", labelSelector), ("continue", next)],
+                Query = [("limit", PageSize), ("labelSelector", labelSelector), ("continue", continueToken)],
             };
             var page = await api.ReadAsync<EntityPage<TEntity>>(request, cancellationToken);
             foreach (var item in page.Items ?? [])
@@ -53,8 +53,8 @@ internal sealed class KubernetesClient(KubernetesApi api, OperatorSettings setti
                 items.Add(transform is null ? item : transform(item));
             }
 
-            next = page.Metadata.ContinueProperty;
-            if (string.IsNullOrEmpty(next))
+            continueToken = page.Metadata.ContinueProperty;
+            if (string.IsNullOrEmpty(continueToken))
             {
                 return new EntityList<TEntity>(items, page.Metadata.ResourceVersion ?? "");
             }
@@ -76,12 +76,12 @@ internal sealed class KubernetesClient(KubernetesApi api, OperatorSettings setti
             ],
         };
 
-        // A broken connection and one without changes look the same, so a timer ends a watch that stays silent.
+        // A broken connection looks like an idle one, so a timer cancels a watch that receives nothing.
         using var watchdog = new CancellationTokenSource(settings.WatchIdleMax, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(watchdog.Token, cancellationToken);
-        using var response = await WithWatchdogAsync(() => api.OpenAsync(request, either.Token), request, watchdog, cancellationToken);
-        using var reader = new StreamReader(await response.Content.ReadAsStreamAsync(either.Token));
-        while (await WithWatchdogAsync(() => reader.ReadLineAsync(either.Token).AsTask(), request, watchdog, cancellationToken) is { } line)
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(watchdog.Token, cancellationToken);
+        using var response = await WithWatchdogAsync(() => api.OpenAsync(request, linked.Token), request, watchdog, cancellationToken);
+        using var reader = new StreamReader(await response.Content.ReadAsStreamAsync(linked.Token));
+        while (await WithWatchdogAsync(() => reader.ReadLineAsync(linked.Token).AsTask(), request, watchdog, cancellationToken) is { } line)
         {
             watchdog.CancelAfter(settings.WatchIdleMax);
             if (line.Length > 0)
@@ -144,7 +144,7 @@ internal sealed class KubernetesClient(KubernetesApi api, OperatorSettings setti
     public async Task<bool> DeleteAsync(IKubernetesObject<V1ObjectMeta> entity, bool isForced, CancellationToken cancellationToken)
     {
         var type = EntityType.Of(entity.GetType());
-        var conditions = new JsonObject { ["uid"] = entity.Metadata.Uid, ["resourceVersion"] = entity.Metadata.ResourceVersion };
+        var preconditions = new JsonObject { ["uid"] = entity.Metadata.Uid, ["resourceVersion"] = entity.Metadata.ResourceVersion };
         var request = new ApiRequest(HttpMethod.Delete, type, type.ObjectPath(entity))
         {
             Body = new JsonObject
@@ -152,7 +152,7 @@ internal sealed class KubernetesClient(KubernetesApi api, OperatorSettings setti
                 ["apiVersion"] = "v1",
                 ["kind"] = "DeleteOptions",
                 ["propagationPolicy"] = "Background",
-                ["preconditions"] = conditions,
+                ["preconditions"] = preconditions,
                 ["gracePeriodSeconds"] = isForced ? 0 : null,
             },
         };
@@ -234,7 +234,7 @@ internal sealed class EntityPage<TEntity>
 }
 
 /// <summary>One line of a watch.</summary>
-/// <param name="Entity">The object after the change. That of a bookmark has a version only.</param>
+/// <param name="Entity">The object after the change. For a bookmark, only its resource version is set.</param>
 internal sealed record WatchChange<TEntity>(WatchChangeKind Kind, TEntity Entity);
 
 internal enum WatchChangeKind

@@ -5,7 +5,7 @@ namespace Paxos.Operator.Runtime.Client;
 /// <summary>Compares two statuses, ignoring the conditions' transition times.</summary>
 internal static class StatusDifference
 {
-    private const string Transition = "lastTransitionTime";
+    private const string TransitionTimeField = "lastTransitionTime";
 
     /// <summary>
     /// Returns the status to write: the desired one, in which each condition with an unchanged status keeps its transition time. Returns
@@ -16,11 +16,11 @@ internal static class StatusDifference
         var result = (JsonObject)desired.DeepClone();
         foreach (var condition in (result["conditions"] as JsonArray ?? []).OfType<JsonObject>())
         {
-            var before = (current?["conditions"] as JsonArray ?? []).OfType<JsonObject>()
+            var previous = (current?["conditions"] as JsonArray ?? []).OfType<JsonObject>()
                 .FirstOrDefault(other => (string?)other["type"] == (string?)condition["type"]);
-            if (before?[Transition] is { } since && (string?)before["status"] == (string?)condition["status"])
+            if (previous?[TransitionTimeField] is { } since && (string?)previous["status"] == (string?)condition["status"])
             {
-                condition[Transition] = since.DeepClone();
+                condition[TransitionTimeField] = since.DeepClone();
             }
         }
 

@@ -7,10 +7,10 @@ using Paxos.Operator.Runtime.Watching;
 
 namespace Paxos.Operator.Runtime.Controllers;
 
-/// <summary>The runner of a controller of any kind.</summary>
+/// <summary>The non-generic interface of a controller's worker loop.</summary>
 internal interface IControllerRunner
 {
-    /// <summary>Runs until it is cancelled. Called when this instance leads and every kind was listed.</summary>
+    /// <summary>Runs until it is cancelled. Called once this instance is the leader and all caches have synced.</summary>
     public Task RunAsync(CancellationToken cancellationToken);
 }
 
@@ -28,13 +28,13 @@ internal sealed partial class ControllerRunner<TEntity>(
     ILogger<ControllerRunner<TEntity>> logger) : IControllerRunner
     where TEntity : class, IKubernetesObject<V1ObjectMeta>
 {
-    // Plain text logs show the sentence, JSON logs also its parts.
-    private static readonly Func<ILogger, string, long?, string, IDisposable?> Scope =
+    // Plain text logs show the formatted scope; JSON logs also have its fields.
+    private static readonly Func<ILogger, string, long?, string, IDisposable?> LogScope =
         LoggerMessage.DefineScope<string, long?, string>("{Cluster}, generation {Generation}, call {ReconcileId}");
 
     private readonly string resource = EntityType.Of<TEntity>().Resource;
 
-    // Deleted resources that the controller does not know of yet. Entries are added only while leading, so each key is in the queue, too.
+    // Deletions not yet passed to the controller. Entries are added only while leading, so each key is in the queue, too.
     private readonly ConcurrentDictionary<ObjectKey, TEntity> deleted = new();
 
     /// <summary>Subscribes the runner to changes of the store, and the metrics to its queue.</summary>
@@ -52,25 +52,25 @@ internal sealed partial class ControllerRunner<TEntity>(
     }
 
     // The operator's own status updates must not trigger a reconciliation. The status's inputs are watched separately.
-    private void OnChanged(TEntity? before, TEntity? now)
+    private void OnChanged(TEntity? before, TEntity? after)
     {
-        var key = ObjectKey.Of(now ?? before!);
-        if (now is null && leadership.IsLeading)
+        var key = ObjectKey.Of(after ?? before!);
+        if (after is null && leadership.IsLeading)
         {
             deleted[key] = before!;
         }
 
-        if (now is null || before is null || Differs(before.Metadata, now.Metadata))
+        if (after is null || before is null || Differs(before.Metadata, after.Metadata))
         {
             queue.Add(key);
         }
     }
 
-    private static bool Differs(V1ObjectMeta before, V1ObjectMeta now) =>
-        before.Generation != now.Generation
-        || before.DeletionTimestamp != now.DeletionTimestamp
-        || !AreEqual(before.Labels, now.Labels)
-        || !AreEqual(before.Annotations, now.Annotations);
+    private static bool Differs(V1ObjectMeta before, V1ObjectMeta after) =>
+        before.Generation != after.Generation
+        || before.DeletionTimestamp != after.DeletionTimestamp
+        || !AreEqual(before.Labels, after.Labels)
+        || !AreEqual(before.Annotations, after.Annotations);
 
     private static bool AreEqual(IDictionary<string, string>? left, IDictionary<string, string>? right) =>
         (left?.Count ?? 0) == (right?.Count ?? 0)
@@ -108,21 +108,21 @@ internal sealed partial class ControllerRunner<TEntity>(
 
     private async Task HandleAsync(ObjectKey key, CancellationToken cancellationToken)
     {
-        if (deleted.TryRemove(key, out var last) && !await CallAsync(key, last, isDeleted: true, cancellationToken))
+        if (deleted.TryRemove(key, out var lastSeen) && !await ReconcileOnceAsync(key, lastSeen, isDeleted: true, cancellationToken))
         {
-            deleted.TryAdd(key, last);
+            deleted.TryAdd(key, lastSeen);
             return;
         }
 
         if (store.Find(key) is { } entity)
         {
-            await CallAsync(key, entity, isDeleted: false, cancellationToken);
+            await ReconcileOnceAsync(key, entity, isDeleted: false, cancellationToken);
         }
     }
 
-    private async Task<bool> CallAsync(ObjectKey key, TEntity entity, bool isDeleted, CancellationToken cancellationToken)
+    private async Task<bool> ReconcileOnceAsync(ObjectKey key, TEntity entity, bool isDeleted, CancellationToken cancellationToken)
     {
-        using var scope = Scope(logger, key.ToString(), entity.Metadata.Generation, Guid.NewGuid().ToString("N")[..8]);
+        using var scope = LogScope(logger, key.ToString(), entity.Metadata.Generation, Guid.NewGuid().ToString("N")[..8]);
         var started = time.GetTimestamp();
         var result = await InvokeControllerAsync(entity, isDeleted, cancellationToken);
         metrics.RecordReconciliation(resource, result.IsSuccess ? "success" : "failure", time.GetElapsedTime(started));
@@ -147,12 +147,12 @@ internal sealed partial class ControllerRunner<TEntity>(
     private async Task<ReconciliationResult> InvokeControllerAsync(TEntity entity, bool isDeleted, CancellationToken cancellationToken)
     {
         using var timeout = new CancellationTokenSource(settings.ReconciliationTimeout, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
         try
         {
             return isDeleted
-                ? await controller.DeletedAsync(entity, either.Token)
-                : await controller.ReconcileAsync(entity, either.Token);
+                ? await controller.DeletedAsync(entity, linked.Token)
+                : await controller.ReconcileAsync(entity, linked.Token);
         }
         catch (OperationCanceledException e) when (timeout.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
         {

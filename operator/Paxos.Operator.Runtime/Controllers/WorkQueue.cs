@@ -8,12 +8,12 @@ namespace Paxos.Operator.Runtime.Controllers;
 /// <summary>
 /// Keys of resources to reconcile, each at most once however often it was added. A key that is added while it is processed is returned
 /// again afterwards, so no change is lost, and no key is processed twice at the same time. The number of resources bounds the queue: each
-/// key is in it at most once as due, once as delayed and once as failed. Thread-safe.
+/// key is in it at most once as ready, once as delayed and once as failed. Thread-safe.
 /// </summary>
 internal sealed class WorkQueue(Backoff backoff, TimeProvider time) : IDisposable
 {
     private readonly Lock gate = new();
-    private readonly Channel<ObjectKey> due = Channel.CreateUnbounded<ObjectKey>();
+    private readonly Channel<ObjectKey> ready = Channel.CreateUnbounded<ObjectKey>();
     private readonly HashSet<ObjectKey> dirty = [];
     private readonly HashSet<ObjectKey> processing = [];
     private readonly Dictionary<ObjectKey, DateTimeOffset> delayed = [];
@@ -21,16 +21,16 @@ internal sealed class WorkQueue(Backoff backoff, TimeProvider time) : IDisposabl
     private ITimer? timer;
 
     /// <summary>The number of keys that wait for a worker.</summary>
-    public int Depth => due.Reader.Count;
+    public int Depth => ready.Reader.Count;
 
-    /// <summary>The number of keys whose last call failed.</summary>
+    /// <summary>The number of keys whose last reconciliation failed.</summary>
     public int Failing => failures.Count;
 
     public void Add(ObjectKey key)
     {
         lock (gate)
         {
-            AddDue(key);
+            Enqueue(key);
         }
     }
 
@@ -66,8 +66,8 @@ internal sealed class WorkQueue(Backoff backoff, TimeProvider time) : IDisposabl
     public void Forget(ObjectKey key) => failures.TryRemove(key, out _);
 
     /// <summary>
-    /// Waits for a due key and returns the one that has waited longest. A delayed addition of the same key is dropped, because the call
-    /// that follows decides when to call again.
+    /// Waits for a ready key and returns the oldest. Any delayed entry for that key is dropped, because the coming reconciliation schedules
+    /// the next one.
     /// </summary>
     public async Task<ObjectKey> TakeAsync(CancellationToken cancellationToken)
     {
@@ -75,7 +75,7 @@ internal sealed class WorkQueue(Backoff backoff, TimeProvider time) : IDisposabl
         {
             lock (gate)
             {
-                if (due.Reader.TryRead(out var key))
+                if (ready.Reader.TryRead(out var key))
                 {
                     dirty.Remove(key);
                     delayed.Remove(key);
@@ -84,11 +84,11 @@ internal sealed class WorkQueue(Backoff backoff, TimeProvider time) : IDisposabl
                 }
             }
 
-            await due.Reader.WaitToReadAsync(cancellationToken);
+            await ready.Reader.WaitToReadAsync(cancellationToken);
         }
     }
 
-    /// <summary>Ends the processing of a key. If it was added meanwhile, it is due again.</summary>
+    /// <summary>Ends the processing of a key. If it was added meanwhile, it is queued again.</summary>
     public void Done(ObjectKey key)
     {
         lock (gate)
@@ -96,7 +96,7 @@ internal sealed class WorkQueue(Backoff backoff, TimeProvider time) : IDisposabl
             processing.Remove(key);
             if (dirty.Contains(key))
             {
-                due.Writer.TryWrite(key);
+                ready.Writer.TryWrite(key);
             }
         }
     }
@@ -110,11 +110,11 @@ internal sealed class WorkQueue(Backoff backoff, TimeProvider time) : IDisposabl
         }
     }
 
-    private void AddDue(ObjectKey key)
+    private void Enqueue(ObjectKey key)
     {
         if (dirty.Add(key) && !processing.Contains(key))
         {
-            due.Writer.TryWrite(key);
+            ready.Writer.TryWrite(key);
         }
     }
 
@@ -126,11 +126,11 @@ internal sealed class WorkQueue(Backoff backoff, TimeProvider time) : IDisposabl
         }
 
         var wait = delayed.Values.Min() - time.GetUtcNow();
-        timer ??= time.CreateTimer(_ => MoveDue(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        timer ??= time.CreateTimer(_ => EnqueueDueKeys(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         timer.Change(wait > TimeSpan.Zero ? wait : TimeSpan.Zero, Timeout.InfiniteTimeSpan);
     }
 
-    private void MoveDue()
+    private void EnqueueDueKeys()
     {
         lock (gate)
         {
@@ -138,7 +138,7 @@ internal sealed class WorkQueue(Backoff backoff, TimeProvider time) : IDisposabl
             foreach (var key in delayed.Where(pair => pair.Value <= now).Select(pair => pair.Key).ToList())
             {
                 delayed.Remove(key);
-                AddDue(key);
+                Enqueue(key);
             }
 
             SetTimer();
@@ -147,7 +147,7 @@ internal sealed class WorkQueue(Backoff backoff, TimeProvider time) : IDisposabl
 }
 
 /// <summary>
-/// The work queue of one kind. It takes keys only while this instance leads: a new leader reconciles every resource anyway.
+/// The work queue of one kind. It accepts keys only while this instance leads: a new leader reconciles every resource anyway.
 /// </summary>
 internal sealed class ControllerQueue<TEntity>(OperatorSettings settings, Leadership leadership, TimeProvider time) : IDisposable
     where TEntity : IKubernetesObject<V1ObjectMeta>

@@ -36,16 +36,16 @@ internal sealed class HealthServer(OperatorSettings settings, OperatorMetrics me
                 options.ListenAnyIP(port);
             }
         });
-        var built = builder.Build();
-        built.Run(context => context.Request.Path.Value switch
+        var app = builder.Build();
+        app.Run(context => context.Request.Path.Value switch
         {
             "/livez" => RespondAsync(context, StaleReflectors()),
             "/readyz" => RespondAsync(context, UnlistedReflectors()),
             "/metrics" => RespondMetricsAsync(context),
             _ => RespondNotFoundAsync(context),
         });
-        await built.StartAsync(cancellationToken);
-        application = built;
+        await app.StartAsync(cancellationToken);
+        application = app;
     }
 
     public async Task StopAsync(CancellationToken cancellationToken)
@@ -82,9 +82,9 @@ internal sealed class HealthServer(OperatorSettings settings, OperatorMetrics me
         return Task.CompletedTask;
     }
 
-    private static Task RespondAsync(HttpContext context, IEnumerable<string> found)
+    private static Task RespondAsync(HttpContext context, IEnumerable<string> checkFailures)
     {
-        var problems = found.ToList();
+        var problems = checkFailures.ToList();
         context.Response.StatusCode = problems.Count == 0 ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable;
         return context.Response.WriteAsync(problems.Count == 0 ? "ok\n" : string.Join('\n', problems) + "\n", context.RequestAborted);
     }

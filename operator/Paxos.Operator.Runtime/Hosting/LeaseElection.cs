@@ -13,7 +13,7 @@ namespace Paxos.Operator.Runtime.Hosting;
 internal sealed partial class LeaseElection(
     KubernetesApi api, OperatorSettings settings, Leadership leadership, TimeProvider time, ILogger<LeaseElection> logger)
 {
-    private static readonly EntityType Type = EntityType.Of<V1Lease>();
+    private static readonly EntityType LeaseType = EntityType.Of<V1Lease>();
 
     private string observedVersion = "";
     private long observedAt;
@@ -59,7 +59,7 @@ internal sealed partial class LeaseElection(
             }
             catch (ApiServerException e) when (e.IsConflict)
             {
-                // The server may still execute the renewal that was cancelled, between this read and this write.
+                // A cancelled renewal may have reached the server between the read and the write above, so retry once.
                 await ClearHolderAsync(cancellationToken);
             }
         }
@@ -89,15 +89,15 @@ internal sealed partial class LeaseElection(
         try
         {
             using var timeout = new CancellationTokenSource(settings.RenewDeadline, time);
-            using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
-            var lease = await FindAsync(either.Token);
+            using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+            var lease = await FindAsync(linked.Token);
             isHeldByOther = lease is not null && IsHeldByOther(lease);
             if (isHeldByOther)
             {
                 return false;
             }
 
-            await WriteAsync(lease is null ? HttpMethod.Post : HttpMethod.Put, BuildLease(lease), either.Token);
+            await WriteAsync(lease is null ? HttpMethod.Post : HttpMethod.Put, BuildLease(lease), linked.Token);
             leadership.RecordRenewal(sentAt);
             return true;
         }
@@ -113,7 +113,7 @@ internal sealed partial class LeaseElection(
         }
     }
 
-    // The holder's clock may be wrong, so a lease has expired when it did not change for its duration by this instance's clock.
+    // The holder's clock may be wrong, so expiry is measured locally, from when this instance last saw the lease change.
     private bool IsHeldByOther(JsonObject lease)
     {
         var version = (string)lease["metadata"]!["resourceVersion"]!;
@@ -134,8 +134,8 @@ internal sealed partial class LeaseElection(
     {
         var result = (JsonObject?)lease?.DeepClone() ?? new JsonObject
         {
-            ["apiVersion"] = Type.GroupVersion,
-            ["kind"] = Type.Kind,
+            ["apiVersion"] = LeaseType.GroupVersion,
+            ["kind"] = LeaseType.Kind,
             ["metadata"] = new JsonObject { ["name"] = settings.LeaseName, ["namespace"] = settings.Namespace },
         };
         var now = time.GetUtcNow().UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss.ffffff'Z'", CultureInfo.InvariantCulture);
@@ -153,14 +153,14 @@ internal sealed partial class LeaseElection(
     }
 
     private Task<JsonObject?> FindAsync(CancellationToken cancellationToken) =>
-        api.SendUnlessMissingAsync(new ApiRequest(HttpMethod.Get, Type, Path), cancellationToken);
+        api.SendUnlessMissingAsync(new ApiRequest(HttpMethod.Get, LeaseType, LeasePath), cancellationToken);
 
-    private string Path => Type.ObjectPath(settings.Namespace, settings.LeaseName);
+    private string LeasePath => LeaseType.ObjectPath(settings.Namespace, settings.LeaseName);
 
     private Task<JsonObject> WriteAsync(HttpMethod method, JsonObject lease, CancellationToken cancellationToken)
     {
-        var path = method == HttpMethod.Post ? Type.CollectionPath(settings.Namespace) : Path;
-        var request = new ApiRequest(method, Type, path) { Query = [("fieldManager", settings.Name)], Body = lease };
+        var path = method == HttpMethod.Post ? LeaseType.CollectionPath(settings.Namespace) : LeasePath;
+        var request = new ApiRequest(method, LeaseType, path) { Query = [("fieldManager", settings.Name)], Body = lease };
         return api.SendAsync(request, cancellationToken);
     }
 

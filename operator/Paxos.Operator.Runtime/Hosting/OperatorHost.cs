@@ -26,20 +26,22 @@ internal sealed partial class OperatorHost(
         AddGauges();
         using var running = CancellationTokenSource.CreateLinkedTokenSource(stoppingToken);
         var tasks = reflectors.Select(reflector => reflector.RunAsync(running.Token)).ToList();
-        var isHolding = false;
+        var hasAcquiredLease = false;
         try
         {
-            // Before the lease is acquired: the first lists may take longer than the lease lasts, and nothing renews it meanwhile.
+            // Sync the caches before acquiring the lease: that may take longer than the lease lasts, and nothing would renew it.
             await WaitForFirstAsync(tasks, Task.WhenAll(reflectors.Select(reflector => reflector.Listed)).WaitAsync(stoppingToken));
             await WaitForFirstAsync(tasks, AcquireLeadershipAsync(stoppingToken));
-            isHolding = true;
+            hasAcquiredLease = true;
             tasks.AddRange(runners.Select(runner => runner.RunAsync(running.Token)));
             await WaitForFirstAsync(tasks, HoldLeadershipAsync(stoppingToken));
+
+            // Reached only if the leadership was lost.
             exitStatus.Fail();
         }
         catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
         {
-            // The host stops.
+            // Normal shutdown.
         }
         catch (Exception e)
         {
@@ -49,7 +51,7 @@ internal sealed partial class OperatorHost(
 
         await running.CancelAsync();
         await Task.WhenAll(tasks.Select(WaitForEndAsync));
-        if (isHolding && settings.LeaderElection && leadership.IsLeading)
+        if (hasAcquiredLease && settings.LeaderElection && leadership.IsLeading)
         {
             using var timeout = new CancellationTokenSource(settings.RenewDeadline, time);
             await election.ReleaseAsync(timeout.Token);
@@ -83,7 +85,7 @@ internal sealed partial class OperatorHost(
         ? election.RenewAsync(cancellationToken)
         : Task.Delay(Timeout.InfiniteTimeSpan, cancellationToken);
 
-    // The tasks only end by a failure, and its exception stops the operator.
+    // Waits for the awaited task, but throws as soon as a background task fails. Background tasks never complete normally.
     private static async Task WaitForFirstAsync(List<Task> tasks, Task awaited) => await await Task.WhenAny([.. tasks, awaited]);
 
     // Does not throw: the first failure was logged already, and the others follow from the cancellation.

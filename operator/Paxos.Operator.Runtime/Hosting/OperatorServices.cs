@@ -73,7 +73,7 @@ internal static class OperatorServices
     /// <typeparam name="TWatched">The other kind. It can be added once.</typeparam>
     /// <param name="map">Returns the resources that an object belongs to.</param>
     /// <param name="labelSelector">Selects the objects to watch; null for all.</param>
-    /// <param name="trim">Removes from an object what nobody reads from the cache; null removes the managed fields.</param>
+    /// <param name="trim">Strips unused fields before an object is cached; null strips only managedFields.</param>
     public static void AddWatch<TEntity, TWatched>(
         this IServiceCollection services,
         Func<TWatched, IEnumerable<ObjectKey>> map,
@@ -86,10 +86,10 @@ internal static class OperatorServices
         services.AddSingleton<Subscription<TEntity>>(provider =>
         {
             var queue = provider.GetRequiredService<ControllerQueue<TEntity>>();
-            provider.GetRequiredService<EntityStore<TWatched>>().Changed += (before, now) =>
+            provider.GetRequiredService<EntityStore<TWatched>>().Changed += (before, after) =>
             {
                 // A change of its labels can move an object from one resource to another, and concerns both.
-                foreach (var key in new[] { before, now }.OfType<TWatched>().SelectMany(map).Distinct())
+                foreach (var key in new[] { before, after }.OfType<TWatched>().SelectMany(map).Distinct())
                 {
                     queue.Add(key);
                 }
@@ -101,7 +101,7 @@ internal static class OperatorServices
     /// <param name="isJson">Whether lines are JSON instead of plain text.</param>
     public static ILoggingBuilder AddOperatorLogs(this ILoggingBuilder logging, bool isJson)
     {
-        void Set(ConsoleFormatterOptions options)
+        void Configure(ConsoleFormatterOptions options)
         {
             options.IncludeScopes = true;
             options.UseUtcTimestamp = true;
@@ -110,11 +110,11 @@ internal static class OperatorServices
 
         logging.ClearProviders();
         return isJson
-            ? logging.AddJsonConsole(Set)
+            ? logging.AddJsonConsole(Configure)
             : logging.AddSimpleConsole(options =>
             {
                 options.SingleLine = true;
-                Set(options);
+                Configure(options);
             });
     }
 

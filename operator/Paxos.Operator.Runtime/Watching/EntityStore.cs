@@ -5,8 +5,8 @@ using k8s.Models;
 namespace Paxos.Operator.Runtime.Watching;
 
 /// <summary>
-/// The objects of a kind as a reflector last saw them. The server may have newer ones, so read from it before you destroy anything.
-/// Nobody may change an object in here.
+/// A cache of the objects of one kind, filled by a reflector. It may be stale, so read from the API server before any destructive action.
+/// Cached objects must not be modified.
 /// </summary>
 internal sealed class EntityStore<TEntity>
     where TEntity : class, IKubernetesObject<V1ObjectMeta>
@@ -31,7 +31,7 @@ internal sealed class EntityStore<TEntity>
             return;
         }
 
-        // An object that was created again under the same name is another one, so the deletion of the first is reported, too.
+        // A different UID means that the object was deleted and recreated, so report the deletion first.
         if (before is not null && before.Metadata.Uid != entity.Metadata.Uid)
         {
             Remove(key);
@@ -54,8 +54,8 @@ internal sealed class EntityStore<TEntity>
     /// <param name="namespace">The namespace that was listed; null for all.</param>
     public void Replace(IReadOnlyList<TEntity> entities, string? @namespace = null)
     {
-        var present = entities.Select(entity => ObjectKey.Of(entity)).ToHashSet();
-        foreach (var key in objects.Keys.Where(key => (@namespace is null || key.Namespace == @namespace) && !present.Contains(key)))
+        var listedKeys = entities.Select(entity => ObjectKey.Of(entity)).ToHashSet();
+        foreach (var key in objects.Keys.Where(key => (@namespace is null || key.Namespace == @namespace) && !listedKeys.Contains(key)))
         {
             Remove(key);
         }

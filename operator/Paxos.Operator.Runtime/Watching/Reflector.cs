@@ -122,12 +122,12 @@ internal sealed partial class Reflector<TEntity>(
     // An unchanged object stays the same instance. Otherwise each list would need as much memory as the whole cache for a while.
     private TEntity TrimOrReuse(TEntity entity)
     {
-        if (Store.Find(ObjectKey.Of(entity)) is { } known && known.Metadata.ResourceVersion == entity.Metadata.ResourceVersion)
+        if (Store.Find(ObjectKey.Of(entity)) is { } cached && cached.Metadata.ResourceVersion == entity.Metadata.ResourceVersion)
         {
-            return known;
+            return cached;
         }
 
-        // The managed fields are as large as the rest of the object. Only a controller that trims its objects itself can keep them.
+        // managedFields doubles an object's size, so it is dropped unless the controller supplies its own trim function.
         if (trim is null)
         {
             entity.Metadata.ManagedFields = null;
@@ -144,7 +144,7 @@ internal sealed partial class Reflector<TEntity>(
     private partial void LogFailed(string resource, string why);
 }
 
-/// <summary>When a namespace was listed, or all of them together.</summary>
+/// <summary>Tracks when a namespace was last listed.</summary>
 /// <param name="name">The namespace; null for all.</param>
 internal sealed class WatchedNamespace(string? name, TimeProvider time)
 {

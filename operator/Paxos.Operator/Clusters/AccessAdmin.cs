@@ -15,7 +15,7 @@ namespace Paxos.Operator.Clusters;
 /// </summary>
 internal sealed class AccessAdmin(ClusterHistory history)
 {
-    /// <exception cref="ActionFailedException">A call fails. The next plan starts from what the earlier ones have done.</exception>
+    /// <exception cref="ActionFailedException">A change fails. Earlier changes stay applied.</exception>
     public async Task ApplyAsync(
         ObjectKey cluster, AuthSpec auth, ObservedState observed, ChangeAccess action, CancellationToken cancellationToken)
     {
@@ -33,6 +33,7 @@ internal sealed class AccessAdmin(ClusterHistory history)
             }
         }
 
+        // Invalidate the cached read, which ClusterHistory keeps between reconciliations.
         history.Access[cluster] = history.Access[cluster] with
         {
             Version = "",
@@ -53,18 +54,19 @@ internal sealed class AccessAdmin(ClusterHistory history)
         var metadata = view.Cluster.Metadata;
         var passwords = new UserPasswords(auth, secrets).ByUser;
         using var connection = new NodeConnection(pod, NodeImage.ClientPort, secrets);
-        var last = history.Access.TryGetValue(cluster, out var known) && known.Passwords.SequenceEqual(passwords) ? known : null;
-        var client = new AccessClient(connection.Channel.CreateCallInvoker(), passwords) { JustSet = last?.JustSet ?? [] };
+        var cached = history.Access.TryGetValue(cluster, out var entry) && entry.Passwords.SequenceEqual(passwords) ? entry : null;
+        var client = new AccessClient(connection.Channel.CreateCallInvoker(), passwords) { JustSet = cached?.JustSet ?? [] };
         try
         {
-            // Each login costs the node a bcrypt hash, so read again only after the spec or the store has changed.
+            // A full read checks passwords by logging in, which costs a bcrypt hash each. Skip it unless the spec or the store's
+            // authentication status has changed.
             var version = $"{metadata.Uid} {metadata.Generation} {await client.ReadStatusAsync(cancellationToken)}";
-            if (last?.Version != version)
+            if (cached?.Version != version)
             {
-                history.Access[cluster] = last = new AccessReading(version, passwords, await client.ReadAsync(auth, cancellationToken));
+                history.Access[cluster] = cached = new AccessReading(version, passwords, await client.ReadAsync(auth, cancellationToken));
             }
 
-            return new AccessReport(pod.Metadata.Name, last.State);
+            return new AccessReport(pod.Metadata.Name, cached.State);
         }
         catch (RpcException failure)
         {

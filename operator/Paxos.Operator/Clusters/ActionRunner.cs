@@ -17,7 +17,7 @@ namespace Paxos.Operator.Clusters;
 /// Executes a plan. The other actions continue when one fails, and a later reconciliation repeats it if it is still planned.
 /// </summary>
 internal sealed class ActionRunner(
-    KubernetesClient client, ClusterObserver observer, INodeProbe probe, AccessAdmin users, ClusterHistory history, TimeProvider time)
+    KubernetesClient client, ClusterObserver observer, INodeProbe nodes, AccessAdmin users, ClusterHistory history, TimeProvider time)
 {
     /// <summary>The only conflict that a retry cannot solve.</summary>
     private const string AlreadyExists = "AlreadyExists";
@@ -96,10 +96,10 @@ internal sealed class ActionRunner(
             case DeletePod delete:
                 return await ReplacePodAsync(cluster, delete, cancellationToken);
             case AcceptorAction step:
-                return await TakeStepAsync(cluster, step, cancellationToken);
+                return await RunAcceptorActionAsync(cluster, step, cancellationToken);
             case RequestLeadershipTransfer transfer:
                 var leader = observed.Pods.First(pod => pod.Metadata.Name == transfer.Pod);
-                await probe.TransferLeadershipAsync(leader, transfer.Target, observed.Secrets, cancellationToken);
+                await nodes.TransferLeadershipAsync(leader, transfer.Target, observed.Secrets, cancellationToken);
                 return true;
             default:
                 throw new UnreachableException($"Unknown action {action.GetType().Name}.");
@@ -111,8 +111,8 @@ internal sealed class ActionRunner(
     {
         var type = EntityType.Of(target.GetType());
         var metadata = target.Metadata;
-        var present = await client.GetAsync(type, metadata.Name, metadata.NamespaceProperty, cancellationToken);
-        if (present is not null && (string?)present["metadata"]?["labels"]?[ClusterLabels.Cluster] != cluster.Metadata.Name)
+        var existing = await client.GetAsync(type, metadata.Name, metadata.NamespaceProperty, cancellationToken);
+        if (existing is not null && (string?)existing["metadata"]?["labels"]?[ClusterLabels.Cluster] != cluster.Metadata.Name)
         {
             throw new ActionFailedException(
                 $"{Repair.SubjectOf(target)} exists but does not belong to this cluster: it has no label "
@@ -127,7 +127,7 @@ internal sealed class ActionRunner(
         && plan.Actions.OfType<DeletePod>().Any(planned => planned.Uid == delete.Uid && planned.IsForced == delete.IsForced)
         && await client.DeleteAsync(observed.Pods.First(pod => pod.Metadata.Uid == delete.Uid), delete.IsForced, cancellationToken);
 
-    private async Task<bool> TakeStepAsync(PaxosCluster cluster, AcceptorAction step, CancellationToken cancellationToken)
+    private async Task<bool> RunAcceptorActionAsync(PaxosCluster cluster, AcceptorAction step, CancellationToken cancellationToken)
     {
         if (await PlanAgainAsync(cluster, cancellationToken) is not var (observed, plan))
         {
@@ -147,7 +147,7 @@ internal sealed class ActionRunner(
             case RemoveAcceptor remove:
                 return await client.DeleteAsync(remove.Target, cancellationToken);
             case ChangeAcceptors change:
-                return await probe.ChangeAcceptorsAsync(observed.FindPod(change.Pod)!, change, observed.Secrets, cancellationToken);
+                return await nodes.ChangeAcceptorsAsync(observed.FindPod(change.Pod)!, change, observed.Secrets, cancellationToken);
             default:
                 throw new UnreachableException($"Unknown action {step.GetType().Name}.");
         }
@@ -159,6 +159,7 @@ internal sealed class ActionRunner(
         var key = KeyOf(cluster);
         var resource = await client.GetAsync<ClusterResource>(key.Name, key.Namespace, cancellationToken);
         if (resource?.Metadata.Uid != cluster.Metadata.Uid || resource.Metadata.Generation != cluster.Metadata.Generation
+            // status.keptBy names the operator installation that manages the cluster.
             || (ManagingOperator.FromStatus((string?)resource.Status?["keptBy"]) is { } manager && manager != history.OperatorName))
         {
             return null;
@@ -172,7 +173,7 @@ internal sealed class ActionRunner(
 }
 
 /// <summary>The result of a plan.</summary>
-/// <param name="Failures">Why others failed, for people.</param>
+/// <param name="Failures">The error messages of the failed actions.</param>
 /// <param name="RetryAfter">How long the server asks to wait before a retry; null if it does not.</param>
 internal sealed record ActionResult(
     IReadOnlyList<PlannedAction> Done, IReadOnlyList<string> Failures, IReadOnlyList<PlannedAdvice> Advice, TimeSpan? RetryAfter);

@@ -45,6 +45,7 @@ internal sealed class BackupReconciler(KubernetesClient client, TimeProvider tim
             // A cluster without an archive needs neither the PaxosBackup CRD nor permissions for it.
         }
 
+        // A leftover backup condition means that spec.backup was just removed, so the CronJob must be deleted.
         if (cluster.Spec.Backup is not null || cluster.Status.Conditions.Any(condition => condition.Type == ArchiveConditions.Healthy))
         {
             await ReconcileCronJobAsync(cluster, id, cancellationToken);
@@ -58,28 +59,30 @@ internal sealed class BackupReconciler(KubernetesClient client, TimeProvider tim
     {
         var all = await client.ListAsync<BackupResource>(cluster.Metadata.Namespace, null, transform: null, cancellationToken);
         var resources = all.Items.Where(it => it.Read().Spec.Cluster == cluster.Metadata.Name).ToDictionary(it => it.Metadata.Name);
-        List<PaxosBackup> present = [.. resources.Values.Select(resource => resource.Read())];
+        List<PaxosBackup> existing = [.. resources.Values.Select(resource => resource.Read())];
 
         // A missing spec.backup fails a backup only after the usual timeout, because both resources may be applied together.
         var archive = cluster.Spec.Backup is null
             ? new ArchiveListing(id, "The cluster has no archive. Set spec.backup in the PaxosCluster.", [], IsWhole: false, WantedSlot: 0)
-            : await QueryArchiveAsync(observed, id, BackupPlanner.FindRequest(present, id), cancellationToken);
-        var wanted = BackupPlanner.Plan(cluster.Metadata.Name, present, archive with { ListedAt = time.GetUtcNow() });
-        foreach (var backup in wanted)
+            : await QueryArchiveAsync(observed, id, BackupPlanner.FindRequest(existing, id), cancellationToken);
+        var desired = BackupPlanner.Plan(cluster.Metadata.Name, existing, archive with { ListedAt = time.GetUtcNow() });
+        foreach (var backup in desired)
         {
             var resource = resources.GetValueOrDefault(backup.Name) ?? await CreateAsync(cluster, backup, cancellationToken);
             var status = JsonSerializer.SerializeToNode(backup.Status, StatusJson.Default.PaxosBackupStatus)!.AsObject();
             await client.UpdateStatusAsync(resource, resource.Status, status, cancellationToken);
         }
 
-        foreach (var gone in resources.Keys.Except(wanted.Select(backup => backup.Name)))
+        foreach (var obsolete in resources.Keys.Except(desired.Select(backup => backup.Name)))
         {
-            await client.DeleteAsync(resources[gone], cancellationToken);
+            await client.DeleteAsync(resources[obsolete], cancellationToken);
         }
 
-        return wanted.Any(backup => backup.Status.Phase == PaxosBackupStatus.Running);
+        return desired.Any(backup => backup.Status.Phase == PaxosBackupStatus.Running);
     }
 
+    // Lists the archive's backups. With a slot, it also requests a backup that includes that log position. In the result, IsWhole means
+    // that the list is complete, and WantedSlot is the position that the requested backup must include (0 if none).
     private static async Task<ArchiveListing> QueryArchiveAsync(
         ObservedState observed, string id, long? slot, CancellationToken cancellationToken)
     {
@@ -143,21 +146,22 @@ internal sealed class BackupReconciler(KubernetesClient client, TimeProvider tim
 
     private async Task ReconcileCronJobAsync(PaxosCluster cluster, string clusterId, CancellationToken cancellationToken)
     {
-        var present = await client.GetAsync<V1CronJob>(ArchiveDrill.NameOf(cluster), cluster.Metadata.Namespace, cancellationToken);
-        if (present is not null && present.GetLabel(ClusterLabels.Cluster) != cluster.Metadata.Name)
+        // ArchiveDrill builds the CronJob that verifies the archive.
+        var existing = await client.GetAsync<V1CronJob>(ArchiveDrill.NameOf(cluster), cluster.Metadata.Namespace, cancellationToken);
+        if (existing is not null && existing.GetLabel(ClusterLabels.Cluster) != cluster.Metadata.Name)
         {
             // The CronJob does not belong to this cluster.
             return;
         }
 
-        var wanted = ArchiveDrill.Build(cluster, clusterId);
-        if (wanted is null)
+        var desired = ArchiveDrill.Build(cluster, clusterId);
+        if (desired is null)
         {
-            await (present is null ? Task.CompletedTask : client.DeleteAsync(present, cancellationToken));
+            await (existing is null ? Task.CompletedTask : client.DeleteAsync(existing, cancellationToken));
         }
-        else if (present?.GetAnnotation(ObjectMetadata.AppliedHash) != wanted.GetAnnotation(ObjectMetadata.AppliedHash))
+        else if (existing?.GetAnnotation(ObjectMetadata.AppliedHash) != desired.GetAnnotation(ObjectMetadata.AppliedHash))
         {
-            await client.ApplyAsync(wanted, cancellationToken);
+            await client.ApplyAsync(desired, cancellationToken);
         }
     }
 }

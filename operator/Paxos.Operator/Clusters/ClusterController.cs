@@ -14,7 +14,7 @@ namespace Paxos.Operator.Clusters;
 
 /// <summary>
 /// Reconciles a cluster: observes it, plans, executes the plan, and updates the status. Only <see cref="ClusterHistory"/> is kept between
-/// two calls.
+/// reconciliations.
 /// </summary>
 internal sealed partial class ClusterController(
     KubernetesClient client,
@@ -23,27 +23,27 @@ internal sealed partial class ClusterController(
     BackupReconciler backups,
     TransitionEvents events,
     ClusterHistory history,
-    SummaryPoller summaries,
+    SummaryPoller healthPoller,
     PlatformDefaults platform,
     TimeProvider time,
     ILogger<ClusterController> logger)
     : IEntityController<ClusterResource>
 {
     /// <summary>
-    /// The time between two calls while the cluster changes. Nodes report nothing by themselves, so the operator polls them.
+    /// The requeue interval while the cluster is changing. Nodes do not push their status, so the operator polls.
     /// </summary>
     private static readonly TimeSpan ChangingInterval = TimeSpan.FromSeconds(2);
 
-    /// <summary>The time between two calls while the cluster is settled. A change of its pods causes a call at once.</summary>
+    /// <summary>The requeue interval while the cluster is stable. A pod change triggers a reconciliation at once.</summary>
     private static readonly TimeSpan SettledInterval = TimeSpan.FromSeconds(20);
 
-    /// <summary>The time between two calls while another operator manages the cluster.</summary>
+    /// <summary>The requeue interval while another operator manages the cluster.</summary>
     private static readonly TimeSpan StandbyInterval = TimeSpan.FromSeconds(30);
 
     public async Task<ReconciliationResult> ReconcileAsync(ClusterResource entity, CancellationToken cancellationToken)
     {
         var (cluster, result) = entity.Read();
-        summaries.Forget(ObjectKey.Of(entity));
+        healthPoller.Forget(ObjectKey.Of(entity));
         if (!await DecideManagementAsync(entity, cluster, cancellationToken))
         {
             return ReconciliationResult.Success(StandbyInterval);
@@ -82,7 +82,7 @@ internal sealed partial class ClusterController(
 
         if (failures.Count == 0 && !plan.IsChanging)
         {
-            summaries.Follow(ObjectKey.Of(entity), observed);
+            healthPoller.Follow(ObjectKey.Of(entity), observed);
         }
 
         return failures.Count == 0
@@ -92,19 +92,20 @@ internal sealed partial class ClusterController(
 
     public Task<ReconciliationResult> DeletedAsync(ClusterResource entity, CancellationToken cancellationToken)
     {
-        summaries.Forget(ObjectKey.Of(entity));
+        healthPoller.Forget(ObjectKey.Of(entity));
         history.Forget(ObjectKey.Of(entity));
         return Task.FromResult(ReconciliationResult.Success());
     }
 
-    // Returns whether this operator manages the cluster. If another one does, it may have to confirm from time to time that it still runs.
+    // Returns whether this operator manages the cluster. If status.keptBy names another operator, this one periodically asks it through
+    // that field to confirm that it is alive, and takes over if it does not.
     private async Task<bool> DecideManagementAsync(ClusterResource entity, PaxosCluster cluster, CancellationToken cancellationToken)
     {
-        var keptBy = cluster.Status.KeptBy;
-        var step = history.DecideManagement(ObjectKey.Of(entity), keptBy);
+        var managedBy = cluster.Status.KeptBy;
+        var step = history.DecideManagement(ObjectKey.Of(entity), managedBy);
         if (step == ManagementStep.Manage)
         {
-            if (ManagingOperator.FromStatus(keptBy) is { } other && other != history.OperatorName)
+            if (ManagingOperator.FromStatus(managedBy) is { } other && other != history.OperatorName)
             {
                 LogTakenOver(ObjectKey.Of(entity).ToString(), other);
             }
@@ -114,8 +115,8 @@ internal sealed partial class ClusterController(
 
         if (step == ManagementStep.RequestConfirmation)
         {
-            LogStandby(ObjectKey.Of(entity).ToString(), ManagingOperator.FromStatus(keptBy)!);
-            var status = cluster.Status with { KeptBy = ManagingOperator.WithConfirmationRequest(keptBy!, history.OperatorName) };
+            LogStandby(ObjectKey.Of(entity).ToString(), ManagingOperator.FromStatus(managedBy)!);
+            var status = cluster.Status with { KeptBy = ManagingOperator.WithConfirmationRequest(managedBy!, history.OperatorName) };
             await client.UpdateStatusAsync(entity, entity.Status?.DeepClone().AsObject(), StatusJson.Write(status), cancellationToken);
         }
 

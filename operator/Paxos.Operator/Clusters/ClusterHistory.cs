@@ -8,12 +8,14 @@ using Paxos.Operator.Runtime;
 namespace Paxos.Operator.Clusters;
 
 /// <summary>
-/// What the operator remembers of clusters between two reconciliations, because it cannot be read from the server. A restarted operator has
-/// lost it, and only repeats some steps. Calls for the same cluster never overlap, so no entry is written by two threads.
+/// The operator's in-memory state for each cluster, kept between reconciliations. Losing it in a restart only repeats some steps.
+/// Reconciliations of the same cluster never overlap, so no entry is written by two threads.
 /// </summary>
 internal sealed class ClusterHistory(OperatorSettings settings, TimeProvider time)
 {
     private readonly ConcurrentDictionary<ObjectKey, IReadOnlyList<Repair>> repairs = new();
+
+    // For clusters that another operator manages: the state of the request that it confirm that it is still alive.
     private readonly ConcurrentDictionary<ObjectKey, ConfirmationState?> confirmations = new();
 
     /// <summary>
@@ -34,11 +36,11 @@ internal sealed class ClusterHistory(OperatorSettings settings, TimeProvider tim
     {
         var now = time.GetUtcNow();
         var subject = Repair.SubjectOf(target);
-        var known = RepairsOf(cluster);
+        var previous = RepairsOf(cluster);
         repairs[cluster] =
         [
-            .. known.Where(repair => repair.Subject != subject && !repair.IsExpired(now)),
-            Repair.Next(target, known.FirstOrDefault(repair => repair.Subject == subject), now),
+            .. previous.Where(repair => repair.Subject != subject && !repair.IsExpired(now)),
+            Repair.Next(target, previous.FirstOrDefault(repair => repair.Subject == subject), now),
         ];
     }
 

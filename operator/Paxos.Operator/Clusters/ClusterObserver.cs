@@ -31,7 +31,7 @@ internal sealed class ClusterObserver(
     {
         IEnumerable<IKubernetesObject<V1ObjectMeta>> objects =
             [.. workloads.All, .. claims.All, .. services.All, .. accounts.All, .. budgets.All, .. policies.All];
-        var observed = await JoinAsync(
+        var observed = await ObserveAsync(
             cluster,
             resource,
             [.. objects.Where(candidate => ClusterKinds.BelongsTo(candidate, cluster))],
@@ -39,7 +39,7 @@ internal sealed class ClusterObserver(
             withUsers: true,
             cancellationToken);
 
-        // Building a view is expensive, and most clusters have no quotas.
+        // Read key-prefix quotas only if the spec or the store has managed ones, because building a ClusterView is expensive.
         return !observed.HasQuotasToKeep(resource) ? observed : observed with
         {
             Quotas = await QuotaAdmin.ReadAsync(new ClusterView(resource, observed, time.GetUtcNow()), observed.Secrets, cancellationToken),
@@ -62,32 +62,33 @@ internal sealed class ClusterObserver(
             ListAsync<V1ServiceAccount>(),
             ListAsync<V1PodDisruptionBudget>(),
             ListAsync<V1NetworkPolicy>());
-        var present = await client.ListAsync<V1Pod>(cluster.Namespace, selector, transform: null, cancellationToken);
-        return await JoinAsync(
-            cluster, resource, [.. objects.SelectMany(list => list)], present.Items, withUsers: false, cancellationToken);
+        var clusterPods = await client.ListAsync<V1Pod>(cluster.Namespace, selector, transform: null, cancellationToken);
+        return await ObserveAsync(
+            cluster, resource, [.. objects.SelectMany(list => list)], clusterPods.Items, withUsers: false, cancellationToken);
     }
 
-    private async Task<ObservedState> JoinAsync(
+    private async Task<ObservedState> ObserveAsync(
         ObjectKey cluster,
         PaxosCluster resource,
         IReadOnlyList<IKubernetesObject<V1ObjectMeta>> objects,
-        IReadOnlyList<V1Pod> present,
+        IReadOnlyList<V1Pod> clusterPods,
         bool withUsers,
         CancellationToken cancellationToken)
     {
-        var observed = new ObservedState { Objects = objects, Pods = present, Reports = [], Repairs = history.RepairsOf(cluster) };
+        var observed = new ObservedState { Objects = objects, Pods = clusterPods, Reports = [], Repairs = history.RepairsOf(cluster) };
         if (!TlsMove.HasTls(resource, observed))
         {
-            return await AskNodesAsync(observed, cancellationToken);
+            return await QueryNodesAsync(observed, cancellationToken);
         }
 
+        // First read the Secrets needed to connect to the nodes. The nodes' state then determines which others the planner needs.
         observed = observed with { Secrets = await secrets.ReadForProbesAsync(cluster, cancellationToken) };
-        var view = new ClusterView(resource, await AskNodesAsync(observed, cancellationToken), time.GetUtcNow());
+        var view = new ClusterView(resource, await QueryNodesAsync(observed, cancellationToken), time.GetUtcNow());
         observed = await secrets.CompleteAsync(cluster, view, cancellationToken);
         return withUsers ? observed with { Access = await access.ReadAsync(cluster, view, observed.Secrets, cancellationToken) } : observed;
     }
 
-    private async Task<ObservedState> AskNodesAsync(ObservedState observed, CancellationToken cancellationToken)
+    private async Task<ObservedState> QueryNodesAsync(ObservedState observed, CancellationToken cancellationToken)
     {
         var reports = await probe.ReadStatusAsync([.. observed.ActivePods], observed.Secrets, cancellationToken);
         var leader = NodeReport.FindLeader(reports) is { } leading && NodeVersion.CanReconfigure(leading.Version)

@@ -11,7 +11,7 @@ namespace Paxos.Operator.Clusters;
     Group = PaxosCluster.Group, ApiVersion = PaxosCluster.Version, Kind = PaxosCluster.KindName, PluralName = "paxosclusters")]
 internal sealed class ClusterResource : IKubernetesObject<V1ObjectMeta>
 {
-    private (PaxosCluster Cluster, ClusterReadResult Result)? reading;
+    private (PaxosCluster Cluster, ClusterReadResult Result)? parsed;
 
     public string ApiVersion { get; set; } = PaxosCluster.GroupVersion;
 
@@ -28,5 +28,5 @@ internal sealed class ClusterResource : IKubernetesObject<V1ObjectMeta>
     /// nobody changes objects in the cache.
     /// </summary>
     public (PaxosCluster Cluster, ClusterReadResult Result) Read() =>
-        reading ??= ApiReader.Read(JsonNode.Parse(KubernetesJson.Serialize(this))!.AsObject());
+        parsed ??= ApiReader.Read(JsonNode.Parse(KubernetesJson.Serialize(this))!.AsObject());
 }

@@ -44,8 +44,8 @@ internal static class ClusterKinds
     public const string Selector = ClusterLabels.Cluster;
 
     /// <summary>
-    /// Lets changes of a cluster's objects cause calls of its controller. Objects are found by their label and not by their owner, because
-    /// retained claims (PVCs) have none.
+    /// Triggers a reconciliation when one of a cluster's objects changes. Objects are matched by label, because retained PVCs have no owner
+    /// reference.
     /// </summary>
     public static void AddClusterWatches(this IServiceCollection services)
     {
@@ -61,10 +61,10 @@ internal static class ClusterKinds
     /// <summary>Whether an object is in the cluster's namespace and has its label.</summary>
     public static bool BelongsTo(IKubernetesObject<V1ObjectMeta> candidate, ObjectKey cluster) => ClusterOf(candidate).Contains(cluster);
 
-    // Most objects in the caches are pods, and the hash in their annotations is enough to compare their templates.
+    // Drops most of the spec to save memory: pods dominate the caches, and their template hash annotation is enough to compare them.
     private static void TrimPod(V1Pod pod)
     {
-        // The memory limit may come from the namespace and not from the template.
+        // Keep the memory limit, which may come from a LimitRange instead of the template.
         var limited = pod.Spec?.Containers?.Where(container => container.Resources?.Limits?.ContainsKey("memory") == true)
             .Select(container => new V1Container { Name = container.Name, Resources = new() { Limits = container.Resources.Limits } });
         pod.Spec = new V1PodSpec { NodeName = pod.Spec?.NodeName, Containers = limited?.ToArray() };

@@ -22,13 +22,13 @@ internal sealed class NodeConnection : IDisposable
 {
     /// <summary>
     /// A request with its connection and TLS takes up to four round trips, which is 2.4 s to a distant region. All nodes of a cluster are
-    /// queried at once, so a node that is silent delays a pass only once.
+    /// queried at once, so unresponsive nodes delay a reconciliation by one timeout at most.
     /// </summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(4);
 
     private static readonly TimeSpan CertificateLifetime = TimeSpan.FromHours(1);
 
-    private readonly X509Certificate2? own;
+    private readonly X509Certificate2? clientCertificate;
     private GrpcChannel? channel;
 
     /// <param name="showsCertificate">
@@ -46,13 +46,16 @@ internal sealed class NodeConnection : IDisposable
         var (authority, profile) = port == NodeImage.ClientPort
             ? (secrets.Names.ClientsAuthority, CertificateProfile.User(AuthSpec.Root))
             : (secrets.Names.NodesAuthority, CertificateProfile.Operator(secrets.Names.Cluster));
+
+        // Issue a short-lived client certificate from the CA in the operator's own Secret.
         if (showsCertificate && secrets.Own(authority)?.Pair() is { Facts.IsAuthority: true } signer)
         {
-            own = new CertificateAuthority(signer.Pair).Issue(profile, Validity.From(DateTimeOffset.UtcNow, CertificateLifetime)).Load();
-            Handler.SslOptions.ClientCertificateContext = SslStreamCertificateContext.Create(own, null, offline: true);
+            clientCertificate = new CertificateAuthority(signer.Pair)
+                .Issue(profile, Validity.From(DateTimeOffset.UtcNow, CertificateLifetime)).Load();
+            Handler.SslOptions.ClientCertificateContext = SslStreamCertificateContext.Create(clientCertificate, null, offline: true);
         }
 
-        Verify(Handler.SslOptions, pod, port == NodeImage.PeerPort, secrets);
+        ConfigureVerification(Handler.SslOptions, pod, port == NodeImage.PeerPort, secrets);
     }
 
     public bool IsTls { get; }
@@ -70,20 +73,20 @@ internal sealed class NodeConnection : IDisposable
     {
         channel?.Dispose();
         Handler.Dispose();
-        own?.Dispose();
+        clientCertificate?.Dispose();
     }
 
     // Ignore validity periods: the operator must reach nodes whose certificates expired while it was down.
-    private static void Verify(SslClientAuthenticationOptions options, V1Pod pod, bool isPeer, ObservedSecrets secrets)
+    private static void ConfigureVerification(SslClientAuthenticationOptions options, V1Pod pod, bool isPeer, ObservedSecrets secrets)
     {
         var authorities = secrets.Trusted(isPeer ? ClusterSecrets.NodesTrustKey : ClusterSecrets.ClientsTrustKey).ToBundle();
         var pinned = isPeer ? [] : secrets.Trusted(ClusterSecrets.ServersKey);
         var uri = CertificateProfile.UriOf(secrets.Names.Cluster, pod.GetLabel(ClusterLabels.Role), NodeOf(pod));
         options.AllowTlsResume = false;
         options.CertificateChainPolicy = CertificateChain.CreatePolicy();
-        options.RemoteCertificateValidationCallback = (_, shown, chain, _) =>
+        options.RemoteCertificateValidationCallback = (_, presented, chain, _) =>
         {
-            if (shown is not X509Certificate2 certificate)
+            if (presented is not X509Certificate2 certificate)
             {
                 return false;
             }

@@ -83,6 +83,7 @@ internal sealed class NodeProbe : INodeProbe, IDisposable
         catch (RpcException failure) when (failure.StatusCode is StatusCode.Unavailable or StatusCode.DeadlineExceeded
             || failure.Trailers.GetValue("paxos-rule") is "NewestEpoch" or "OneAtATime")
         {
+            // The outcome is unknown, the membership version (epoch) was stale, or another change is running. The next plan checks again.
             return false;
         }
         catch (RpcException failure)
@@ -150,7 +151,7 @@ internal sealed class NodeProbe : INodeProbe, IDisposable
     };
 }
 
-/// <summary>Sends requests to the nodes themselves.</summary>
+/// <summary>A client for the nodes: it reads their status, and also requests membership changes and leadership transfers.</summary>
 internal interface INodeProbe
 {
     /// <summary>Reads the status of the nodes in these pods. Nodes that do not respond in time are left out.</summary>
@@ -160,7 +161,7 @@ internal interface INodeProbe
     /// <summary>Reads what the leader says about the acceptors; null if it does not respond.</summary>
     public Task<AcceptorsReport?> ReadAcceptorsAsync(V1Pod leader, ObservedSecrets secrets, CancellationToken cancellationToken);
 
-    /// <returns>Whether the change is known to be decided. If it is not, the next plan finds out.</returns>
+    /// <returns>Whether the change is known to be committed. If not, the next reconciliation checks again.</returns>
     /// <exception cref="ActionFailedException">The leader refuses it.</exception>
     public Task<bool> ChangeAcceptorsAsync(
         V1Pod leader, ChangeAcceptors change, ObservedSecrets secrets, CancellationToken cancellationToken);

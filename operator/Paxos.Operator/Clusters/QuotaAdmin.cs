@@ -29,7 +29,7 @@ internal static class QuotaAdmin
         }
     }
 
-    /// <exception cref="ActionFailedException">A call fails. The next plan starts from what the earlier ones have done.</exception>
+    /// <exception cref="ActionFailedException">A change fails. Earlier changes stay applied.</exception>
     public static async Task ApplyAsync(ObservedState observed, ChangeQuotas action, CancellationToken cancellationToken)
     {
         using var connection = new NodeConnection(observed.FindPod(action.Pod)!, NodeImage.ClientPort, observed.Secrets);

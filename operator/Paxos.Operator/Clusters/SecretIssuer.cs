@@ -21,12 +21,14 @@ internal static class SecretIssuer
         Data = write.Parts.SelectMany(Generate).ToDictionary(part => part.Name, part => Encoding.UTF8.GetBytes(part.Text)),
     };
 
+    // Turns a planned part of the Secret into literal entries (KnownText: a key and its value).
     private static IEnumerable<KnownText> Generate(SecretPart part) => part switch
     {
-        KnownText known => [known],
+        KnownText literal => [literal],
         NewPassword => [new(part.Name, RandomNumberGenerator.GetHexString(PasswordDigits, lowercase: true))],
-        NewAuthority order => KnownText.Of(part.Name, CertificateAuthority.Create(order.CommonName, order.Validity).Pair),
-        NewCertificate order => KnownText.Of(part.Name, new CertificateAuthority(order.Issuer).Issue(order.Profile, order.Validity)),
+        NewAuthority request => KnownText.Of(part.Name, CertificateAuthority.Create(request.CommonName, request.Validity).Pair),
+        NewCertificate request =>
+            KnownText.Of(part.Name, new CertificateAuthority(request.Issuer).Issue(request.Profile, request.Validity)),
         _ => throw new UnreachableException($"Unknown part {part.GetType().Name}."),
     };
 }

@@ -16,16 +16,17 @@ internal sealed class SecretReader(KubernetesClient client, ClusterHistory histo
 {
     private const int ConcurrentRequestsMax = 8;
 
+    /// <summary>Reads the Secrets that the operator needs to connect to the nodes. Missing permission is reported as Refusal.</summary>
     public async Task<ObservedSecrets> ReadForProbesAsync(ObjectKey cluster, CancellationToken cancellationToken)
     {
-        var none = ObservedSecrets.None with { Names = new ClusterSecrets(cluster.Name) };
+        var empty = ObservedSecrets.None with { Names = new ClusterSecrets(cluster.Name) };
         try
         {
-            return await AddAsync(cluster, none, SecretNeeds.ForProbes(none.Names), cancellationToken);
+            return await AddAsync(cluster, empty, SecretNeeds.ForProbes(empty.Names), cancellationToken);
         }
         catch (ApiServerException failure) when (failure.Code == HttpStatusCode.Forbidden)
         {
-            return none with { Refusal = failure.Detail };
+            return empty with { Refusal = failure.Detail };
         }
     }
 
@@ -51,28 +52,30 @@ internal sealed class SecretReader(KubernetesClient client, ClusterHistory histo
     }
 
     private async Task<ObservedSecrets> AddAsync(
-        ObjectKey cluster, ObservedSecrets known, IEnumerable<string> names, CancellationToken cancellationToken)
+        ObjectKey cluster, ObservedSecrets alreadyRead, IEnumerable<string> names, CancellationToken cancellationToken)
     {
-        var all = known.ByName.ToDictionary();
-        var last = history.Secrets.GetValueOrDefault(cluster);
-        foreach (var secret in await GetAsync<V1Secret>(cluster, names.Except(known.ByName.Keys), cancellationToken))
+        var all = alreadyRead.ByName.ToDictionary();
+        var cached = history.Secrets.GetValueOrDefault(cluster);
+        foreach (var secret in await GetAsync<V1Secret>(cluster, names.Except(alreadyRead.ByName.Keys), cancellationToken))
         {
             secret.Metadata.ManagedFields = null;
-            all[secret.Name()] = last?.Given(secret.Name()) is { } parsed && parsed.Secret.ResourceVersion() == secret.ResourceVersion()
+
+            // Reuse the cached instance of an unchanged Secret, so that its keys are not parsed again.
+            all[secret.Name()] = cached?.Given(secret.Name()) is { } parsed && parsed.Secret.ResourceVersion() == secret.ResourceVersion()
                 ? parsed
                 : new StoredSecret(secret);
         }
 
-        return known with { ByName = all };
+        return alreadyRead with { ByName = all };
     }
 
     private async Task<List<T>> GetAsync<T>(ObjectKey cluster, IEnumerable<string> names, CancellationToken cancellationToken)
         where T : class, IKubernetesObject<V1ObjectMeta>
     {
         var found = new List<T?>();
-        foreach (var some in names.Chunk(ConcurrentRequestsMax))
+        foreach (var batch in names.Chunk(ConcurrentRequestsMax))
         {
-            found.AddRange(await Task.WhenAll(some.Select(name => client.GetAsync<T>(name, cluster.Namespace, cancellationToken))));
+            found.AddRange(await Task.WhenAll(batch.Select(name => client.GetAsync<T>(name, cluster.Namespace, cancellationToken))));
         }
 
         return [.. found.OfType<T>()];

@@ -15,17 +15,17 @@ internal sealed class SummaryPoller(INodeProbe probe, Action<ObjectKey> reconcil
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
-    private readonly ConcurrentDictionary<ObjectKey, Followed> clusters = new();
-    private readonly TaskCompletionSource needed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly ConcurrentDictionary<ObjectKey, PolledCluster> clusters = new();
+    private readonly TaskCompletionSource firstClusterAdded = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>Remembers the summary from which a cluster's status was made.</summary>
+    /// <summary>Starts polling a cluster, and records its current health summary for comparison.</summary>
     public void Follow(ObjectKey cluster, ObservedState observed)
     {
         if (NodeReport.FindLeader(observed.Reports) is { Service: { } summary } leader
-            && observed.ActivePods.FirstOrDefault(pod => NodeConnection.NodeOf(pod) == leader.Name) is { } leading)
+            && observed.ActivePods.FirstOrDefault(pod => NodeConnection.NodeOf(pod) == leader.Name) is { } leaderPod)
         {
-            clusters[cluster] = new(leading, observed.Secrets, summary);
-            needed.TrySetResult();
+            clusters[cluster] = new(leaderPod, observed.Secrets, summary);
+            firstClusterAdded.TrySetResult();
         }
     }
 
@@ -45,18 +45,18 @@ internal sealed class SummaryPoller(INodeProbe probe, Action<ObjectKey> reconcil
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        // Start the timer only once there is a cluster to poll. A standby operator has none.
-        await needed.Task.WaitAsync(stoppingToken);
-        var due = Task.Delay(Interval, time, stoppingToken);
+        // Start the timer only once there is a cluster to poll, so that a standby operator stays idle.
+        await firstClusterAdded.Task.WaitAsync(stoppingToken);
+        var nextPoll = Task.Delay(Interval, time, stoppingToken);
         while (true)
         {
-            await due;
-            due = Task.Delay(Interval, time, stoppingToken);
+            await nextPoll;
+            nextPoll = Task.Delay(Interval, time, stoppingToken);
 
             // A failure only costs time: the next reconciliation sends the same request, and reports it.
             await PollAsync(stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
-    private sealed record Followed(V1Pod Leader, ObservedSecrets Secrets, NodeReport.ServiceReport Summary);
+    private sealed record PolledCluster(V1Pod Leader, ObservedSecrets Secrets, NodeReport.ServiceReport Summary);
 }

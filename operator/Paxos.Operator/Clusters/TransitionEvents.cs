@@ -37,27 +37,27 @@ internal sealed class TransitionEvents(EventRecorder events)
     public Task PublishFailureAsync(ClusterResource entity, string message, CancellationToken cancellationToken) =>
         events.PublishAsync(entity, Reasons.ActionFailed, message, EventType.Warning, cancellationToken);
 
-    /// <summary>Publishes changed conditions, and a changed timeline or leader.</summary>
+    /// <summary>Publishes changes of conditions, of the leader, and of the backup archive's timeline (history branch).</summary>
     public async Task PublishChangesAsync(
-        ClusterResource entity, ClusterStatus before, ClusterStatus now, CancellationToken cancellationToken)
+        ClusterResource entity, ClusterStatus before, ClusterStatus after, CancellationToken cancellationToken)
     {
-        foreach (var condition in now.Conditions)
+        foreach (var condition in after.Conditions)
         {
-            var known = before.Conditions.FirstOrDefault(other => other.Type == condition.Type);
-            if (known?.Status != condition.Status || known.Reason != condition.Reason)
+            var previous = before.Conditions.FirstOrDefault(other => other.Type == condition.Type);
+            if (previous?.Status != condition.Status || previous.Reason != condition.Reason)
             {
                 await events.PublishAsync(entity, condition.Reason, condition.Message, TypeOf(condition), cancellationToken);
             }
         }
 
-        if (before.Timeline is { } left && now.Timeline is { } timeline && timeline != left)
+        if (before.Timeline is { } oldTimeline && after.Timeline is { } timeline && timeline != oldTimeline)
         {
             var message = $"Archiving switched to the new timeline {timeline}, because the cluster's log does not continue timeline "
-                + $"{left}. 'paxosctl backup list' shows what each can restore.";
+                + $"{oldTimeline}. 'paxosctl backup list' shows what each can restore.";
             await events.PublishAsync(entity, "TimelineChanged", message, EventType.Warning, cancellationToken);
         }
 
-        if (now.Leader is { } leader && leader.Name != before.Leader?.Name)
+        if (after.Leader is { } leader && leader.Name != before.Leader?.Name)
         {
             await events.PublishAsync(
                 entity, "LeaderChanged",

@@ -16,41 +16,41 @@ internal sealed class DockerCli(string program)
     /// <summary>The environment variable that names another program than <c>docker</c>.</summary>
     public const string Variable = "PAXOS_DOCKER";
 
-    /// <summary>The longest time for one command; few of those that are used here wait for anything.</summary>
+    /// <summary>The default timeout of a command. Most commands return immediately.</summary>
     private static readonly TimeSpan CommandTimeout = TimeSpan.FromSeconds(60);
 
     public static DockerCli FromEnvironment(CommandEnvironment environment) =>
-        new(environment.ReadVariable(Variable) is { Length: > 0 } given ? given : "docker");
+        new(environment.ReadVariable(Variable) is { Length: > 0 } path ? path : "docker");
 
     /// <summary>Runs a command and returns its standard output.</summary>
     /// <exception cref="CommandFailure">The program cannot be started, or the command failed.</exception>
     public async Task<string> RunAsync(
         IReadOnlyList<string> arguments, CancellationToken cancellationToken, string? input = null, TimeSpan? timeout = null)
     {
-        var allowed = timeout ?? CommandTimeout;
-        var start = new ProcessStartInfo(program, arguments)
+        var timeLimit = timeout ?? CommandTimeout;
+        var startInfo = new ProcessStartInfo(program, arguments)
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
             StandardInputEncoding = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false),
         };
-        using var process = Start(start);
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(allowed);
+        using var process = Start(startInfo);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        deadline.CancelAfter(timeLimit);
         try
         {
-            var output = process.StandardOutput.ReadToEndAsync(limit.Token);
-            var error = process.StandardError.ReadToEndAsync(limit.Token);
+            var output = process.StandardOutput.ReadToEndAsync(deadline.Token);
+            var error = process.StandardError.ReadToEndAsync(deadline.Token);
             await WriteAsync(process, input);
-            await process.WaitForExitAsync(limit.Token);
+            await process.WaitForExitAsync(deadline.Token);
             return process.ExitCode == 0 ? await output : throw CreateFailure(arguments, (await error).Trim());
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
             process.Kill();
             throw CommandFailure.Unreachable(
-                $"'docker {string.Join(' ', arguments)}' did not finish within {allowed.TotalSeconds:0} s.");
+                $"'docker {string.Join(' ', arguments)}' did not finish within {timeLimit.TotalSeconds:0} s.");
         }
     }
 
@@ -95,11 +95,11 @@ internal sealed class DockerCli(string program)
             .Min();
     }
 
-    private Process Start(ProcessStartInfo start)
+    private Process Start(ProcessStartInfo startInfo)
     {
         try
         {
-            return Process.Start(start)!;
+            return Process.Start(startInfo)!;
         }
         catch (Win32Exception exception)
         {

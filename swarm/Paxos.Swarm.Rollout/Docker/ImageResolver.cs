@@ -24,21 +24,22 @@ internal sealed class ImageResolver(CommandContext context, DockerCli docker, Sw
             return image;
         }
 
-        if ((await InspectAsync(image, cancellationToken) ?? await PullAsync(image, cancellationToken)) is not { } found)
+        if ((await InspectAsync(image, cancellationToken) ?? await PullAsync(image, cancellationToken)) is not { } idAndDigests)
         {
             return image;
         }
 
         var repository = ImageName.Repository(image);
-        if (found.Skip(1).FirstOrDefault(digest => ImageName.Repository(digest) == repository) is { } known
-            && (ImageName.Digest(known) != found[0] || (hosts.All.Count > 1 && await IsInRegistryAsync(known, cancellationToken))))
+        if (idAndDigests.Skip(1).FirstOrDefault(digest => ImageName.Repository(digest) == repository) is { } repoDigest
+            && (ImageName.Digest(repoDigest) != idAndDigests[0]
+                || (hosts.All.Count > 1 && await IsInRegistryAsync(repoDigest, cancellationToken))))
         {
-            return $"{image}@{ImageName.Digest(known)}";
+            return $"{image}@{ImageName.Digest(repoDigest)}";
         }
 
         if (hosts.All.Count == 1)
         {
-            return found[0];
+            return idAndDigests[0];
         }
 
         context.WriteWarning(
@@ -46,7 +47,8 @@ internal sealed class ImageResolver(CommandContext context, DockerCli docker, Sw
         return image;
     }
 
-    // With containerd's image store every image has its id as a digest, also one that was never pushed. Nothing is downloaded twice.
+    // With containerd's image store, even an image that was never pushed has a digest, equal to its ID. A pull shows whether the registry
+    // has it, and downloads no layer that is already here.
     private async Task<bool> IsInRegistryAsync(string reference, CancellationToken cancellationToken)
     {
         try

@@ -19,18 +19,18 @@ internal sealed class PlacementLabels(CommandContext context, DockerCli docker, 
     {
         foreach (var constraint in constraints.Where(IsPlacement).Distinct())
         {
-            SwarmHost[] found = [.. hosts.All.Where(host => host.Satisfies([constraint]))];
-            if (found.Length > 1)
+            SwarmHost[] matching = [.. hosts.All.Where(host => host.Satisfies([constraint]))];
+            if (matching.Length > 1)
             {
-                var what = IsLabel(constraint)
+                var rule = IsLabel(constraint)
                     ? $"The label {LabelOf(constraint)} must be on exactly one host, the one with the node's volume. On any other host the "
                         + "node would start with no data."
                     : $"The host name {constraint[HostPrefix.Length..]} must be unique, because it ties a node to its volume.";
-                var step = IsLabel(constraint)
+                var hint = IsLabel(constraint)
                     ? "'docker volume ls' shows which host has the volume. Remove the label from the other one: docker node update "
                         + $"--label-rm {LabelOf(constraint)} HOST"
                     : "Rename one of the hosts, or omit spec.placement and use host labels.";
-                throw CommandFailure.Rejected($"{what} It is on {string.Join(" and ", found.Select(host => host.ToString()))}. {step}");
+                throw CommandFailure.Rejected($"{rule} It is on {string.Join(" and ", matching.Select(host => host.ToString()))}. {hint}");
             }
         }
     }

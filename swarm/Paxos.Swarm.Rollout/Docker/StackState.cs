@@ -30,7 +30,7 @@ internal sealed record TaskState(string Id, string Host, string Image, string St
 /// <param name="Name">The full name, such as <c>paxos_acceptor1</c>.</param>
 /// <param name="Image">The desired image: a name, with or without a digest, or an id.</param>
 /// <param name="Spec">The <c>Spec</c> of <c>docker service inspect</c>.</param>
-/// <param name="Ports">Published ports by the container's ports.</param>
+/// <param name="Ports">Maps container ports to published ports.</param>
 /// <param name="UpdatePaused">Whether Swarm has stopped the latest update because the new task failed.</param>
 internal sealed record StackService(
     string Name,
@@ -45,7 +45,7 @@ internal sealed record StackService(
     /// <summary>The image's name. A service that runs an image by its id has the name in a label.</summary>
     public string NamedImage => ImageName.IsId(Image) ? LabelOf(ServicePlan.ImageLabel) ?? Image : Image;
 
-    /// <summary>All roles of the node; <see cref="Role"/> is the one that it is named for.</summary>
+    /// <summary>All roles of the node, from its environment variables. <see cref="Role"/> is the primary one, used in its name.</summary>
     public IReadOnlyList<string> Roles => (KeptSettings.VariableOf(Spec, NodeImage.VariableOf("role")) ?? Role).Split(',');
 
     /// <summary>Whether the node has a disk and so must stay on its host.</summary>
@@ -55,10 +55,10 @@ internal sealed record StackService(
     public IReadOnlyCollection<string> HostsOfOthers(IReadOnlyList<StackService> all) =>
         [.. all.Where(other => other.Role == Role && other.Node != Node).Select(other => other.Task.Host)];
 
-    public IReadOnlyList<string> Constraints => Texts(Spec["TaskTemplate"]!["Placement"]?[nameof(Constraints)]);
+    public IReadOnlyList<string> Constraints => ToStrings(Spec["TaskTemplate"]!["Placement"]?[nameof(Constraints)]);
 
     public IReadOnlyCollection<string> Variables =>
-        [.. Texts(Spec["TaskTemplate"]!["ContainerSpec"]!["Env"]).Select(variable => variable.Split('=')[0])];
+        [.. ToStrings(Spec["TaskTemplate"]!["ContainerSpec"]!["Env"]).Select(variable => variable.Split('=')[0])];
 
     public TlsStage Tls => ServiceTls.StageOf(Spec);
 
@@ -70,7 +70,7 @@ internal sealed record StackService(
 
     public string? LabelOf(string name) => (string?)Spec["Labels"]?[name];
 
-    private static IReadOnlyList<string> Texts(JsonNode? texts) =>
+    private static IReadOnlyList<string> ToStrings(JsonNode? texts) =>
         [.. (texts?.AsArray() ?? []).Select(text => text!.GetValue<string>())];
 }
 
@@ -98,7 +98,7 @@ internal static class StackState
         }
 
         var services = await docker.ReadJsonAsync(cancellationToken, ["service", "inspect", .. ids]);
-        var tasks = await TasksAsync(docker, stack, cancellationToken);
+        var tasks = await ReadTasksAsync(docker, stack, cancellationToken);
         return
         [
             .. services.AsArray()
@@ -134,7 +134,7 @@ internal static class StackState
         return new StackService(name, node, role, image, spec, ports, task, updatePaused);
     }
 
-    private static async Task<IReadOnlyDictionary<string, TaskState>> TasksAsync(
+    private static async Task<IReadOnlyDictionary<string, TaskState>> ReadTasksAsync(
         DockerCli docker, string stack, CancellationToken cancellationToken)
     {
         // Hosts are identified by their ids, because several can have the same name.

@@ -13,7 +13,7 @@ internal sealed record SwarmHost(
     /// <summary>The prefix of constraints on labels.</summary>
     public const string LabelPrefix = "node.labels.";
 
-    /// <summary>Whether the host satisfies the constraints, as far as they are of the kinds that stacks use.</summary>
+    /// <summary>Whether the host satisfies the placement constraints. Only equality on host name, ID or label is checked.</summary>
     public bool Satisfies(IEnumerable<string> constraints) => constraints.All(constraint => constraint.Split(" == ") switch
     {
         ["node.hostname", var name] => Name == name,
@@ -56,7 +56,7 @@ internal sealed record SwarmHosts(IReadOnlyList<SwarmHost> All)
         Text(node, "Spec", "Availability") == "active",
         (node["Spec"]?["Labels"] as JsonObject ?? []).ToDictionary(label => label.Key, label => (string)label.Value!));
 
-    // A manager may have no address, or only loopback, in its own status. Its address for the other managers can be reached by all hosts.
+    // A manager's Status.Addr may be empty or loopback. Fall back to ManagerStatus.Addr, which all hosts can reach.
     private static string ReadAddress(JsonNode node)
     {
         var address = Text(node, "Status", "Addr");

@@ -11,7 +11,7 @@ namespace Paxos.Cli.Etcdctl.Checks;
 /// <summary><c>check perf|datascale</c>, with etcdctl's loads and limits.</summary>
 internal static class CheckCommand
 {
-    private const double ShareOfRateMin = 0.9;
+    private const double RateFractionMin = 0.9;
     private const double SlowestSecondsMax = 0.5;
     private const double DeviationSecondsMax = 0.1;
     private const string MemoryMetric = "process_resident_memory_bytes";
@@ -32,13 +32,13 @@ internal static class CheckCommand
         var deviation = result.Latencies.StandardDeviation().TotalSeconds;
         (bool Holds, string Passed, string Failed, string Figure)[] criteria =
         [
-            (rate > writesPerSecond * ShareOfRateMin, "PASS: Throughput is", "FAIL: Throughput too low:", $"{rate:0} writes/s"),
+            (rate > writesPerSecond * RateFractionMin, "PASS: Throughput is", "FAIL: Throughput too low:", $"{rate:0} writes/s"),
             (slowest <= SlowestSecondsMax, "PASS: Slowest request took", "Slowest request took too long:", $"{slowest:F6}s"),
             (deviation <= DeviationSecondsMax, "PASS: Stddev is", "Stddev too high:", $"{deviation:F6}s"),
         ];
-        foreach (var (holds, passed, failed, figure) in criteria)
+        foreach (var (isMet, passText, failText, measured) in criteria)
         {
-            printer.WriteLine($"{(holds ? passed : failed)} {figure}");
+            printer.WriteLine($"{(isMet ? passText : failText)} {measured}");
         }
 
         var hasPassed = result.Errors.Count == 0 && Array.TrueForAll(criteria, criterion => criterion.Holds);
@@ -48,19 +48,19 @@ internal static class CheckCommand
 
     private static Command Perf(CommandBinder binder)
     {
-        var grammar = new CheckGrammar(
+        var arguments = new CheckGrammar(
             "perf", "Writes at a fixed rate, and checks throughput and latency.", "150, 1,000, 8,000 or 15,000 writes a second.");
         var duration = TypedOptions.Duration("--duration", "How long to write. [default: 60s]");
-        grammar.Command.Add(duration);
-        return binder.Bind(grammar.Command, async (parsed, context, printer, cancellationToken) =>
+        arguments.Command.Add(duration);
+        return binder.Bind(arguments.Command, async (parsed, context, printer, cancellationToken) =>
         {
-            var model = grammar.ParseLoad(parsed);
+            var model = arguments.ParseLoad(parsed);
             var plan = new CheckPlan(model.Clients, KeyBytes: 256, ValueBytes: 1_024)
             {
                 Duration = parsed.GetValue(duration) ?? TimeSpan.FromMinutes(1),
                 Interval = TimeSpan.FromSeconds(1) / model.WritesPerSecond,
             };
-            var result = await grammar.MeasureAsync(parsed, context, printer, WriteAsync, cancellationToken);
+            var result = await arguments.MeasureAsync(parsed, context, printer, WriteAsync, cancellationToken);
             if (!Evaluate(printer, result, model.WritesPerSecond))
             {
                 throw CommandFailure.Rejected($"The cluster has failed the check at {model.WritesPerSecond} writes a second.");
@@ -73,15 +73,15 @@ internal static class CheckCommand
 
     private static Command Datascale(CommandBinder binder)
     {
-        var grammar = new CheckGrammar(
+        var arguments = new CheckGrammar(
             "datascale",
             "Writes keys of 1 KiB, and shows by how much the first endpoint's memory grows.",
             "10,000, 100,000, 1,000,000 or 3,000,000 keys.");
-        return binder.Bind(grammar.Command, async (parsed, context, printer, cancellationToken) =>
+        return binder.Bind(arguments.Command, async (parsed, context, printer, cancellationToken) =>
         {
-            var model = grammar.ParseLoad(parsed);
+            var model = arguments.ParseLoad(parsed);
             var plan = new CheckPlan(model.Clients, KeyBytes: 512, ValueBytes: 512) { Keys = model.Keys };
-            var (result, bytes) = await grammar.MeasureAsync(parsed, context, printer, WriteAsync, cancellationToken);
+            var (result, bytes) = await arguments.MeasureAsync(parsed, context, printer, WriteAsync, cancellationToken);
             PrintErrors(printer, result);
             if (result.Errors.Count > 0)
             {
@@ -92,11 +92,11 @@ internal static class CheckCommand
 
             async Task<(CheckResult, double)> WriteAsync(ByteString prefix, IReadOnlyList<Endpoint> endpoints)
             {
-                var before = await ReadMemoryAsync(context, printer, endpoints[0], "before", cancellationToken);
+                var bytesBefore = await ReadMemoryAsync(context, printer, endpoints[0], "before", cancellationToken);
                 printer.WriteLine($"Start data scale check for work load [{plan.Keys} key-value pairs, "
                     + $"{plan.KeyBytes + plan.ValueBytes} bytes per key-value, {plan.Clients} concurrent clients].");
                 var written = await new CheckLoad(context, prefix, plan).RunAsync(endpoints, cancellationToken);
-                return (written, await ReadMemoryAsync(context, printer, endpoints[0], "after", cancellationToken) - before);
+                return (written, await ReadMemoryAsync(context, printer, endpoints[0], "after", cancellationToken) - bytesBefore);
             }
         });
     }

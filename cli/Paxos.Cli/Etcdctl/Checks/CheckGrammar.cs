@@ -25,9 +25,9 @@ internal sealed class CheckGrammar
     private readonly Option<bool> compact = new("--auto-compact") { Description = "Compacts the whole store after the check." };
     private readonly Option<bool> defragment = new("--auto-defrag") { Description = "Afterwards defragments each endpoint." };
 
-    public CheckGrammar(string name, string description, string loads)
+    public CheckGrammar(string name, string description, string loadHelp)
     {
-        load = new("--load") { Description = loads, HelpName = "s|m|l|xl", DefaultValueFactory = _ => "s" };
+        load = new("--load") { Description = loadHelp, HelpName = "s|m|l|xl", DefaultValueFactory = _ => "s" };
         load.CompletionSources.Add("s", "m", "l", "xl");
         prefix = new("--prefix")
         {
@@ -66,15 +66,15 @@ internal sealed class CheckGrammar
         }
 
         var request = new RangeRequest { Key = key, RangeEnd = StoreKey.EndOfPrefix(key), Limit = 1, KeysOnly = true };
-        var found = await context.CallAsync(
+        var existing = await context.CallAsync(
             Effect.None, (channel, options) => channel.Etcd.Keys.RangeAsync(request, options), cancellationToken);
-        if (found.Kvs.Count > 0)
+        if (existing.Kvs.Count > 0)
         {
             throw EtcdctlFailure.InvalidInput($"prefix {GoText.Quote(key.Span)} has keys. {DeletionAdvice(key)} first");
         }
 
         var endpoints = await context.FindEndpointsAsync(cancellationToken);
-        using var longRunning = context.Fork(context.Timeout > CleanupTimeout ? context.Timeout : CleanupTimeout);
+        using var cleanupContext = context.Fork(context.Timeout > CleanupTimeout ? context.Timeout : CleanupTimeout);
         TResult result;
         long revision;
         try
@@ -83,14 +83,14 @@ internal sealed class CheckGrammar
         }
         finally
         {
-            revision = await DeleteAsync(longRunning, key);
+            revision = await DeleteAsync(cleanupContext, key);
         }
 
         if (parsed.GetValue(compact))
         {
             printer.WriteLine($"Compacting with revision {revision}");
             var compaction = new CompactionRequest { Revision = revision, Physical = true };
-            await longRunning.CallAsync(
+            await cleanupContext.CallAsync(
                 Effect.Changes, (channel, options) => channel.Etcd.Keys.CompactAsync(compaction, options), cancellationToken);
             printer.WriteLine($"Compacted with revision {revision}");
         }
@@ -98,7 +98,7 @@ internal sealed class CheckGrammar
         foreach (var endpoint in parsed.GetValue(defragment) ? endpoints : [])
         {
             printer.WriteLine($"Defragmenting \"{endpoint}\"");
-            var failure = await DefragCommand.TryDefragmentAsync(longRunning, endpoint, cancellationToken);
+            var failure = await DefragCommand.TryDefragmentAsync(cleanupContext, endpoint, cancellationToken);
             printer.WriteLine(failure is null ? $"Defragmented \"{endpoint}\"" : throw failure);
         }
 

@@ -28,7 +28,7 @@ internal sealed record CheckResult(LatencyHistogram Latencies, TimeSpan Elapsed,
 /// <summary>Runs the writes of a check, once.</summary>
 internal sealed class CheckLoad(CommandContext context, ByteString prefix, CheckPlan plan)
 {
-    // One error fails a check, so millions of writes need not each wait for their timeout.
+    // A client stops after this many errors. One error already fails the check, and the remaining writes might each wait for a timeout.
     private const int ErrorsPerClientMax = 10;
     private const int RandomKeyBytes = 10;
 
@@ -36,9 +36,9 @@ internal sealed class CheckLoad(CommandContext context, ByteString prefix, Check
     private readonly LatencyHistogram latencies = new();
     private readonly ConcurrentDictionary<string, long> errors = new();
     private readonly Stopwatch clock = new();
-    private readonly System.Threading.Lock schedule = new();
+    private readonly System.Threading.Lock scheduleLock = new();
     private TimeSpan nextDue;
-    private long begun;
+    private long startedWrites;
 
     /// <summary>No write is in flight on return, also after a cancellation, so that all keys can be deleted.</summary>
     public async Task<CheckResult> RunAsync(IReadOnlyList<Endpoint> endpoints, CancellationToken cancellationToken)
@@ -55,8 +55,8 @@ internal sealed class CheckLoad(CommandContext context, ByteString prefix, Check
         var clients = Task.WhenAll(Enumerable.Range(0, plan.Clients).Select(client => WriteAsync(channels, client, cancellationToken)));
         while (await Task.WhenAny(clients, timer.WaitForNextTickAsync(CancellationToken.None).AsTask()) != clients)
         {
-            var done = Math.Max((double)latencies.Count / plan.Keys, clock.Elapsed / plan.Duration);
-            progress.Show($"{Math.Min(1, done):0%}: {latencies.Count} keys in {clock.Elapsed.TotalSeconds:0} s");
+            var fractionDone = Math.Max((double)latencies.Count / plan.Keys, clock.Elapsed / plan.Duration);
+            progress.Show($"{Math.Min(1, fractionDone):0%}: {latencies.Count} keys in {clock.Elapsed.TotalSeconds:0} s");
         }
 
         progress.End();
@@ -78,7 +78,7 @@ internal sealed class CheckLoad(CommandContext context, ByteString prefix, Check
             {
                 var request = new PutRequest { Key = ByteString.CopyFrom(key), Value = value };
                 await channel.RunAsync(
-                    (to, options) => to.Etcd.Keys.PutAsync(request, options).ResponseAsync,
+                    (target, options) => target.Etcd.Keys.PutAsync(request, options).ResponseAsync,
                     new CallOptions(deadline: DateTime.UtcNow + context.Timeout));
                 latencies.Record(clock.Elapsed - started);
             }
@@ -90,16 +90,17 @@ internal sealed class CheckLoad(CommandContext context, ByteString prefix, Check
         }
     }
 
-    // The time until the caller's next write; null at the end. After a stall only one write for each client is made up for, as in etcdctl.
+    // Returns the delay until the next write; null when the check is over. After a stall, the catch-up burst is limited to one write per
+    // client, as in etcdctl.
     private TimeSpan? ScheduleNext()
     {
-        lock (schedule)
+        lock (scheduleLock)
         {
             var now = clock.Elapsed;
-            var oldest = now - (plan.Interval * plan.Clients);
-            var due = nextDue > oldest ? nextDue : oldest;
+            var earliestDue = now - (plan.Interval * plan.Clients);
+            var due = nextDue > earliestDue ? nextDue : earliestDue;
             nextDue = due + plan.Interval;
-            if (due >= plan.Duration || begun++ >= plan.Keys)
+            if (due >= plan.Duration || startedWrites++ >= plan.Keys)
             {
                 return null;
             }

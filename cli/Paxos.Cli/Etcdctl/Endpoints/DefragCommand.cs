@@ -22,7 +22,7 @@ internal static class DefragCommand
             var targets = await EndpointCommand.FindTargetsAsync(context, parsed.GetValue(cluster), cancellationToken);
             var failures = 0;
 
-            // One after another, because an etcd serves nothing meanwhile.
+            // One endpoint at a time, because an etcd member blocks all requests while it defragments.
             foreach (var target in targets)
             {
                 var clock = Stopwatch.StartNew();

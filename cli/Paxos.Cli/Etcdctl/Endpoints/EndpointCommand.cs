@@ -46,10 +46,10 @@ internal static class EndpointCommand
         var members = await MemberCommand.ListAsync(context, cancellationToken);
         var urls = members.Members.SelectMany(member => member.ClientURLs);
         var first = context.Endpoints[0];
-        return [.. urls.Select(url => new EndpointTarget(url, Secure(Endpoint.ParseList(url, first.Settings)[0])))];
+        return [.. urls.Select(url => new EndpointTarget(url, EnforceTls(Endpoint.ParseList(url, first.Settings)[0])))];
 
         // Force TLS even if a member advertises http://, so that a password meant for TLS is never sent in plaintext.
-        Endpoint Secure(Endpoint member) =>
+        Endpoint EnforceTls(Endpoint member) =>
             first is { UsesTls: true, Settings.Credentials: not null } ? member with { Scheme = Uri.UriSchemeHttps } : member;
     }
 }

@@ -46,8 +46,8 @@ internal static class EndpointHealth
             var took = GoText.Duration(clock.Elapsed);
             var alarms = await connection.CallAsync(
                 Effect.None, (channel, options) => channel.Etcd.Maintenance.AlarmAsync(new AlarmRequest(), options), cancellationToken);
-            var raised = string.Join(", ", alarms.Alarms.Select(alarm => alarm.Alarm.ToString().ToUpperInvariant()));
-            return new Check(endpoint.Name, took, raised.Length == 0 ? "" : $"Active Alarm(s): {raised}");
+            var alarmNames = string.Join(", ", alarms.Alarms.Select(alarm => alarm.Alarm.ToString().ToUpperInvariant()));
+            return new Check(endpoint.Name, took, alarmNames.Length == 0 ? "" : $"Active Alarm(s): {alarmNames}");
         }
         catch (CommandFailure failure)
         {

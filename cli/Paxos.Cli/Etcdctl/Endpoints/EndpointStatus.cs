@@ -69,15 +69,15 @@ internal static class EndpointStatus
 internal sealed record EndpointTarget(string Name, Endpoint Address);
 
 /// <summary>Calls every endpoint at once and prints a row for each response.</summary>
-/// <param name="what">What is requested, in one word.</param>
-/// <param name="row">The cells of one endpoint.</param>
+/// <param name="subject">The name of the requested data in error messages: "status" or "hash".</param>
+/// <param name="toRow">The cells of one endpoint.</param>
 /// <param name="addFields">Adds one endpoint's response to the format <c>fields</c>.</param>
 internal sealed class EndpointQuery<TResponse>(
-    string what,
+    string subject,
     string jsonName,
     string[] titles,
     Func<EndpointChannel, CallOptions, AsyncUnaryCall<TResponse>> call,
-    Func<string, TResponse, string[]> row,
+    Func<string, TResponse, string[]> toRow,
     Action<FieldsText, string, TResponse> addFields)
     where TResponse : class, IMessage
 {
@@ -89,11 +89,11 @@ internal sealed class EndpointQuery<TResponse>(
         var results = endpoints.Zip(calls, (endpoint, result) => (Endpoint: endpoint.Name, result.Response, result.Failure)).ToArray();
         foreach (var (endpoint, _, failure) in results.Where(result => result.Failure is not null))
         {
-            await context.Environment.Error.WriteLineAsync($"Failed to get the {what} of endpoint {endpoint} ({failure!.Message})");
+            await context.Environment.Error.WriteLineAsync($"Failed to get the {subject} of endpoint {endpoint} ({failure!.Message})");
         }
 
         var responses = results.Where(result => result.Response is not null).ToArray();
-        var rows = responses.Select(result => row(result.Endpoint, result.Response!)).ToArray();
+        var rows = responses.Select(result => toRow(result.Endpoint, result.Response!)).ToArray();
         printer.Print(
             () => new JsonArray([.. responses.Select(result => new JsonObject
             {

@@ -10,8 +10,8 @@ using Paxos.Node.Protos.Etcd;
 namespace Paxos.Cli.Etcdctl.Locking;
 
 /// <summary>
-/// Takes part in a lock or an election as etcd's clients do: each contender has a key <c>NAME/LEASE</c>, and the oldest key wins. The
-/// services Lock and Election are not used, because there a broken connection costs the place in the queue.
+/// Takes part in a lock or an election as etcd's clients do: each contender has a key <c>NAME/LEASE</c>, and the oldest key wins. etcd's
+/// Lock and Election services are not used, because with them a broken connection loses the position in the queue.
 /// </summary>
 internal sealed class Contender(CommandContext context, string name, long leaseSeconds)
 {
@@ -32,17 +32,19 @@ internal sealed class Contender(CommandContext context, string name, long leaseS
         };
     }
 
-    /// <summary>Watches until the handler returns false, or until a compaction makes the caller read again.</summary>
+    /// <summary>
+    /// Watches until the handler returns false, or until a compaction cancels the watch. The caller must then read again.
+    /// </summary>
     /// <exception cref="CommandFailure">The server refused the watch.</exception>
     public static async Task WatchAsync(
         CommandContext context, WatchCreateRequest request, Func<WatchResponse, bool> handle, CancellationToken cancellationToken)
     {
         var watch = new ResumingWatch(request);
-        var last = await context.RetryAsync(
+        var lastResponse = await context.RetryAsync(
             () => watch.FollowAsync(context, response => Task.FromResult(handle(response)), cancellationToken), cancellationToken);
-        if (last is { Canceled: true, CompactRevision: 0 })
+        if (lastResponse is { Canceled: true, CompactRevision: 0 })
         {
-            throw CommandFailure.Rejected($"watch was canceled ({last.CancelReason})");
+            throw CommandFailure.Rejected($"watch was canceled ({lastResponse.CancelReason})");
         }
     }
 
@@ -53,11 +55,11 @@ internal sealed class Contender(CommandContext context, string name, long leaseS
         printer.Reject(OutputFormat.Table);
         return HoldAsync(value, PrintAndWaitAsync, cancellationToken);
 
-        async Task PrintAndWaitAsync(RangeResponse own, CancellationToken lost)
+        async Task PrintAndWaitAsync(RangeResponse ownKey, CancellationToken lockLost)
         {
-            KeyResponseOutput.Print(printer, own);
-            await Task.WhenAny(Task.Delay(Timeout.Infinite, lost), Task.Delay(Timeout.Infinite, cancellationToken));
-            lost.ThrowIfCancellationRequested();
+            KeyResponseOutput.Print(printer, ownKey);
+            await Task.WhenAny(Task.Delay(Timeout.Infinite, lockLost), Task.Delay(Timeout.Infinite, cancellationToken));
+            lockLost.ThrowIfCancellationRequested();
         }
     }
 
@@ -70,15 +72,17 @@ internal sealed class Contender(CommandContext context, string name, long leaseS
         {
             await using var session = await LeaseSession.OpenAsync(context, leaseSeconds, cancellationToken);
             using var waiting = CancellationTokenSource.CreateLinkedTokenSource(session.Ended, cancellationToken);
-            var own = await EnqueueAsync(session.Id, value, waiting.Token);
-            session.EndWith(WaitUntilDeletedAsync(own, session.Ended));
-            var held = await WaitUntilAcquiredAsync(own, waiting.Token);
+            var ownKey = await EnqueueAsync(session.Id, value, waiting.Token);
+            session.EndWith(WaitUntilDeletedAsync(ownKey, session.Ended));
+            var acquired = await WaitUntilAcquiredAsync(ownKey, waiting.Token);
             waiting.Token.ThrowIfCancellationRequested();
-            await work(held, session.Ended);
+            await work(acquired, session.Ended);
         }
         catch (OperationCanceledException)
         {
-            throw cancellationToken.IsCancellationRequested ? new EtcdctlFailure(EtcdctlExitCode.Error, "context canceled") : Expired();
+            throw cancellationToken.IsCancellationRequested
+                ? new EtcdctlFailure(EtcdctlExitCode.Error, "context canceled")
+                : SessionExpired();
         }
     }
 
@@ -87,7 +91,7 @@ internal sealed class Contender(CommandContext context, string name, long leaseS
 
     private static RequestOp Get(ByteString key) => new() { RequestRange = new RangeRequest { Key = key } };
 
-    // All transactions here are idempotent. The end of the session bounds the attempts.
+    // All transactions here are idempotent, so they are retried like reads (Effect.None), until the lease session ends.
     private static Task<TxnResponse> CommitAsync(CommandContext context, TxnRequest request, CancellationToken cancellationToken) =>
         context.RetryAsync(
             () => context.CallAsync(Effect.None, (channel, options) => channel.Etcd.Keys.TxnAsync(request, options), cancellationToken),
@@ -96,7 +100,7 @@ internal sealed class Contender(CommandContext context, string name, long leaseS
     private static Task WaitForChangeAsync(CommandContext context, ByteString key, long after, CancellationToken cancellationToken) =>
         WatchAsync(context, new() { Key = key, StartRevision = after + 1 }, response => response.Events.Count == 0, cancellationToken);
 
-    private EtcdctlFailure Expired() =>
+    private EtcdctlFailure SessionExpired() =>
         new(EtcdctlExitCode.Error, $"session expired: the lease for '{name}' was revoked or not renewed in time, or its key was deleted");
 
     private async Task<KeyValue> EnqueueAsync(long lease, ByteString value, CancellationToken cancellationToken)
@@ -112,14 +116,14 @@ internal sealed class Contender(CommandContext context, string name, long leaseS
     }
 
     // Each contender watches only the one before it, so a release wakes one and not all.
-    private async Task<RangeResponse> WaitUntilAcquiredAsync(KeyValue own, CancellationToken cancellationToken)
+    private async Task<RangeResponse> WaitUntilAcquiredAsync(KeyValue ownKey, CancellationToken cancellationToken)
     {
-        var before = FirstByAge(name, RangeRequest.Types.SortOrder.Descend);
-        before.MaxCreateRevision = own.CreateRevision - 1;
+        var predecessorQuery = FirstByAge(name, RangeRequest.Types.SortOrder.Descend);
+        predecessorQuery.MaxCreateRevision = ownKey.CreateRevision - 1;
         var request = new TxnRequest
         {
-            Compare = { CreatedAt(own.Key, own.CreateRevision) },
-            Success = { new RequestOp { RequestRange = before }, Get(own.Key) },
+            Compare = { CreatedAt(ownKey.Key, ownKey.CreateRevision) },
+            Success = { new RequestOp { RequestRange = predecessorQuery }, Get(ownKey.Key) },
         };
         while (await CommitAsync(context, request, cancellationToken) is { Succeeded: true } response)
         {
@@ -136,17 +140,18 @@ internal sealed class Contender(CommandContext context, string name, long leaseS
             await WaitForChangeAsync(context, predecessor.Key, response.Header.Revision, cancellationToken);
         }
 
-        throw Expired();
+        throw SessionExpired();
     }
 
-    // The next contender takes over as soon as the key is gone. The next renewal would detect that too late.
-    private async Task WaitUntilDeletedAsync(KeyValue own, CancellationToken cancellationToken)
+    // Watches this contender's key, because the next contender takes over as soon as it is deleted. Waiting for a lease renewal to fail
+    // would detect the loss too late.
+    private async Task WaitUntilDeletedAsync(KeyValue ownKey, CancellationToken cancellationToken)
     {
         using var fork = context.Fork();
-        var request = new TxnRequest { Compare = { CreatedAt(own.Key, own.CreateRevision) }, Success = { Get(own.Key) } };
+        var request = new TxnRequest { Compare = { CreatedAt(ownKey.Key, ownKey.CreateRevision) }, Success = { Get(ownKey.Key) } };
         while (await CommitAsync(fork, request, cancellationToken) is { Succeeded: true } response)
         {
-            await WaitForChangeAsync(fork, own.Key, response.Header.Revision, cancellationToken);
+            await WaitForChangeAsync(fork, ownKey.Key, response.Header.Revision, cancellationToken);
         }
     }
 }

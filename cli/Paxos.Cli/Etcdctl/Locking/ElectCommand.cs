@@ -38,22 +38,22 @@ internal static class ElectCommand
     private static async Task ObserveAsync(CommandContext context, EtcdctlPrinter printer, string name, CancellationToken cancellationToken)
     {
         printer.Reject(OutputFormat.Table);
-        var oldest = Contender.FirstByAge(name, RangeRequest.Types.SortOrder.Ascend);
+        var leaderQuery = Contender.FirstByAge(name, RangeRequest.Types.SortOrder.Ascend);
         KeyValue? leader = null;
         for (var found = await ReadAsync(); ; found = await context.RetryAsync(ReadAsync, cancellationToken))
         {
             SetLeader(found.Header, found.Kvs.FirstOrDefault());
             var request = new WatchCreateRequest
             {
-                Key = oldest.Key,
-                RangeEnd = oldest.RangeEnd,
+                Key = leaderQuery.Key,
+                RangeEnd = leaderQuery.RangeEnd,
                 StartRevision = found.Header.Revision + 1,
             };
             await Contender.WatchAsync(context, request, FollowLeader, cancellationToken);
         }
 
         Task<RangeResponse> ReadAsync() =>
-            context.CallAsync(Effect.None, (channel, options) => channel.Etcd.Keys.RangeAsync(oldest, options), cancellationToken);
+            context.CallAsync(Effect.None, (channel, options) => channel.Etcd.Keys.RangeAsync(leaderQuery, options), cancellationToken);
 
         bool FollowLeader(WatchResponse response)
         {

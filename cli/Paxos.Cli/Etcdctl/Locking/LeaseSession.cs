@@ -10,12 +10,12 @@ namespace Paxos.Cli.Etcdctl.Locking;
 /// <summary>A lease that is renewed in the background, and revoked on disposal.</summary>
 internal sealed class LeaseSession : IAsyncDisposable
 {
-    // Timers take at most 49 days. A longer lease is treated as one of a day.
-    private const long TimedSecondsMax = 86_400;
+    // .NET timers are limited to 49 days, so the TTL used for scheduling is capped at one day.
+    private const long TimerSecondsMax = 86_400;
 
     private readonly CommandContext context;
     private readonly CancellationTokenSource ended = new();
-    private readonly List<Task> guards = [];
+    private readonly List<Task> monitorTasks = [];
 
     private LeaseSession(CommandContext context, long id)
     {
@@ -32,28 +32,28 @@ internal sealed class LeaseSession : IAsyncDisposable
     public static async Task<LeaseSession> OpenAsync(CommandContext context, long seconds, CancellationToken cancellationToken)
     {
         var request = new LeaseGrantRequest { TTL = seconds };
-        var sent = 0L;
+        var sentAt = 0L;
         var lease = await context.CallAsync(
             Effect.Changes,
             (channel, options) =>
             {
-                sent = Stopwatch.GetTimestamp();
+                sentAt = Stopwatch.GetTimestamp();
                 return channel.Etcd.Leases.LeaseGrantAsync(request, options);
             },
             cancellationToken);
         var session = new LeaseSession(context, lease.ID);
-        session.EndWith(session.RenewAsync(TimeSpan.FromSeconds(Math.Min(lease.TTL, TimedSecondsMax)), sent));
+        session.EndWith(session.RenewAsync(TimeSpan.FromSeconds(Math.Min(lease.TTL, TimerSecondsMax)), sentAt));
         return session;
     }
 
     /// <summary>Ends the session when the task completes. The task must itself stop when <see cref="Ended"/> is cancelled.</summary>
-    public void EndWith(Task guard) => guards.Add(EndAfterAsync(guard));
+    public void EndWith(Task monitorTask) => monitorTasks.Add(EndAfterAsync(monitorTask));
 
     public async ValueTask DisposeAsync()
     {
         var isLost = ended.IsCancellationRequested;
         await ended.CancelAsync();
-        await Task.WhenAll(guards);
+        await Task.WhenAll(monitorTasks);
         ended.Dispose();
         if (isLost)
         {
@@ -71,11 +71,11 @@ internal sealed class LeaseSession : IAsyncDisposable
         }
     }
 
-    private async Task EndAfterAsync(Task guard)
+    private async Task EndAfterAsync(Task monitorTask)
     {
         try
         {
-            await guard;
+            await monitorTask;
         }
         catch (OperationCanceledException) when (Ended.IsCancellationRequested)
         {
@@ -90,26 +90,26 @@ internal sealed class LeaseSession : IAsyncDisposable
         }
     }
 
-    // The time counts from the sending of a request, so the holder gives up no later than the cluster passes the lock on.
-    private async Task RenewAsync(TimeSpan timeToLive, long sent)
+    // The TTL is counted from when the request was sent, so the session ends here no later than the lease expires in the cluster.
+    private async Task RenewAsync(TimeSpan timeToLive, long sentAt)
     {
         var interval = timeToLive / LeaseKeepAlive.RenewalsPerTimeToLive;
 
         // The timeout is short enough to try every endpoint before the lease expires.
-        using var own = context.Fork(timeToLive - interval < context.Timeout ? timeToLive - interval : context.Timeout);
+        using var renewalContext = context.Fork(timeToLive - interval < context.Timeout ? timeToLive - interval : context.Timeout);
         do
         {
             ended.CancelAfter(Remaining(timeToLive));
             await Task.Delay(Remaining(interval), Ended);
         }
-        while ((await own.RetryAsync(SendAsync, Ended)).TTL > 0);
+        while ((await renewalContext.RetryAsync(SendAsync, Ended)).TTL > 0);
 
-        TimeSpan Remaining(TimeSpan time) => TimeSpan.FromTicks(Math.Max(0, (time - Stopwatch.GetElapsedTime(sent)).Ticks));
+        TimeSpan Remaining(TimeSpan time) => TimeSpan.FromTicks(Math.Max(0, (time - Stopwatch.GetElapsedTime(sentAt)).Ticks));
 
         Task<LeaseKeepAliveResponse> SendAsync()
         {
-            sent = Stopwatch.GetTimestamp();
-            return LeaseKeepAlive.RenewAsync(own, Id, Ended);
+            sentAt = Stopwatch.GetTimestamp();
+            return LeaseKeepAlive.RenewAsync(renewalContext, Id, Ended);
         }
     }
 

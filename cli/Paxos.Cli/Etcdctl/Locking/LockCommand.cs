@@ -19,32 +19,35 @@ internal static class LockCommand
         };
         var ttl = TypedOptions.Number(
             "--ttl", "Seconds until a dead holder's lock is released; 0 means 60.", 0, int.MaxValue, fallback: 10);
-        var grammar = new EtcdctlCommand("lock", "Waits for a lock, and holds it until Ctrl-C or while a command runs.", showsKeys: true)
+        var definition = new EtcdctlCommand("lock", "Waits for a lock, and holds it until Ctrl-C or while a command runs.", showsKeys: true)
         {
             name, words, ttl,
         };
-        return binder.Bind(grammar, (parsed, context, printer, cancellationToken) =>
+        return binder.Bind(definition, (parsed, context, printer, cancellationToken) =>
         {
             var contender = new Contender(
                 context,
                 parsed.GetValue(name)
                     ?? throw EtcdctlFailure.BadArguments("lock takes a lock name argument and an optional command to execute"),
                 parsed.GetValue(ttl) is > 0 and var seconds ? seconds : Contender.DefaultLeaseSeconds);
-            if (parsed.GetValue(words) is not { Length: > 0 } given)
+            if (parsed.GetValue(words) is not { Length: > 0 } commandLine)
             {
                 return contender.HoldUntilInterruptedAsync(ByteString.Empty, printer, cancellationToken);
             }
 
-            var command = new ChildCommand(context, given);
-            return contender.HoldAsync(ByteString.Empty, (own, lost) => RunAsync(command, own, lost, cancellationToken), cancellationToken);
+            var command = new ChildCommand(context, commandLine);
+            return contender.HoldAsync(
+                ByteString.Empty, (lockKey, lockLost) => RunAsync(command, lockKey, lockLost, cancellationToken), cancellationToken);
         });
     }
 
-    private static async Task RunAsync(ChildCommand command, RangeResponse own, CancellationToken lost, CancellationToken cancellationToken)
+    private static async Task RunAsync(
+        ChildCommand command, RangeResponse lockKey, CancellationToken lockLost, CancellationToken cancellationToken)
     {
         var exitCode = await command.RunAsync(
-            [("ETCD_LOCK_KEY", own.Kvs[0].Key.ToStringUtf8()), ("ETCD_LOCK_REV", $"{own.Header.Revision}")], lost, cancellationToken);
-        lost.ThrowIfCancellationRequested();
+            [("ETCD_LOCK_KEY", lockKey.Kvs[0].Key.ToStringUtf8()), ("ETCD_LOCK_REV", $"{lockKey.Header.Revision}")],
+            lockLost, cancellationToken);
+        lockLost.ThrowIfCancellationRequested();
         if (exitCode != 0)
         {
             throw new EtcdctlFailure(exitCode, $"exit status {exitCode}");

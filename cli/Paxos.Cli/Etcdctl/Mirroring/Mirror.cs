@@ -16,13 +16,13 @@ internal sealed class Mirror(
     // A request may have 1.5 MiB; the rest is reserved for its framing.
     private const int TransactionBytesMax = 1_500_000;
 
-    // A range can only be limited by its number of keys, so each page is sized by the one before it.
+    // A range request can limit only the number of keys, not bytes, so each page's limit is estimated from the previous page's size.
     private const int FirstPageKeys = 16;
     private const int PageKeysMax = 1_000;
     private const long PageBytes = 8 << 20;
 
-    private readonly ByteString first = prefix.IsEmpty ? StoreKey.Smallest : prefix;
-    private readonly ByteString end = StoreKey.EndOfPrefix(prefix);
+    private readonly ByteString rangeStart = prefix.IsEmpty ? StoreKey.Smallest : prefix;
+    private readonly ByteString rangeEnd = StoreKey.EndOfPrefix(prefix);
     private long written;
 
     // The first revision that the destination may lack; 0 until the copy is complete.
@@ -31,19 +31,19 @@ internal sealed class Mirror(
     /// <summary>The number of puts and deletions so far.</summary>
     public long Written => Interlocked.Read(ref written);
 
-    private string NextStep => nextRevision == 0 ? "The copy is incomplete; start again." : $"Continue with --rev {nextRevision}.";
+    private string ResumeHint => nextRevision == 0 ? "The copy is incomplete; start again." : $"Continue with --rev {nextRevision}.";
 
     /// <param name="revision">The first revision to mirror; 0 or 1: all keys are copied first.</param>
     /// <exception cref="CommandFailure">A request was refused, a write got no response, or needed revisions are compacted.</exception>
     public async Task RunAsync(long revision, CancellationToken cancellationToken)
     {
         // A wrong address fails here. Later on, the mirror waits for an unavailable cluster.
-        var probe = new RangeRequest { Key = first, CountOnly = true };
+        var probe = new RangeRequest { Key = rangeStart, CountOnly = true };
         var sourceHeader = (await ReadAsync(source.Connection, probe, cancellationToken)).Header;
-        var target = (await ReadAsync(destination, probe, cancellationToken)).Header;
-        if (sourceHeader.ClusterId == target.ClusterId && destinationPrefix.Span.StartsWith(prefix.Span))
+        var destinationHeader = (await ReadAsync(destination, probe, cancellationToken)).Header;
+        if (sourceHeader.ClusterId == destinationHeader.ClusterId && destinationPrefix.Span.StartsWith(prefix.Span))
         {
-            // This is not proof: two etcds with the same settings have the same id.
+            // Only a warning, because two separate etcd clusters with the same settings have the same ID.
             source.WriteWarning($"Both clusters have the id {sourceHeader.ClusterId:x}. If they are the same cluster, stop now: "
                 + "keys would be copied in a loop.");
         }
@@ -51,15 +51,17 @@ internal sealed class Mirror(
         try
         {
             nextRevision = revision > 1 ? revision : await CopyAsync(sourceHeader.Revision, cancellationToken);
-            var watch = new ResumingWatch(new() { Key = first, RangeEnd = end, StartRevision = nextRevision, ProgressNotify = true });
-            var last = await source.RetryAsync(
+            var watch = new ResumingWatch(
+                new() { Key = rangeStart, RangeEnd = rangeEnd, StartRevision = nextRevision, ProgressNotify = true });
+            var lastResponse = await source.RetryAsync(
                 () => watch.FollowAsync(source, response => ApplyAsync(response, cancellationToken), cancellationToken), cancellationToken);
             throw new EtcdctlFailure(
-                EtcdctlExitCode.Error, $"{ResumingWatch.CancelReason(last)}. Delete the mirrored keys, and start again without --rev.");
+                EtcdctlExitCode.Error,
+                $"{ResumingWatch.CancelReason(lastResponse)}. Delete the mirrored keys, and start again without --rev.");
         }
         catch (OperationCanceledException)
         {
-            source.WriteWarning($"Stopped. {NextStep}");
+            source.WriteWarning($"Stopped. {ResumeHint}");
             throw;
         }
     }
@@ -70,7 +72,7 @@ internal sealed class Mirror(
     // Returns the next revision.
     private async Task<long> CopyAsync(long revision, CancellationToken cancellationToken)
     {
-        var request = new RangeRequest { Key = first, RangeEnd = end, Revision = revision, Limit = FirstPageKeys };
+        var request = new RangeRequest { Key = rangeStart, RangeEnd = rangeEnd, Revision = revision, Limit = FirstPageKeys };
         while (true)
         {
             var page = await source.RetryAsync(() => ReadAsync(source.Connection, request, cancellationToken), cancellationToken);
@@ -143,10 +145,10 @@ internal sealed class Mirror(
         }
         catch (CommandFailure failure)
         {
-            throw new EtcdctlFailure(EtcdctlExitCode.Error, $"{failure.Message} {NextStep}");
+            throw new EtcdctlFailure(EtcdctlExitCode.Error, $"{failure.Message} {ResumeHint}");
         }
 
-        // The largest value fits into a put, but not into a transaction.
+        // Send a single put without a transaction, whose overhead would push a maximum-size value over the request limit.
         async Task<IMessage> SendAsync(EndpointChannel channel, CallOptions options) => batch.Success is [{ RequestPut: { } put }]
             ? await channel.Etcd.Keys.PutAsync(put, options)
             : await channel.Etcd.Keys.TxnAsync(batch, options);

@@ -23,20 +23,21 @@ internal static class MirrorCommand
         var strip = new Option<bool>("--no-dest-prefix") { Description = "Removes --prefix from the copies." };
         var revision = TypedOptions.Number(
             "--rev", "Mirrors only the changes from this revision on; 0 or 1: copies all keys first.", 0, long.MaxValue, fallback: 0);
-        var operations = TypedOptions.Number(
+        var maxOperations = TypedOptions.Number(
             "--max-txn-ops", "The maximum number of operations per transaction at the destination.", 1, int.MaxValue, fallback: 128);
         var command = new EtcdctlCommand("make-mirror", "Copies keys to another cluster, and then their changes until Ctrl-C.")
         {
-            destination, prefix, replacement, strip, revision, operations,
+            destination, prefix, replacement, strip, revision, maxOperations,
         };
         var security = SecurityOptions.AddForDestination(command);
         return binder.Bind(command, async (parsed, context, printer, cancellationToken) =>
         {
             var endpoints = Endpoint.ParseList(
                 parsed.GetValue(destination) ?? throw EtcdctlFailure.BadArguments("make-mirror takes one destination argument"));
-            var from = parsed.GetValue(prefix) ?? "";
-            var to = DestinationPrefix(from, parsed.GetValue(replacement) ?? "", parsed.GetValue(strip));
-            if (to.StartsWith(from, StringComparison.Ordinal) && endpoints.Any(one => context.Endpoints.Any(one.HasAddressOf)))
+            var sourcePrefix = parsed.GetValue(prefix) ?? "";
+            var targetPrefix = DestinationPrefix(sourcePrefix, parsed.GetValue(replacement) ?? "", parsed.GetValue(strip));
+            if (targetPrefix.StartsWith(sourcePrefix, StringComparison.Ordinal)
+                && endpoints.Any(one => context.Endpoints.Any(one.HasAddressOf)))
             {
                 throw EtcdctlFailure.BadArguments(
                     $"'{parsed.GetValue(destination)}' is the source, too, so each copy would be copied again. "
@@ -45,7 +46,8 @@ internal static class MirrorCommand
 
             var settings = await security.ReadAsync(new(parsed), defaults: null, context.Environment, cancellationToken);
             using var connection = new StoreConnection([.. endpoints.Select(one => one with { Settings = settings })], context.Timeout);
-            var mirror = new Mirror(context, connection, ByteText.Encode(from), ByteText.Encode(to), (int)parsed.GetValue(operations));
+            var mirror = new Mirror(
+                context, connection, ByteText.Encode(sourcePrefix), ByteText.Encode(targetPrefix), (int)parsed.GetValue(maxOperations));
             var mirroring = context.FollowAsync(token => mirror.RunAsync(parsed.GetValue(revision), token), cancellationToken);
             using var timer = new PeriodicTimer(ReportInterval, context.Environment.Time);
             while (await Task.WhenAny(mirroring, timer.WaitForNextTickAsync(CancellationToken.None).AsTask()) != mirroring)

@@ -12,20 +12,20 @@ internal static class LegacySnapshotReader
     /// <summary>Whether the file starts with the protobuf bytes of a version 1 header: length, tag, length, tag, 1.</summary>
     public static bool Recognizes(FileRegion file) => file.Slice(0, Math.Min(5, file.Length)).Read() is [_, 0x0A, _, 0x08, 1];
 
-    /// <param name="advance">Receives the number of bytes that were just read.</param>
-    public static BackupIndex Read(FileRegion file, Action<int> advance)
+    /// <param name="reportProgress">Receives the number of bytes that were just read.</param>
+    public static BackupIndex Read(FileRegion file, Action<int> reportProgress)
     {
         var index = new BackupIndex(bytes => SnapshotEntry.Parser.ParseFrom(bytes).KeyValue) { Bytes = file.Length };
-        for (var at = 0L; at < file.Length;)
+        for (var offset = 0L; offset < file.Length;)
         {
-            using var prefix = new CodedInputStream(file.Slice(at, Math.Min(LengthBytesMax, file.Length - at)).Read());
-            var length = prefix.ReadLength();
-            var region = file.Slice(at + prefix.Position, length);
+            using var lengthPrefix = new CodedInputStream(file.Slice(offset, Math.Min(LengthBytesMax, file.Length - offset)).Read());
+            var length = lengthPrefix.ReadLength();
+            var region = file.Slice(offset + lengthPrefix.Position, length);
             var bytes = region.Read();
             index.AddToChecksum(bytes);
             switch (SnapshotEntry.Parser.ParseFrom(bytes))
             {
-                case { Head: { } head } when at == 0:
+                case { Head: { } head } when offset == 0:
                     index.Head.MergeFrom(head);
                     break;
                 case { Lease: { } lease }:
@@ -37,11 +37,11 @@ internal static class LegacySnapshotReader
                 case { End: { } end } when end.Keys == index.Keys.Count && end.Leases == index.Leases.Count:
                     return index;
                 default:
-                    throw new InvalidDataException($"the entry at byte {at} is inconsistent with the earlier entries");
+                    throw new InvalidDataException($"the entry at byte {offset} is inconsistent with the earlier entries");
             }
 
-            at += prefix.Position + length;
-            advance(length);
+            offset += lengthPrefix.Position + length;
+            reportProgress(length);
         }
 
         throw new InvalidDataException("it is cut off");

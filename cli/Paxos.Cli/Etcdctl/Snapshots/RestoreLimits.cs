@@ -21,7 +21,7 @@ internal static class RestoreLimits
     /// <exception cref="CommandFailure">It does not fit. Nothing was written.</exception>
     public static async Task CheckAsync(BackupIndex index, CommandContext context, CancellationToken cancellationToken)
     {
-        var (size, memory) = await context.RunAsync(
+        var (size, memoryLimit) = await context.RunAsync(
             Effect.None,
             async (channel, options) =>
             {
@@ -29,9 +29,11 @@ internal static class RestoreLimits
                 return ((await call).DbSizeQuota, MemoryBound.From(call.GetTrailers()));
             },
             cancellationToken);
-        if (FindExcess(index.Keys.Select(pair => (pair.Key.Length, (long)pair.Value.Place.Length)), size, memory) is { } excess)
+
+        // Place is the region of the snapshot file that holds the encoded key and value.
+        if (FindExcess(index.Keys.Select(pair => (pair.Key.Length, (long)pair.Value.Place.Length)), size, memoryLimit) is { } limitError)
         {
-            throw new EtcdctlFailure(EtcdctlExitCode.Error, excess);
+            throw new EtcdctlFailure(EtcdctlExitCode.Error, limitError);
         }
 
         var restored = index.Keys.Where(pair => !index.IsExpired(pair.Value));
@@ -42,21 +44,25 @@ internal static class RestoreLimits
         }
     }
 
-    /// <summary>Why entries of these sizes do not fit; null if they may.</summary>
-    /// <param name="size">The cluster's <c>dbSizeQuota</c>; 0 if it reports none.</param>
-    public static string? FindExcess(IEnumerable<(int KeyBytes, long Bytes)> entries, long size, MemoryBound? memory)
+    /// <summary>Describes the limit that entries of these sizes would exceed; null if they exceed none.</summary>
+    /// <param name="size">
+    /// The limit in the cluster's status; 0 if it reports none. If <paramref name="memoryLimit"/> is set, this is the memory capacity, and
+    /// the
+    /// storage quota is in that parameter.
+    /// </param>
+    public static string? FindExcess(IEnumerable<(int KeyBytes, long Bytes)> entries, long size, MemoryBound? memoryLimit)
     {
         var bytes = entries.Sum(entry => entry.Bytes);
-        var quota = memory?.QuotaBytes ?? size;
+        var quota = memoryLimit?.QuotaBytes ?? size;
         if (quota > 0 && bytes > quota)
         {
             return $"The snapshot's keys and values have {GoText.Size(bytes)}, and the cluster's quota is {GoText.Size(quota)}. "
                 + "Nothing was written. Raise --quota-mebibytes.";
         }
 
-        var small = memory?.SmallValueBytes + EntryOverheadBytes;
-        var inMemory = entries.Sum(entry => entry.Bytes - entry.KeyBytes > small ? entry.KeyBytes : entry.Bytes);
-        return memory is not null && inMemory > size
+        var smallValueBytesMax = memoryLimit?.SmallValueBytes + EntryOverheadBytes;
+        var inMemory = entries.Sum(entry => entry.Bytes - entry.KeyBytes > smallValueBytesMax ? entry.KeyBytes : entry.Bytes);
+        return memoryLimit is not null && inMemory > size
             ? $"The snapshot's keys and small values have {GoText.Size(inMemory)}, and the learners' memory holds {GoText.Size(size)}. "
                 + "Nothing was written. Give the learners more memory."
             : null;
@@ -68,6 +74,8 @@ internal static class RestoreLimits
     {
         var put = new PutRequest { Key = pair.Key, Value = pair.Value, Lease = pair.Lease };
         var dryRun = new TxnRequest { Failure = { new RequestOp { RequestPut = put } } };
+
+        // Shorten the value by the transaction's overhead, so that the request is as large as a plain put would be.
         var envelopeBytes = dryRun.CalculateSize() - put.CalculateSize();
         put.Value = UnsafeByteOperations.UnsafeWrap(pair.Value.Memory[Math.Min(envelopeBytes, pair.Value.Length)..]);
         await context.RunAsync(

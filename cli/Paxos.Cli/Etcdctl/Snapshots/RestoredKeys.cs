@@ -15,25 +15,25 @@ internal sealed class RestoredKeys(CommandContext context)
     private const int KeysPerRequest = 100;
     private const int BytesPerRequest = 1 << 20;
 
-    private readonly HashSet<ByteString> found = [];
+    private readonly HashSet<ByteString> existingKeys = [];
     private int written;
 
     /// <summary>The context for requests. It is replaced when the restore enables authentication.</summary>
     public CommandContext Context { get; set; } = context;
 
     /// <summary>The number of restored keys in the cluster.</summary>
-    public int Count => found.Count + written;
+    public int Count => existingKeys.Count + written;
 
     /// <summary>The cluster's id and revision, which <see cref="FindAsync"/> reads.</summary>
     public ResponseHeader Header { get; private set; } = new();
 
     /// <summary>Looks for keys that an interrupted restore has written.</summary>
-    /// <param name="continues">Whether there may be such keys.</param>
+    /// <param name="continues">Whether <c>--continue</c> was given, so that such keys are allowed.</param>
     /// <exception cref="CommandFailure">There are keys although none are expected, or they are not from this snapshot.</exception>
     public async Task FindAsync(IEnumerable<KeyValue> pairs, bool continues, CancellationToken cancellationToken)
     {
         // Both sequences are ordered by the bytes of the keys.
-        using var saved = pairs.GetEnumerator();
+        using var snapshotPairs = pairs.GetEnumerator();
         var page = new RangeResponse { More = true };
         var from = StoreKey.Smallest;
         while (page.More)
@@ -44,12 +44,12 @@ internal sealed class RestoredKeys(CommandContext context)
             Header = page.Header;
             foreach (var pair in page.Kvs)
             {
-                if (!continues || !FindSaved(saved, pair))
+                if (!continues || !MatchesSnapshot(snapshotPairs, pair))
                 {
-                    throw NotEmpty(page.Count + found.Count, continues);
+                    throw NotEmpty(page.Count + existingKeys.Count, continues);
                 }
 
-                found.Add(pair.Key);
+                existingKeys.Add(pair.Key);
                 from = StoreKey.After(pair.Key);
             }
         }
@@ -68,13 +68,13 @@ internal sealed class RestoredKeys(CommandContext context)
         }
     }
 
-    private static bool FindSaved(IEnumerator<KeyValue> saved, KeyValue pair)
+    private static bool MatchesSnapshot(IEnumerator<KeyValue> snapshotPairs, KeyValue pair)
     {
-        while (saved.MoveNext())
+        while (snapshotPairs.MoveNext())
         {
-            if (saved.Current.Key.Equals(pair.Key))
+            if (snapshotPairs.Current.Key.Equals(pair.Key))
             {
-                return saved.Current.Value.Equals(pair.Value);
+                return snapshotPairs.Current.Value.Equals(pair.Value);
             }
         }
 
@@ -129,36 +129,36 @@ internal sealed class RestoredKeys(CommandContext context)
 
     private IEnumerable<TxnRequest> Transactions(IEnumerable<KeyValue> pairs)
     {
-        var next = new TxnRequest();
+        var batch = new TxnRequest();
         var bytes = 0;
-        foreach (var pair in pairs.Where(pair => !found.Contains(pair.Key)))
+        foreach (var pair in pairs.Where(pair => !existingKeys.Contains(pair.Key)))
         {
             // The transaction has each key twice.
             var size = (2 * pair.Key.Length) + pair.Value.Length;
-            if (next.Success.Count > 0 && (next.Success.Count == KeysPerRequest || bytes + size > BytesPerRequest))
+            if (batch.Success.Count > 0 && (batch.Success.Count == KeysPerRequest || bytes + size > BytesPerRequest))
             {
-                yield return next;
-                next = new TxnRequest();
+                yield return batch;
+                batch = new TxnRequest();
                 bytes = 0;
             }
 
             bytes += size;
-            next.Compare.Add(new Compare
+            batch.Compare.Add(new Compare
             {
                 Key = pair.Key,
                 Target = Compare.Types.CompareTarget.Create,
                 Result = Compare.Types.CompareResult.Equal,
                 CreateRevision = 0,
             });
-            next.Success.Add(new RequestOp
+            batch.Success.Add(new RequestOp
             {
                 RequestPut = new PutRequest { Key = pair.Key, Value = pair.Value, Lease = pair.Lease },
             });
         }
 
-        if (next.Success.Count > 0)
+        if (batch.Success.Count > 0)
         {
-            yield return next;
+            yield return batch;
         }
     }
 }

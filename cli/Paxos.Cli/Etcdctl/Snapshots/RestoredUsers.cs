@@ -24,12 +24,12 @@ internal sealed class RestoredUsers(BackupIndex index, CommandContext context, C
     private const string TemporaryUser = "paxosctl-snapshot-restore";
     private const int ShownNamesMax = 10;
 
-    private CommandContext? temporary;
-    private string subject = "users";
-    private bool isEnabled;
+    private CommandContext? temporaryContext;
+    private string itemName = "users";
+    private bool isAuthEnabled;
 
-    /// <summary>The context whose caller may write keys.</summary>
-    public CommandContext Writer => temporary ?? context;
+    /// <summary>The context for writing keys: the temporary user's once it exists, otherwise the original one.</summary>
+    public CommandContext Writer => temporaryContext ?? context;
 
     /// <summary>Adds roles and users.</summary>
     /// <exception cref="CommandFailure">They cannot be read, or the cluster does not accept them.</exception>
@@ -39,8 +39,9 @@ internal sealed class RestoredUsers(BackupIndex index, CommandContext context, C
         {
             var (roles, users) = BackupReader.ReadUsers(index);
 
-            // etcd 3.4 refuses this call, which is fortunate: it would ignore the hashes, and give every user the empty password.
-            isEnabled = (await CallAsync(Effect.None, (auth, options) => auth.AuthStatusAsync(new(), options))).Enabled;
+            // This call also stops a restore into etcd 3.4, which lacks it. That version would ignore the password hashes, and give every
+            // user an empty password.
+            isAuthEnabled = (await CallAsync(Effect.None, (auth, options) => auth.AuthStatusAsync(new(), options))).Enabled;
             await WriteRolesAsync(roles);
             await WriteUsersAsync([.. users.Where(user => user.Name != TemporaryUser)]);
         }
@@ -48,7 +49,7 @@ internal sealed class RestoredUsers(BackupIndex index, CommandContext context, C
         {
             throw new EtcdctlFailure(
                 failure is CommandFailure refusal ? EtcdctlFailure.FromCommandFailure(refusal).ExitCode : EtcdctlExitCode.Error,
-                $"The snapshot's {subject} cannot be restored: {failure.Message.TrimEnd('.')}. No key was written. Correct that and run "
+                $"The snapshot's {itemName} cannot be restored: {failure.Message.TrimEnd('.')}. No key was written. Correct that and run "
                 + "it again, or add --without-users.");
         }
     }
@@ -56,7 +57,7 @@ internal sealed class RestoredUsers(BackupIndex index, CommandContext context, C
     /// <summary>Enables authentication if the snapshot has it enabled and the cluster has not.</summary>
     public async Task EnableAsync()
     {
-        if (isEnabled || !index.RequiresLogin)
+        if (isAuthEnabled || !index.RequiresLogin)
         {
             return;
         }
@@ -67,14 +68,14 @@ internal sealed class RestoredUsers(BackupIndex index, CommandContext context, C
         await CallAsync(Effect.Changes, (auth, options) => auth.AuthEnableAsync(new(), options));
         var credentials = new Credentials(TemporaryUser, password);
         var endpoints = context.Endpoints.Select(it => it with { Settings = it.Settings with { Credentials = credentials } });
-        temporary = new CommandContext(context.Environment, [.. endpoints], OutputFormat.Table, context.Timeout, advice: null);
+        temporaryContext = new CommandContext(context.Environment, [.. endpoints], OutputFormat.Table, context.Timeout, advice: null);
         context.WriteError("Authentication is enabled, as in the snapshot. Further commands need a login, such as --user root.");
     }
 
     /// <summary>Deletes the temporary user, after the last key.</summary>
-    public Task FinishAsync() => temporary is null ? Task.CompletedTask : DeleteTemporaryUserAsync();
+    public Task FinishAsync() => temporaryContext is null ? Task.CompletedTask : DeleteTemporaryUserAsync();
 
-    public void Dispose() => temporary?.Dispose();
+    public void Dispose() => temporaryContext?.Dispose();
 
     private static string Quote(string name) => GoText.Quote(Encoding.UTF8.GetBytes(name));
 
@@ -82,11 +83,11 @@ internal sealed class RestoredUsers(BackupIndex index, CommandContext context, C
     {
         var existing = (await CallAsync(Effect.None, (auth, options) => auth.RoleListAsync(new(), options))).Roles.ToHashSet();
         WarnOfExisting("roles", existing, "permissions");
-        var done = 0;
-        using var progress = new SlowProgress(context.Environment, () => $"{done} of {roles.Count} roles");
+        var restoredCount = 0;
+        using var progress = new SlowProgress(context.Environment, () => $"{restoredCount} of {roles.Count} roles");
         foreach (var role in roles)
         {
-            subject = $"role {Quote(role.Name)}";
+            itemName = $"role {Quote(role.Name)}";
             if (!existing.Contains(role.Name))
             {
                 await CallAsync(Effect.Changes, (auth, options) => auth.RoleAddAsync(new() { Name = role.Name }, options));
@@ -98,11 +99,11 @@ internal sealed class RestoredUsers(BackupIndex index, CommandContext context, C
                 await CallAsync(Effect.Changes, (auth, options) => auth.RoleGrantPermissionAsync(grant, options));
             }
 
-            done++;
+            restoredCount++;
             progress.Update();
         }
 
-        subject = "users";
+        itemName = "users";
     }
 
     private async Task WriteUsersAsync(IReadOnlyList<SnapshotUser> users)
@@ -114,14 +115,14 @@ internal sealed class RestoredUsers(BackupIndex index, CommandContext context, C
         }
 
         WarnOfExisting("users", existing, "passwords and roles");
-        var done = 0;
-        using (var progress = new SlowProgress(context.Environment, () => $"{done} of {users.Count} users"))
+        var restoredCount = 0;
+        using (var progress = new SlowProgress(context.Environment, () => $"{restoredCount} of {users.Count} users"))
         {
             foreach (var user in users)
             {
-                subject = $"user {Quote(user.Name)}";
+                itemName = $"user {Quote(user.Name)}";
                 await WriteUserAsync(user, exists: existing.Contains(user.Name));
-                done++;
+                restoredCount++;
                 progress.Update();
             }
         }
@@ -148,12 +149,12 @@ internal sealed class RestoredUsers(BackupIndex index, CommandContext context, C
         }
     }
 
-    private void WarnOfExisting(string kind, HashSet<string> names, string kept)
+    private void WarnOfExisting(string kind, HashSet<string> names, string keptSettings)
     {
         if (names.Count > 0)
         {
             var shown = string.Join(", ", names.Take(ShownNamesMax).Select(Quote)) + (names.Count > ShownNamesMax ? ", …" : "");
-            context.WriteWarning($"The cluster has {names.Count} {kind} already, which keep their {kept}: {shown}.");
+            context.WriteWarning($"The cluster has {names.Count} {kind} already, which keep their {keptSettings}: {shown}.");
         }
     }
 

@@ -36,29 +36,29 @@ internal static class SavedSnapshot
         });
     }
 
-    /// <param name="advance">Receives the number of bytes that were just read.</param>
+    /// <param name="onBytesRead">Receives the number of bytes that were just read.</param>
     /// <exception cref="CommandFailure">The file is damaged, or not a snapshot.</exception>
-    public static BackupIndex Read(FileStream file, bool checksHash, Action<int> advance)
+    public static BackupIndex Read(FileStream file, bool checksHash, Action<int> onBytesRead)
     {
         if (!file.CanSeek)
         {
-            throw Refusal(file, "is a pipe, and a snapshot is read more than once. Write it to a file first.");
+            throw InvalidFile(file, "is a pipe, and a snapshot is read more than once. Write it to a file first.");
         }
 
         try
         {
-            var trailer = SnapshotTrailer.IsPresent(file) ? SHA256.HashSizeInBytes : 0;
-            var content = new FileRegion(file.SafeFileHandle, 0, file.Length - trailer);
+            var hashBytes = SnapshotTrailer.IsPresent(file) ? SHA256.HashSizeInBytes : 0;
+            var content = new FileRegion(file.SafeFileHandle, 0, file.Length - hashBytes);
             var database = LegacySnapshotReader.Recognizes(content)
                 ? null
-                : BoltReader.Open(content) ?? throw Refusal(
+                : BoltReader.Open(content) ?? throw InvalidFile(
                     file, "is not a snapshot. Give a file from 'snapshot save', or etcd's member/snap/db; unpack it if it is compressed.");
-            if (checksHash && SnapshotTrailer.IsPresent(file) && !SnapshotTrailer.Matches(file, advance))
+            if (checksHash && SnapshotTrailer.IsPresent(file) && !SnapshotTrailer.Matches(file, onBytesRead))
             {
                 throw new InvalidDataException("its hash does not match its content");
             }
 
-            var index = database is null ? LegacySnapshotReader.Read(content, advance) : BackupReader.Read(database, advance);
+            var index = database is null ? LegacySnapshotReader.Read(content, onBytesRead) : BackupReader.Read(database, onBytesRead);
             return index.Head.Revision is >= 1 and <= RevisionMax
                 ? index
                 : throw new InvalidDataException($"its revision is {index.Head.Revision}, outside 1 to {RevisionMax}");
@@ -66,9 +66,9 @@ internal static class SavedSnapshot
         catch (Exception exception) when (exception is InvalidDataException or InvalidProtocolBufferException)
         {
             var reason = exception is InvalidDataException ? exception.Message : "an entry cannot be decoded";
-            throw Refusal(file, $"is damaged: {reason}. Copy or save it again, or take another backup.");
+            throw InvalidFile(file, $"is damaged: {reason}. Copy or save it again, or take another backup.");
         }
     }
 
-    private static EtcdctlFailure Refusal(FileStream file, string text) => new(EtcdctlExitCode.Error, $"'{file.Name}' {text}");
+    private static EtcdctlFailure InvalidFile(FileStream file, string text) => new(EtcdctlExitCode.Error, $"'{file.Name}' {text}");
 }

@@ -19,7 +19,7 @@ internal static class SnapshotCommand
     };
 }
 
-/// <summary><c>snapshot save</c>. An incomplete download never gets the file's name, and is deleted.</summary>
+/// <summary><c>snapshot save</c>. Downloads to <c>FILE.part</c>, which is renamed on success and deleted on failure.</summary>
 internal static class SnapshotSave
 {
     public delegate AsyncServerStreamingCall<SnapshotResponse> OpenSnapshot(EndpointChannel channel);
@@ -39,24 +39,24 @@ internal static class SnapshotSave
     /// <param name="open">Begins the call that sends the snapshot.</param>
     public static async Task SaveAsync(string path, CommandContext context, OpenSnapshot open, CancellationToken cancellationToken)
     {
-        var part = $"{path}.part";
+        var partPath = $"{path}.part";
         var progress = context.Environment.ErrorIsTerminal ? new ProgressLine(context.Environment) : null;
         try
         {
-            Remove(part);
+            TryDelete(partPath);
             var bytes = await context.RunAsync(
-                Effect.None, (channel, _) => FetchAsync(channel, open, part, progress, cancellationToken), cancellationToken);
-            File.Move(part, path, overwrite: true);
+                Effect.None, (channel, _) => FetchAsync(channel, open, partPath, progress, cancellationToken), cancellationToken);
+            File.Move(partPath, path, overwrite: true);
             progress?.Show($"{GoText.Size(bytes)} saved");
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            throw new EtcdctlFailure(EtcdctlExitCode.Interrupted, $"could not write {part} ({exception.Message}); it was deleted");
+            throw new EtcdctlFailure(EtcdctlExitCode.Interrupted, $"could not write {partPath} ({exception.Message}); it was deleted");
         }
         finally
         {
             progress?.End();
-            Remove(part);
+            TryDelete(partPath);
         }
     }
 
@@ -73,9 +73,9 @@ internal static class SnapshotSave
     }
 
     private static async Task<long> FetchAsync(
-        EndpointChannel channel, OpenSnapshot open, string part, ProgressLine? progress, CancellationToken cancellationToken)
+        EndpointChannel channel, OpenSnapshot open, string partPath, ProgressLine? progress, CancellationToken cancellationToken)
     {
-        await using var output = CreatePrivate(part);
+        await using var output = CreatePrivate(partPath);
         using var call = open(channel);
         while (await call.ResponseStream.MoveNext(cancellationToken))
         {
@@ -89,11 +89,11 @@ internal static class SnapshotSave
             : throw new RpcException(new Status(StatusCode.DataLoss, "the snapshot's hash does not match the data received"));
     }
 
-    private static void Remove(string part)
+    private static void TryDelete(string partPath)
     {
         try
         {
-            File.Delete(part);
+            File.Delete(partPath);
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {

@@ -16,7 +16,7 @@ namespace Paxos.Cli.Etcdctl.Snapshots;
 /// </summary>
 internal static class SnapshotRestore
 {
-    // etcd's own guide uses this number for a busy store: more revisions than can have followed the snapshot.
+    // The default of --bump-revision, from etcd's recovery guide: more revisions than even a busy store writes after a snapshot.
     public const long BumpDefault = 1_000_000_000;
 
     public static Command Create(CommandBinder binder)
@@ -49,10 +49,10 @@ internal static class SnapshotRestore
             using var snapshot = File.OpenRead(parsed.GetValue(file) is { Length: > 0 } path
                 ? path
                 : throw EtcdctlFailure.BadArguments("snapshot restore requires exactly one argument"));
-            var by = parsed.GetValue(bump);
-            if (by is < 0 or > SavedSnapshot.RevisionMax)
+            var bumpBy = parsed.GetValue(bump);
+            if (bumpBy is < 0 or > SavedSnapshot.RevisionMax)
             {
-                throw EtcdctlFailure.BadFeature($"--bump-revision must be 0 to {SavedSnapshot.RevisionMax}. It is {by}.");
+                throw EtcdctlFailure.BadFeature($"--bump-revision must be 0 to {SavedSnapshot.RevisionMax}. It is {bumpBy}.");
             }
 
             if (!parsed.GetValue(marksCompacted))
@@ -66,15 +66,15 @@ internal static class SnapshotRestore
                 LeaveOutUsers(index, context);
             }
 
-            printer.Output.WriteLine(await RestoreAsync(index, context, by, parsed.GetValue(continues), cancellationToken));
+            printer.Output.WriteLine(await RestoreAsync(index, context, bumpBy, parsed.GetValue(continues), cancellationToken));
         });
     }
 
-    /// <param name="by">What is added to the snapshot's revision.</param>
-    /// <returns>What was restored, for users.</returns>
+    /// <param name="bumpBy">What is added to the snapshot's revision.</param>
+    /// <returns>A summary message of what was restored.</returns>
     public static Task<string> RestoreAsync(
-        FileStream snapshot, CommandContext context, long by, bool continues, CancellationToken cancellationToken) =>
-        RestoreAsync(Read(snapshot, checksHash: true, context, cancellationToken), context, by, continues, cancellationToken);
+        FileStream snapshot, CommandContext context, long bumpBy, bool continues, CancellationToken cancellationToken) =>
+        RestoreAsync(Read(snapshot, checksHash: true, context, cancellationToken), context, bumpBy, continues, cancellationToken);
 
     private static void LeaveOutUsers(BackupIndex index, CommandContext context)
     {
@@ -97,11 +97,11 @@ internal static class SnapshotRestore
     }
 
     private static async Task<string> RestoreAsync(
-        BackupIndex index, CommandContext context, long by, bool continues, CancellationToken cancellationToken)
+        BackupIndex index, CommandContext context, long bumpBy, bool continues, CancellationToken cancellationToken)
     {
-        var head = index.Head;
-        var restored = new RestoredKeys(context);
-        await restored.FindAsync(index.ReadPairs(), continues, cancellationToken);
+        var header = index.Head;
+        var restoredKeys = new RestoredKeys(context);
+        await restoredKeys.FindAsync(index.ReadPairs(), continues, cancellationToken);
         await RestoreLimits.CheckAsync(index, context, cancellationToken);
         SnapshotStatus.WarnOfOmissions(index, context);
         using var users = new RestoredUsers(index, context, cancellationToken);
@@ -110,23 +110,23 @@ internal static class SnapshotRestore
             await users.WriteAsync();
         }
 
-        if (restored.Header.ClusterId != head.ClusterId || restored.Header.Revision < head.Revision)
+        if (restoredKeys.Header.ClusterId != header.ClusterId || restoredKeys.Header.Revision < header.Revision)
         {
-            await AdvanceAsync(context, head, by, cancellationToken);
+            await BumpRevisionAsync(context, header, bumpBy, cancellationToken);
         }
 
-        await WriteAsync(index, restored, users, continues, cancellationToken);
-        return $"Restored {restored.Count} keys and {index.Leases.Count} leases of revision {head.Revision}";
+        await WriteAsync(index, restoredKeys, users, continues, cancellationToken);
+        return $"Restored {restoredKeys.Count} keys and {index.Leases.Count} leases of revision {header.Revision}";
     }
 
     private static async Task WriteAsync(
-        BackupIndex index, RestoredKeys restored, RestoredUsers users, bool continues, CancellationToken cancellationToken)
+        BackupIndex index, RestoredKeys restoredKeys, RestoredUsers users, bool continues, CancellationToken cancellationToken)
     {
-        var again = index.RequiresLogin ? "Run it again as root, with --continue." : "Run it again with --continue.";
+        var retryHint = index.RequiresLogin ? "Run it again as root, with --continue." : "Run it again with --continue.";
         try
         {
             await users.EnableAsync();
-            var context = restored.Context = users.Writer;
+            var context = restoredKeys.Context = users.Writer;
             var leases = new RestoredLeases(context);
             if (continues)
             {
@@ -134,14 +134,15 @@ internal static class SnapshotRestore
             }
 
             using var progress = new SlowProgress(
-                context.Environment, () => $"{leases.Count} of {index.Leases.Count} leases, {restored.Count} of {index.Keys.Count} keys");
+                context.Environment,
+                () => $"{leases.Count} of {index.Leases.Count} leases, {restoredKeys.Count} of {index.Keys.Count} keys");
             foreach (var lease in index.Leases)
             {
                 await leases.GrantAsync(lease, cancellationToken);
                 progress.Update();
             }
 
-            await restored.WriteAsync(index.ReadPairs(), leases, progress, cancellationToken);
+            await restoredKeys.WriteAsync(index.ReadPairs(), leases, progress, cancellationToken);
 
             // Quotas are restored last, because the keys may exceed a quota that was lowered after they were written.
             foreach (var quota in index.Quotas)
@@ -156,21 +157,22 @@ internal static class SnapshotRestore
         {
             throw new EtcdctlFailure(
                 EtcdctlExitCode.Error,
-                $"The file cannot be read any more ({exception.Message}). {restored.Count} keys are there. {again}");
+                $"The file cannot be read any more ({exception.Message}). {restoredKeys.Count} keys are there. {retryHint}");
         }
         catch (CommandFailure failure)
         {
             throw new EtcdctlFailure(
                 EtcdctlFailure.FromCommandFailure(failure).ExitCode,
-                $"{failure.Message} The restore is not complete: {restored.Count} keys are there. {again}");
+                $"{failure.Message} The restore is not complete: {restoredKeys.Count} keys are there. {retryHint}");
         }
     }
 
     // Bumps the revision, because clients of the original cluster have seen later revisions than the snapshot's. A restore into the same
     // cluster needs no bump: its revisions continue anyway.
-    private static async Task AdvanceAsync(CommandContext context, SnapshotHead head, long by, CancellationToken cancellationToken)
+    private static async Task BumpRevisionAsync(
+        CommandContext context, SnapshotHead header, long bumpBy, CancellationToken cancellationToken)
     {
-        var request = new AdvanceRequest { Revision = head.Revision + by };
+        var request = new AdvanceRequest { Revision = header.Revision + bumpBy };
         var revision = await context.RunAsync(
             Effect.None,
             async (channel, options) =>

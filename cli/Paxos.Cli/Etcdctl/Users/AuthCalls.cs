@@ -10,7 +10,7 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl.Users;
 
-/// <summary>One run of a command on etcd's Auth service.</summary>
+/// <summary>The context of one auth, user or role command, with helpers to call etcd's Auth service and print the response.</summary>
 internal sealed record AuthCalls(ParseResult Parsed, CommandContext Context, EtcdctlPrinter Printer, CancellationToken CancellationToken)
 {
     public delegate AsyncUnaryCall<TResponse> Call<TResponse>(Auth.AuthClient auth, CallOptions options);
@@ -30,8 +30,8 @@ internal sealed record AuthCalls(ParseResult Parsed, CommandContext Context, Etc
         Context.CallAsync(effect, (channel, options) => call(channel.Etcd.Auth, options), CancellationToken);
 
     /// <summary>Makes a change whose response has only a header, and prints it.</summary>
-    public async Task ChangeAsync<TResponse>(string done, Call<TResponse> call)
-        where TResponse : IMessage => Print(await SendAsync(Effect.Changes, call), [done], _ => { });
+    public async Task ChangeAsync<TResponse>(string successMessage, Call<TResponse> call)
+        where TResponse : IMessage => Print(await SendAsync(Effect.Changes, call), [successMessage], _ => { });
 
     /// <param name="lines">The lines for the <c>simple</c> output format, with keys decoded by <see cref="ByteText"/>.</param>
     /// <param name="addFields">Adds the fields after the header.</param>

@@ -32,14 +32,14 @@ internal static class RoleCommand
     public static async Task GetAsync(AuthCalls run, string role)
     {
         var response = await run.SendAsync(Effect.None, (auth, options) => auth.RoleGetAsync(new() { Role = role }, options));
-        Permission[] shown = role == AuthSpec.Root && response.Perm.Count == 0
+        Permission[] permissions = role == AuthSpec.Root && response.Perm.Count == 0
             ? [new() { PermType = PermissionType.Readwrite, RangeEnd = StoreKey.NoEnd }]
             : [.. response.Perm];
         string[] lines =
         [
             $"Role {role}",
-            "KV Read:", .. shown.Where(permission => permission.PermType != PermissionType.Write).Select(Describe),
-            "KV Write:", .. shown.Where(permission => permission.PermType != PermissionType.Read).Select(Describe),
+            "KV Read:", .. permissions.Where(permission => permission.PermType != PermissionType.Write).Select(Describe),
+            "KV Write:", .. permissions.Where(permission => permission.PermType != PermissionType.Read).Select(Describe),
         ];
         run.Print(response, lines, fields =>
         {

@@ -7,9 +7,10 @@ using Paxos.Cli.Output;
 namespace Paxos.Cli.Etcdctl.Watching;
 
 /// <summary><c>watch -i</c>: runs the watches that lines of standard input ask for.</summary>
+/// <param name="presetKeys">The key and range end from the ETCDCTL_WATCH_ environment variables, if set.</param>
 internal sealed class InteractiveWatch(CommandContext context, EtcdctlPrinter printer, string[] presetKeys)
 {
-    // Each watch has a connection, and a process often may have 1,024 open files.
+    // Each watch uses its own connection, and a process is often limited to 1,024 open files.
     private const int WatchesMax = 512;
 
     private readonly WatchGrammar grammar = new(showsKeys: false);
@@ -34,7 +35,8 @@ internal sealed class InteractiveWatch(CommandContext context, EtcdctlPrinter pr
         }
         finally
         {
-            // Commands must not outlive this process. Their errors are ignored, because the first one is being thrown.
+            // Wait for the watches, so that their child commands do not outlive this process. Their errors are ignored, because an earlier
+            // exception is already propagating.
             await stop.CancelAsync();
             await Task.WhenAny(Task.WhenAll(running.Keys));
         }
@@ -64,13 +66,13 @@ internal sealed class InteractiveWatch(CommandContext context, EtcdctlPrinter pr
     // A failed watch stops all of them. A watch that the server cancels does not affect the others.
     private async Task SuperviseUntilAsync(Task awaited)
     {
-        Task ended;
+        Task completed;
         do
         {
-            ended = await Task.WhenAny([.. running.Keys, awaited]);
-            await ended;
+            completed = await Task.WhenAny([.. running.Keys, awaited]);
+            await completed;
         }
-        while (running.Remove(ended));
+        while (running.Remove(completed));
     }
 
     private Task Execute(string line, CancellationToken cancellationToken)
@@ -81,7 +83,7 @@ internal sealed class InteractiveWatch(CommandContext context, EtcdctlPrinter pr
             {
                 [] => Task.CompletedTask,
                 ["progress", ..] => RequestProgressAsync([.. running.Values], cancellationToken),
-                ["watch", .. var words] => Add(words, cancellationToken).Begun,
+                ["watch", .. var words] => StartWatch(words, cancellationToken).Begun,
                 _ => throw CommandFailure.Usage("watch and progress supported"),
             };
         }
@@ -92,7 +94,7 @@ internal sealed class InteractiveWatch(CommandContext context, EtcdctlPrinter pr
         }
     }
 
-    private ResumingWatch Add(string[] words, CancellationToken cancellationToken)
+    private ResumingWatch StartWatch(string[] words, CancellationToken cancellationToken)
     {
         var parsed = grammar.Command.Parse(
             new ArgumentNormaliser(grammar.Command).Normalise(words), new() { ResponseFileTokenReplacer = null });
@@ -113,9 +115,9 @@ internal sealed class InteractiveWatch(CommandContext context, EtcdctlPrinter pr
 
         async Task FollowAsync()
         {
-            using var own = context.Fork();
+            using var watchContext = context.Fork();
             await watch.FollowAsync(
-                own, response => WatchOutput.ReportAsync(printer, response, command, cancellationToken), cancellationToken);
+                watchContext, response => WatchOutput.ReportAsync(printer, response, command, cancellationToken), cancellationToken);
         }
     }
 

@@ -8,19 +8,19 @@ using Paxos.Node.Protos.Etcd;
 namespace Paxos.Cli.Etcdctl.Watching;
 
 /// <summary>A watch that continues after a failure from where it stopped, at the same or another endpoint.</summary>
-/// <param name="request">Its start revision moves on with the responses.</param>
+/// <param name="request">The watch to create. Its start revision is advanced as responses arrive.</param>
 internal sealed class ResumingWatch(WatchCreateRequest request)
 {
-    private static readonly TimeSpan StableTime = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan FailureCountResetTime = TimeSpan.FromSeconds(5);
 
     // A partitioned node sees no changes. With this header, which etcdctl sends too, it cancels the watch instead of stalling.
     private static readonly Metadata RequireLeader = new() { { "hasleader", "true" } };
 
-    private readonly TaskCompletionSource begun = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private volatile IClientStreamWriter<WatchRequest>? requests;
+    private readonly TaskCompletionSource firstResponse = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private volatile IClientStreamWriter<WatchRequest>? requestStream;
 
     /// <summary>Completes with the first response.</summary>
-    public Task Begun => begun.Task;
+    public Task Begun => firstResponse.Task;
 
     public static string CancelReason(WatchResponse response) =>
         response.CompactRevision == 0 ? response.CancelReason : "etcdserver: mvcc: required revision has been compacted";
@@ -42,8 +42,8 @@ internal sealed class ResumingWatch(WatchCreateRequest request)
             }
             catch (CommandFailure failure) when (Begun.IsCompleted && failure.ExitCode == PaxosctlExitCode.Unreachable)
             {
-                // A single change of the endpoint is not worth a message. A watch that fails repeatedly is.
-                failures = clock.Elapsed > StableTime ? 1 : failures + 1;
+                // Warn only at the second failure in a row, because a single failover is normal.
+                failures = clock.Elapsed > FailureCountResetTime ? 1 : failures + 1;
                 if (failures == 2)
                 {
                     context.WriteWarning($"{failure.Message} Still trying.");
@@ -56,14 +56,15 @@ internal sealed class ResumingWatch(WatchCreateRequest request)
 
     /// <summary>Asks for a progress notification; false while the watch has no connection.</summary>
     public async Task<bool> RequestProgressAsync(CancellationToken cancellationToken) =>
-        requests is { } stream && await stream.TryWriteAsync(new WatchRequest { ProgressRequest = new() }).WaitAsync(cancellationToken);
+        requestStream is { } stream
+        && await stream.TryWriteAsync(new WatchRequest { ProgressRequest = new() }).WaitAsync(cancellationToken);
 
     private async Task<WatchResponse> ReadAsync(
         EndpointChannel channel, Func<WatchResponse, Task<bool>> handle, CancellationToken cancellationToken)
     {
         using var call = channel.Etcd.Watches.Watch(RequireLeader, cancellationToken: cancellationToken);
         await call.RequestStream.TryWriteAsync(new WatchRequest { CreateRequest = request });
-        requests = call.RequestStream;
+        requestStream = call.RequestStream;
         while (await call.ResponseStream.MoveNext(cancellationToken))
         {
             var response = call.ResponseStream.Current;
@@ -73,7 +74,7 @@ internal sealed class ResumingWatch(WatchCreateRequest request)
                 throw new RpcException(new Status(StatusCode.Unauthenticated, response.CancelReason));
             }
 
-            begun.TrySetResult();
+            firstResponse.TrySetResult();
             if (!await handle(response) || response.Canceled)
             {
                 return response;

@@ -51,14 +51,14 @@ internal sealed class WatchGrammar
     private const string EndVariable = "ETCDCTL_WATCH_RANGE_END";
     private const string Separator = "--";
 
-    private readonly KeyRangeArguments span = new("watch", "Watches");
-    private readonly Option<bool> previous = new("--prev-kv") { Description = "Also prints the previous key-value pair." };
+    private readonly KeyRangeArguments keyRange = new("watch", "Watches");
+    private readonly Option<bool> previousPair = new("--prev-kv") { Description = "Also prints the previous key-value pair." };
     private readonly Option<bool> progress = new("--progress-notify") { Description = "Requests periodic progress notifications." };
 
     private readonly Option<long> revision = TypedOptions.Number(
         "--rev", "The revision to start at; 0: only future changes.", 0, long.MaxValue, fallback: 0);
 
-    private readonly Argument<string[]> rest = new("COMMAND")
+    private readonly Argument<string[]> commandWords = new("COMMAND")
     {
         Description = "A command after '--' to run for each event; gets ETCD_WATCH_REVISION, _EVENT_TYPE, _KEY and _VALUE.",
     };
@@ -68,15 +68,15 @@ internal sealed class WatchGrammar
         Command = new("watch", "Follows the changes of a key or a range of keys until Ctrl-C.", showsKeys)
         {
             KeepsSeparator = true,
-            Options = { revision, previous, progress },
+            Options = { revision, previousPair, progress },
         };
-        span.AddTo(Command);
-        Command.Add(rest);
+        keyRange.AddTo(Command);
+        Command.Add(commandWords);
     }
 
     public EtcdctlCommand Command { get; }
 
-    /// <summary>The key and the end of the range, as far as etcdctl's variables have them.</summary>
+    /// <summary>Reads the key and the range end from etcdctl's environment variables. Returns only those that are set.</summary>
     /// <exception cref="CommandFailure">There is an end without a key.</exception>
     public static string[] ReadKeyVariables(CommandContext context) =>
         (context.Environment.ReadVariable(KeyVariable) ?? "", context.Environment.ReadVariable(EndVariable) ?? "") switch
@@ -88,21 +88,21 @@ internal sealed class WatchGrammar
         };
 
     /// <summary>All arguments, with the separator.</summary>
-    public string[] Words(ParseResult parsed) => [.. span.Words(parsed), .. parsed.GetValue(rest) ?? []];
+    public string[] Words(ParseResult parsed) => [.. keyRange.Words(parsed), .. parsed.GetValue(commandWords) ?? []];
 
     /// <exception cref="CommandFailure">Arguments are missing or contradict each other, or the command does not exist.</exception>
     public (WatchCreateRequest Request, ChildCommand? Command) Parse(ParseResult parsed, CommandContext context, string[] presetKeys)
     {
-        // Without a key before it, the separator means what it does for other commands: a key that begins with '-' follows.
+        // A leading "--" only ends the options, so that the key may begin with '-'. A "--" after the key starts the command to run.
         var words = Words(parsed);
         var start = presetKeys is [] && words is [Separator, _, ..] ? 1 : 0;
         var separator = Array.IndexOf(words, Separator, start == 0 ? 0 : start + 1);
-        var (given, command) = separator < 0 ? (words[start..], null) : (words[start..separator], words[(separator + 1)..]);
-        var error = given.Length switch
+        var (keyWords, command) = separator < 0 ? (words[start..], null) : (words[start..separator], words[(separator + 1)..]);
+        var error = keyWords.Length switch
         {
             _ when command is [] => "found separator --, but no commands",
             > 0 when presetKeys.Length > 0 => $"found conflicting environment key {KeyVariable}",
-            > 2 => $"'{given[2]}' follows the key and the end of the range; a command goes after 'KEY --'",
+            > 2 => $"'{keyWords[2]}' follows the key and the end of the range; a command goes after 'KEY --'",
             _ => null,
         };
         if (error is not null)
@@ -110,14 +110,14 @@ internal sealed class WatchGrammar
             throw EtcdctlFailure.BadArguments($"bad number of arguments ({error})");
         }
 
-        string[] keys = [.. presetKeys, .. given];
-        var (key, end) = span.Parse(parsed, keys.ElementAtOrDefault(0), keys.ElementAtOrDefault(1));
+        string[] keys = [.. presetKeys, .. keyWords];
+        var (key, end) = keyRange.Parse(parsed, keys.ElementAtOrDefault(0), keys.ElementAtOrDefault(1));
         var request = new WatchCreateRequest
         {
             Key = key,
             RangeEnd = end,
             StartRevision = parsed.GetValue(revision),
-            PrevKv = parsed.GetValue(previous),
+            PrevKv = parsed.GetValue(previousPair),
             ProgressNotify = parsed.GetValue(progress),
         };
         return (request, command is null ? null : new ChildCommand(context, command));

@@ -24,7 +24,7 @@ internal sealed partial class ArchiveThread(NodeOptions options, EventLog events
     private static readonly TimeSpan FinishTimeout = TimeSpan.FromSeconds(3);
 
     private readonly CancellationTokenSource stopping = new();
-    private readonly TaskCompletionSource ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource uploadThreadExited = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private LearnerLink? link;
     private LearnerDisk? disk;
     private volatile string deviceWarning = "";
@@ -35,16 +35,16 @@ internal sealed partial class ArchiveThread(NodeOptions options, EventLog events
 
     public void Start(HostedRoles roles)
     {
-        if (options.Archive is not { } archive || roles.Find<Learner>() is not { } role || roles.FindDisk<Learner>() is not { } own)
+        if (options.Archive is not { } archive || roles.Find<Learner>() is not { } learner || roles.FindDisk<Learner>() is not { } storage)
         {
             return;
         }
 
-        disk = new LearnerDisk(role, own.Files.Path, own.Index, archive.BacklogBytes, time);
+        disk = new LearnerDisk(learner, storage.Files.Path, storage.Index, archive.BacklogBytes, time);
         var random = new Prng((ulong)Random.Shared.NextInt64());
         var archiver = new Archiver(new ArchiverHost(disk, archive.Access.Location.ToString(), Open, time, random, Warn), archive.Options);
         Archiver = archiver;
-        link = new LearnerLink(role, archiver, time);
+        link = new LearnerLink(learner, archiver, time);
         new Thread(() => Upload(archiver, archive)) { Name = "archive", IsBackground = true }.Start();
         new Thread(() => DeleteExpired(archiver, archive)) { Name = "retention", IsBackground = true }.Start();
     }
@@ -82,14 +82,14 @@ internal sealed partial class ArchiveThread(NodeOptions options, EventLog events
             // The archiver learns of the last slots at the next tick.
             await Task.Delay(2 * NodeHost.TickIntervalMax, time);
             isFinishing = true;
-            await Task.WhenAny(ended.Task, Task.Delay(FinishTimeout, time));
+            await Task.WhenAny(uploadThreadExited.Task, Task.Delay(FinishTimeout, time));
             await stopping.CancelAsync();
         }
     }
 
     public void Dispose()
     {
-        // The threads may still be in calls that use the token.
+        // The token source is not disposed if the threads were started, because they may still be using it.
         if (Archiver is null)
         {
             stopping.Dispose();
@@ -108,16 +108,18 @@ internal sealed partial class ArchiveThread(NodeOptions options, EventLog events
     {
         try
         {
-            var retry = FirstRetry;
+            var backoff = FirstRetry;
             while (!isFinishing)
             {
-                var pause = Step(archiver, archive, isLast: false);
-                retry = pause is null ? TimeSpan.FromTicks(Math.Min(2 * retry.Ticks, archive.Options.Interval.Ticks)) : FirstRetry;
-                Pause(pause ?? retry);
+                var pause = Step(archiver, archive, isShuttingDown: false);
+                backoff = pause is null ? TimeSpan.FromTicks(Math.Min(2 * backoff.Ticks, archive.Options.Interval.Ticks)) : FirstRetry;
+                Pause(pause ?? backoff);
             }
 
-            var last = archiver.Position is { StoreBytes: > 0 } position ? position.ChangedAt : Slot.None;
-            while (Step(archiver, archive, isLast: true) is { } pause && archiver.ArchivedTo > Slot.None && archiver.ArchivedTo < last)
+            // On shutdown, uploads up to the last slot that needs archiving (ChangedAt).
+            var finalSlot = archiver.Position is { StoreBytes: > 0 } position ? position.ChangedAt : Slot.None;
+            while (Step(archiver, archive, isShuttingDown: true) is { } pause
+                && archiver.ArchivedTo > Slot.None && archiver.ArchivedTo < finalSlot)
             {
                 Pause(pause);
             }
@@ -128,7 +130,7 @@ internal sealed partial class ArchiveThread(NodeOptions options, EventLog events
         }
 
         archiver.Dispose();
-        ended.SetResult();
+        uploadThreadExited.SetResult();
     }
 
     private void DeleteExpired(Archiver archiver, LearnerArchive archive)
@@ -153,22 +155,22 @@ internal sealed partial class ArchiveThread(NodeOptions options, EventLog events
 
     private void Pause(TimeSpan duration)
     {
-        for (var left = duration; left > TimeSpan.Zero; left = isFinishing ? TimeSpan.Zero : left - IdlePause)
+        for (var remaining = duration; remaining > TimeSpan.Zero; remaining = isFinishing ? TimeSpan.Zero : remaining - IdlePause)
         {
-            stopping.Token.WaitHandle.WaitOne(left < IdlePause ? left : IdlePause);
+            stopping.Token.WaitHandle.WaitOne(remaining < IdlePause ? remaining : IdlePause);
         }
 
         stopping.Token.ThrowIfCancellationRequested();
     }
 
-    // Returns the pause until the next step; null after a failure.
-    private TimeSpan? Step(Archiver archiver, LearnerArchive archive, bool isLast)
+    // Returns the pause until the next step, which enforces the upload rate limit; null after a failure.
+    private TimeSpan? Step(Archiver archiver, LearnerArchive archive, bool isShuttingDown)
     {
         var before = archiver.Progress;
         var startedAt = time.GetTimestamp();
         try
         {
-            var isBusy = archiver.Step(isLast);
+            var isBusy = archiver.Step(isShuttingDown);
             var bytes = archiver.Progress.UploadedBytes - before.UploadedBytes;
             return isBusy ? TimeSpan.FromSeconds(bytes / (double)archive.BytesPerSecond) - time.GetElapsedTime(startedAt) : IdlePause;
         }
@@ -183,23 +185,23 @@ internal sealed partial class ArchiveThread(NodeOptions options, EventLog events
         }
     }
 
-    private void LogChanges(ArchiveProgress before, ArchiveProgress now)
+    private void LogChanges(ArchiveProgress before, ArchiveProgress after)
     {
-        if (before.Failure is null && now.Failure is { } failure)
+        if (before.Failure is null && after.Failure is { } failure)
         {
             LogFailed(failure.Reason);
         }
-        else if (before.Failure is not null && now.Failure is null)
+        else if (before.Failure is not null && after.Failure is null)
         {
-            LogRecovered(now.Record.Tail.End);
+            LogRecovered(after.Record.Tail.End);
         }
 
-        if (now.Record.Uploader != before.Record.Uploader)
+        if (after.Record.Uploader != before.Record.Uploader)
         {
-            LogUploader(now.Record.Uploader);
+            LogUploader(after.Record.Uploader);
         }
 
-        if (now.Tail?.Base is { } newest && newest != before.Tail?.Base)
+        if (after.Tail?.Base is { } newest && newest != before.Tail?.Base)
         {
             LogBackup(newest.Title, newest.Revision);
             CheckDevice(options.Archive!.Access.Location);
@@ -219,7 +221,7 @@ internal sealed partial class ArchiveThread(NodeOptions options, EventLog events
     [LoggerMessage(3701, LogLevel.Warning, "Archiving failed. Writes continue, and the learner retries: {Reason}")]
     private partial void LogFailed(string reason);
 
-    [LoggerMessage(3702, LogLevel.Information, "Archiving has recovered, and the archive has the log up to slot {Slot}.")]
+    [LoggerMessage(3702, LogLevel.Information, "Archiving has recovered, and the log is archived up to slot {Slot}.")]
     private partial void LogRecovered(Slot slot);
 
     [LoggerMessage(3703, LogLevel.Warning, "{Warning}")]

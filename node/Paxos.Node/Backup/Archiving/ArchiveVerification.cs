@@ -32,9 +32,9 @@ internal static class ArchiveVerification
         {
             using var archive = access.Open(environment.GetValueOrDefault, CancellationToken.None);
             var point = new RestorePoint { ClusterId = Archive.ParseClusterId(settings.Optional(SettingTable.ClusterId) ?? "") };
-            var found = Verifier.Run(archive, point, time, new WorkProgress(Report), output.WriteLine);
-            output.WriteLine(found.Describe(time.GetElapsedTime(startedAt)));
-            return found.Damage.Count == 0 ? NodeExitCode.Done : NodeExitCode.Failed;
+            var result = Verifier.Run(archive, point, time, new WorkProgress(Report), output.WriteLine);
+            output.WriteLine(result.Describe(time.GetElapsedTime(startedAt)));
+            return result.Damage.Count == 0 ? NodeExitCode.Done : NodeExitCode.Failed;
         }
         catch (BackupException failure)
         {

@@ -23,17 +23,17 @@ internal sealed class BackupsService(ArchiveThread thread, AdminRelay relay, INo
 
     public override async Task<ArchiveState> BackUp(BackUpRequest request, ServerCallContext context)
     {
-        // The uploader may lag behind the learner that served the caller's writes. Requesting the slot after those always forces a new
-        // backup, because the last one may have undetected damage.
-        var current = await status.ReadFreshAsync(context.CancellationToken);
-        var slot = request.Slot > 0 ? request.Slot : Math.Max(1, current.ChosenSlot + (current.Leader is null ? 0UL : 1));
+        // The backup must include the caller's writes, which the uploader may not have applied yet. Requesting the slot after the last
+        // chosen one also forces a new backup on an idle cluster, in case the previous backup has undetected damage.
+        var node = await status.ReadFreshAsync(context.CancellationToken);
+        var slot = request.Slot > 0 ? request.Slot : Math.Max(1, node.ChosenSlot + (node.Leader is null ? 0UL : 1));
         var forwarded = new BackUpRequest { Slot = slot, Reinitialize = request.Reinitialize };
-        return await CallLearnersAsync(context, Begin, (learner, options) => learner.BackUpAsync(forwarded, options));
+        return await CallLearnersAsync(context, StartBackup, (learner, options) => learner.BackUpAsync(forwarded, options));
 
-        ArchiveState Begin(Archiver archiver)
+        ArchiveState StartBackup(Archiver archiver)
         {
-            // A slot that is never reached would hold up all later backups.
-            archiver.RequestBase(new Slot(Math.Min(slot, current.ChosenSlot + 1)));
+            // The slot is capped, because a slot that is never reached would block all later backups.
+            archiver.RequestBase(new Slot(Math.Min(slot, node.ChosenSlot + 1)));
             if (request.Reinitialize)
             {
                 archiver.Reinitialize();
@@ -47,14 +47,15 @@ internal sealed class BackupsService(ArchiveThread thread, AdminRelay relay, INo
 
     private ArchiveState Describe(Archiver archiver)
     {
+        // A pending request to reinitialize an emptied archive may clear the failure, so it is not reported meanwhile.
         var isFailureOutdated = archiver.IsReinitializing;
-        var current = status.Current;
+        var node = status.Current;
         var progress = archiver.Progress;
         var state = new ArchiveState
         {
-            Learner = current.Name,
-            Url = current.Archive?.Url ?? "",
-            ClusterId = current.ClusterId,
+            Learner = node.Name,
+            Url = node.Archive?.Url ?? "",
+            ClusterId = node.ClusterId,
             Timeline = $"{progress.Record.Timeline:x8}",
             Failure = isFailureOutdated ? "" : progress.Failure?.Reason ?? "",
             Blank = archiver.Position is { StoreBytes: 0 },
@@ -82,12 +83,13 @@ internal sealed class BackupsService(ArchiveThread thread, AdminRelay relay, INo
         Func<Archiver, ArchiveState> respond,
         Func<Backups.BackupsClient, CallOptions, AsyncUnaryCall<ArchiveState>> call)
     {
-        if (thread.Archiver is not { } own)
+        if (thread.Archiver is not { } archiver)
         {
             return null;
         }
 
-        if (own.Progress is { IsUploader: false, Record.Uploader: var uploader } && own.Position?.Learners.Contains(uploader) == true
+        if (archiver.Progress is { IsUploader: false, Record.Uploader: var uploader }
+            && archiver.Position?.Learners.Contains(uploader) == true
             && context.RequestHeaders.Get(UploaderHeader) is null)
         {
             var headers = new Metadata { { AdminRelay.ForwardedHeader, status.Current.Name }, { UploaderHeader, uploader } };
@@ -98,44 +100,45 @@ internal sealed class BackupsService(ArchiveThread thread, AdminRelay relay, INo
             }
             catch (RpcException)
             {
-                return respond(own);
+                return respond(archiver);
             }
         }
 
-        return respond(own);
+        return respond(archiver);
     }
 
+    // Tries each live learner, and returns the first response without an archive failure, or else the first response.
     private async Task<ArchiveState> CallLearnersAsync(
         ServerCallContext context,
         Func<Archiver, ArchiveState> respond,
         Func<Backups.BackupsClient, CallOptions, AsyncUnaryCall<ArchiveState>> call)
     {
-        var current = status.Current;
-        var headers = new Metadata { { AdminRelay.ForwardedHeader, current.Name } };
-        var learners = context.RequestHeaders.Get(AdminRelay.ForwardedHeader) is not null ? [current.Name]
-            : current.Members.Where(it => it.Roles.Contains("learner") && it.State is not ("Dead" or "Left")).Select(it => it.Name);
-        var refusal = new Status(StatusCode.FailedPrecondition, "No learner has an archive. Start the learners with --archive URL.");
-        ArchiveState? failing = null;
+        var node = status.Current;
+        var headers = new Metadata { { AdminRelay.ForwardedHeader, node.Name } };
+        var learners = context.RequestHeaders.Get(AdminRelay.ForwardedHeader) is not null ? [node.Name]
+            : node.Members.Where(it => it.Roles.Contains("learner") && it.State is not ("Dead" or "Left")).Select(it => it.Name);
+        var errorStatus = new Status(StatusCode.FailedPrecondition, "No learner has an archive. Start the learners with --archive URL.");
+        ArchiveState? firstFailingState = null;
         foreach (var name in learners)
         {
             try
             {
-                var state = name == current.Name ? await CallUploaderAsync(context, respond, call)
+                var state = name == node.Name ? await CallUploaderAsync(context, respond, call)
                     : await relay.CallAsync(name, (channel, it) => call(new(channel), it.WithHeaders(headers)), context.CancellationToken);
                 if (state is { Failure: "" })
                 {
                     return state;
                 }
 
-                failing ??= state;
+                firstFailingState ??= state;
             }
             catch (RpcException failure)
             {
-                var hasNone = failure.StatusCode is StatusCode.FailedPrecondition or StatusCode.Unimplemented;
-                refusal = hasNone ? refusal : new Status(StatusCode.Unavailable, failure.Status.Detail);
+                var hasNoArchive = failure.StatusCode is StatusCode.FailedPrecondition or StatusCode.Unimplemented;
+                errorStatus = hasNoArchive ? errorStatus : new Status(StatusCode.Unavailable, failure.Status.Detail);
             }
         }
 
-        return failing ?? throw new RpcException(refusal);
+        return firstFailingState ?? throw new RpcException(errorStatus);
     }
 }

@@ -15,15 +15,15 @@ namespace Paxos.Node.Backup.Archiving;
 internal sealed class LearnerLink(Learner learner, Archiver archiver, TimeProvider time)
 {
     // Imitates the round trip through the log, during which a lagging learner would have caught up.
-    private static readonly TimeSpan EchoDelay = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan LoopbackDelay = TimeSpan.FromSeconds(1);
 
-    // An older leader does not accept notes. Until it is upgraded, each archiver receives only its own.
-    private readonly Queue<(ArchiveNote Note, long SentAt)> echoes = new();
-    private bool hasSeenOthers;
+    // A leader of an older version does not accept notes. Until it is upgraded, they are delivered back to the local archiver only.
+    private readonly Queue<(ArchiveNote Note, long SentAt)> loopbackNotes = new();
+    private bool hasSeenOtherLearners;
 
     public void AfterTick(Membership membership)
     {
-        foreach (var note in archiver.Tick(ReadPosition(membership), [.. learner.ArchiveFeed.TakeNotes(), .. TakeEchoes()]))
+        foreach (var note in archiver.Tick(ReadPosition(membership), [.. learner.ArchiveFeed.TakeNotes(), .. TakeLoopbackNotes()]))
         {
             if (membership.Find(learner.Leader) is not { Version: { Length: > 0 } version })
             {
@@ -36,19 +36,20 @@ internal sealed class LearnerLink(Learner learner, Archiver archiver, TimeProvid
             }
             else if (learner.NotReadyReason.Length == 0)
             {
-                echoes.Enqueue((note, time.GetTimestamp()));
+                loopbackNotes.Enqueue((note, time.GetTimestamp()));
             }
         }
     }
 
-    private IEnumerable<ArchiveNote> TakeEchoes()
+    private IEnumerable<ArchiveNote> TakeLoopbackNotes()
     {
-        while (echoes.TryPeek(out var echo) && time.GetElapsedTime(echo.SentAt) >= EchoDelay)
+        while (loopbackNotes.TryPeek(out var queued) && time.GetElapsedTime(queued.SentAt) >= LoopbackDelay)
         {
-            yield return echoes.Dequeue().Note;
+            yield return loopbackNotes.Dequeue().Note;
         }
     }
 
+    // Null while the learner has no configuration, is being restored (IsBeginning), or has diverged from the other learners.
     private LearnerPosition? ReadPosition(Membership membership)
     {
         if (learner is not { Configuration: { } cluster, IsBeginning: false, DivergedReason: "", Store: var store, Id.Name: var name })
@@ -56,9 +57,11 @@ internal sealed class LearnerLink(Learner learner, Archiver archiver, TimeProvid
             return null;
         }
 
-        // Right after a start gossip may not know the others yet, but the acceptors show that there are some.
+        // Right after a start, gossip may not know the other learners yet. So IsAlone also requires a cluster with a single acceptor.
         var learners = membership.AliveWith(Role.Learner);
-        hasSeenOthers |= learners.Any(other => other != name);
+        hasSeenOtherLearners |= learners.Any(other => other != name);
+
+        // Size 0 is reserved for a store that was never written. WholeSnapshotAt is the slot of the newest intact snapshot.
         var bytes = store.IsBlank ? 0 : Math.Max(1, store.Bytes);
         return new LearnerPosition(name, cluster.ClusterId, learner.AppliedTo, learner.Hash, learner.WholeSnapshotAt, bytes)
         {
@@ -66,7 +69,7 @@ internal sealed class LearnerLink(Learner learner, Archiver archiver, TimeProvid
             ClusterTime = store.ClusterTime,
             Keys = store.KeyCount,
             Learners = learners,
-            IsAlone = !hasSeenOthers && cluster.Acceptors.Count == 1,
+            IsAlone = !hasSeenOtherLearners && cluster.Acceptors.Count == 1,
             RestoredFrom = learner.ArchiveFeed.RestoredFrom,
         };
     }

@@ -13,16 +13,16 @@ namespace Paxos.Node.Backup.Archiving;
 /// </summary>
 internal sealed class OpenSnapshot : IOpenSnapshot
 {
-    // Keeps a step under a second, because the log is not uploaded during it.
+    // Keeps each Prepare call under a second, because the same thread uploads the log.
     private const int ChunksPerStep = 64;
 
     private readonly SnapshotFile file;
-    private ValueFolder? values;
-    private SnapshotExpander? expander;
+    private ValueFolder? valueFiles;
+    private SnapshotExpander? valueInliner;
 
     private OpenSnapshot(SnapshotFile file) => this.file = file;
 
-    public SnapshotManifest Manifest => expander?.Manifest ?? file.Manifest;
+    public SnapshotManifest Manifest => valueInliner?.Manifest ?? file.Manifest;
 
     /// <returns>Null if it is gone or damaged.</returns>
     public static OpenSnapshot? Open(IDisk disk, Slot slot)
@@ -31,10 +31,12 @@ internal sealed class OpenSnapshot : IOpenSnapshot
         try
         {
             opened = new OpenSnapshot(SnapshotFile.Open(disk, SnapshotFile.NameOf(slot)));
+
+            // The addresses locate the snapshot's large values in the value files.
             if (opened.file.ReadAddresses() is { } addresses)
             {
-                opened.values = new ValueFolder(disk, addresses.FindFiles());
-                opened.expander = new SnapshotExpander(opened.file.Manifest, opened.ReadOwnChunk, addresses, opened.values);
+                opened.valueFiles = new ValueFolder(disk, addresses.FindFiles());
+                opened.valueInliner = new SnapshotExpander(opened.file.Manifest, opened.ReadRawChunk, addresses, opened.valueFiles);
             }
 
             return opened;
@@ -46,25 +48,26 @@ internal sealed class OpenSnapshot : IOpenSnapshot
         }
     }
 
+    /// <summary>Hashes some more chunks for the inlined snapshot's manifest. Returns whether the manifest is complete.</summary>
     public bool Prepare()
     {
-        for (var count = 0; count < ChunksPerStep && expander is { Manifest: null }; count++)
+        for (var count = 0; count < ChunksPerStep && valueInliner is { Manifest: null }; count++)
         {
-            expander.HashNext();
+            valueInliner.HashNext();
         }
 
-        return expander is not { Manifest: null };
+        return valueInliner is not { Manifest: null };
     }
 
-    public SnapshotChunk ReadChunk(int index) => expander?.ReadChunk(index) ?? ReadOwnChunk(index);
+    public SnapshotChunk ReadChunk(int index) => valueInliner?.ReadChunk(index) ?? ReadRawChunk(index);
 
     public void Dispose()
     {
         file.Dispose();
-        values?.Dispose();
+        valueFiles?.Dispose();
     }
 
-    private SnapshotChunk ReadOwnChunk(int index)
+    private SnapshotChunk ReadRawChunk(int index)
     {
         try
         {

@@ -10,7 +10,7 @@ namespace Paxos.Node.Backup.Archiving;
 internal static class RecordFile
 {
     private const string Name = "archive-record";
-    private const string Draft = "archive-record.new";
+    private const string TemporaryName = "archive-record.new";
     private const int HashBytes = 16;
     private const int BytesMax = 64 << 10;
 
@@ -34,20 +34,20 @@ internal static class RecordFile
     {
         try
         {
-            disk.DeleteIfPossible(Draft);
-            using (var file = disk.Create(Draft))
+            disk.DeleteIfPossible(TemporaryName);
+            using (var file = disk.Create(TemporaryName))
             {
                 file.Write(0, [.. XxHash128.Hash(record), .. record]);
                 file.Sync();
             }
 
-            disk.Rename(Draft, Name);
+            disk.Rename(TemporaryName, Name);
             disk.SyncFolder();
             return true;
         }
         catch (DiskException)
         {
-            // The journal's own thread decides what a failing disk means for the node.
+            // Disk failures are handled by the journal's thread. The archiver only retries.
             return false;
         }
     }

@@ -7,15 +7,16 @@ namespace Paxos.Node.Backup.Restore;
 internal static class MarkerFiles
 {
     /// <summary>
-    /// Puts a file at the path of etcd's folder. Otherwise an etcd that is started here by mistake serves an empty store.
+    /// Creates a file where etcd expects its <c>member</c> folder, so that an etcd started here by mistake fails instead of serving an
+    /// empty store.
     /// </summary>
     /// <exception cref="DataFolderException">It cannot be written.</exception>
-    public static void BlockEtcd(string data)
+    public static void BlockEtcd(string dataFolder)
     {
-        if (!Path.Exists($"{data}/{EtcdFolder.Name}"))
+        if (!Path.Exists($"{dataFolder}/{EtcdFolder.Name}"))
         {
             Write(
-                data,
+                dataFolder,
                 EtcdFolder.Name,
                 "This folder has the data of paxos-node, which etcd cannot read. This file keeps etcd from starting here.");
         }
@@ -23,19 +24,19 @@ internal static class MarkerFiles
 
     /// <summary>Writes a marker file. Its text only explains it to whoever finds it.</summary>
     /// <exception cref="DataFolderException">It cannot be written.</exception>
-    public static void Write(string data, string name, string sentence)
+    public static void Write(string dataFolder, string name, string explanation)
     {
         try
         {
-            File.WriteAllText($"{data}/{name}", $"{sentence}\n");
+            File.WriteAllText($"{dataFolder}/{name}", $"{explanation}\n");
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            // On a full disk the file is there, though empty.
-            if (!File.Exists($"{data}/{name}"))
+            // On a full disk the file may have been created without its text, which is enough for a marker.
+            if (!File.Exists($"{dataFolder}/{name}"))
             {
                 throw new DataFolderException(
-                    $"{data}/{name} cannot be written: {failure.Message} Let the node's user write there.", failure);
+                    $"{dataFolder}/{name} cannot be written: {failure.Message} Let the node's user write there.", failure);
             }
         }
     }

@@ -23,7 +23,7 @@ internal sealed partial class RestoreLoader(
     private static readonly TimeSpan ReportInterval = TimeSpan.FromSeconds(2);
 
     private volatile string? progress;
-    private volatile DataFolderException? refusal;
+    private volatile DataFolderException? fatalError;
     private volatile bool wasLoadRequested;
     private string? lastFailure;
     private long reportedAt;
@@ -38,14 +38,15 @@ internal sealed partial class RestoreLoader(
     {
         Folder = RestoredFolder.Open(options, new WorkProgress(Report));
         progress = null;
-        if (Folder is not null && options.RestoreFrom is { } other)
+        if (Folder is not null && options.RestoreFrom is { } source)
         {
             throw new DataFolderException(
-                $"{options.Data} is a restored folder, and restore-from is {other.Access.Location}. Only one restore source is allowed: "
+                $"{options.Data} is a restored folder, and restore-from is {source.Access.Location}. Only one restore source is allowed: "
                 + "remove the other.");
         }
     }
 
+    // LoadOrigin is the learner's request to load the restore source (the "origin").
     public bool TryHandle(NodeId from, Message message)
     {
         if (message is not LoadOrigin request)
@@ -69,17 +70,18 @@ internal sealed partial class RestoreLoader(
             return;
         }
 
-        while (await ReadAsync(learner => learner.IsBeginning, cancellationToken) && refusal is null)
+        // IsBeginning stays true until the restored state is on the learner's disk.
+        while (await ReadAsync(learner => learner.IsBeginning, cancellationToken) && fatalError is null)
         {
             await Task.Delay(PollInterval, time, cancellationToken);
         }
 
         if (Folder is { } folder)
         {
-            var moved = (refusal ?? await ReadAsync(learner => folder.Check(learner.Store), cancellationToken)) is { } mismatch
+            var movedTo = (fatalError ?? await ReadAsync(learner => folder.Check(learner.Store), cancellationToken)) is { } mismatch
                 ? throw mismatch
                 : folder.MoveAside();
-            LogLoaded(folder.KeyCount, folder.Revision, moved);
+            LogLoaded(folder.KeyCount, folder.Revision, movedTo);
         }
         else if (!wasLoadRequested && !options.RestoreFrom!.IsOptional)
         {
@@ -97,12 +99,14 @@ internal sealed partial class RestoreLoader(
             var work = new WorkProgress(Report);
             var loaded = Folder?.Take(request, work)
                 ?? options.RestoreFrom!.Load(request, Environment.GetEnvironmentVariable, work, LogWarning, CancellationToken.None);
+
+            // Finishes writing the large values that were moved to disk during the load.
             request.Spill?.Finish();
             return loaded;
         }
         catch (DataFolderException failure)
         {
-            refusal = failure;
+            fatalError = failure;
             return new OriginNotLoaded(failure.Message);
         }
         catch (Exception failure) when (failure is BackupException or ValueWriteException or DiskException)

@@ -18,11 +18,11 @@ namespace Paxos.Node.Backup.Restore;
 /// <summary>The output of <c>etcdutl snapshot restore</c> in the data folder, used as a new cluster's restore source.</summary>
 internal sealed class RestoredFolder
 {
-    private const string ClaimName = $"{EtcdFolder.Name}/loading";
+    private const string ImportMarkerName = $"{EtcdFolder.Name}/loading";
 
     private readonly NodeOptions options;
     private readonly long authRevision;
-    private OriginLoaded? loaded;
+    private OriginLoaded? preloaded;
 
     private RestoredFolder(NodeOptions options, BackupIndex index)
     {
@@ -40,32 +40,38 @@ internal sealed class RestoredFolder
     public IReadOnlyList<string> Warnings { get; }
 
     /// <summary>Whether a node has already started to import it into this data folder.</summary>
-    public bool IsClaimed => File.Exists($"{Data}/{ClaimName}");
+    public bool IsClaimed => File.Exists($"{Data}/{ImportMarkerName}");
 
     private string Data => options.Data!;
 
-    /// <summary>Reads and validates the folder. After a restart the learner may have the state, so it is loaded only on request.</summary>
+    /// <summary>
+    /// Reads and validates the folder, if the node was started with etcd's flags. After a restart the learner may already have the state,
+    /// so it is then imported only on request.
+    /// </summary>
     /// <returns>Null if there is none, or etcd has run on it: its WAL may then have newer writes, and its members may differ.</returns>
     /// <exception cref="DataFolderException">It cannot be loaded as it is.</exception>
-    public static RestoredFolder? Open(NodeOptions options, WorkProgress progress) => !options.IsEtcd ? null : Guard(options, () =>
-        EtcdFolder.FindRestoreMark(options.Data!) is not { } raft ? null : Read(options, progress, index =>
+    public static RestoredFolder? Open(NodeOptions options, WorkProgress progress) => !options.IsEtcd ? null : WrapErrors(options, () =>
+        EtcdFolder.FindRestoreMark(options.Data!) is not { } raftSnapshot ? null : Read(options, progress, index =>
         {
             // etcdutl writes a .snap file named after the database's consistent index. The two match until etcd applies an entry.
-            var isUntouched = raft.EndsWith($"-{index.ConsistentIndex}.snap", StringComparison.Ordinal);
+            var isUntouched = raftSnapshot.EndsWith($"-{index.ConsistentIndex}.snap", StringComparison.Ordinal);
             var folder = isUntouched ? new RestoredFolder(options, index) : null;
-            folder?.loaded = folder.IsClaimed ? null : folder.Try(index, progress);
+            folder?.preloaded = folder.IsClaimed ? null : folder.TrialImport(index, progress);
             return folder;
         }));
 
-    public void Claim() => MarkerFiles.Write(Data, ClaimName, "paxos-node loads this folder into the data beside it.");
+    /// <summary>Records on disk that the import has started.</summary>
+    public void Claim() => MarkerFiles.Write(Data, ImportMarkerName, "paxos-node loads this folder into the data beside it.");
 
-    /// <summary>Returns the restored state for the learner.</summary>
+    /// <summary>
+    /// Returns the restored state for the learner. An Origin identifies such a state; Decided is the one the cluster agreed on.
+    /// </summary>
     /// <exception cref="DataFolderException">It cannot be read, or the log names another restore source.</exception>
     public OriginLoaded Take(LoadOrigin request, WorkProgress progress)
     {
-        var own = Interlocked.Exchange(ref loaded, null)
-            ?? Guard(options, () => Read(options, progress, index => Import(index, progress, request.Spill)));
-        return request.Decided is not { } decided || decided == own.Command.Origin ? own : throw Mismatch(
+        var restored = Interlocked.Exchange(ref preloaded, null)
+            ?? WrapErrors(options, () => Read(options, progress, index => Import(index, progress, request.Spill)));
+        return request.Decided is not { } decided || decided == restored.Command.Origin ? restored : throw Mismatch(
             $"it was restored from {decided}");
     }
 
@@ -73,17 +79,17 @@ internal sealed class RestoredFolder
     /// <returns>An error if the store was evidently not restored from this folder; otherwise null.</returns>
     public DataFolderException? Check(KeyValueStore store)
     {
-        var all = new RangeOperation(new byte[] { 0 }, KeyRange.Unbounded, Limit: 0, Revision, 0) { HasCountOnly = true };
-        var hasKeys = store.CompactRevision > Revision || (store.Snapshot().Read(all) as RangeResult)?.Count == KeyCount;
+        var countAll = new RangeOperation(new byte[] { 0 }, KeyRange.Unbounded, Limit: 0, Revision, 0) { HasCountOnly = true };
+        var hasKeys = store.CompactRevision > Revision || (store.Snapshot().Read(countAll) as RangeResult)?.Count == KeyCount;
         return hasKeys && store.Access.State.Revision >= authRevision ? null
             : Mismatch($"it has {store.KeyCount} keys at revision {store.Revision}, and the auth revision {store.Access.State.Revision}");
     }
 
     /// <summary>Renames etcd's files, so that neither this program nor etcd starts from them again.</summary>
     /// <returns>Their new folder.</returns>
-    public string MoveAside() => Guard(options, () =>
+    public string MoveAside() => WrapErrors(options, () =>
     {
-        loaded = null;
+        preloaded = null;
         var target = Enumerable.Range(1, int.MaxValue).Select(number => $"{Data}/member.loaded-{number}").First(it => !Path.Exists(it));
         Directory.Move($"{Data}/member", target);
         MarkerFiles.BlockEtcd(Data);
@@ -96,7 +102,7 @@ internal sealed class RestoredFolder
         return use(EtcdImport.ReadIndex(new FileRegion(file, 0, RandomAccess.GetLength(file)), progress));
     }
 
-    private static TResult Guard<TResult>(NodeOptions options, Func<TResult> work)
+    private static TResult WrapErrors<TResult>(NodeOptions options, Func<TResult> work)
     {
         try
         {
@@ -116,15 +122,16 @@ internal sealed class RestoredFolder
         }
     }
 
-    // The learner's value files are not open yet. So a store whose values do not fit in memory is only checked here, and loaded again.
-    private OriginLoaded? Try(BackupIndex index, WorkProgress progress)
+    // The learner's files for large values are not open yet, so values that do not fit in memory are discarded. In that case this import
+    // only validates the data and returns null, and Take imports it again.
+    private OriginLoaded? TrialImport(BackupIndex index, WorkProgress progress)
     {
         var discarded = new ValueLog(new DiscardedValues(), options.Protocol.Values.FileBytes);
-        var tried = Import(index, progress, new ValueSpill(discarded, options.Memory.StoreBytes / 2));
-        return discarded.AppendedBytes == 0 ? tried : null;
+        var imported = Import(index, progress, new ValueSpill(discarded, options.Memory.StoreBytes / 2));
+        return discarded.AppendedBytes == 0 ? imported : null;
     }
 
-    // etcdutl has bumped the revision, if it was asked to.
+    // The revision is kept as it is: etcdutl has already applied any --bump-revision.
     private OriginLoaded Import(BackupIndex index, WorkProgress progress, ValueSpill? spill)
     {
         var (store, hash, largest) = EtcdImport.Load(index, progress, spill);
@@ -136,8 +143,8 @@ internal sealed class RestoredFolder
                 + $"to {StoreLimits.EntryBytesMax} at most.");
     }
 
-    private DataFolderException Mismatch(string instead) => new(
-        $"member/ has {KeyCount} keys of revision {Revision}, but the cluster did not start with them or with its users; {instead}. "
+    private DataFolderException Mismatch(string actualState) => new(
+        $"member/ has {KeyCount} keys of revision {Revision}, but the cluster did not start with them or with its users; {actualState}. "
         + "To restore, stop all members and give each a new folder from the same snapshot. To continue with the cluster's data, "
         + "move member/ away.");
 }

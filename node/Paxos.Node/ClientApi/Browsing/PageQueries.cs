@@ -45,17 +45,20 @@ internal sealed class PageQueries(EtcdStore store, UsageService usage, AuthServi
             (T)JsonMessages.Parse(new ReadOnlySequence<byte>(Encoding.UTF8.GetBytes(query.Json)), new T().Descriptor);
     }
 
-    // Only a token counts: a certificate belongs to the forwarding node, or was sent by a browser without the user's intent.
+    // Only a login token authenticates the caller. A client certificate belongs to the forwarding node, or was sent by a browser without
+    // the user's intent.
     private async Task CheckCallerAsync(PageQuestion query, ServerCallContext context)
     {
-        var users = await store.ReadSecretsAsync(
+        // Reads only whether authentication is enabled, so no user name is passed.
+        var access = await store.ReadSecretsAsync(
             string.Empty, RequestKind.LinearizableRead, store.DeadlineOf(context), context.CancellationToken);
-        if (users.State.IsEnabled && context.GetHttpContext().Request.Headers[Credentials.TokenHeader] is not [{ Length: > 0 }])
+        if (access.State.IsEnabled && context.GetHttpContext().Request.Headers[Credentials.TokenHeader] is not [{ Length: > 0 }])
         {
             throw new RpcException(new Status(StatusCode.Unauthenticated, "Log in to see the keys that your user may read."));
         }
 
-        if (!users.State.IsEnabled && !query.WithoutUsers)
+        // WithoutUsers: the web UI allows this query while authentication is disabled.
+        if (!access.State.IsEnabled && !query.WithoutUsers)
         {
             throw new RpcException(new Status(
                 StatusCode.PermissionDenied,

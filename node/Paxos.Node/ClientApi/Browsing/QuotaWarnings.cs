@@ -5,15 +5,15 @@ namespace Paxos.Node.ClientApi.Browsing;
 /// <summary>The warnings to show before a prefix quota is changed.</summary>
 internal static class QuotaWarnings
 {
-    private const int OverlapsMax = 5;
+    private const int OverlapWarningsMax = 5;
 
     /// <param name="usedBytes">The size of the current keys under the prefix.</param>
     public static IEnumerable<string> For(PrefixQuota desired, long usedBytes, IReadOnlyList<PrefixQuota> current)
     {
-        var same = current.FirstOrDefault(other => other.Prefix.Span.SequenceEqual(desired.Prefix.Span));
-        if (same is { IsManaged: true } && !desired.IsManaged)
+        var existing = current.FirstOrDefault(other => other.Prefix.Span.SequenceEqual(desired.Prefix.Span));
+        if (existing is { IsManaged: true } && !desired.IsManaged)
         {
-            yield return $"The quota of {NameOf(same)} comes from spec.quotas of a PaxosCluster, which will revert this change. "
+            yield return $"The quota of {NameOf(existing)} comes from spec.quotas of a PaxosCluster, which will revert this change. "
                 + "Change it there.";
         }
 
@@ -23,8 +23,9 @@ internal static class QuotaWarnings
                 + "and writes that enlarge it are refused until it is below the quota.";
         }
 
-        var overlapping = current.Where(other => same is null && desired.BytesMax > 0 && (IsIn(other, desired) || IsIn(desired, other)));
-        foreach (var other in overlapping.Take(OverlapsMax))
+        var overlapping = current.Where(
+            other => existing is null && desired.BytesMax > 0 && (IsIn(other, desired) || IsIn(desired, other)));
+        foreach (var other in overlapping.Take(OverlapWarningsMax))
         {
             yield return $"{NameOf(desired)} {(IsIn(other, desired) ? "contains" : "lies within")} {NameOf(other)}, whose quota is "
                 + $"{other.BytesMax} bytes. Keys under both prefixes count for both, and a write must fit into both.";

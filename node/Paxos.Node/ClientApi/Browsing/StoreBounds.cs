@@ -22,6 +22,8 @@ internal static class StoreBounds
         if (capacity.Memory is { } memory)
         {
             var bound = Create(memory.Describe(), memory.Bytes, store.Bytes - store.ApartBytes, liveBytes);
+
+            // The memory limit applies only to values up to this size. Larger ones can be kept on disk.
             bound.ValueBytesMax = ValuePlace.SmallBytesMax;
             yield return bound;
         }

@@ -24,60 +24,64 @@ internal sealed class StoreBrowser(EtcdStore store) : IDisposable
     {
         var response = new ListKeysResponse();
         var limit = request.Limit == 0 ? DefaultLimit : request.Limit;
-        var survey = new SurveyOperation(request.Search.IsEmpty ? SurveyKind.Level : SurveyKind.Search, request.Prefix.Memory, limit)
+
+        // Level lists the direct children of the prefix, like a directory.
+        var scan = new SurveyOperation(request.Search.IsEmpty ? SurveyKind.Level : SurveyKind.Search, request.Prefix.Memory, limit)
         {
             From = request.From.Memory,
             Text = request.Search.Memory,
         };
         do
         {
-            var step = await StepAsync<SurveyResult>(survey, caller, cancellationToken);
+            var step = await StepAsync<SurveyResult>(scan, caller, cancellationToken);
             response.Rows.Add(step.Rows.Select(ToWire));
-            survey = survey with { From = step.Next, Limit = limit - response.Rows.Count };
+            scan = scan with { From = step.Next, Limit = limit - response.Rows.Count };
 
-            // The step's own cursor could be a key of a megabyte.
+            // The response's cursor is the end of the last row, because the scan's own cursor could be a key of a megabyte.
             response.Next = ByteString.CopyFrom(step is { Next.IsEmpty: false, Rows: [.., var last] } ? last.End.Span : []);
         }
-        while (!survey.From.IsEmpty && survey.Limit > 0);
+        while (!scan.From.IsEmpty && scan.Limit > 0);
 
         return response;
     }
 
+    // Cut means that the request's key is the truncated name of a very long key.
     public async Task<ListVersionsResponse> ListAsync(ListVersionsRequest request, Credentials caller, CancellationToken cancellationToken)
     {
         var result = await StepAsync<VersionsResult>(
             new VersionsOperation(request.Key.Memory, request.Cut, request.After, request.Before), caller, cancellationToken);
-        var versions = result.Versions.Select(shown => new ListedVersion
+        var versions = result.Versions.Select(entry => new ListedVersion
         {
-            Revision = shown.Version.ModRevision,
-            Version = shown.Version.Version,
-            Value = UnsafeByteOperations.UnsafeWrap(shown.Version.Value),
-            ValueBytes = shown.ValueBytes,
-            Lease = shown.Version.Lease,
+            Revision = entry.Version.ModRevision,
+            Version = entry.Version.Version,
+            Value = UnsafeByteOperations.UnsafeWrap(entry.Version.Value),
+            ValueBytes = entry.ValueBytes,
+            Lease = entry.Version.Lease,
         });
         return new() { Versions = { versions }, More = result.More };
     }
 
     public async Task<GetUsageResponse> MeasureAsync(GetUsageRequest request, Credentials caller, CancellationToken cancellationToken)
     {
-        var survey = new SurveyOperation(SurveyKind.Usage, request.Prefix.Memory, request.Limit == 0 ? DefaultLimit : request.Limit)
+        var scan = new SurveyOperation(SurveyKind.Usage, request.Prefix.Memory, request.Limit == 0 ? DefaultLimit : request.Limit)
         {
             Depth = request.Depth == 0 ? 1 : request.Depth,
         };
-        var tally = new UsageTally(survey.Prefix, survey.Limit);
+        var tally = new UsageTally(scan.Prefix, scan.Limit);
         do
         {
-            var step = await StepAsync<SurveyResult>(survey, caller, cancellationToken);
+            var step = await StepAsync<SurveyResult>(scan, caller, cancellationToken);
             tally.Add(step);
-            survey = survey with { From = step.Next };
+            scan = scan with { From = step.Next };
         }
-        while (!survey.From.IsEmpty);
+        while (!scan.From.IsEmpty);
 
         return new() { Rows = { tally.Largest.Select(ToWire) }, Total = ToWire(tally.Total) };
     }
 
     public void Dispose() => permits.Dispose();
 
+    // A row is one key, the keys under a prefix, or (Cut) very long keys that share a truncated name.
     private static KeyGroup ToWire(SurveyRow row) => new()
     {
         Name = ByteString.CopyFrom(row.Name.Span),

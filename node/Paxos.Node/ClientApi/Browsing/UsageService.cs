@@ -31,17 +31,18 @@ internal sealed class UsageService(
     {
         var caller = Credentials.Of(context);
 
-        // Checking for root's permission directly would write a refusal to the audit log for every other user.
+        // Root sees all callers' traffic, and other users only their own. The caller's roles are looked up, because authorizing as root
+        // would write a refusal to the audit log for every other user.
         var check = new AuthorizeOperation(Right.AnyUser);
-        var users = store.Cast<AccessResult>(
+        var access = store.Cast<AccessResult>(
             await store.AuthorizeAsync(caller, check, RequestKind.LinearizableRead, store.DeadlineOf(context), context.CancellationToken));
-        var isRoot = !users.State.IsEnabled || (await store.RunAsync<AccessResult>(
+        var isRoot = !access.State.IsEnabled || (await store.RunAsync<AccessResult>(
             caller, new GetUserOperation(caller.User), RequestKind.LinearizableRead, context.CancellationToken))
             .Names.Contains(AccessTable.Root);
-        var (responses, missing) = await members.CallAllAsync(
+        var (responses, unreachable) = await members.CallAllAsync(
             member => member.Roles.Contains("client"), store.Traffic.ReadTop, (node, options) => node.GetNodeTopAsync(request, options));
         var top = TopSummary.Of([.. responses.Select(response => response.Response)], isRoot ? null : caller.User);
-        top.Missing.Add(missing);
+        top.Missing.Add(unreachable);
         return top;
     }
 
@@ -49,7 +50,7 @@ internal sealed class UsageService(
     {
         var quotas = await store.ReadQuotasAsync(Credentials.Of(context), context.CancellationToken);
         var bounds = request.StoreBounds ? await ReadBoundsAsync(Credentials.Of(context), context.CancellationToken) : [];
-        return new() { Quotas = { quotas.Select(use => use.Quota.ToWire(use.Bytes)) }, StoreBounds = { bounds } };
+        return new() { Quotas = { quotas.Select(usage => usage.Quota.ToWire(usage.Bytes)) }, StoreBounds = { bounds } };
     }
 
     public override async Task<SetQuotaResponse> SetQuota(SetQuotaRequest request, ServerCallContext context)
@@ -72,14 +73,14 @@ internal sealed class UsageService(
         }
 
         var current = await store.ReadQuotasAsync(caller, context.CancellationToken);
-        var used = current.FirstOrDefault(use => use.Quota.Prefix.Span.SequenceEqual(desired.Prefix.Span))?.Bytes
+        var usedBytes = current.FirstOrDefault(usage => usage.Quota.Prefix.Span.SequenceEqual(desired.Prefix.Span))?.Bytes
             ?? (request.Force || desired.BytesMax == 0 ? 0 : await MeasureAsync());
-        var response = Explain(used);
+        var response = CreateResponse(usedBytes);
         if (request.Force || response.Warnings.Count == 0)
         {
             var result = await store.RunAsync<QuotasResult>(change, RequestKind.Write, "quota", context);
             audit.Record(caller, $"set the quota of {KeyText.Escape(desired.Prefix.Span)} to {desired.BytesMax} bytes");
-            response = Explain(result.Quotas is [var set] ? set.Bytes : used);
+            response = CreateResponse(result.Quotas is [var updated] ? updated.Bytes : usedBytes);
             response.Done = true;
         }
 
@@ -88,10 +89,11 @@ internal sealed class UsageService(
         async Task<long> MeasureAsync() => (await browser.MeasureAsync(
             new() { Prefix = request.Quota!.Prefix, Limit = 1 }, caller, context.CancellationToken)).Total.Bytes;
 
-        SetQuotaResponse Explain(long bytes) =>
-            new() { UsedBytes = bytes, Warnings = { QuotaWarnings.For(desired, bytes, [.. current.Select(use => use.Quota)]) } };
+        SetQuotaResponse CreateResponse(long bytes) =>
+            new() { UsedBytes = bytes, Warnings = { QuotaWarnings.For(desired, bytes, [.. current.Select(usage => usage.Quota)]) } };
     }
 
+    // Reads the limits of the whole store (quota, memory and disk) with their usage.
     private async Task<IEnumerable<StoreBound>> ReadBoundsAsync(Credentials caller, CancellationToken cancellationToken)
     {
         var live = options.CompactsForQuota ? await ReadAsync(omitsHistory: true) : null;

@@ -22,23 +22,25 @@ internal sealed record EtcdCluster(ulong Id, ulong Self, ulong Term, ulong Leade
             .Where(member => member.ClientAddress.Length > 0 && member.State != "Left")
             .Where(member => voters.Count == 0 || !member.Roles.Contains("acceptor"))
             .Select(member => member.Name);
-        var expected = status.Expected.Members.Where(member => !voters.Contains(member.Name)).Select(member => new Member
+
+        // Expected members were added with 'member add', but have not joined as voters yet.
+        var joining = status.Expected.Members.Where(member => !voters.Contains(member.Name)).Select(member => new Member
         {
             ID = member.Id,
             Name = member.Name,
             PeerURLs = { member.PeerUrls },
-            ClientURLs = { ToClientUrls(status, status.Members.FirstOrDefault(known => known.Name == member.Name)) },
+            ClientURLs = { ToClientUrls(status, status.Members.FirstOrDefault(gossiped => gossiped.Name == member.Name)) },
             IsLearner = member.AwaitsPromotion,
         });
         var members = clients.Union(voters)
             .Select(name => ToMember(status, name))
             .OrderBy(member => member.ClientURLs.Count == 0).ThenBy(member => member.Name, StringComparer.Ordinal)
-            .Concat(expected)
+            .Concat(joining)
             .ToList();
         var serving = members.Where(member => member.ClientURLs.Count > 0 && !member.IsLearner).ToList();
         var dead = status.Members.Where(member => member.State is "Dead" or "Left").Select(member => member.Name).ToHashSet();
 
-        // Gossip has no address of a node that serves only on Unix sockets.
+        // Checks the role rather than the client URL, because gossip has no address for a node that serves only on Unix sockets.
         var isLeaderClient = status.Members.Any(member => member.Name == status.Leader && member.Roles.Contains("client"))
             && voters.Contains(status.Leader!);
         var leader = status.Leader is null ? null
@@ -60,17 +62,17 @@ internal sealed record EtcdCluster(ulong Id, ulong Self, ulong Term, ulong Leade
 
     private static Member ToMember(NodeStatus status, string name)
     {
-        var known = status.Members.FirstOrDefault(member => member.Name == name);
+        var gossiped = status.Members.FirstOrDefault(member => member.Name == name);
         return new Member
         {
             ID = status.MemberIdOf(name),
             Name = name,
-            PeerURLs = { ToUrls(known?.PeerAddress, status.Tls?.Certificates.Any(used => used.Pair == "peer") == true) },
-            ClientURLs = { name == status.Name && status.ClientUrls.Count > 0 ? status.ClientUrls : ToClientUrls(status, known) },
+            PeerURLs = { ToUrls(gossiped?.PeerAddress, status.Tls?.Certificates.Any(certificate => certificate.Pair == "peer") == true) },
+            ClientURLs = { name == status.Name && status.ClientUrls.Count > 0 ? status.ClientUrls : ToClientUrls(status, gossiped) },
         };
     }
 
-    // Gossip has no scheme, and the members of a cluster are started alike.
+    // Gossiped addresses have no URL scheme, so other members are assumed to use TLS if this node does.
     private static string[] ToClientUrls(NodeStatus status, ClusterMember? member) =>
         ToUrls(member?.ClientAddress, status.ClientUrls.Any(url => url.StartsWith("https://", StringComparison.Ordinal)));
 

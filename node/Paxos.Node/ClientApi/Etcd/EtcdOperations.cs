@@ -73,7 +73,7 @@ internal static class EtcdOperations
 
     private static Comparison ToComparison(Compare compare)
     {
-        // Only the field of the target counts.
+        // Only the field that the comparison's target selects is read; the others are ignored.
         var (field, number) = compare.Target switch
         {
             Target.Version => (KeyField.Version, compare.Version),
@@ -81,7 +81,7 @@ internal static class EtcdOperations
             Target.Mod => (KeyField.ModRevision, compare.ModRevision),
             Target.Value => (KeyField.Value, 0),
             Target.Lease => (KeyField.Lease, compare.Lease),
-            var other => throw Unknown("target", (int)other),
+            var other => throw UnknownEnumValue("target", (int)other),
         };
         var relation = compare.Result switch
         {
@@ -89,7 +89,7 @@ internal static class EtcdOperations
             Verdict.Greater => Relation.Greater,
             Verdict.Less => Relation.Less,
             Verdict.NotEqual => Relation.NotEqual,
-            var other => throw Unknown("result", (int)other),
+            var other => throw UnknownEnumValue("result", (int)other),
         };
         return new Comparison(compare.Key.Memory, compare.RangeEnd.Memory, field, relation, number, compare.Value.Memory);
     }
@@ -103,6 +103,6 @@ internal static class EtcdOperations
         _ => KeyField.Key,
     };
 
-    private static RpcException Unknown(string field, int number) => new(new Status(
+    private static RpcException UnknownEnumValue(string field, int number) => new(new Status(
         StatusCode.InvalidArgument, $"etcdserver: a comparison's {field} must be a value that the API defines. It is {number}."));
 }

@@ -7,12 +7,12 @@ using Paxos.Protocol.Store;
 namespace Paxos.Node.ClientApi.Etcd;
 
 /// <summary>
-/// etcd's statuses, to the letter: its clients recognise an error by code and text (rpctypes/error.go), and decide by it whether to try
-/// again.
+/// etcd's exact gRPC statuses. Its clients recognise an error by code and text (rpctypes/error.go), and use both to decide whether to
+/// retry.
 /// </summary>
 internal static class EtcdStatus
 {
-    /// <summary>Etcd gives a request seven seconds: five, and two elections.</summary>
+    /// <summary>The default deadline and error mapping of etcd's API. Its 7 s are 5 s plus two election timeouts.</summary>
     public static ApiConventions Conventions { get; } = new(TimeSpan.FromSeconds(7), From, From) { WaitsForStart = true };
 
     /// <summary>An operation of a transaction is empty, or a key that was to keep its value or lease does not exist.</summary>
@@ -30,7 +30,7 @@ internal static class EtcdStatus
     /// <summary>There is no leader, or none was found; nothing was done.</summary>
     public static Status NoLeader { get; } = new(StatusCode.Unavailable, "etcdserver: no leader");
 
-    /// <summary>The node stops; clients open their streams again at another one.</summary>
+    /// <summary>The node is shutting down; clients reopen their streams at another node.</summary>
     public static Status Stopped { get; } = new(StatusCode.Unavailable, "etcdserver: server stopped");
 
     /// <summary>Not an etcd status: etcd keeps anonymous watches open. Clients reopen their streams after this code.</summary>
@@ -70,7 +70,7 @@ internal static class EtcdStatus
 
     public static Status NoDowngrade { get; } = Precondition("no inflight downgrade job");
 
-    /// <summary>etcd's status for a refused change of the acceptors; null where it has none.</summary>
+    /// <summary>etcd's status for the rule that an acceptor membership change violated; null if etcd has no equivalent.</summary>
     public static Status? FromRule(ChangeRule? rule) => rule switch
     {
         ChangeRule.KeepsQuorum or ChangeRule.HealthyToGrow => new Status(StatusCode.Unavailable, "etcdserver: unhealthy cluster"),
@@ -78,7 +78,7 @@ internal static class EtcdStatus
         _ => null,
     };
 
-    /// <summary>Whether a learner has refused an operation that came with a later version. All versions say so in these words.</summary>
+    /// <summary>Whether a learner rejected an operation that is newer than its own version. Every version uses this error text.</summary>
     public static bool IsUnknownOperation(Status status) =>
         status.Detail.StartsWith("etcdserver: An operation's kind must be", StringComparison.Ordinal);
 
@@ -139,8 +139,8 @@ internal static class EtcdStatus
 }
 
 /// <summary>
-/// Errors of the services Lock and Election. etcd implements them with a client of its own, so callers get an error's text, but always with
-/// the code UNKNOWN.
+/// Errors of the Lock and Election services. etcd implements them with an embedded client, so callers get the original error text, but
+/// always with the code UNKNOWN.
 /// </summary>
 internal static class EtcdErrors
 {

@@ -11,45 +11,47 @@ using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Node.ClientApi.Etcd;
 
-/// <summary>The store as etcd's services see it: with etcd's statuses and headers. Thread-safe.</summary>
+/// <summary>Runs store operations for the etcd services, with etcd's gRPC error codes and response headers. Thread-safe.</summary>
 internal sealed class EtcdStore(
     ClientRequests requests,
     ResponseLog responses,
     KnownAccess access,
     CallAudit audit,
-    INodeStatusSource status,
-    LeaderRequirement leaders,
+    INodeStatusSource nodeStatus,
+    LeaderRequirement leaderRequirement,
     NodeOptions options,
     TimeProvider timeProvider) : StoreGateway(requests, responses, access, audit, timeProvider, EtcdStatus.Conventions)
 {
     /// <summary>One heartbeat interval: no node has fresher knowledge of the leader than that.</summary>
-    private static readonly TimeSpan RecentTime = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan RecentPutWindow = TimeSpan.FromMilliseconds(100);
 
     private readonly TimeProvider clock = timeProvider;
-    private readonly OperationLimits limits = OperationLimits.Full with { TransactionOperationsMax = options.MaxTxnOps };
-    private readonly OperationLimits basicLimits = OperationLimits.Basic with
+
+    // Request size limits: Full is what this version accepts, and Basic is the lower set that older versions enforce.
+    private readonly OperationLimits currentLimits = OperationLimits.Full with { TransactionOperationsMax = options.MaxTxnOps };
+    private readonly OperationLimits legacyLimits = OperationLimits.Basic with
     {
         TransactionOperationsMax = Math.Min(options.MaxTxnOps, OperationLimits.Basic.TransactionOperationsMax),
     };
 
-    private CachedCluster? cached;
+    private CachedCluster? cachedCluster;
     private long lastPutAt;
 
     /// <summary>Whether a put has just succeeded, which requires a leader, a quorum, a learner and a store without alarms.</summary>
-    public bool HasRecentPut => Volatile.Read(ref lastPutAt) is not 0 and var at && clock.GetElapsedTime(at) < RecentTime;
+    public bool HasRecentPut => Volatile.Read(ref lastPutAt) is not 0 and var putAt && clock.GetElapsedTime(putAt) < RecentPutWindow;
 
-    /// <summary>The cluster according to the newest status.</summary>
+    /// <summary>The cluster's id, members and leader, from this node's latest <see cref="NodeStatus"/>.</summary>
     public EtcdCluster Cluster
     {
         get
         {
-            // The status changes a few times a second, but headers are made thousands of times.
-            var current = status.Current;
-            var last = Volatile.Read(ref cached);
+            // Cached, because the node status changes a few times a second, while thousands of headers a second need it.
+            var current = nodeStatus.Current;
+            var last = Volatile.Read(ref cachedCluster);
             if (last is null || !ReferenceEquals(last.Status, current))
             {
                 last = new CachedCluster(current, EtcdCluster.FromStatus(current));
-                Volatile.Write(ref cached, last);
+                Volatile.Write(ref cachedCluster, last);
             }
 
             return last.Cluster;
@@ -61,19 +63,20 @@ internal sealed class EtcdStore(
 
     /// <summary>The members older than a version, including those that are down, because they read the log when they return.</summary>
     public IEnumerable<ClusterMember> FindOlderMembers(Version version) =>
-        status.Current.Members.Where(member => ProgramVersion.IsOlder(member.Version, version));
+        nodeStatus.Current.Members.Where(member => ProgramVersion.IsOlder(member.Version, version));
 
-    /// <summary>The quotas that a caller may see. A learner that does not know the operation has none.</summary>
+    /// <summary>The quotas that a caller may see. Empty if the learner predates quotas.</summary>
     /// <exception cref="RpcException">The store does not respond, or refuses the caller.</exception>
     public async Task<IReadOnlyList<QuotaUse>> ReadQuotasAsync(Credentials credentials, CancellationToken cancellationToken) =>
         await TryRunAsync(credentials, new QuotasOperation(), RequestKind.LinearizableRead, DeadlineMaximum, cancellationToken)
             is not FailedResult { Error: StoreError.Malformed } and var result ? Cast<QuotasResult>(result).Quotas : [];
 
-    protected override void CheckCaller(ServerCallContext context) => leaders.Check(context);
+    protected override void CheckCaller(ServerCallContext context) => leaderRequirement.Check(context);
 
+    // A write above the legacy limits is allowed only once every learner is upgraded, or the replicas would diverge.
     protected override FailedResult? CheckOperation(Operation operation, RequestKind kind) =>
-        OperationRules.Check(operation, basicLimits) is not { } excess ? null
-        : OperationRules.Check(operation, limits) ?? (kind == RequestKind.Write ? CheckLearners(excess) : null);
+        OperationRules.Check(operation, legacyLimits) is not { } legacyLimitError ? null
+        : OperationRules.Check(operation, currentLimits) ?? (kind == RequestKind.Write ? RejectIfLearnerIsOlder(legacyLimitError) : null);
 
     protected override void OnResult(OperationResult result)
     {
@@ -87,9 +90,10 @@ internal sealed class EtcdStore(
         }
     }
 
-    private FailedResult? CheckLearners(FailedResult excess) =>
+    private FailedResult? RejectIfLearnerIsOlder(FailedResult legacyLimitError) =>
         FindOlderMembers(FeatureVersions.FullLimits).FirstOrDefault(member => member.Roles.Contains("learner")) is { } older
-        ? new FailedResult(StoreError.Malformed, $"{excess.Message} To raise the limit, upgrade {older.Name} from version {older.Version}.")
+        ? new FailedResult(
+                StoreError.Malformed, $"{legacyLimitError.Message} To raise the limit, upgrade {older.Name} from version {older.Version}.")
         : null;
 
     private sealed record CachedCluster(NodeStatus Status, EtcdCluster Cluster);

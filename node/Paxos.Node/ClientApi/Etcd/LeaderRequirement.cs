@@ -10,11 +10,11 @@ internal sealed class LeaderRequirement(TimeSpan timeout, TimeProvider timeProvi
 {
     private readonly Lock gate = new();
     private readonly CancellationTokenSource stopping = new();
-    private CancellationTokenSource lost = new();
+    private CancellationTokenSource leaderLost = new();
     private bool isLeaderKnown = true;
     private long lastLeaderAt = timeProvider.GetTimestamp();
 
-    /// <summary>How long the client role has known no leader.</summary>
+    /// <summary>How long this node has known no leader; zero while it knows one.</summary>
     public TimeSpan WithoutLeader
     {
         get
@@ -26,18 +26,18 @@ internal sealed class LeaderRequirement(TimeSpan timeout, TimeProvider timeProvi
         }
     }
 
-    private CancellationToken Lost
+    private CancellationToken LeaderLostToken
     {
         get
         {
             lock (gate)
             {
-                return lost.Token;
+                return leaderLost.Token;
             }
         }
     }
 
-    /// <summary>Records whether the client role knows a leader; called several times a second.</summary>
+    /// <summary>Records whether this node knows a leader; called several times a second.</summary>
     public void Observe(bool hasLeader)
     {
         lock (gate)
@@ -45,19 +45,19 @@ internal sealed class LeaderRequirement(TimeSpan timeout, TimeProvider timeProvi
             isLeaderKnown = hasLeader;
             if (!hasLeader)
             {
-                if (!lost.IsCancellationRequested && timeProvider.GetElapsedTime(lastLeaderAt) >= timeout)
+                if (!leaderLost.IsCancellationRequested && timeProvider.GetElapsedTime(lastLeaderAt) >= timeout)
                 {
-                    // Asynchronously, because this thread runs the roles and callbacks would delay them.
-                    _ = lost.CancelAsync();
+                    // Asynchronously, because this is the Paxos event loop's thread, which the cancellation callbacks would delay.
+                    _ = leaderLost.CancelAsync();
                 }
 
                 return;
             }
 
             lastLeaderAt = timeProvider.GetTimestamp();
-            if (lost.IsCancellationRequested)
+            if (leaderLost.IsCancellationRequested)
             {
-                lost = new CancellationTokenSource();
+                leaderLost = new CancellationTokenSource();
             }
         }
     }
@@ -65,7 +65,7 @@ internal sealed class LeaderRequirement(TimeSpan timeout, TimeProvider timeProvi
     /// <summary>Refuses a call that requires a leader while there is none.</summary>
     public void Check(ServerCallContext context)
     {
-        if (RequiresLeader(context) && Lost.IsCancellationRequested)
+        if (RequiresLeader(context) && LeaderLostToken.IsCancellationRequested)
         {
             throw new RpcException(EtcdStatus.NoLeader);
         }
@@ -75,23 +75,25 @@ internal sealed class LeaderRequirement(TimeSpan timeout, TimeProvider timeProvi
     /// <param name="endsWithConnection">Whether a shutdown leaves the stream open until the connection closes.</param>
     public Task RunAsync(ServerCallContext context, Func<CancellationToken, Task> stream, bool endsWithConnection = false)
     {
-        return RunAsync(context, RunUntilGoneAsync, endsWithConnection);
+        return RunAsync(context, RunUntilDisconnectAsync, endsWithConnection);
 
-        async Task<bool> RunUntilGoneAsync(CancellationToken ended)
+        async Task<bool> RunUntilDisconnectAsync(CancellationToken cancellation)
         {
             try
             {
-                await stream(ended);
+                await stream(cancellation);
 
-                // A stream may also just return when it is cancelled. Exceptions would cost more than all else in a short one.
-                if (!HasGone(context))
+                // A cancelled stream may return normally. Throw only if the caller is still connected to receive the status, because an
+                // exception would dominate the cost of a short stream.
+                if (!HasCallerDisconnected(context))
                 {
-                    ended.ThrowIfCancellationRequested();
+                    cancellation.ThrowIfCancellationRequested();
                 }
             }
-            catch (Exception end) when (end is OperationCanceledException or InvalidOperationException && HasGone(context))
+            catch (Exception failure)
+                when (failure is OperationCanceledException or InvalidOperationException && HasCallerDisconnected(context))
             {
-                // gRPC's streams throw InvalidOperationException until the token is cancelled too.
+                // Ignored: after a disconnect, gRPC's streams throw InvalidOperationException until the call's token is cancelled.
             }
 
             return true;
@@ -102,22 +104,22 @@ internal sealed class LeaderRequirement(TimeSpan timeout, TimeProvider timeProvi
     public async Task<T> RunAsync<T>(ServerCallContext context, Func<CancellationToken, Task<T>> call, bool endsWithConnection = false)
     {
         Check(context);
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(
             context.CancellationToken,
             endsWithConnection ? CancellationToken.None : stopping.Token,
-            RequiresLeader(context) ? Lost : CancellationToken.None);
+            RequiresLeader(context) ? LeaderLostToken : CancellationToken.None);
         try
         {
-            return await call(ended.Token);
+            return await call(cancellation.Token);
         }
         catch (Exception failure) when (failure is OperationCanceledException or RpcException
-            && ended.IsCancellationRequested && !context.CancellationToken.IsCancellationRequested)
+            && cancellation.IsCancellationRequested && !context.CancellationToken.IsCancellationRequested)
         {
             throw new RpcException(stopping.IsCancellationRequested ? EtcdStatus.Stopped : EtcdStatus.NoLeader);
         }
         finally
         {
-            await ended.CancelAsync();
+            await cancellation.CancelAsync();
         }
     }
 
@@ -126,11 +128,11 @@ internal sealed class LeaderRequirement(TimeSpan timeout, TimeProvider timeProvi
 
     public void Dispose()
     {
-        lost.Dispose();
+        leaderLost.Dispose();
         stopping.Dispose();
     }
 
-    private static bool HasGone(ServerCallContext context) =>
+    private static bool HasCallerDisconnected(ServerCallContext context) =>
         context.CancellationToken.IsCancellationRequested || HttpCallContext.RequestOf(context).RequestAborted.IsCancellationRequested;
 
     private static bool RequiresLeader(ServerCallContext context) =>

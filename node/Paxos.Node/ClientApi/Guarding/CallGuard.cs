@@ -10,20 +10,20 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.ClientApi.Guarding;
 
-/// <summary>Applies the <see cref="CallRules"/> to every call on a client port, before its request is read.</summary>
+/// <summary>Authorizes every call on a client port by its method's entry in <see cref="CallRules"/>, before the request is read.</summary>
 internal sealed class CallGuard(
-    StoreGateway store, ClientRequests requests, KnownAccess access, CallAudit audit, SlowCallLog slowCalls, NodeOptions options)
+    StoreGateway store, ClientRequests requests, KnownAccess authState, CallAudit audit, SlowCallLog slowCalls, NodeOptions options)
 {
     /// <summary>
-    /// A request header on calls that passed unauthenticated because the client node knows of no users. A node that has the store checks
-    /// again.
+    /// A request header that marks a call let through without authentication, because this node believes that auth is disabled. If the call
+    /// is forwarded to a node that holds the store, that node checks again.
     /// </summary>
     public const string UncheckedHeader = "paxos-unchecked";
 
     private const string MemberList = "/etcdserverpb.Cluster/MemberList";
 
     /// <summary>Short, because tools wait only a second or two for a node's status.</summary>
-    private static readonly TimeSpan ProbeTimeout = TimeSpan.FromMilliseconds(300);
+    private static readonly TimeSpan QuickCheckTimeout = TimeSpan.FromMilliseconds(300);
 
     /// <summary>Middleware for gRPC. The peer port has rules of its own.</summary>
     public Task InvokeAsync(HttpContext http, RequestDelegate next)
@@ -43,7 +43,7 @@ internal sealed class CallGuard(
         return IsExempt(method) ? next(http) : GuardAsync(http, method, next);
     }
 
-    /// <summary>Whether the caller is root by what one learner knows, or there are no users.</summary>
+    /// <summary>Whether the caller is root according to one learner's possibly stale state, or auth is disabled.</summary>
     /// <exception cref="RpcException">No learner responds.</exception>
     public async Task<bool> IsRootAsync(HttpContext http) =>
         await AuthorizeAtOneLearnerAsync(Credentials.Of(http), new AuthorizeOperation(Right.Root), http.RequestAborted) is not FailedResult;
@@ -70,7 +70,7 @@ internal sealed class CallGuard(
         if (CallerStatus.Find(result) is { } refusal)
         {
             throw method.FullName == MemberList && result is FailedResult { Error: StoreError.NoCaller }
-                ? AdviseOnMemberList(credentials, refusal)
+                ? RefuseMemberListWithHint(credentials, refusal)
                 : new RpcException(refusal);
         }
 
@@ -84,14 +84,15 @@ internal sealed class CallGuard(
         }
     }
 
+    // ByStore methods need no check here, because the learner authorizes each of their operations when it runs them.
     private bool IsExempt(IMethod method) => (options.ListsMembersToAnybody && method.FullName == MemberList)
         || (CallRules.ByMethod.TryGetValue(method.FullName, out var rule) && rule is CallRule.Anybody or CallRule.ByStore);
 
     // The status keeps etcd's text, by which clients know that they must log in.
-    private RpcException AdviseOnMemberList(Credentials credentials, Status refusal)
+    private RpcException RefuseMemberListWithHint(Credentials credentials, Status refusal)
     {
         var setting = SecuritySettings.AnonymousMemberList;
-        var advice = $"the member list needs a login; for clients that ask before it, set {setting.Name} ({setting.EnvironmentName}=true)";
+        var advice = $"the member list needs a login; to allow anonymous listing, set {setting.Name} ({setting.EnvironmentName}=true)";
         audit.RecordRefusal(credentials, new Status(refusal.StatusCode, advice), user: "a client without a login");
         return new RpcException(refusal, new Metadata { { GrpcHeaders.ServiceTrailer, advice } });
     }
@@ -102,23 +103,25 @@ internal sealed class CallGuard(
             ? TimeSpan.FromSeconds(Math.Clamp(0.8 * timeout.TotalSeconds, 0.001, StoreGateway.DeadlineMaximum.TotalSeconds))
             : StoreGateway.DeadlineMaximum;
 
-    // Without a learner only the token's signature can be checked, and a node that knows of no users must still report its problems.
+    // Needs no quorum. If no learner responds, the call is allowed (null) when auth is not known to be enabled, so that a broken node can
+    // still report its status, or when any user may call and the credentials can be verified locally.
     private async Task<OperationResult?> AuthorizeAtOneLearnerAsync(
         Credentials credentials, AuthorizeOperation check, CancellationToken cancellationToken)
     {
-        if (!requests.IsOpen && !access.IsEnabled)
+        // IsOpen: this node has started to serve client requests.
+        if (!requests.IsOpen && !authState.IsEnabled)
         {
             return null;
         }
 
         try
         {
-            var deadline = access.IsEnabled && check.Right == Right.Root ? StoreGateway.DeadlineMaximum : ProbeTimeout;
+            var deadline = authState.IsEnabled && check.Right == Right.Root ? StoreGateway.DeadlineMaximum : QuickCheckTimeout;
             return await store.AuthorizeAsync(credentials, check, RequestKind.SerializableRead, deadline, cancellationToken);
         }
-        catch (RpcException) when (!access.IsEnabled || check.Right == Right.AnyUser)
+        catch (RpcException) when (!authState.IsEnabled || check.Right == Right.AnyUser)
         {
-            return access.IsEnabled && credentials.Identify(access) is null ? credentials.Refusal : null;
+            return authState.IsEnabled && credentials.Identify(authState) is null ? credentials.Refusal : null;
         }
     }
 

@@ -15,7 +15,7 @@ internal enum CallRule
     /// <summary>Any user, checked against one learner's state, because the call is needed most when there is no quorum.</summary>
     UserWithoutQuorum,
 
-    /// <summary>The same for root. Such a call changes nothing.</summary>
+    /// <summary>Only root, checked against one learner's state without a quorum. Such a call changes nothing.</summary>
     RootWithoutQuorum,
 }
 

@@ -14,7 +14,7 @@ internal sealed class StreamAdmission(CallerLimits limits, INodeStatusSource sta
 {
     /// <summary>Middleware for gRPC, after the routing.</summary>
     public Task InvokeAsync(HttpContext http, RequestDelegate next) =>
-        http.GetEndpoint()?.Metadata.GetMetadata<GrpcMethodMetadata>()?.Method is { } method && StaysOpen(method)
+        http.GetEndpoint()?.Metadata.GetMetadata<GrpcMethodMetadata>()?.Method is { } method && IsLongLived(method)
             ? ServeAsync(http, method, next)
             : next(http);
 
@@ -22,7 +22,7 @@ internal sealed class StreamAdmission(CallerLimits limits, INodeStatusSource sta
     /// <exception cref="RpcException">The call is refused, with the status after which etcd's clients try another node.</exception>
     public IDisposable? Admit(HttpContext http, IMethod method)
     {
-        if (!StaysOpen(method))
+        if (!IsLongLived(method))
         {
             return null;
         }
@@ -40,12 +40,14 @@ internal sealed class StreamAdmission(CallerLimits limits, INodeStatusSource sta
         do
         {
             var learner = status.Current.Learner;
+
+            // Resizes the budget by the store's memory use: its total size minus the values that are only on disk.
             limits.FollowStore((learner?.StoreBytes ?? 0) - (learner?.Values is { } values ? values.Bytes - values.CachedBytes : 0));
         }
         while (await timer.WaitForNextTickAsync(CancellationToken.None));
     }
 
-    private static bool StaysOpen(IMethod method) =>
+    private static bool IsLongLived(IMethod method) =>
         method.Type == MethodType.DuplexStreaming || method.Name is "Lock" or "Campaign" or "Observe" or "Watch";
 
     private async Task ServeAsync(HttpContext http, IMethod method, RequestDelegate next)

@@ -9,7 +9,7 @@ namespace Paxos.Node.ClientApi.Http;
 /// </summary>
 internal static class JsonErrors
 {
-    // The code of gRPC's gateway for a caller that has gone.
+    // The HTTP status that grpc-gateway uses when the caller has disconnected.
     private const int ClientClosedRequest = 499;
 
     /// <summary>The response to a call that failed.</summary>

@@ -76,7 +76,7 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
         [nameof(ElectionService.Resign)] = ["/election/resign"],
     };
 
-    // The largest request of gRPC with its keys and values in base64.
+    // The gRPC request size limit, plus a third because JSON carries keys and values in base64.
     private int BodyBytesMax => NodePorts.MessageBytesMax(routes.ServiceProvider.GetRequiredService<NodeOptions>()) / 3 * 4;
 
     /// <summary>Serves every path on the client ports.</summary>
@@ -105,7 +105,7 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
         Method<TRequest, TResponse> method, UnaryServerMethod<TRequest, TResponse>? handler) =>
         Map(method, JsonErrors.ForResponse, async (http, context, type) =>
         {
-            // The service writes a large response itself.
+            // Null means that the service has already streamed a large response itself.
             if (await handler!((TRequest)await ReadAsync(http, type), context) is IMessage response)
             {
                 var json = JsonMessages.Format(response);
@@ -142,12 +142,12 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
         RequestDelegate handler = http => RespondAsync(http, meter, formatError, async context =>
         {
             using var traced = slowCalls.Begin(http, method);
-            TakeMetadata(http.Request.Headers);
+            CopyGrpcMetadata(http.Request.Headers);
             await guard.CheckAsync(http, method);
-            using var charge = streams.Admit(http, method);
-            if (http.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
+            using var streamCharge = streams.Admit(http, method);
+            if (http.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } sizeLimit)
             {
-                size.MaxRequestBodySize = readBytesMax;
+                sizeLimit.MaxRequestBodySize = readBytesMax;
             }
 
             using var reservation = await admission.AdmitAsync(http, method, BodyBytesMax);
@@ -161,7 +161,7 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
     }
 
     // As in etcd's gateway, HTTP clients pass gRPC metadata in Grpc-Metadata-* headers.
-    private static void TakeMetadata(IHeaderDictionary headers)
+    private static void CopyGrpcMetadata(IHeaderDictionary headers)
     {
         foreach (var name in (ReadOnlySpan<string>)["token", "authorization", "hasleader", "traceparent"])
         {

@@ -10,7 +10,9 @@ namespace Paxos.Node.ClientApi.Http;
 internal sealed class JsonStreamReader<TMessage>(PipeReader body, MessageDescriptor type) : IAsyncStreamReader<TMessage>
     where TMessage : class
 {
-    /// <summary>Bytes of one message: the largest requests of etcd's streams have two keys.</summary>
+    /// <summary>
+    /// The size limit of one message. It is small because a request on an etcd stream has at most two keys, and no value.
+    /// </summary>
     public const int StreamMessageBytesMax = 64 << 10;
 
     private TMessage? current;
@@ -22,18 +24,18 @@ internal sealed class JsonStreamReader<TMessage>(PipeReader body, MessageDescrip
         while (true)
         {
             var read = await body.ReadAsync(cancellationToken);
-            var left = read.Buffer;
-            var examined = left.End;
+            var unparsed = read.Buffer;
+            var examined = unparsed.End;
             try
             {
-                if (JsonMessages.TryTake(ref left, read.IsCompleted, out var value))
+                if (JsonMessages.TryTake(ref unparsed, read.IsCompleted, out var value))
                 {
                     current = (TMessage)JsonMessages.Parse(value, type);
-                    examined = left.Start;
+                    examined = unparsed.Start;
                     return true;
                 }
 
-                if (left.Length > StreamMessageBytesMax)
+                if (unparsed.Length > StreamMessageBytesMax)
                 {
                     throw new RpcException(new Status(
                         StatusCode.InvalidArgument,
@@ -43,7 +45,7 @@ internal sealed class JsonStreamReader<TMessage>(PipeReader body, MessageDescrip
             finally
             {
                 // Also after an invalid message, because the server reads the rest of the body before it responds.
-                body.AdvanceTo(left.Start, examined);
+                body.AdvanceTo(unparsed.Start, examined);
             }
 
             if (read.IsCompleted)

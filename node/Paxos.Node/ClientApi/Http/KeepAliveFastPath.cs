@@ -19,14 +19,16 @@ namespace Paxos.Node.ClientApi.Http;
 internal sealed class KeepAliveFastPath(
     LeaseService service, StreamAdmission streams, RequestAdmission admission, NodeMeters meters, NodeOptions options) : ServiceBinderBase
 {
-    private IMethod? keepAlive;
+    private IMethod? keepAliveMethod;
 
     /// <summary>Middleware before the routing.</summary>
     public RequestDelegate Wrap(RequestDelegate next)
     {
         Lease.BindService(this, service);
-        var meter = meters.ForCall(keepAlive!);
+        var meter = meters.ForCall(keepAliveMethod!);
         var path = meter.Method.FullName;
+
+        // The fast path skips the authorization middleware, which is safe only if the store itself checks permissions (ByStore).
         if (CallRules.ByMethod[path] != CallRule.ByStore)
         {
             return next;
@@ -37,13 +39,13 @@ internal sealed class KeepAliveFastPath(
 
     public override void AddMethod<TRequest, TResponse>(Method<TRequest, TResponse> method, UnaryServerMethod<TRequest, TResponse>? handler)
     {
-        // The other calls are made about once per lease.
+        // Unary lease calls need no fast path: they are made about once per lease.
     }
 
     public override void AddMethod<TRequest, TResponse>(
-        Method<TRequest, TResponse> method, DuplexStreamingServerMethod<TRequest, TResponse>? handler) => keepAlive = method;
+        Method<TRequest, TResponse> method, DuplexStreamingServerMethod<TRequest, TResponse>? handler) => keepAliveMethod = method;
 
-    // FindTimeout shortens longer timeouts to a day.
+    // A timeout of a day or more is left to gRPC's handler, because FindTimeout caps its result at one day.
     private static bool IsPlainGrpc(HttpContext http) =>
         KvFastPath.IsPlainGrpc(http) && http.Request.Headers.GrpcEncoding.Count == 0 && GrpcHeaders.FindTimeout(http) is not { Days: > 0 };
 
@@ -66,7 +68,7 @@ internal sealed class KeepAliveFastPath(
         return deadline;
     }
 
-    private static StatusCode End(HttpContext http, RpcException? failure)
+    private static StatusCode WriteFinalStatus(HttpContext http, RpcException? failure)
     {
         if (http.RequestAborted.IsCancellationRequested)
         {
@@ -111,22 +113,22 @@ internal sealed class KeepAliveFastPath(
         try
         {
             await service.LeaseKeepAlive(stream, stream, new HttpCallContext(http, DateTime.MaxValue) { Cancellation = deadline?.Token });
-            code = End(http, FindExpiry());
+            code = WriteFinalStatus(http, FindDeadlineError());
         }
         catch (RpcException failure)
         {
-            code = End(http, FindExpiry() ?? failure);
+            code = WriteFinalStatus(http, FindDeadlineError() ?? failure);
         }
-        catch (Exception broken) when (broken is IOException or OperationCanceledException)
+        catch (Exception disconnect) when (disconnect is IOException or OperationCanceledException)
         {
-            code = End(http, new RpcException(Status.DefaultCancelled));
+            code = WriteFinalStatus(http, new RpcException(Status.DefaultCancelled));
         }
         finally
         {
             meter.End(startedAt, code);
         }
 
-        RpcException? FindExpiry() => deadline is { IsCancellationRequested: true } && !http.RequestAborted.IsCancellationRequested
+        RpcException? FindDeadlineError() => deadline is { IsCancellationRequested: true } && !http.RequestAborted.IsCancellationRequested
             ? new RpcException(new Status(StatusCode.DeadlineExceeded, "Deadline Exceeded"))
             : null;
     }

@@ -24,31 +24,32 @@ internal sealed class KvFastPath(
     // For larger requests, copying costs more than gRPC's handler.
     private const int FastPathBytesMax = 32 << 10;
 
-    private readonly Dictionary<string, Func<HttpContext, RequestDelegate, Task>> calls = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Func<HttpContext, RequestDelegate, Task>> handlersByPath = new(StringComparer.Ordinal);
 
     /// <summary>Middleware before the routing.</summary>
     public RequestDelegate Wrap(RequestDelegate next)
     {
         KV.BindService(this, service);
-        return http => calls.TryGetValue(http.Request.Path.Value ?? string.Empty, out var call) && IsPlainGrpc(http)
+        return http => handlersByPath.TryGetValue(http.Request.Path.Value ?? string.Empty, out var call) && IsPlainGrpc(http)
             ? call(http, next)
             : next(http);
     }
 
     public override void AddMethod<TRequest, TResponse>(Method<TRequest, TResponse> method, UnaryServerMethod<TRequest, TResponse>? handler)
     {
+        // The fast path skips the authorization middleware, which is safe only if the store itself checks permissions (ByStore).
         if (CallRules.ByMethod[method.FullName] == CallRule.ByStore)
         {
             var parser = KV.Descriptor.FindMethodByName(method.Name).InputType.Parser;
             var meter = meters.ForCall(method);
-            calls[method.FullName] = (http, next) => ServeAsync(http, next, parser, handler!, meter);
+            handlersByPath[method.FullName] = (http, next) => ServeAsync(http, next, parser, handler!, meter);
         }
     }
 
     public override void AddMethod<TRequest, TResponse>(
         Method<TRequest, TResponse> method, ServerStreamingServerMethod<TRequest, TResponse>? handler)
     {
-        // A stream pays for gRPC's handler only once.
+        // Streams need no fast path: they incur the overhead of gRPC's handler only once.
     }
 
     /// <summary>Whether a request is plain gRPC, on a port that serves it.</summary>
@@ -56,7 +57,8 @@ internal sealed class KvFastPath(
         http.Request is { Method: "POST", Protocol: "HTTP/2", ContentType: GrpcHeaders.ContentType or $"{GrpcHeaders.ContentType}+proto" }
         && http.Features.Get<NodeListener>()?.Serves(PortServices.Grpc) != false && GrpcHeaders.CheckTimeout(http) is null;
 
-    // An admitted request has arrived completely, unless it is malformed.
+    // Admission control has already buffered the whole request, unless it is malformed. The reservation's LargeBytes and SmallBytes are the
+    // memory reserved for it as a large or a small request. Returns null to fall back to gRPC's handler.
     private static IMessage? TryRead(PipeReader body, MessageParser parser, CallReservation reservation)
     {
         if (reservation.LargeBytes > 0 || reservation.SmallBytes > FastPathBytesMax || !body.TryRead(out var read))
@@ -134,13 +136,13 @@ internal sealed class KvFastPath(
             return;
         }
 
-        // No timer is needed: the client role ends each request at its deadline.
+        // No timer is needed: the layer that sends requests to the cluster fails each one at its deadline.
         var deadline = GrpcHeaders.FindTimeout(http) is { } timeout ? timeProvider.GetUtcNow().UtcDateTime + timeout : DateTime.MaxValue;
         var startedAt = meter.Begin();
         var code = StatusCode.Unknown;
         try
         {
-            // The service writes a large response itself.
+            // Null means that the service has already streamed a large response itself.
             if (await handler(request, new HttpCallContext(http, deadline)) is IMessage response)
             {
                 http.Response.ContentType = GrpcHeaders.ContentType;

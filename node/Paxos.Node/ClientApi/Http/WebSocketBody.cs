@@ -6,8 +6,8 @@ using Microsoft.AspNetCore.Http.Features;
 namespace Paxos.Node.ClientApi.Http;
 
 /// <summary>The body of a response on a WebSocket: each line is one message. It holds only what was written since the last flush.</summary>
-/// <param name="ending">Cancelled when the socket fails, to abort everything that waits on it.</param>
-internal sealed class WebSocketBody(WebSocket socket, CancellationTokenSource ending) : PipeWriter, IHttpResponseBodyFeature
+/// <param name="abort">Cancelled when the socket fails, to abort everything that waits on it.</param>
+internal sealed class WebSocketBody(WebSocket socket, CancellationTokenSource abort) : PipeWriter, IHttpResponseBodyFeature
 {
     private const int BufferBytesMin = 8 << 10;
 
@@ -42,35 +42,35 @@ internal sealed class WebSocketBody(WebSocket socket, CancellationTokenSource en
     {
         try
         {
-            for (var left = buffer.AsMemory(0, length); !left.IsEmpty;)
+            for (var rest = buffer.AsMemory(0, length); !rest.IsEmpty;)
             {
-                var end = left.Span.IndexOf((byte)'\n');
-                isInMessage = end < 0;
-                await socket.SendAsync(isInMessage ? left : left[..end], WebSocketMessageType.Text, !isInMessage, cancellationToken);
-                left = isInMessage ? default : left[(end + 1)..];
+                var newline = rest.Span.IndexOf((byte)'\n');
+                isInMessage = newline < 0;
+                await socket.SendAsync(isInMessage ? rest : rest[..newline], WebSocketMessageType.Text, !isInMessage, cancellationToken);
+                rest = isInMessage ? default : rest[(newline + 1)..];
             }
         }
         catch (Exception failure) when (IsBroken(failure))
         {
-            await ending.CancelAsync();
+            await abort.CancelAsync();
         }
 
         ArrayPool<byte>.Shared.Return(buffer);
         buffer = [];
         length = 0;
-        return new FlushResult(isCanceled: false, isCompleted: ending.IsCancellationRequested);
+        return new FlushResult(isCanceled: false, isCompleted: abort.IsCancellationRequested);
     }
 
     /// <summary>Ends the last message, and begins the closing handshake.</summary>
     public async Task CloseAsync()
     {
-        await FlushAsync(ending.Token);
+        await FlushAsync(abort.Token);
         if (isInMessage)
         {
-            await socket.SendAsync(ReadOnlyMemory<byte>.Empty, WebSocketMessageType.Text, endOfMessage: true, ending.Token);
+            await socket.SendAsync(ReadOnlyMemory<byte>.Empty, WebSocketMessageType.Text, endOfMessage: true, abort.Token);
         }
 
-        await socket.CloseOutputAsync(WebSocketCloseStatus.NormalClosure, null, ending.Token);
+        await socket.CloseOutputAsync(WebSocketCloseStatus.NormalClosure, null, abort.Token);
     }
 
     public Task StartAsync(CancellationToken cancellationToken = default) => Task.CompletedTask;

@@ -9,10 +9,10 @@ namespace Paxos.Node.ClientApi.Http;
 /// A call of the JSON gateway over a WebSocket, as etcd has it for browsers. The caller's messages become the body of the request, and
 /// each line of the response is one message.
 /// </summary>
-internal sealed class WebSocketCall(HttpContext http, WebSocket socket, CancellationToken ended)
+internal sealed class WebSocketCall(HttpContext http, WebSocket socket, CancellationToken aborted)
     : IRequestBodyPipeFeature, IHttpRequestLifetimeFeature
 {
-    /// <summary>A browser cannot set headers, so it offers this protocol, and its token as a second one.</summary>
+    /// <summary>A browser cannot set headers on a WebSocket, so it sends two subprotocols instead: this word, and its token.</summary>
     private const string Bearer = "Bearer";
 
     private static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(1);
@@ -23,7 +23,7 @@ internal sealed class WebSocketCall(HttpContext http, WebSocket socket, Cancella
 
     public CancellationToken RequestAborted
     {
-        get => ended;
+        get => aborted;
         set => throw new NotSupportedException("A WebSocket call is ended only by closing the socket.");
     }
 
@@ -51,33 +51,33 @@ internal sealed class WebSocketCall(HttpContext http, WebSocket socket, Cancella
         var token = http.WebSockets.WebSocketRequestedProtocols is [Bearer, var offered, ..] ? offered : null;
         http.Request.Headers.Authorization = token ?? http.Request.Headers.Authorization;
         using var socket = await http.WebSockets.AcceptWebSocketAsync(token is null ? null : Bearer);
-        using var ending = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted);
-        var own = new WebSocketCall(http, socket, ending.Token);
-        var receiving = UntilBrokenAsync(own.ReceiveAsync(hasOneRequest), ending);
-        var body = new WebSocketBody(socket, ending);
+        using var abort = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted);
+        var socketCall = new WebSocketCall(http, socket, abort.Token);
+        var receiving = AwaitThenAbortAsync(socketCall.ReceiveAsync(hasOneRequest), abort);
+        var body = new WebSocketBody(socket, abort);
         try
         {
-            await call(own.CreateContext(body));
+            await call(socketCall.CreateContext(body));
         }
         finally
         {
-            ending.CancelAfter(SendDeadline.StallTimeout);
-            await UntilBrokenAsync(body.CloseAsync(), ending);
+            abort.CancelAfter(SendDeadline.StallTimeout);
+            await AwaitThenAbortAsync(body.CloseAsync(), abort);
             await receiving;
         }
     }
 
-    // When one direction is over, the other has a moment for the closing handshake.
-    private static async Task UntilBrokenAsync(Task direction, CancellationTokenSource ending)
+    // Awaits the sending or receiving side, then aborts the other: at once after a failure, or else after time for the close handshake.
+    private static async Task AwaitThenAbortAsync(Task direction, CancellationTokenSource abort)
     {
         try
         {
             await direction;
-            ending.CancelAfter(CloseTimeout);
+            abort.CancelAfter(CloseTimeout);
         }
         catch (Exception failure) when (WebSocketBody.IsBroken(failure))
         {
-            await ending.CancelAsync();
+            await abort.CancelAsync();
         }
     }
 
@@ -94,14 +94,14 @@ internal sealed class WebSocketCall(HttpContext http, WebSocket socket, Cancella
     private async Task ReceiveAsync(bool hasOneRequest)
     {
         var buffer = new byte[1 << 10];
-        var isWanted = true;
-        while (await socket.ReceiveAsync(buffer.AsMemory(), ended) is { MessageType: not WebSocketMessageType.Close } part)
+        var expectsMoreData = true;
+        while (await socket.ReceiveAsync(buffer.AsMemory(), aborted) is { MessageType: not WebSocketMessageType.Close } part)
         {
-            if (isWanted)
+            if (expectsMoreData)
             {
-                await requests.Writer.WriteAsync(buffer.AsMemory(0, part.Count), ended);
-                isWanted = !(hasOneRequest && part.EndOfMessage);
-                await (isWanted ? ValueTask.CompletedTask : requests.Writer.CompleteAsync());
+                await requests.Writer.WriteAsync(buffer.AsMemory(0, part.Count), aborted);
+                expectsMoreData = !(hasOneRequest && part.EndOfMessage);
+                await (expectsMoreData ? ValueTask.CompletedTask : requests.Writer.CompleteAsync());
             }
         }
     }

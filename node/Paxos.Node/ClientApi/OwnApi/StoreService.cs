@@ -19,10 +19,10 @@ internal sealed class StoreService(
     KnownAccess access,
     CallAudit audit,
     ResponseBudget budget,
-    SlowCallers callers,
+    SlowCallers slowCallers,
     TimeProvider timeProvider) : Store.StoreBase
 {
-    // Five seconds are longer than an election, and short enough for a person.
+    // The default deadline of 5 s outlasts an election, and is short enough for interactive use.
     private static readonly ApiConventions Conventions = new(TimeSpan.FromSeconds(5), ToStatus, ToStatus);
 
     private readonly StoreGateway gateway = new(requests, responses, access, audit, timeProvider, Conventions);
@@ -88,8 +88,9 @@ internal sealed class StoreService(
             return response;
         }
 
+        // Resizes the memory reservation to the actual result.
         budget.Settle(reservation, result);
-        return await new ResponseWriter(context, callers, context.CancellationToken).WriteIfLargeAsync(response);
+        return await new ResponseWriter(context, slowCallers, context.CancellationToken).WriteIfLargeAsync(response);
     }
 
     private static WriteResponse ToWire(WrittenResult written) => new()

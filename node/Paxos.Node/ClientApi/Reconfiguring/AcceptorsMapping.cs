@@ -7,7 +7,10 @@ using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.ClientApi.Reconfiguring;
 
-/// <summary>Converts between acceptors.proto and the proposer's messages. The fields of requests are checked here.</summary>
+/// <summary>
+/// Converts between the gRPC messages for acceptor membership (acceptors.proto) and the proposer's own, and validates requests. An
+/// "expected" member has been added but has not joined yet; an epoch is a version of the acceptor set.
+/// </summary>
 internal static class AcceptorsMapping
 {
     /// <summary>The trailer that names the rule by which a change was refused.</summary>
@@ -15,7 +18,7 @@ internal static class AcceptorsMapping
 
     private const int UrlsMax = 8;
 
-    /// <exception cref="RpcException">A field breaks its rule.</exception>
+    /// <exception cref="RpcException">A field is invalid.</exception>
     public static AcceptorChangeRequest ToRequest(ChangeAcceptorsRequest request)
     {
         CheckCount(Math.Max(request.Names.Count, request.Replace.Count));
@@ -27,7 +30,7 @@ internal static class AcceptorsMapping
         return new AcceptorChangeRequest(0, request.FromEpoch, [.. request.Names], [.. request.Replace], request.DryRun);
     }
 
-    /// <exception cref="RpcException">A field breaks its rule.</exception>
+    /// <exception cref="RpcException">A field is invalid.</exception>
     public static ExpectationRequest ToRequest(ExpectedMemberList list)
     {
         CheckCount(list.Members.Count);
@@ -75,6 +78,7 @@ internal static class AcceptorsMapping
     public static ChangeRule? FindRule(RpcException failure) =>
         Enum.TryParse<ChangeRule>(failure.Trailers.GetValue(RuleTrailer), out var rule) ? rule : null;
 
+    // Standing is the disk's membership state, such as joining. Answers is whether its acceptor responds.
     private static AcceptorDiskState ToWire(ReportedDisk disk) => new()
     {
         Name = disk.Name,
@@ -99,10 +103,10 @@ internal static class AcceptorsMapping
     {
         if (!SettingRule.Name.IsValid(name))
         {
-            var shown = name.Length > GossipLimits.NameMax ? $"has {name.Length} characters" : $"is \"{name}\"";
-            throw Invalid($"An acceptor's name must be {SettingRule.Name.Requirement}. One {shown}: give the node's --name.");
+            var description = name.Length > GossipLimits.NameMax ? $"has {name.Length} characters" : $"is \"{name}\"";
+            throw Invalid($"An acceptor's name must be {SettingRule.Name.Requirement}. One {description}: give the node's --name.");
         }
     }
 
-    private static RpcException Invalid(string sentence) => ToException(new ChangeRefusal(ChangeRule.ValidNames, sentence));
+    private static RpcException Invalid(string message) => ToException(new ChangeRefusal(ChangeRule.ValidNames, message));
 }

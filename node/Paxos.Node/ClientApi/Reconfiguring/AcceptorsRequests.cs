@@ -6,14 +6,14 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Node.ClientApi.Reconfiguring;
 
 /// <summary>Passes requests about the set of acceptors to this process's proposer, and returns its responses. Thread-safe.</summary>
-/// <param name="proposer">Its address; null where this process holds no proposer.</param>
+/// <param name="proposer">The proposer's id; null if this process runs no proposer.</param>
 internal sealed class AcceptorsRequests(Inbox inbox, NodeId? proposer) : IHostMessageHandler
 {
-    // One entry for each request in the inbox, which is bounded.
+    // Needs no limit of its own: it has one entry per request in the inbox, the event loop's bounded queue.
     private readonly ConcurrentDictionary<ulong, TaskCompletionSource<AcceptorsResponse>> pending = new();
     private ulong lastId;
 
-    /// <summary>The proposer's response; one without a report if this process does not lead, or is too busy to be asked.</summary>
+    /// <summary>Returns the proposer's response. The response is empty if this process is not the leader, or its inbox is full.</summary>
     public async Task<AcceptorsResponse> RequestAsync(AcceptorsRequest request, CancellationToken cancellationToken)
     {
         var id = Interlocked.Increment(ref lastId);
@@ -25,6 +25,7 @@ internal sealed class AcceptorsRequests(Inbox inbox, NodeId? proposer) : IHostMe
                 return new AcceptorsResponse(id, null, null);
             }
 
+            // Wakes the event loop.
             inbox.Announce();
             return await response.Task.WaitAsync(cancellationToken);
         }

@@ -15,32 +15,33 @@ internal sealed class AcceptorsService(AcceptorsRequests proposer, AdminRelay re
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
 
     public override async Task<AcceptorsState> GetAcceptors(GetAcceptorsRequest request, ServerCallContext context) =>
-        await RequestAsync(new AcceptorsRequest(0), context)
+        await RequestLocallyAsync(new AcceptorsRequest(0), context)
         ?? await ForwardAsync((leader, options) => leader.GetAcceptorsAsync(request, options), context);
 
     public override async Task<AcceptorsState> ChangeAcceptors(ChangeAcceptorsRequest request, ServerCallContext context)
     {
-        if (await RequestAsync(AcceptorsMapping.ToRequest(request), context) is not { } proposed)
+        if (await RequestLocallyAsync(AcceptorsMapping.ToRequest(request), context) is not { } proposed)
         {
             return await ForwardAsync((leader, options) => leader.ChangeAcceptorsAsync(request, options), context);
         }
 
-        // Another leader may have had another change decided from the same epoch (configuration version). Only the first in the log takes
-        // effect (rule E1 in protocol.md).
-        var joining = proposed.Disks.Where(disk => disk.Standing == AcceptorStanding.Joining).Select(disk => disk.DiskId).ToHashSet();
-        return request.DryRun ? proposed : await UntilDecidedAsync(
+        // Another leader may have committed a competing change from the same epoch (configuration version), and only the first in the log
+        // takes effect (rule E1 in protocol.md). So success requires that the new configuration has the requested names and disks.
+        var joiningDisks = proposed.Disks.Where(disk => disk.Standing == AcceptorStanding.Joining).Select(disk => disk.DiskId).ToHashSet();
+        return request.DryRun ? proposed : await WaitUntilDecidedAsync(
             state => state.Epoch > request.FromEpoch && state.Names.ToHashSet().SetEquals(request.Names)
-                && joining.IsSubsetOf(state.Disks.Where(disk => disk.Needed).Select(disk => disk.DiskId)),
+                && joiningDisks.IsSubsetOf(state.Disks.Where(disk => disk.Needed).Select(disk => disk.DiskId)),
             context);
     }
 
+    /// <summary>Replaces the list of members that were added but have not joined yet.</summary>
     public override async Task<AcceptorsState> SetExpectedMembers(ExpectedMemberList request, ServerCallContext context) =>
-        await RequestAsync(AcceptorsMapping.ToRequest(request), context) is null
+        await RequestLocallyAsync(AcceptorsMapping.ToRequest(request), context) is null
             ? await ForwardAsync((leader, options) => leader.SetExpectedMembersAsync(request, options), context)
-            : await UntilDecidedAsync(state => state.Expected.Version > request.Version || state.Expected.Equals(request), context);
+            : await WaitUntilDecidedAsync(state => state.Expected.Version > request.Version || state.Expected.Equals(request), context);
 
     // Null if this process does not lead.
-    private async Task<AcceptorsState?> RequestAsync(AcceptorsRequest request, ServerCallContext context) =>
+    private async Task<AcceptorsState?> RequestLocallyAsync(AcceptorsRequest request, ServerCallContext context) =>
         await proposer.RequestAsync(request, context.CancellationToken) switch
         {
             { Refusal: { } refusal } => throw AcceptorsMapping.ToException(refusal),
@@ -48,13 +49,13 @@ internal sealed class AcceptorsService(AcceptorsRequests proposer, AdminRelay re
             _ => null,
         };
 
-    private async Task<AcceptorsState> UntilDecidedAsync(Func<AcceptorsState, bool> isDecided, ServerCallContext context)
+    private async Task<AcceptorsState> WaitUntilDecidedAsync(Func<AcceptorsState, bool> isDecided, ServerCallContext context)
     {
         var start = timeProvider.GetTimestamp();
         while (timeProvider.GetElapsedTime(start) < DecisionTimeout)
         {
             await Task.Delay(PollInterval, timeProvider, context.CancellationToken);
-            if (await RequestAsync(new AcceptorsRequest(0), context) is { } state && isDecided(state))
+            if (await RequestLocallyAsync(new AcceptorsRequest(0), context) is { } state && isDecided(state))
             {
                 return state;
             }
@@ -97,5 +98,5 @@ internal sealed class AcceptorsService(AcceptorsRequests proposer, AdminRelay re
         }
     }
 
-    private static RpcException Unavailable(string sentence) => new(new Status(StatusCode.Unavailable, sentence));
+    private static RpcException Unavailable(string message) => new(new Status(StatusCode.Unavailable, message));
 }

@@ -13,25 +13,28 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Node.ClientApi.Requests;
 
 /// <summary>
-/// Passes applications' requests to the client role and its responses back. Requests come from any thread; a response comes from the thread
-/// that runs the roles, and no handler continues on that thread.
+/// Passes applications' requests to the client role (the state machine that sends them to the leader or a learner), and its responses back.
+/// Requests come from any thread, and go through the event loop's inbox. Responses come from the event loop's thread, but callers'
+/// continuations never run on it.
 /// </summary>
 internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider timeProvider) : IHostMessageHandler
 {
     /// <summary>The maximum number of pending requests, not counting <see cref="RequestLanes.ReservedPlaces"/>.</summary>
     public const int PendingMax = NodePorts.StreamsMax;
 
-    /// <summary>A node that has found no leader after this time is not starting but cut off, and callers should go elsewhere.</summary>
+    /// <summary>
+    /// The startup grace period. A node without a leader after this time is presumed partitioned, so calls stop waiting for it.
+    /// </summary>
     public static readonly TimeSpan StartTime = TimeSpan.FromSeconds(10);
 
-    private const string InboxFull = "this node's receive queue is full";
+    private const string InboxFullReason = "this node's receive queue is full";
 
-    // A write may wait for a full pipeline, for the opening of its session and for a superblock before its own batch is synced.
-    private const int AllowedWriteTimes = 4;
+    // A write may wait four times: for a full pipeline, for its session to open, for a metadata sync, and for its own batch's sync.
+    private const int WriteLatencyFactor = 4;
     private const long AllowanceSecondsMax = 30;
 
     // A write takes about 3 s with syncs of 1 s and round trips of 400 ms.
-    private static readonly TimeSpan UnmeasuredAllowance = TimeSpan.FromSeconds(AllowedWriteTimes * 3);
+    private static readonly TimeSpan UnmeasuredAllowance = TimeSpan.FromSeconds(WriteLatencyFactor * 3);
 
     private readonly RequestScheduler scheduler = new(timeProvider);
     private readonly TaskCompletionSource started = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -60,12 +63,12 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
     /// the election timeout exceeds etcd's default. Rounded down to seconds, so it is zero on a fast cluster.
     /// </summary>
     public TimeSpan Allowance => TimeSpan.FromSeconds(
-        Math.Min((long)(AllowedWriteTimes * scheduler.WriteTime.TotalSeconds), AllowanceSecondsMax)
+        Math.Min((long)(WriteLatencyFactor * scheduler.WriteTime.TotalSeconds), AllowanceSecondsMax)
         + Math.Max(0, (long)(2 * (ElectionTimeout.TotalSeconds - 1))));
 
     /// <summary>
-    /// The same for writes. Until one has been measured, an available cluster is assumed to be slow: otherwise a timeout that is too short
-    /// for the first write would never grow.
+    /// The extra timeout for writes. Until a write's latency has been measured, a writable cluster is assumed to be slow: otherwise a
+    /// timeout that is too short for the first write would never grow.
     /// </summary>
     public TimeSpan WriteAllowance => Allowance
         + (scheduler.WriteTime == TimeSpan.Zero && Health?.State < ClusterHealthState.ReadsOnly ? UnmeasuredAllowance : TimeSpan.Zero);
@@ -86,6 +89,7 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
     /// <summary>Whether requests are refused as during startup, for example while the store is being restored.</summary>
     public bool IsHeld { get => isHeld; set => isHeld = value; }
 
+    /// <summary>Whether the node accepts requests.</summary>
     public bool IsOpen => hasJoined && !isHeld;
 
     /// <summary>Requests since the start.</summary>
@@ -112,6 +116,7 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
             return RunAsync(operation, kind, deadline, requester, cancellationToken);
         }
 
+        // Releases the store capacity that was reserved for this write.
         Writes.End(requester.Growth);
         return Task.FromResult(new ClientResponse(0, ClientResponseKind.Unavailable, default, "this node is loading restored data"));
     }
@@ -153,7 +158,7 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
         return true;
     }
 
-    /// <summary>Returns a response to its request; without one that still waits, it is dropped.</summary>
+    /// <summary>Completes the pending request that a response belongs to; drops the response if there is no such request.</summary>
     public void Complete(ClientResponse response)
     {
         if (pending.TryRemove(response.RequestId, out var request))
@@ -202,21 +207,22 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
             requester);
         var watches = kind == RequestKind.Watch ? 1 : 0;
         var writes = kind == RequestKind.Write ? 1 : 0;
-        using var inCluster = requester.Trace?.Measure(CallWait.Cluster);
+        using var clusterWait = requester.Trace?.Measure(CallWait.Cluster);
         try
         {
             Interlocked.Add(ref watchCount, watches);
             Interlocked.Add(ref writeCount, writes);
-            using var waitLimit = Begin(request, Interlocked.Increment(ref pendingCount)) ? LimitWait(request, deadline) : null;
+            using var queueTimer =
+                SendOrQueue(request, Interlocked.Increment(ref pendingCount)) ? StartQueueTimer(request, deadline) : null;
             await using var registration = cancellationToken.UnsafeRegister(
                 static (source, token) => ((ScheduledRequest)source!).TrySetCanceled(token), request);
-            return Count(await request.Task, writes);
+            return CountIfFailed(await request.Task, writes);
         }
         finally
         {
             if (request.Task.IsCanceled)
             {
-                Forget(request);
+                OnCancelled(request);
             }
 
             requester.Trace?.Add(CallWait.Queue, scheduler.FindQueueTime(request));
@@ -228,7 +234,7 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
     }
 
     /// <returns>Whether the request was queued.</returns>
-    private bool Begin(ScheduledRequest request, int count)
+    private bool SendOrQueue(ScheduledRequest request, int count)
     {
         // The request was counted before this check: either the drain waits for it, or it is rejected here.
         if (!hasJoined || isStopping)
@@ -245,7 +251,7 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
         }
         else if (arrival == Arrival.Sent && !TryPost(request))
         {
-            Finish(request, Reject(request, ClientResponseKind.Overloaded, InboxFull));
+            Finish(request, Reject(request, ClientResponseKind.Overloaded, InboxFullReason));
         }
         else if (arrival == Arrival.Sent && count - Volatile.Read(ref watchCount) > 1)
         {
@@ -253,7 +259,7 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
         }
         else if (arrival == Arrival.Sent)
         {
-            // A lone request must not pay for another pass through the thread pool.
+            // Wake the event loop directly for a lone request. AnnounceSoon, above, batches wake-ups through the thread pool.
             inbox.Announce();
         }
 
@@ -261,11 +267,11 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
     }
 
     // A write sent just before its deadline would end with an unknown result, so a quarter of the time is kept for the cluster.
-    private ITimer LimitWait(ScheduledRequest request, TimeSpan deadline) =>
-        timeProvider.CreateTimer(_ => EndWait(request, deadline * 0.75), state: null, deadline * 0.75, Timeout.InfiniteTimeSpan);
+    private ITimer StartQueueTimer(ScheduledRequest request, TimeSpan deadline) =>
+        timeProvider.CreateTimer(_ => OnQueueTimeout(request, deadline * 0.75), state: null, deadline * 0.75, Timeout.InfiniteTimeSpan);
 
-    // If no request completed meanwhile, the cause is the cluster and not the load.
-    private void EndWait(ScheduledRequest request, TimeSpan waited)
+    // If the request's queue (lane) got a response while it waited, the node is overloaded. Otherwise the cluster is unavailable.
+    private void OnQueueTimeout(ScheduledRequest request, TimeSpan waited)
     {
         if (scheduler.TryWithdraw(request))
         {
@@ -275,8 +281,8 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
         }
     }
 
-    // A request that was sent keeps its share of the window until the role responds, or callers could jump the queue by cancelling.
-    private void Forget(ScheduledRequest request)
+    // A sent request counts against the in-flight limit until its response arrives, or callers could jump the queue by cancelling.
+    private void OnCancelled(ScheduledRequest request)
     {
         if (!scheduler.TryWithdraw(request) && request.Lane is null)
         {
@@ -294,19 +300,19 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
 
     private void Finish(ScheduledRequest request, ClientResponse response)
     {
-        var due = scheduler.Finish(request, response);
+        var readyToSend = scheduler.Finish(request, response);
         request.TrySetResult(response);
-        if (due is null)
+        if (readyToSend is null)
         {
             return;
         }
 
-        for (var index = 0; index < due.Count; index++)
+        for (var index = 0; index < readyToSend.Count; index++)
         {
-            if (due[index] is var next && !TryPost(next))
+            if (readyToSend[index] is var next && !TryPost(next))
             {
-                var rejection = Reject(next, ClientResponseKind.Overloaded, InboxFull);
-                due.AddRange(scheduler.Finish(next, rejection) ?? []);
+                var rejection = Reject(next, ClientResponseKind.Overloaded, InboxFullReason);
+                readyToSend.AddRange(scheduler.Finish(next, rejection) ?? []);
                 next.TrySetResult(rejection);
             }
         }
@@ -314,7 +320,7 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
         inbox.AnnounceSoon();
     }
 
-    private ClientResponse Count(ClientResponse response, int writes)
+    private ClientResponse CountIfFailed(ClientResponse response, int writes)
     {
         if (response.Kind != ClientResponseKind.Done)
         {

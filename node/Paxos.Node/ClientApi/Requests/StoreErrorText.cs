@@ -3,8 +3,8 @@ using Paxos.Protocol.Store;
 namespace Paxos.Node.ClientApi.Requests;
 
 /// <summary>
-/// The text of a store error for callers. The store's own texts cannot be improved: sessions cache the results of writes, so the texts
-/// are part of the snapshot hashes that learners of different versions compare.
+/// Rewrites the store's legacy error texts into clearer ones for callers. The originals are frozen: client sessions cache the results of
+/// writes, so the texts are part of the snapshot hashes that learners of different versions compare.
 /// </summary>
 internal static class StoreErrorText
 {

@@ -21,13 +21,13 @@ namespace Paxos.Node.ClientApi.Requests;
 internal sealed record ApiConventions(
     TimeSpan DefaultDeadline, Func<ClientResponse, Status> ResponseStatus, Func<FailedResult, Status> FailureStatus)
 {
-    /// <summary>Whether a node that starts lets calls wait, for callers that would not try another node after a refusal.</summary>
+    /// <summary>Whether calls wait while the node starts, instead of being refused. For clients that would not try another node.</summary>
     public bool WaitsForStart { get; init; }
 }
 
 /// <summary>
 /// The common path from every client API to the store: validates an operation, attaches its caller and deadline, passes it to the client
-/// role, and maps the result or failure to the API's statuses. Thread-safe.
+/// role (which sends it to the leader or a learner), and maps the result or failure to the API's statuses. Thread-safe.
 /// </summary>
 internal class StoreGateway(
     ClientRequests requests,
@@ -39,7 +39,7 @@ internal class StoreGateway(
 {
     /// <summary>
     /// The longest deadline, as in etcd: five seconds, and two elections. It leaves a caller with more time the chance to try another node.
-    /// Calls of applications get the <see cref="ClientRequests.Allowance"/> in addition.
+    /// <see cref="ClientRequests.Allowance"/>, the extra time on a slow cluster, is added for applications' calls.
     /// </summary>
     public static readonly TimeSpan DeadlineMaximum = TimeSpan.FromSeconds(7);
 
@@ -126,12 +126,12 @@ internal class StoreGateway(
         }
 
         var start = timeProvider.GetTimestamp();
-        var result = TryAddCaller(credentials, operation) is { } called
-            ? Admit(credentials, called, await SendAsync(credentials, called, kind, deadline, cancellationToken))
+        var result = TryAddCaller(credentials, operation) is { } withCaller
+            ? DecodeAndAdmit(credentials, withCaller, await SendAsync(credentials, withCaller, kind, deadline, cancellationToken))
             : credentials.Refusal;
-        if (IsUnidentified(result))
+        if (IsUnauthenticated(result))
         {
-            result = await RunWithNewKeyAsync(credentials, operation, kind, LeftOf(deadline, start), cancellationToken);
+            result = await RefreshAuthAndRetryAsync(credentials, operation, kind, TimeLeft(deadline, start), cancellationToken);
         }
 
         if (CallerStatus.Find(result) is { } refusal)
@@ -140,7 +140,7 @@ internal class StoreGateway(
         }
         else if (result is FailedResult { Error: StoreError.PrefixFull } full)
         {
-            // In the audit, because the rest of the log names no keys.
+            // A prefix quota refusal goes to the audit log, because the ordinary log must not contain keys.
             audit.RecordRefusal(credentials, new Status(StatusCode.ResourceExhausted, StoreErrorText.Of(full)), operation);
         }
 
@@ -152,14 +152,14 @@ internal class StoreGateway(
     public async Task<OperationResult> AuthorizeAsync(
         Credentials credentials, AuthorizeOperation check, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken)
     {
-        using var inCluster = credentials.Trace?.Measure(CallWait.Cluster);
+        using var clusterWait = credentials.Trace?.Measure(CallWait.Cluster);
 
-        // Older learners do not support this operation.
+        // If auth is disabled, the check is not sent, because a learner that predates auth would reject it.
         var state = KnowsUsers ? null : await ReadSecretsAsync(string.Empty, kind, deadline, cancellationToken);
         return state is { State.IsEnabled: false } ? state : await TryRunAsync(credentials, check, kind, deadline, cancellationToken);
     }
 
-    /// <summary>Reads the state of authentication with its key, and the user with this name.</summary>
+    /// <summary>Reads the auth state, including the token signing key, and the user with this name.</summary>
     /// <exception cref="RpcException">The client role could not finish the request.</exception>
     public async Task<AccessResult> ReadSecretsAsync(string name, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken)
     {
@@ -168,13 +168,14 @@ internal class StoreGateway(
             deadline = await requests.WaitForStartAsync(deadline, cancellationToken);
         }
 
+        // A CalledOperation is an operation together with its caller's identity, here the node itself.
         var secrets = new CalledOperation(Caller.Node, new SecretsOperation(name));
         if (ToResult(await SendAsync(Credentials.Node, secrets, kind, deadline, cancellationToken)) is AccessResult result)
         {
             return result;
         }
 
-        // A learner that does not know the operation has no users (rule U3 in protocol.md).
+        // The learner predates auth, so no user exists: users can be added only once all nodes support them (rule U3 in protocol.md).
         var statistics = Cast<StatisticsResult>(
             ToResult(await SendAsync(Credentials.Node, new StatisticsOperation(), kind, deadline, cancellationToken)));
         return new AccessResult(statistics.Revision, AccessState.Initial, ClusterTime: 0);
@@ -202,31 +203,31 @@ internal class StoreGateway(
             return conventions.DefaultDeadline + AllowanceFor(kind);
         }
 
-        var given = context.Deadline - timeProvider.GetUtcNow().UtcDateTime;
-        if (given <= TimeSpan.Zero)
+        var callerTime = context.Deadline - timeProvider.GetUtcNow().UtcDateTime;
+        if (callerTime <= TimeSpan.Zero)
         {
             throw new RpcException(GrpcHeaders.Expired);
         }
 
-        // While the cluster is available, a caller with a short deadline gets all of it, because there is no failure reason to deliver in
-        // time.
-        var left = given < ResponseMargin && requests.Health?.State < ClusterHealthState.ReadsOnly ? given + ResponseMargin
-            : given - (given / 5 < ResponseMargin ? given / 5 : ResponseMargin);
+        // Normally the store's deadline is before the caller's, so that the reason for a failure arrives in time. A very short deadline is
+        // not shortened while the cluster is writable, because the request will probably succeed.
+        var storeTime = callerTime < ResponseMargin && requests.Health?.State < ClusterHealthState.ReadsOnly ? callerTime + ResponseMargin
+            : callerTime - (callerTime / 5 < ResponseMargin ? callerTime / 5 : ResponseMargin);
         var minimum = TimeSpan.FromMilliseconds(1);
         var maximum = DeadlineMaximum + AllowanceFor(kind);
-        if (left > maximum)
+        if (storeTime > maximum)
         {
             return maximum;
         }
 
-        return left < minimum ? minimum : left;
+        return storeTime < minimum ? minimum : storeTime;
     }
 
     /// <summary>The rule that an operation breaks in this API, or null.</summary>
     protected virtual FailedResult? CheckOperation(Operation operation, RequestKind kind) =>
         OperationRules.Check(operation, OperationLimits.Basic);
 
-    /// <summary>Sees each result of the store.</summary>
+    /// <summary>Called with each result of the store.</summary>
     protected virtual void OnResult(OperationResult result)
     {
     }
@@ -237,11 +238,11 @@ internal class StoreGateway(
     {
     }
 
-    private static bool IsUnidentified(OperationResult result) =>
+    private static bool IsUnauthenticated(OperationResult result) =>
         result is FailedResult { Error: StoreError.NoCaller or StoreError.InvalidToken };
 
-    // What this node knew of users may be old. An operation whose caller was refused has changed nothing, so it can be sent again.
-    private async Task<OperationResult> RunWithNewKeyAsync(
+    // This node's cached auth state may be stale. An operation refused as unauthenticated changed nothing, so it is safe to retry.
+    private async Task<OperationResult> RefreshAuthAndRetryAsync(
         Credentials credentials, Operation operation, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken)
     {
         var start = timeProvider.GetTimestamp();
@@ -249,27 +250,28 @@ internal class StoreGateway(
             || (kind == RequestKind.SerializableRead && operation is StatisticsOperation or AuthorizeOperation)
                 ? RequestKind.SerializableRead
                 : RequestKind.LinearizableRead;
-        using var inCluster = credentials.Trace?.Measure(CallWait.Cluster);
+        using var clusterWait = credentials.Trace?.Measure(CallWait.Cluster);
         await ReadSecretsAsync(string.Empty, readKind, deadline, cancellationToken);
-        return TryAddCaller(credentials, operation) is { } called
-            ? Admit(credentials, called, await SendAsync(credentials, called, kind, LeftOf(deadline, start), cancellationToken))
+        return TryAddCaller(credentials, operation) is { } withCaller
+            ? DecodeAndAdmit(
+                credentials, withCaller, await SendAsync(credentials, withCaller, kind, TimeLeft(deadline, start), cancellationToken))
             : credentials.Refusal;
     }
 
-    // Not async, to save its overhead: nearly every request gets its credit (a reservation of store capacity) immediately.
+    // Not async, to save its overhead: the store capacity that a write needs (Growth, in bytes) is nearly always reserved immediately.
     private Task<ClientResponse> SendAsync(
-        Credentials credentials, Operation called, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken)
+        Credentials credentials, Operation withCaller, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken)
     {
-        var operation = OperationCodec.Encode(called);
-        var requester = Requester.Of(credentials.Connection, called, credentials.Trace);
-        var credit = requester.Growth > 0 ? requests.Writes.TakeAsync(requester.Growth, called, deadline, cancellationToken) : null;
-        return credit is null or { IsCompletedSuccessfully: true, Result: null }
+        var operation = OperationCodec.Encode(withCaller);
+        var requester = Requester.Of(credentials.Connection, withCaller, credentials.Trace);
+        var capacity = requester.Growth > 0 ? requests.Writes.TakeAsync(requester.Growth, withCaller, deadline, cancellationToken) : null;
+        return capacity is null or { IsCompletedSuccessfully: true, Result: null }
             ? requests.SendAsync(operation, kind, deadline, requester, cancellationToken)
-            : SendWithCreditAsync(credit, operation, kind, requester, deadline, cancellationToken);
+            : SendWhenReservedAsync(capacity, operation, kind, requester, deadline, cancellationToken);
     }
 
-    private async Task<ClientResponse> SendWithCreditAsync(
-        Task<WriteVerdict?> credit,
+    private async Task<ClientResponse> SendWhenReservedAsync(
+        Task<WriteVerdict?> capacity,
         ReadOnlyMemory<byte> operation,
         RequestKind kind,
         Requester requester,
@@ -280,24 +282,24 @@ internal class StoreGateway(
         try
         {
             using var waiting = requester.Trace?.Measure(CallWait.Admission);
-            if (await credit is { } verdict)
+            if (await capacity is { } rejection)
             {
-                var refusal = new FailedResult(StoreError.QuotaExceeded, verdict.Sentence);
+                var refusal = new FailedResult(StoreError.QuotaExceeded, rejection.Sentence);
                 return new(NotSent, ClientResponseKind.Done, OperationResultCodec.Encode(refusal), string.Empty);
             }
         }
         catch (TimeoutException)
         {
-            var ending = requests.Health?.State >= ClusterHealthState.ReadsOnly
+            var responseKind = requests.Health?.State >= ClusterHealthState.ReadsOnly
                 ? ClientResponseKind.Unavailable
                 : ClientResponseKind.Overloaded;
-            return new(NotSent, ending, default, "writes in flight have reserved the store's free capacity");
+            return new(NotSent, responseKind, default, "writes in flight have reserved the store's free capacity");
         }
 
-        return await requests.SendAsync(operation, kind, LeftOf(deadline, start), requester, cancellationToken);
+        return await requests.SendAsync(operation, kind, TimeLeft(deadline, start), requester, cancellationToken);
     }
 
-    // Null if authentication is required and missing, so that anonymous callers get nothing into the log.
+    // Attaches the caller's identity. Null if auth is enabled and the caller is unknown, so anonymous writes never reach the Paxos log.
     private Operation? TryAddCaller(Credentials credentials, Operation operation)
     {
         var isEnabled = access.IsEnabled;
@@ -307,13 +309,13 @@ internal class StoreGateway(
         return caller is null && isEnabled ? null : Caller.Wrap(caller, operation);
     }
 
-    // Some failures occur before the caller is authenticated, so only a success admits it.
-    private OperationResult Admit(Credentials credentials, Operation called, ClientResponse response)
+    // Marks the credentials as authenticated (admitted) only on success, because some failures occur before the store checks them.
+    private OperationResult DecodeAndAdmit(Credentials credentials, Operation withCaller, ClientResponse response)
     {
         var result = ToResult(response);
         if (result is not FailedResult)
         {
-            credentials.Admit(Caller.Unwrap(called).Caller, access.Uses);
+            credentials.Admit(Caller.Unwrap(withCaller).Caller, access.Uses);
         }
 
         return result;
@@ -322,9 +324,9 @@ internal class StoreGateway(
     private OperationResult ToResult(ClientResponse response)
     {
         var result = response.Kind == ClientResponseKind.Done ? OperationResultCodec.Decode(response.Result) : throw ToException(response);
-        if (result is AccessResult users)
+        if (result is AccessResult auth)
         {
-            access.Observe(users.State);
+            access.Observe(auth.State);
         }
 
         OnResult(result);
@@ -335,7 +337,7 @@ internal class StoreGateway(
 
     private TimeSpan AllowanceFor(RequestKind kind) => kind == RequestKind.Write ? requests.WriteAllowance : requests.Allowance;
 
-    private TimeSpan LeftOf(TimeSpan deadline, long start) =>
+    private TimeSpan TimeLeft(TimeSpan deadline, long start) =>
         TimeSpan.FromMilliseconds(Math.Max(1, (deadline - timeProvider.GetElapsedTime(start)).TotalMilliseconds));
 
     private Status StatusOf(FailedResult failed) =>
@@ -349,7 +351,7 @@ internal class StoreGateway(
         _ => new(StatusOf(failed)),
     };
 
-    // The cluster's health explains these kinds better. The others, such as too many requests, have a reason of their own.
+    // On an unhealthy cluster, its health description replaces the reason for these three kinds. The others keep their own reason.
     private RpcException ToException(ClientResponse response) =>
         response.Kind is ClientResponseKind.Unavailable or ClientResponseKind.ResultUnknown or ClientResponseKind.NoSpace
             && requests.Health is { State: >= ClusterHealthState.ReadsOnly, Sentence: var sentence }
@@ -377,7 +379,7 @@ internal class StoreGateway(
         LeasesResult leases => leases.Revision,
         AlarmResult alarm => alarm.Revision,
         HashResult hash => hash.Revision,
-        AccessResult users => users.Revision,
+        AccessResult auth => auth.Revision,
         StatisticsResult statistics => statistics.Revision,
         ViewResult view => view.Revision,
         _ => 0,

@@ -5,30 +5,32 @@ using Paxos.Node.Telemetry.Logging;
 namespace Paxos.Node.ClientApi.Traffic;
 
 /// <summary>
-/// Finds the heaviest sources of requests in the current and the previous ten-second window. When there are too many sources, it drops
-/// the lighter half. Thread-safe.
+/// Finds the heaviest sources of requests (user, address and key prefix) in the current and the previous ten-second window. Load is
+/// measured in requests, bytes and summed latency (<c>Waiting</c>). When there are too many sources, it drops the lighter half.
+/// Thread-safe.
 /// </summary>
 internal sealed class HeavyHitters(DateTimeOffset start)
 {
-    /// <summary>In each of the two windows; together below a megabyte.</summary>
+    /// <summary>The maximum number of sources per window, which keeps both windows below a megabyte.</summary>
     public const int SourcesMax = 1_024;
 
+    /// <summary>How many of the slowest requests a window keeps.</summary>
     public const int SlowMax = 10;
 
     private const int WindowSeconds = 10;
 
-    private static readonly TimeSpan SlowTime = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan SlowThreshold = TimeSpan.FromMilliseconds(100);
 
     private readonly Lock gate = new();
     private Window current = new(0);
-    private Window last = new(0);
+    private Window previous = new(0);
 
     /// <param name="verb">Null to add bytes to a request that was already counted.</param>
     public void Add(DateTimeOffset now, RequestSource source, string? verb, long bytes, TimeSpan duration)
     {
         lock (gate)
         {
-            MoveTo(now);
+            RotateWindows(now);
             if (!current.Sums.TryGetValue(source, out var sum))
             {
                 current.EvictIfFull();
@@ -38,7 +40,7 @@ internal sealed class HeavyHitters(DateTimeOffset start)
             sum.Requests += verb is null ? 0 : 1;
             sum.Bytes += bytes;
             sum.Waiting += duration.TotalSeconds;
-            if (duration >= SlowTime && (current.Slow.Count < SlowMax || duration.TotalSeconds > current.Slow[^1].Seconds))
+            if (duration >= SlowThreshold && (current.Slow.Count < SlowMax || duration.TotalSeconds > current.Slow[^1].Seconds))
             {
                 current.Slow = [.. current.Slow.Append(source.ToDelay(verb!, duration)).OrderByDescending(it => it.Seconds).Take(SlowMax)];
             }
@@ -50,9 +52,9 @@ internal sealed class HeavyHitters(DateTimeOffset start)
     {
         lock (gate)
         {
-            MoveTo(now);
-            var seconds = Math.Max(1, Math.Min((now - start).TotalSeconds, (now.ToUnixTimeMilliseconds() / 1e3) - last.FirstSecond));
-            var loads = last.Sums.Concat(current.Sums).Select(pair => new Load
+            RotateWindows(now);
+            var seconds = Math.Max(1, Math.Min((now - start).TotalSeconds, (now.ToUnixTimeMilliseconds() / 1e3) - previous.FirstSecond));
+            var loads = previous.Sums.Concat(current.Sums).Select(pair => new Load
             {
                 User = pair.Key.User,
                 Address = AuditLog.From(pair.Key.Address),
@@ -61,11 +63,13 @@ internal sealed class HeavyHitters(DateTimeOffset start)
                 Bytes = pair.Value.Bytes / seconds,
                 Waiting = pair.Value.Waiting / seconds,
             });
-            return new Top { Callers = { loads }, Slow = { last.Slow, current.Slow } };
+            return new Top { Callers = { loads }, Slow = { previous.Slow, current.Slow } };
         }
     }
 
-    /// <summary>Ranks by the sum of the shares of all three measures, so that what is heavy by any of them comes early.</summary>
+    /// <summary>
+    /// Ranks items by the sum of their shares of requests, bytes and latency, so that an item heavy in any of them ranks high.
+    /// </summary>
     public static IEnumerable<T> HeaviestFirst<T>(IReadOnlyCollection<T> items, Func<T, Load> loadOf)
     {
         var requests = Total(it => it.Requests);
@@ -77,14 +81,14 @@ internal sealed class HeavyHitters(DateTimeOffset start)
         double Total(Func<Load, double> measure) => Math.Max(double.Epsilon, items.Sum(item => measure(loadOf(item))));
     }
 
-    // The times of two threads may come in the wrong order, which must not end a window.
-    private void MoveTo(DateTimeOffset now)
+    // Timestamps from different threads may arrive out of order, so one from the previous window must not cause a rotation.
+    private void RotateWindows(DateTimeOffset now)
     {
-        var first = now.ToUnixTimeSeconds() / WindowSeconds * WindowSeconds;
-        if (first != current.FirstSecond && first != last.FirstSecond)
+        var windowStart = now.ToUnixTimeSeconds() / WindowSeconds * WindowSeconds;
+        if (windowStart != current.FirstSecond && windowStart != previous.FirstSecond)
         {
-            last = current.FirstSecond == first - WindowSeconds ? current : new(first - WindowSeconds);
-            current = new(first);
+            previous = current.FirstSecond == windowStart - WindowSeconds ? current : new(windowStart - WindowSeconds);
+            current = new(windowStart);
         }
     }
 

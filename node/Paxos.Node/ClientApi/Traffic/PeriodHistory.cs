@@ -10,10 +10,10 @@ internal sealed class PeriodHistory
 {
     public const int PeriodSeconds = 5;
 
-    /// <summary>The complete periods that are shown.</summary>
+    /// <summary>The number of completed periods that are kept.</summary>
     public const int Count = 120;
 
-    private const int Buckets = 32;
+    private const int BucketCount = 32;
     private const double FirstBucketMilliseconds = 0.25;
 
     private readonly Lock gate = new();
@@ -24,18 +24,20 @@ internal sealed class PeriodHistory
     /// <summary>The upper bound of a bucket in the latency histogram <see cref="Period.WriteDurations"/>.</summary>
     public static double MillisecondsOf(double bucket) => FirstBucketMilliseconds * Math.Pow(2, bucket / 2);
 
-    /// <summary>A failed request counts only by its duration.</summary>
+    /// <summary>
+    /// Records a request. A failed one (not <paramref name="isDone"/>) is not counted, but a failed write's latency is recorded.
+    /// </summary>
     public void Add(DateTimeOffset now, bool isWrite, bool isDone, TimeSpan duration)
     {
         lock (gate)
         {
-            var period = At(now);
+            var period = GetOrCreatePeriod(now);
             period.Reads += isDone && !isWrite ? 1 : 0;
             period.Writes += isDone && isWrite ? 1 : 0;
             if (isWrite)
             {
-                var steps = Math.Ceiling(2 * Math.Log2(duration.TotalMilliseconds / FirstBucketMilliseconds));
-                var bucket = (int)Math.Clamp(steps, 0, Buckets - 1);
+                var unclampedBucket = Math.Ceiling(2 * Math.Log2(duration.TotalMilliseconds / FirstBucketMilliseconds));
+                var bucket = (int)Math.Clamp(unclampedBucket, 0, BucketCount - 1);
                 while (period.WriteDurations.Count <= bucket)
                 {
                     period.WriteDurations.Add(0);
@@ -46,15 +48,16 @@ internal sealed class PeriodHistory
         }
     }
 
+    /// <summary>Records the store's size for the current period.</summary>
     public void SetStored(DateTimeOffset now, long bytes)
     {
         lock (gate)
         {
-            At(now).StoredBytes = bytes;
+            GetOrCreatePeriod(now).StoredBytes = bytes;
         }
     }
 
-    /// <summary>Copies of the periods that have ended. Another worker may still count a request for one.</summary>
+    /// <summary>The completed periods, copied because another thread may still add a late request to them.</summary>
     public IReadOnlyList<Period> Read(DateTimeOffset now)
     {
         lock (gate)
@@ -65,7 +68,7 @@ internal sealed class PeriodHistory
         }
     }
 
-    private Period At(DateTimeOffset now)
+    private Period GetOrCreatePeriod(DateTimeOffset now)
     {
         var number = NumberAt(now);
         ref var period = ref periods[number % periods.Length];

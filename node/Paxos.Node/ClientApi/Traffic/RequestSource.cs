@@ -7,8 +7,8 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.ClientApi.Traffic;
 
-/// <summary>Who has sent a request, and to which part of the store.</summary>
-/// <param name="Prefix">The first key up to its second slash, without a leading one; empty if it has none.</param>
+/// <summary>The user, address and key prefix of a request, by which load statistics are grouped.</summary>
+/// <param name="Prefix">The request's first key, cut after at most two path segments: /a/b/ for /a/b/c. Empty if it has no slash.</param>
 internal readonly record struct RequestSource(string User, IPAddress? Address, ReadOnlyMemory<byte> Prefix)
 {
     private const int TrackedPrefixBytesMax = 128;
@@ -50,9 +50,10 @@ internal readonly record struct RequestSource(string User, IPAddress? Address, R
         _ => 0,
     };
 
-    /// <summary>A copy that does not keep its request in memory.</summary>
+    /// <summary>Copies the prefix, so that it does not keep the request's buffer alive.</summary>
     public RequestSource Detach() => this with { Prefix = Prefix.ToArray() };
 
+    /// <summary>A report entry for a slow request or a lagging watch from this source.</summary>
     public Delay ToDelay(string verb, TimeSpan duration) => new()
     {
         User = User,

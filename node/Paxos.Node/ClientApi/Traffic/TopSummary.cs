@@ -10,22 +10,23 @@ internal static class TopSummary
     /// <param name="onlyUser">The user whose requests count; null for all.</param>
     public static Top Of(IReadOnlyList<Top> nodes, string? onlyUser)
     {
-        var loads = nodes.SelectMany(node => node.Callers).Where(load => Counts(load.User)).ToList();
+        var loads = nodes.SelectMany(node => node.Callers).Where(load => IsIncluded(load.User)).ToList();
         return new Top
         {
-            Callers = { Sum(loads.GroupBy(load => new Load { User = load.User, Address = load.Address })) },
-            Prefixes = { Sum(loads.GroupBy(load => new Load { Prefix = load.Prefix })) },
+            Callers = { SumAndRank(loads.GroupBy(load => new Load { User = load.User, Address = load.Address })) },
+            Prefixes = { SumAndRank(loads.GroupBy(load => new Load { Prefix = load.Prefix })) },
             Slow = { Longest(nodes.SelectMany(node => node.Slow)) },
             Lagging = { Longest(nodes.SelectMany(node => node.Lagging)) },
         };
 
-        bool Counts(string user) => onlyUser is null || user == onlyUser;
+        bool IsIncluded(string user) => onlyUser is null || user == onlyUser;
 
         IEnumerable<Delay> Longest(IEnumerable<Delay> delays) =>
-            delays.Where(delay => Counts(delay.User)).OrderByDescending(delay => delay.Seconds).Take(HeavyHitters.SlowMax);
+            delays.Where(delay => IsIncluded(delay.User)).OrderByDescending(delay => delay.Seconds).Take(HeavyHitters.SlowMax);
     }
 
-    private static IEnumerable<Load> Sum(IEnumerable<IGrouping<Load, Load>> groups)
+    // Requests, Bytes and Waiting (summed request latency) are rates per second.
+    private static IEnumerable<Load> SumAndRank(IEnumerable<IGrouping<Load, Load>> groups)
     {
         var sums = groups.Select(group => new Load(group.Key)
         {

@@ -6,36 +6,40 @@ namespace Paxos.Node.ClientApi.Traffic;
 /// <summary>What a node keeps of its recent load, for the web UI and for <c>paxosctl top</c>. Thread-safe.</summary>
 internal sealed class TrafficMeter(TimeProvider timeProvider)
 {
-    private static readonly TimeSpan LaggingTime = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ReportedLagMin = TimeSpan.FromSeconds(1);
 
-    private readonly HeavyHitters hitters = new(timeProvider.GetUtcNow());
-    private readonly ConcurrentDictionary<object, (RequestSource Source, long Since)> behind = new(ReferenceEqualityComparer.Instance);
+    private readonly HeavyHitters heavyHitters = new(timeProvider.GetUtcNow());
+    private readonly ConcurrentDictionary<object, (RequestSource Source, long Since)> laggingWatches =
+        new(ReferenceEqualityComparer.Instance);
 
     public PeriodHistory Periods { get; } = new();
 
     public void Add(DateTimeOffset now, RequestSource source, string verb, long bytes, TimeSpan duration) =>
-        hitters.Add(now, source, verb, bytes, duration);
+        heavyHitters.Add(now, source, verb, bytes, duration);
 
     /// <summary>Counts a response that is streamed after its request has completed.</summary>
-    public void AddBytes(RequestSource source, long bytes) => hitters.Add(timeProvider.GetUtcNow(), source, null, bytes, TimeSpan.Zero);
+    public void AddBytes(RequestSource source, long bytes) =>
+        heavyHitters.Add(timeProvider.GetUtcNow(), source, null, bytes, TimeSpan.Zero);
 
     /// <summary>Marks a watch as lagging; a null source clears the mark.</summary>
     public void SetLagging(object watch, RequestSource? source)
     {
         if (source is { } lagging)
         {
-            behind[watch] = (lagging, timeProvider.GetTimestamp());
+            laggingWatches[watch] = (lagging, timeProvider.GetTimestamp());
         }
         else
         {
-            behind.TryRemove(watch, out _);
+            laggingWatches.TryRemove(watch, out _);
         }
     }
 
+    /// <summary>The heaviest request sources, the slowest requests, and the watches that have lagged longest.</summary>
     public Top ReadTop()
     {
-        var top = hitters.Read(timeProvider.GetUtcNow());
-        top.Lagging.Add(behind.Values.Where(watch => timeProvider.GetElapsedTime(watch.Since) >= LaggingTime).OrderBy(watch => watch.Since)
+        var top = heavyHitters.Read(timeProvider.GetUtcNow());
+        top.Lagging.Add(laggingWatches.Values.Where(watch => timeProvider.GetElapsedTime(watch.Since) >= ReportedLagMin)
+            .OrderBy(watch => watch.Since)
             .Take(HeavyHitters.SourcesMax).Select(watch => watch.Source.ToDelay("watch", timeProvider.GetElapsedTime(watch.Since))));
         return top;
     }

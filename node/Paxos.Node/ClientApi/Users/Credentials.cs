@@ -16,16 +16,16 @@ internal sealed class Credentials
 
     private string? token;
     private string? certificateUser;
-    private Credentials? stream;
-    private volatile Caller? admitted;
-    private volatile bool hasAdmittedWatch;
+    private Credentials? parentStream;
+    private volatile Caller? authenticatedCaller;
+    private volatile bool hasAuthenticatedWatch;
 
-    /// <summary>For the node's own work.</summary>
+    /// <summary>The credentials of the node's internal operations.</summary>
     public static Credentials Node { get; } = new();
 
     public IPAddress? Address { get; private init; }
 
-    /// <summary>The name with which the last operation was sent; empty without users.</summary>
+    /// <summary>The user name with which the last operation was sent; empty while auth is disabled.</summary>
     public string User { get; set; } = string.Empty;
 
     /// <summary>Null for the node's own work.</summary>
@@ -45,14 +45,14 @@ internal sealed class Credentials
     public static Credentials Of(HttpContext http)
     {
         var headers = http.Request.Headers;
-        var given = headers[TokenHeader] is [{ Length: > 0 } first, ..] ? first : null;
-        given ??= headers.Authorization is [{ Length: > 0 } second, ..] ? second : null;
+        var header = headers[TokenHeader] is [{ Length: > 0 } tokenValue, ..] ? tokenValue : null;
+        header ??= headers.Authorization is [{ Length: > 0 } authorization, ..] ? authorization : null;
         return new Credentials
         {
-            token = given?.StartsWith(Bearer, StringComparison.OrdinalIgnoreCase) == true ? given[Bearer.Length..] : given,
+            token = header?.StartsWith(Bearer, StringComparison.OrdinalIgnoreCase) == true ? header[Bearer.Length..] : header,
 
-            // A browser shows its certificate for any page that makes it post here, and names that page as the origin.
-            certificateUser = given is null && headers.Origin.Count == 0 ? http.Features.Get<RemoteIdentity>()?.User : null,
+            // CSRF protection: a browser sends its client certificate for any web page, so ignore it if there is an Origin header.
+            certificateUser = header is null && headers.Origin.Count == 0 ? http.Features.Get<RemoteIdentity>()?.User : null,
             Address = http.Connection.RemoteIpAddress,
             Connection = CallerConnection.Of(http),
             Trace = CallTrace.Of(http),
@@ -60,7 +60,9 @@ internal sealed class Credentials
         };
     }
 
-    /// <summary>The identity to attach to store operations; null if unknown or not needed. Older learners cannot decode one.</summary>
+    /// <summary>
+    /// The identity to attach to store operations. Null if it is unknown, or not needed: older learners cannot decode identities.
+    /// </summary>
     public Caller? Identify(KnownAccess access)
     {
         var signer = access.Signer;
@@ -79,9 +81,9 @@ internal sealed class Credentials
             return certificateUser is null ? null : new Caller(CallerKind.Name, certificateUser);
         }
 
-        if (admitted is not null)
+        if (authenticatedCaller is not null)
         {
-            return admitted with { Kind = CallerKind.Name };
+            return authenticatedCaller with { Kind = CallerKind.Name };
         }
 
         if (signer.Verify(token) is not { } caller)
@@ -89,7 +91,8 @@ internal sealed class Credentials
             return null;
         }
 
-        if (stream?.hasAdmittedWatch == true || access.Uses.IsInUse(token))
+        // EndsAt = 0 disables the expiry check, for an already authenticated stream or a recently used token.
+        if (parentStream?.hasAuthenticatedWatch == true || access.Uses.IsInUse(token))
         {
             return caller with { EndsAt = 0 };
         }
@@ -108,23 +111,23 @@ internal sealed class Credentials
             return;
         }
 
-        // An old stream may have shown a token that has expired, which must not come back to life.
-        if (stream?.hasAdmittedWatch != true)
+        // Using a token extends its life. A later watch on a stream does not count as a use, or it could revive an expired token.
+        if (parentStream?.hasAuthenticatedWatch != true)
         {
             uses.Add(token!);
         }
 
-        admitted = caller;
-        stream?.hasAdmittedWatch = true;
+        authenticatedCaller = caller;
+        parentStream?.hasAuthenticatedWatch = true;
     }
 
-    /// <summary>For a further watch on this stream. Its token may have expired since, but the password must be the same.</summary>
+    /// <summary>Credentials for a new watch on this stream. The token may have expired since, but the password must be unchanged.</summary>
     public Credentials ForNewWatch()
     {
-        var own = (Credentials)MemberwiseClone();
-        own.stream = this;
-        own.admitted = null;
-        return own;
+        var copy = (Credentials)MemberwiseClone();
+        copy.parentStream = this;
+        copy.authenticatedCaller = null;
+        return copy;
     }
 }
 
@@ -133,7 +136,7 @@ internal sealed class Credentials
 /// </summary>
 internal static class CallerStatus
 {
-    /// <summary>Null for a result that is no refusal of the caller.</summary>
+    /// <summary>The status for an authentication or permission failure; null for any other result.</summary>
     public static Status? Find(OperationResult? result) => (result as FailedResult)?.Error switch
     {
         StoreError.NoCaller => new Status(StatusCode.InvalidArgument, "etcdserver: user name is empty"),

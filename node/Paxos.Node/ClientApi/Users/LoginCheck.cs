@@ -13,37 +13,37 @@ internal sealed class LoginCheck(PasswordHasher hasher, TimeProvider timeProvide
     /// <summary>The maximum number of wrong passwords per minute, for one user name from one address.</summary>
     public const int FailuresMax = 10;
 
-    private const int RememberedMax = 10_000;
+    private const int CachedLoginsMax = 10_000;
 
     private readonly Lock gate = new();
     private readonly MinuteCounters attempts = new(timeProvider);
     private readonly Dictionary<string, Task<bool>> comparisons = new(StringComparer.Ordinal);
     private readonly Lazy<byte[]> secret = new(() => RandomNumberGenerator.GetBytes(32));
 
-    /// <param name="hash">The user's; empty if there is no such user.</param>
-    /// <exception cref="Grpc.Core.RpcException">There were too many attempts, or too many wait.</exception>
+    /// <param name="hash">The user's bcrypt hash; empty if there is no such user.</param>
+    /// <exception cref="Grpc.Core.RpcException">There were too many failed attempts, or the hashing queue is full.</exception>
     public async Task<bool> IsCorrectAsync(string name, string password, ReadOnlyMemory<byte> hash, IPAddress? address)
     {
         var login = new ByteWriter().Text(name).Text(password).Bytes(hash.Span).Finish();
         var key = Convert.ToBase64String(HMACSHA256.HashData(secret.Value, login));
-        var (comparison, isOwn) = Begin(key, (name, address), () => hasher.VerifyAsync(password, hash));
-        var isRight = false;
+        var (comparison, startedHere) = StartOrJoin(key, (name, address), () => hasher.VerifyAsync(password, hash));
+        var isCorrect = false;
         try
         {
-            return isRight = await comparison;
+            return isCorrect = await comparison;
         }
         finally
         {
-            if (isOwn)
+            if (startedHere)
             {
-                End(key, (name, address), isRight);
+                RecordOutcome(key, (name, address), isCorrect);
             }
         }
     }
 
-    // An attempt counts before the comparison, even if the hasher's queue is full. Otherwise cached passwords could be guessed without
-    // limit.
-    private (Task<bool> Comparison, bool IsOwn) Begin(string key, (string, IPAddress?) source, Func<Task<bool>> compare)
+    // An attempt is counted as failed up front, even if the hasher's queue is full, and refunded on success. Otherwise cached passwords
+    // could be guessed without limit. Adding 0 only reads the count.
+    private (Task<bool> Comparison, bool StartedHere) StartOrJoin(string key, (string, IPAddress?) source, Func<Task<bool>> compare)
     {
         lock (gate)
         {
@@ -57,7 +57,7 @@ internal sealed class LoginCheck(PasswordHasher hasher, TimeProvider timeProvide
                 return (shared, false);
             }
 
-            if (comparisons.Count >= RememberedMax)
+            if (comparisons.Count >= CachedLoginsMax)
             {
                 comparisons.Clear();
             }
@@ -67,11 +67,11 @@ internal sealed class LoginCheck(PasswordHasher hasher, TimeProvider timeProvide
         }
     }
 
-    private void End(string key, (string, IPAddress?) source, bool isRight)
+    private void RecordOutcome(string key, (string, IPAddress?) source, bool isCorrect)
     {
         lock (gate)
         {
-            if (isRight)
+            if (isCorrect)
             {
                 attempts.Add(source, -1);
             }

@@ -1,15 +1,16 @@
 namespace Paxos.Node.ClientApi.Users;
 
 /// <summary>
-/// Counts events by keys that callers choose, for a minute from each key's first one. Keys share a fixed number of counters by a hash
-/// that differs in each process, so that no flood of keys takes memory or pushes another key out. Thread-safe.
+/// Per-key event counters for rate limiting, each reset a minute after its first event. Keys come from untrusted clients, so they are
+/// hashed, with a per-process seed, onto a fixed number of counters: a flood of keys can neither exhaust memory nor evict another key.
+/// Thread-safe.
 /// </summary>
 internal sealed class MinuteCounters(TimeProvider timeProvider)
 {
     private const int CountersMax = 1 << 16;
 
     private readonly Lock gate = new();
-    private readonly Dictionary<int, (long Since, int Count)> counters = [];
+    private readonly Dictionary<int, (long WindowStart, int Count)> counters = [];
 
     /// <summary>Adds to a key's count; 0 only reads it.</summary>
     public int Add<TKey>(TKey key, int events)
@@ -17,14 +18,14 @@ internal sealed class MinuteCounters(TimeProvider timeProvider)
         var index = HashCode.Combine(key) & (CountersMax - 1);
         lock (gate)
         {
-            var (since, count) = counters.GetValueOrDefault(index);
-            if (count <= 0 || timeProvider.GetElapsedTime(since) >= TimeSpan.FromMinutes(1))
+            var (windowStart, count) = counters.GetValueOrDefault(index);
+            if (count <= 0 || timeProvider.GetElapsedTime(windowStart) >= TimeSpan.FromMinutes(1))
             {
-                since = timeProvider.GetTimestamp();
+                windowStart = timeProvider.GetTimestamp();
                 count = 0;
             }
 
-            counters[index] = (since, count + events);
+            counters[index] = (windowStart, count + events);
             return count + events;
         }
     }

@@ -17,7 +17,7 @@ internal sealed partial class PasswordHasher(int cost, Func<bool> isBusy, TimePr
 
     public const int WaitingMax = 64;
 
-    /// <summary>A comparison at this cost takes seconds, and each step doubles that.</summary>
+    /// <summary>The highest cost accepted in a client's own hash. Verifying it takes seconds, and each increment doubles that.</summary>
     private const int ProvidedHashCostMax = 15;
 
     /// <summary>Once this many times RunningMax hashes are pending on a busy node, hashing is throttled to the CPU share below.</summary>
@@ -30,18 +30,18 @@ internal sealed partial class PasswordHasher(int cost, Func<bool> isBusy, TimePr
     private static readonly TimeSpan WaitTimeMax = TimeSpan.FromSeconds(7);
 
     private readonly SemaphoreSlim permits = new(RunningMax);
-    private int count;
+    private int pendingCount;
 
     public static RpcException TooManyRequests() => new(new Status(StatusCode.ResourceExhausted, "etcdserver: too many requests"));
 
     /// <summary>The hash of a new password.</summary>
-    /// <param name="hashed">Counts if the password is empty: a hash in base64, as in etcd.</param>
-    /// <exception cref="RpcException">Either is not valid, or too many wait.</exception>
+    /// <param name="hashed">A ready-made bcrypt hash in base64, used if the password is empty, as in etcd.</param>
+    /// <exception cref="RpcException">The password or the hash is invalid, or the hashing queue is full.</exception>
     public async Task<byte[]> HashAsync(string password, string hashed)
     {
         if (password.Length == 0 && hashed.Length > 0)
         {
-            return Decode(hashed);
+            return DecodeProvidedHash(hashed);
         }
 
         var length = Encoding.UTF8.GetByteCount(password);
@@ -51,11 +51,11 @@ internal sealed partial class PasswordHasher(int cost, Func<bool> isBusy, TimePr
     }
 
     /// <summary>Whether the password has this hash. It takes as long without a hash, so timing does not reveal user names.</summary>
-    /// <exception cref="RpcException">Too many wait.</exception>
+    /// <exception cref="RpcException">The hashing queue is full.</exception>
     public Task<bool> VerifyAsync(string password, ReadOnlyMemory<byte> hash) => RunAsync(() =>
     {
         var text = Encoding.ASCII.GetString(hash.Span);
-        if (HashForm().IsMatch(text) && Encoding.UTF8.GetByteCount(password) <= PasswordBytesMax)
+        if (BcryptPattern().IsMatch(text) && Encoding.UTF8.GetByteCount(password) <= PasswordBytesMax)
         {
             return Bcrypt.Verify(password, text);
         }
@@ -67,27 +67,27 @@ internal sealed partial class PasswordHasher(int cost, Func<bool> isBusy, TimePr
     private static RpcException Invalid(string text) => new(new Status(StatusCode.InvalidArgument, $"etcdserver: {text}"));
 
     [GeneratedRegex(@"\A\$2[aby]\$(0[4-9]|[12][0-9]|3[01])\$[./A-Za-z0-9]{53}\z")]
-    private static partial Regex HashForm();
+    private static partial Regex BcryptPattern();
 
-    private byte[] Decode(string hashed)
+    private byte[] DecodeProvidedHash(string hashed)
     {
         var hash = new byte[60];
         if (!Convert.TryFromBase64String(hashed, hash, out _)
-            || HashForm().Match(Encoding.ASCII.GetString(hash)) is not { Success: true } form)
+            || BcryptPattern().Match(Encoding.ASCII.GetString(hash)) is not { Success: true } match)
         {
             throw Invalid("hashedPassword must be the 60 characters of a bcrypt hash in base64. It is not: give the password itself");
         }
 
-        var given = int.Parse(form.Groups[1].Value, CultureInfo.InvariantCulture);
+        var hashCost = int.Parse(match.Groups[1].Value, CultureInfo.InvariantCulture);
         var maximum = Math.Max(cost, ProvidedHashCostMax);
-        return given <= maximum ? hash : throw Invalid($"a hash's cost must be at most {maximum}. It is {given}: raise bcrypt-cost");
+        return hashCost <= maximum ? hash : throw Invalid($"a hash's cost must be at most {maximum}. It is {hashCost}: raise bcrypt-cost");
     }
 
     private async Task<T> RunAsync<T>(Func<T> compute)
     {
         try
         {
-            if (Interlocked.Increment(ref count) > RunningMax + WaitingMax || !await permits.WaitAsync(WaitTimeMax))
+            if (Interlocked.Increment(ref pendingCount) > RunningMax + WaitingMax || !await permits.WaitAsync(WaitTimeMax))
             {
                 throw TooManyRequests();
             }
@@ -105,16 +105,16 @@ internal sealed partial class PasswordHasher(int cost, Func<bool> isBusy, TimePr
         }
         finally
         {
-            Interlocked.Decrement(ref count);
+            Interlocked.Decrement(ref pendingCount);
         }
     }
 
-    // A pause instead of a low priority: garbage collection would wait for a thread that gets no CPU.
-    private async Task ReleaseAsync(TimeSpan took, bool wasBusy)
+    // Throttles by holding the permit longer. A low thread priority would not do: garbage collection would wait for the starved thread.
+    private async Task ReleaseAsync(TimeSpan hashTime, bool wasBusy)
     {
-        if (wasBusy && Volatile.Read(ref count) >= BacklogFactor * RunningMax)
+        if (wasBusy && Volatile.Read(ref pendingCount) >= BacklogFactor * RunningMax)
         {
-            var pause = took * Math.Max(0, (RunningMax / (ThrottledCpuShare * Environment.ProcessorCount)) - 1);
+            var pause = hashTime * Math.Max(0, (RunningMax / (ThrottledCpuShare * Environment.ProcessorCount)) - 1);
             await Task.Delay(pause < WaitTimeMax ? pause : WaitTimeMax, timeProvider);
         }
 

@@ -15,9 +15,9 @@ internal sealed class TokenSigner(AccessState state)
 {
     private const string Prefix = "paxos1.";
     private const int LengthMax = 512;
-    private const int RememberedMax = 10_000;
+    private const int CachedTokensMax = 10_000;
 
-    // Computing the signature for each call would take some percent of a put.
+    // A cache, because an HMAC on every call would add a few percent to the cost of a put.
     private readonly ConcurrentDictionary<string, Caller> verified = new(StringComparer.Ordinal);
 
     public AccessState State => state;
@@ -32,9 +32,9 @@ internal sealed class TokenSigner(AccessState state)
     /// <summary>The caller of a token that this key has signed; null for any other text.</summary>
     public Caller? Verify(string token)
     {
-        if (!verified.TryGetValue(token, out var caller) && (caller = Read(token)) is not null)
+        if (!verified.TryGetValue(token, out var caller) && (caller = ParseAndVerify(token)) is not null)
         {
-            if (verified.Count >= RememberedMax)
+            if (verified.Count >= CachedTokensMax)
             {
                 verified.Clear();
             }
@@ -45,7 +45,7 @@ internal sealed class TokenSigner(AccessState state)
         return caller;
     }
 
-    private Caller? Read(string token)
+    private Caller? ParseAndVerify(string token)
     {
         const int signatureBytes = HMACSHA256.HashSizeInBytes;
         var buffer = new byte[LengthMax];
@@ -92,7 +92,7 @@ internal sealed class KnownAccess(TokenUses? uses = null)
     {
         lock (gate)
         {
-            // Most results leave the key out.
+            // Most store results omit the signing key. Such a state cannot verify tokens, so it is ignored.
             if (state.Version > signer.State.Version && !(state.IsEnabled && state.TokenKey.IsEmpty))
             {
                 signer = new TokenSigner(state);

@@ -7,8 +7,8 @@ namespace Paxos.Node.ClientApi.Users;
 /// Tracks when each token was last used at this node. As in etcd, a token in use does not expire, and each node knows only its own uses.
 /// Thread-safe.
 /// </summary>
-/// <param name="life">How long a use extends a token.</param>
-internal sealed class TokenUses(TimeSpan life, TimeProvider timeProvider)
+/// <param name="timeToLive">How long a token stays valid after each use.</param>
+internal sealed class TokenUses(TimeSpan timeToLive, TimeProvider timeProvider)
 {
     /// <summary>Beyond this, the least recently used half is dropped.</summary>
     public const int TokensMax = 20_000;
@@ -20,15 +20,15 @@ internal sealed class TokenUses(TimeSpan life, TimeProvider timeProvider)
     public static TokenUses None { get; } = new(TimeSpan.Zero, TimeProvider.System);
 
     public bool IsInUse(string token) =>
-        usedAt.TryGetValue(token, out var at) && timeProvider.GetElapsedTime(Volatile.Read(ref at.Value)) < life;
+        usedAt.TryGetValue(token, out var lastUse) && timeProvider.GetElapsedTime(Volatile.Read(ref lastUse.Value)) < timeToLive;
 
     public void Add(string token)
     {
-        if (usedAt.TryGetValue(token, out var at))
+        if (usedAt.TryGetValue(token, out var lastUse))
         {
-            Volatile.Write(ref at.Value, timeProvider.GetTimestamp());
+            Volatile.Write(ref lastUse.Value, timeProvider.GetTimestamp());
         }
-        else if (life > TimeSpan.Zero)
+        else if (timeToLive > TimeSpan.Zero)
         {
             lock (gate)
             {

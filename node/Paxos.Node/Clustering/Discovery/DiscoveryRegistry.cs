@@ -8,10 +8,10 @@ using Paxos.Node.Protos.Etcd;
 namespace Paxos.Node.Clustering.Discovery;
 
 /// <summary>
-/// The keys of one token in etcd's discovery protocol, version 3. Each member registers itself, and the first ones by their create
-/// revisions are the cluster, so all members find the same.
+/// Reads and writes the keys of one discovery token in etcd's v3 discovery protocol. Each member registers itself, and the first N by
+/// create revision form the cluster, so all members get the same list.
 /// </summary>
-internal sealed class DiscoveryRegistry(KV.KVClient keys, string token)
+internal sealed class DiscoveryRegistry(KV.KVClient kv, string token)
 {
     private readonly string prefix = $"/_etcd/registry/{token.Trim('/')}";
 
@@ -21,28 +21,28 @@ internal sealed class DiscoveryRegistry(KV.KVClient keys, string token)
     /// <exception cref="RpcException">A call has failed.</exception>
     public async Task<(int Size, IReadOnlyList<string> Members)> RegisterAsync(string name, string url, CallOptions call)
     {
-        var own = $"{name}={url}";
+        var self = $"{name}={url}";
         var size = await ReadSizeAsync(call);
         var members = await ReadMembersAsync(size, call);
-        if (members.Count < size && !members.Any(member => Overlaps(member, name, url)))
+        if (members.Count < size && !members.Any(member => HasSameNameOrUrl(member, name, url)))
         {
-            var key = Bytes($"{prefix}/members/{XxHash64.HashToUInt64(Encoding.UTF8.GetBytes(own)):x}");
-            await keys.PutAsync(new PutRequest { Key = key, Value = Bytes(own) }, call);
+            var key = Bytes($"{prefix}/members/{XxHash64.HashToUInt64(Encoding.UTF8.GetBytes(self)):x}");
+            await kv.PutAsync(new PutRequest { Key = key, Value = Bytes(self) }, call);
             members = await ReadMembersAsync(size, call);
         }
 
-        if (members.FirstOrDefault(member => member != own && Overlaps(member, name, url)) is { } other)
+        if (members.FirstOrDefault(member => member != self && HasSameNameOrUrl(member, name, url)) is { } other)
         {
-            throw new DiscoveryException($"Each member needs its own --name and peer URL. This one is {own}, and {other} is registered. "
+            throw new DiscoveryException($"Each member needs its own --name and peer URL. This one is {self}, and {other} is registered. "
                 + "Change this member's flags, or start over with a new --discovery-token.");
         }
 
-        return members.Contains(own) ? (size, members) : throw new DiscoveryException(
+        return members.Contains(self) ? (size, members) : throw new DiscoveryException(
             $"The cluster of this --discovery-token is full: it has {string.Join(", ", members)}. "
             + "Join it with 'member add', or give a new cluster a new token.");
     }
 
-    private static bool Overlaps(string member, string name, string url) =>
+    private static bool HasSameNameOrUrl(string member, string name, string url) =>
         member.Split('=', 2) is [var otherName, var otherUrl] && (otherName == name || otherUrl == url);
 
     private static ByteString Bytes(string text) => ByteString.CopyFromUtf8(text);
@@ -50,7 +50,7 @@ internal sealed class DiscoveryRegistry(KV.KVClient keys, string token)
     private async Task<int> ReadSizeAsync(CallOptions call)
     {
         var key = $"{prefix}/_config/size";
-        var text = (await keys.RangeAsync(new RangeRequest { Key = Bytes(key) }, call)).Kvs.FirstOrDefault()?.Value.ToStringUtf8();
+        var text = (await kv.RangeAsync(new RangeRequest { Key = Bytes(key) }, call)).Kvs.FirstOrDefault()?.Value.ToStringUtf8();
         return int.TryParse(text, CultureInfo.InvariantCulture, out var size) && size > 0 ? size : throw new DiscoveryException(
             $"The discovery service must have the number of members. It has {(text is null ? "none" : $"\"{text}\"")}. "
             + $"Set it there: etcdctl put {key} 3");
@@ -60,7 +60,7 @@ internal sealed class DiscoveryRegistry(KV.KVClient keys, string token)
     private async Task<IReadOnlyList<string>> ReadMembersAsync(int size, CallOptions call)
     {
         var range = new RangeRequest { Key = Bytes($"{prefix}/members/"), RangeEnd = Bytes($"{prefix}/members0") };
-        var entries = (await keys.RangeAsync(range, call)).Kvs;
+        var entries = (await kv.RangeAsync(range, call)).Kvs;
         return [.. entries.OrderBy(entry => entry.CreateRevision).Take(size).Select(entry => entry.Value.ToStringUtf8())];
     }
 }

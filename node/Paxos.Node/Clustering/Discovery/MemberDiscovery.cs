@@ -13,12 +13,12 @@ namespace Paxos.Node.Clustering.Discovery;
 /// <param name="progress">Gets a line whenever the reason for waiting changes.</param>
 internal sealed class MemberDiscovery(DiscoveryOptions options, TextWriter progress, TimeProvider timeProvider)
 {
-    /// <summary>Attempts in a row that may fail: at least two minutes, for a service that starts together with its users.</summary>
+    /// <summary>The limit of consecutive failures: at least two minutes, in case the discovery service is still starting too.</summary>
     private const int FailuresMax = 240;
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
 
-    private string reported = string.Empty;
+    private string lastReportedLine = string.Empty;
     private int failures;
 
     /// <summary>Registers this member and waits for the others, as long as the service responds.</summary>
@@ -97,7 +97,7 @@ internal sealed class MemberDiscovery(DiscoveryOptions options, TextWriter progr
     {
         var tls = new SslClientAuthenticationOptions { CertificateChainPolicy = CertificateChain.CreateSystemPolicy() };
         tls.RemoteCertificateValidationCallback = (_, _, _, errors) => errors == SslPolicyErrors.None || options.SkipsVerification;
-        if (options.CaFile is { } cas && FileContent.Read(cas).ToCertificates() is var trusted && !options.SkipsVerification)
+        if (options.CaFile is { } caFile && FileContent.Read(caFile).ToCertificates() is var trusted && !options.SkipsVerification)
         {
             CertificateChain.TrustOnly(tls, trusted, timeProvider);
         }
@@ -114,9 +114,9 @@ internal sealed class MemberDiscovery(DiscoveryOptions options, TextWriter progr
 
     private void Report(string line)
     {
-        if (line != reported)
+        if (line != lastReportedLine)
         {
-            reported = line;
+            lastReportedLine = line;
             progress.WriteLine($"paxos-node: {line.ReplaceLineEndings(" ")}");
         }
     }

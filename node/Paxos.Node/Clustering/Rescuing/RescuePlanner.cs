@@ -35,23 +35,25 @@ internal static class RescuePlanner
             .Where(identity => identity?.State == DiskState.Active)
             .Select(identity => new Configurations(identity!.Configuration!, identity.Previous))
             .ToList();
-        if (identities is not [{ Newest.ClusterId: var cluster }, ..])
+        if (identities is not [{ Newest.ClusterId: var clusterId }, ..])
         {
             return null;
         }
 
-        learners.RemoveAll(node => node.LearnerIdentity!.Configuration!.ClusterId != cluster);
-        var known = identities.Where(each => each.Newest.ClusterId == cluster).MaxBy(each => each.Epoch)!;
-        var applied = learners is [var best, ..] ? best.Progress!.Reconfiguration : ReconfigurationState.Initial;
-        var electorate = known.FindElectorate(known.Epoch, applied)!;
-        var disks = nodes.Where(node => node.AcceptorIdentity is { } disk && known.Contains(disk.Disk))
+        learners.RemoveAll(node => node.LearnerIdentity!.Configuration!.ClusterId != clusterId);
+        var configurations = identities.Where(each => each.Newest.ClusterId == clusterId).MaxBy(each => each.Epoch)!;
+        var reconfiguration = learners is [var best, ..] ? best.Progress!.Reconfiguration : ReconfigurationState.Initial;
+
+        // The electorate is the acceptors whose quorum a leader needs in this epoch (configuration version).
+        var electorate = configurations.FindElectorate(configurations.Epoch, reconfiguration)!;
+        var disks = nodes.Where(node => node.AcceptorIdentity is { } disk && configurations.Contains(disk.Disk))
             .DistinctBy(node => node.AcceptorIdentity!.Disk)
             .ToDictionary(node => node.AcceptorIdentity!.Disk);
         return new RescuePlan
         {
-            ClusterId = $"{cluster:x16}",
-            Epoch = known.Epoch,
-            CanElect = electorate.IsQuorum(FindVoters(disks, known)),
+            ClusterId = $"{clusterId:x16}",
+            Epoch = configurations.Epoch,
+            CanElect = electorate.IsQuorum(FindVoters(disks, configurations)),
             Acceptors = { electorate.Acceptors.Select(acceptor => Describe(acceptor, disks.GetValueOrDefault(acceptor.Disk))) },
             Learners = { learners.Select(Describe) },
             AbsentLearners = { nodes.Where(node => node.IsLearner).Except(learners).Select(node => node.Name) },
@@ -63,7 +65,7 @@ internal static class RescuePlanner
     public static string? FindObjection(RescuePlan plan, RescueExportRequest request)
     {
         var lost = plan.Acceptors.Where(acceptor => acceptor.Lost).Select(acceptor => $"{acceptor.Name}={acceptor.DiskId}").ToList();
-        var left = string.Join(", ", plan.Acceptors.Where(acceptor => !acceptor.Lost).Select(acceptor => acceptor.Name));
+        var survivors = string.Join(", ", plan.Acceptors.Where(acceptor => !acceptor.Lost).Select(acceptor => acceptor.Name));
         if (!string.Equals(plan.ClusterId, request.ClusterId, StringComparison.OrdinalIgnoreCase))
         {
             return $"These nodes belong to cluster {plan.ClusterId}, and --cluster names another one. Check --endpoints.";
@@ -71,7 +73,7 @@ internal static class RescuePlanner
 
         if (plan.CanElect)
         {
-            return $"A rescue is only for a cluster that can elect no leader, and {left} can. Start the other nodes, and give lost "
+            return $"A rescue is only for a cluster that can elect no leader, and {survivors} can. Start the other nodes, and give lost "
                 + "acceptors empty data folders: the cluster replaces them and loses nothing.";
         }
 
@@ -89,11 +91,12 @@ internal static class RescuePlanner
         };
     }
 
-    // A disk that has not joined yet never will without a majority of the others (rule K3 in protocol.md).
-    private static DiskId[] FindVoters(Dictionary<DiskId, Inspection> disks, Configurations known)
+    // A blank disk counts as a voter only if it can still join, which needs a quorum of the previous configuration (rule K3 in
+    // protocol.md).
+    private static DiskId[] FindVoters(Dictionary<DiskId, Inspection> disks, Configurations configurations)
     {
         DiskId[] joined = [.. disks.Keys.Where(disk => disks[disk].AcceptorIdentity!.State != DiskState.Blank)];
-        return known.Previous is { } before && new Electorate(before).IsQuorum(joined) ? [.. disks.Keys] : joined;
+        return configurations.Previous is { } previous && new Electorate(previous).IsQuorum(joined) ? [.. disks.Keys] : joined;
     }
 
     private static RescueAcceptor Describe(ConfiguredAcceptor acceptor, Inspection? node) =>

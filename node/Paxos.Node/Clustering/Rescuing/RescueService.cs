@@ -22,24 +22,24 @@ namespace Paxos.Node.Clustering.Rescuing;
 internal sealed class RescueService(
     AdminRelay relay, RoleReader reader, INodeStatusSource status, NodeOptions options, TimeProvider timeProvider) : Rescue.RescueBase
 {
-    /// <summary>Longer than a process takes to start again, so that a restart is not mistaken for a loss.</summary>
-    private static readonly TimeSpan SearchTime = TimeSpan.FromSeconds(10);
+    /// <summary>How long lost acceptors must stay unreachable before an export, so that a restart is not mistaken for a loss.</summary>
+    private static readonly TimeSpan LossConfirmationTime = TimeSpan.FromSeconds(10);
 
-    private static readonly TimeSpan SearchInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RecheckInterval = TimeSpan.FromSeconds(1);
 
     // An export may hold a second copy of the store, so only one runs at a time.
-    private int exports;
+    private int runningExports;
 
     public override async Task<RescuePlan> Plan(RescuePlanRequest request, ServerCallContext context)
     {
-        // Gossip takes seconds after a restart, and an acceptor that it has not found yet is not lost.
+        // Configured acceptors are queried too, because gossip takes seconds to find them after a restart.
         var current = status.Current;
         var learners = current.Members.Where(member => member.Roles.Contains("learner")).Select(member => member.Name).ToList();
-        var holders = current.Members.Where(member => member.Roles.Contains("acceptor")).Select(member => member.Name)
+        var nodesWithData = current.Members.Where(member => member.Roles.Contains("acceptor")).Select(member => member.Name)
             .Union(current.Acceptors.Select(acceptor => acceptor.Name))
             .Union(options.Acceptors.Select(acceptor => acceptor.Name))
             .Union(learners);
-        var nodes = await Task.WhenAll(holders.Select(
+        var nodes = await Task.WhenAll(nodesWithData.Select(
             async name => new Inspection(name, learners.Contains(name), await TryInspectAsync(name, context.CancellationToken))));
         return RescuePlanner.Plan(nodes) ?? throw Refusal(
             $"{status.Current.Name} reaches no acceptor or learner that belongs to a cluster. Start all nodes with intact disks, or "
@@ -63,7 +63,7 @@ internal sealed class RescueService(
 
         try
         {
-            if (Interlocked.Increment(ref exports) > 1)
+            if (Interlocked.Increment(ref runningExports) > 1)
             {
                 throw Refusal($"Another rescue from {request.Learner} is in progress. Wait for it.");
             }
@@ -72,11 +72,11 @@ internal sealed class RescueService(
         }
         finally
         {
-            Interlocked.Decrement(ref exports);
+            Interlocked.Decrement(ref runningExports);
         }
     }
 
-    private static RpcException Refusal(string sentence) => new(new Status(StatusCode.FailedPrecondition, sentence));
+    private static RpcException Refusal(string message) => new(new Status(StatusCode.FailedPrecondition, message));
 
     private static bool IsCallerUnverified(ServerCallContext context) => context.RequestHeaders.Get(CallGuard.UncheckedHeader) is not null;
 
@@ -92,11 +92,12 @@ internal sealed class RescueService(
         RescuePlan plan;
         do
         {
-            await Task.Delay(SearchInterval, timeProvider, context.CancellationToken);
+            await Task.Delay(RecheckInterval, timeProvider, context.CancellationToken);
             plan = await CheckAsync(request, context);
         }
-        while (timeProvider.GetElapsedTime(start) < SearchTime);
+        while (timeProvider.GetElapsedTime(start) < LossConfirmationTime);
 
+        // Salvage returns a copy of the learner's state, to which further votes can be applied.
         using var state = await reader.ReadAsync(roles => roles.OfType<Learner>().FirstOrDefault()?.Salvage(), context.CancellationToken)
             ?? throw Refusal($"{request.Learner} has no state to export. Choose another learner, or restore a backup.");
         try
@@ -116,7 +117,7 @@ internal sealed class RescueService(
         IServerStreamWriter<SnapshotResponse> target,
         ServerCallContext context)
     {
-        await AddVotesAsync(state, plan, context.CancellationToken);
+        await ApplySurvivingVotesAsync(state, plan, context.CancellationToken);
         if (state.ReadStore().Metadata.Access.State.IsEnabled && IsCallerUnverified(context))
         {
             throw Refusal(
@@ -127,8 +128,9 @@ internal sealed class RescueService(
         await SnapshotSender.SendAsync(state.ReadStore(), head, target, context.CancellationToken);
     }
 
-    // An acceptor that fails meanwhile fails the rescue, because continuing without its votes would lose writes silently.
-    private async Task AddVotesAsync(SalvagedState state, RescuePlan plan, CancellationToken cancellationToken)
+    // Applies the surviving acceptors' votes beyond the learner's last slot. If one of them fails meanwhile, the rescue fails, because
+    // continuing without its votes would lose writes silently.
+    private async Task ApplySurvivingVotesAsync(SalvagedState state, RescuePlan plan, CancellationToken cancellationToken)
     {
         IReadOnlyList<Vote>[] pages;
         do
@@ -169,7 +171,7 @@ internal sealed class RescueService(
         }
         catch (RpcException failure)
         {
-            // Without the other node's HTTP headers, which are among the trailers.
+            // A new exception drops the trailers, which include the other node's HTTP headers.
             throw new RpcException(failure.Status);
         }
     }

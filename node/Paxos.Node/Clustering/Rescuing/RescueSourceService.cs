@@ -11,7 +11,8 @@ using Paxos.Protocol.Roles;
 namespace Paxos.Node.Clustering.Rescuing;
 
 /// <summary>
-/// Reports the contents of this node's disks for a rescue (disaster recovery after quorum loss). No quorum confirms them.
+/// Reports the state of this node's acceptor and learner for a rescue (disaster recovery after quorum loss). The state is local, and not
+/// confirmed by a quorum. A quarantined (damaged) acceptor and a diverged learner report nothing.
 /// </summary>
 internal sealed class RescueSourceService(RoleReader reader) : RescueSource.RescueSourceBase
 {
@@ -40,10 +41,10 @@ internal sealed class RescueSourceService(RoleReader reader) : RescueSource.Resc
             votes = votesFrom == Slot.None ? null : ReadVotesAsync(acceptor, disk.Disk, votesFrom);
         }
 
-        if (roles.OfType<Learner>().FirstOrDefault() is { DivergedReason: "", Configurations: { } known } learner
+        if (roles.OfType<Learner>().FirstOrDefault() is { DivergedReason: "", Configurations: { } configs } learner
             && learner.ReadProgress() is { } progress)
         {
-            response.Learner = Encode(new IdentityResponse(0, DiskState.Active, progress.Learner, known.Newest, known.Previous));
+            response.Learner = Encode(new IdentityResponse(0, DiskState.Active, progress.Learner, configs.Newest, configs.Previous));
             response.Progress = Encode(progress);
             response.Revision = learner.Store.Revision;
             response.ChosenSlot = Math.Max(response.ChosenSlot, Slot.Max(learner.KnownChosenTo, learner.AppliedTo).Number);
@@ -58,8 +59,8 @@ internal sealed class RescueSourceService(RoleReader reader) : RescueSource.Resc
         var result = new TaskCompletionSource<VotesResponse?>(TaskCreationOptions.RunContinuationsAsynchronously);
         acceptor.ReadVotes(first, votes =>
         {
-            var covers = new SlotRange(first, votes is [.., var last] ? last.Slot : first);
-            result.SetResult(votes is null ? null : new VotesResponse(0, disk, acceptor.TrimmedTo, covers, votes, [], IsLast: true));
+            var coveredSlots = new SlotRange(first, votes is [.., var last] ? last.Slot : first);
+            result.SetResult(votes is null ? null : new VotesResponse(0, disk, acceptor.TrimmedTo, coveredSlots, votes, [], IsLast: true));
         });
         return result.Task;
     }

@@ -9,8 +9,8 @@ namespace Paxos.Node.Disk.Journals;
 internal static class ExtentReader
 {
     /// <summary>The groups of some extents, in order.</summary>
-    /// <param name="isWanted">Decides from its summary whether an extent or a group is read; called just before each read.</param>
-    /// <exception cref="DiskException">The process lacks a descriptor or memory, or the disk fails other than by single blocks.</exception>
+    /// <param name="isWanted">Filters extents and groups by their summary (slot range and ballot); called just before each read.</param>
+    /// <exception cref="DiskException">Descriptors or memory ran out, or the disk failed beyond single unreadable blocks.</exception>
     public static IEnumerable<RecoveredGroup> Read(IDisk disk, IEnumerable<JournalExtent> extents, Func<GroupSummary, bool> isWanted)
     {
         foreach (var extent in extents.Where(extent => isWanted(extent.Summary)))
@@ -52,9 +52,9 @@ internal static class ExtentReader
         }
     }
 
-    private static (long Offset, GroupHeader Header)? FindHeader(SegmentFile segment, long first, long last, ulong sequence)
+    private static (long Offset, GroupHeader Header)? FindHeader(SegmentFile segment, long firstOffset, long lastOffset, ulong sequence)
     {
-        for (var offset = first; offset <= last; offset += Blocks.Size)
+        for (var offset = firstOffset; offset <= lastOffset; offset += Blocks.Size)
         {
             if (segment.HeaderAt(offset) is { } header && header.Sequence == sequence)
             {
@@ -65,7 +65,7 @@ internal static class ExtentReader
         return null;
     }
 
-    // A trim may have deleted the segment meanwhile. The acceptor knows that, and distinguishes it from damage.
+    // Log truncation may have deleted the segment meanwhile. It is reported as faulty, and the acceptor tells that from real damage.
     private static SegmentFile? TryOpen(IDisk disk, string name)
     {
         try

@@ -31,7 +31,7 @@ internal sealed class Journal : IDisposable
         tail = new JournalTail(disk, options, preparer, segments);
     }
 
-    /// <summary>Where its groups are. Any thread may search it.</summary>
+    /// <summary>The file locations of the groups. Any thread may search it.</summary>
     public JournalIndex Index { get; }
 
     /// <summary>The number of the last group written or found, seals included; 0 for none.</summary>
@@ -53,18 +53,20 @@ internal sealed class Journal : IDisposable
     /// Why the journal cannot grow: the disk is full, or lacks an inode, a descriptor or memory. Null while it can. About half a segment is
     /// left then for records that were accepted before, and one whole segment for promises; new votes should be rejected.
     /// </summary>
-    public DiskException? SpaceError => tail.WriteError ?? (preparer.ReadyCount < SegmentsWanted ? preparer.NoSpace : null);
+    public DiskException? SpaceError => tail.WriteError ?? (preparer.ReadyCount < PreparedSegmentsNeeded ? preparer.NoSpace : null);
 
-    /// <summary>Whether <see cref="PrepareStep"/> has work that is not known to fail.</summary>
+    /// <summary>
+    /// Whether <see cref="PrepareStep"/> should run: another segment must be preallocated, and no lack of space prevents it.
+    /// </summary>
     public bool IsPreparationDue =>
-        tail.WriteError is null && preparer.ReadyCount < SegmentsWanted && (preparer.NoSpace is null || preparer.IsPreparing);
+        tail.WriteError is null && preparer.ReadyCount < PreparedSegmentsNeeded && (preparer.NoSpace is null || preparer.IsPreparing);
 
     /// <summary>Whether the last group lacks a successor that would prove it complete.</summary>
     public bool NeedsSeal => options.SyncEachGroup && !tail.Chain.IsSealed;
 
-    private int SegmentsWanted => options.SpareSegments + (tail.NeedsSuccessor ? 1 : 0);
+    private int PreparedSegmentsNeeded => options.SpareSegments + (tail.NeedsSuccessor ? 1 : 0);
 
-    /// <summary>Finds what the journal holds, makes it durable and ready for appending.</summary>
+    /// <summary>Recovers the journal: scans it, makes its contents durable, and prepares it for appending.</summary>
     /// <param name="disk">
     /// The folder; the files <c>segment-*</c>, <c>prepared-*</c>, <c>preparing</c> and <c>rewriting</c> in it.
     /// </param>
@@ -95,7 +97,7 @@ internal sealed class Journal : IDisposable
     /// <see cref="JournalOptions.SyncEachGroup"/> is off).
     /// </summary>
     /// <param name="records">At least one, at most <see cref="BodyBytesMax"/> together.</param>
-    /// <param name="summary">What the next header repeats about them.</param>
+    /// <param name="summary">The records' slot range and ballot. The next group's header repeats it, in case this one is damaged.</param>
     /// <param name="essential">Whether the group may use the spare segment when the disk is full.</param>
     /// <returns>False, and nothing was written, when there is no space that this group may use.</returns>
     /// <exception cref="ArgumentException">There is no record, or the group is too large.</exception>
@@ -139,8 +141,8 @@ internal sealed class Journal : IDisposable
     }
 
     /// <summary>
-    /// Writes a seal if the last group has none: an empty group, which proves that the one before it was complete. It does nothing when
-    /// there is no space, because a seal protects only against two faults at once.
+    /// Appends a seal (an empty group that proves the previous one complete) if one is needed. It is skipped on a full disk, because a seal
+    /// matters only if a crash coincides with corruption of the last group.
     /// </summary>
     public void AppendSeal()
     {
@@ -168,7 +170,7 @@ internal sealed class Journal : IDisposable
         {
             tail.Retry();
         }
-        else if (preparer.ReadyCount < SegmentsWanted)
+        else if (preparer.ReadyCount < PreparedSegmentsNeeded)
         {
             // A group that arrives meanwhile waits for one step, so a step is about as large as the groups are.
             preparer.Step(Math.Max(options.PrepareStepBytes, 2L * tail.LastGroupBytes));
@@ -200,7 +202,7 @@ internal sealed class Journal : IDisposable
     {
         EnterWriting();
 
-        // Deleted groups count too: the oldest segment that is left may hold no group of records yet.
+        // Trimmed groups count too, because the remaining segments may hold no records yet.
         JournalPosition = Math.Max(scan.JournalPosition, Math.Max(1, options.OldestSequence) - 1);
         foreach (var content in scan.Segments)
         {
@@ -260,11 +262,11 @@ internal abstract record JournalOpenResult
     /// What it holds, in order: intact groups, seals included, and those that can no longer be read. They are read from the disk as they
     /// are enumerated, which must be before the next trim.
     /// </param>
-    /// <param name="TornBytes">Bytes that were cut off behind the last complete group.</param>
+    /// <param name="TornBytes">The size of the torn write that was discarded after the last complete group.</param>
     public sealed record Opened(Journal Journal, IEnumerable<RecoveredGroup> Groups, long TornBytes) : JournalOpenResult;
 
     /// <summary>
-    /// What the journal promised is not known any more. Nothing was changed on disk.
+    /// The journal is too damaged to tell which promises and votes it held, so it must not be used. Nothing was changed on disk.
     /// </summary>
     /// <param name="Reason">What is damaged, for a person.</param>
     public sealed record Quarantined(string Reason) : JournalOpenResult;
@@ -279,8 +281,8 @@ internal abstract record RecoveredGroup(ulong Sequence, GroupSummary Summary)
         : RecoveredGroup(Sequence, Summary);
 
     /// <summary>
-    /// A group that was acknowledged and can no longer be read. Its slots must be called faulty until they are
-    /// repaired from others, never "no vote", and its ballot counts as promised.
+    /// A group that was acknowledged and can no longer be read. Its slots must be reported as faulty, never as "no vote", until they are
+    /// repaired from other nodes, and its ballot counts as promised.
     /// </summary>
     /// <param name="Summary">What it held, according to an intact header.</param>
     public sealed record Faulty(ulong Sequence, GroupSummary Summary) : RecoveredGroup(Sequence, Summary);

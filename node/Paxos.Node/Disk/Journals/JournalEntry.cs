@@ -24,7 +24,7 @@ internal sealed class JournalEntry
     /// <summary>Whether the entry is one record that is kept in the superblock.</summary>
     public bool IsForSuperblock => Encoded.Count == 0;
 
-    /// <summary>Messages that leave when the records are durable.</summary>
+    /// <summary>Messages to send once the records are durable.</summary>
     public List<Envelope> Messages { get; set; } = [];
 
     /// <summary>
@@ -74,9 +74,7 @@ internal sealed class JournalEntry
 
 /// <summary>The entries of one group commit.</summary>
 /// <param name="Entries">The oldest entries that wait, as many as fit.</param>
-/// <param name="IsEssential">
-/// Whether an essential entry is queued, in or after this group. Order is preserved, so it needs this group written first.
-/// </param>
+/// <param name="IsEssential">Whether the group may use the spare segment, because an essential entry is in or behind it.</param>
 internal sealed record JournalGroup(IReadOnlyList<JournalEntry> Entries, bool IsEssential)
 {
     /// <summary>The records that go into the journal, in order.</summary>

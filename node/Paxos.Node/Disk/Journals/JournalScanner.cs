@@ -11,10 +11,12 @@ namespace Paxos.Node.Disk.Journals;
 /// <param name="index">Receives the location of each group. No group is kept in memory.</param>
 internal sealed class JournalScanner(IDisk disk, JournalOptions options, JournalIndex index)
 {
-    private readonly List<SegmentContent> contents = [];
-    private GroupSummary content;
+    private readonly List<SegmentContent> scannedSegments = [];
+    private GroupSummary segmentSummary;
     private ChainEnd chain;
-    private Unconfirmed? unconfirmed;
+
+    // The last group, if its body is damaged. MarkSuspectGroupCorrupt() marks it as corrupt once a later write rules out a torn write.
+    private SuspectGroup? suspectGroup;
     private long tailEnd;
     private long tornBytes;
     private ulong journalPosition;
@@ -33,13 +35,13 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options, Journal
         var segment = new SegmentFile(disk, names[0]);
         try
         {
-            var damage = CheckFirst(segment);
+            var damage = CheckFirstSegment(segment);
             for (var number = 1; damage is null && number < names.Count; number++)
             {
-                // A later segment follows these synced groups, so a damaged body is no torn write. It is detected when the group is read.
+                // In a synced journal only the last segment can have a torn write, so earlier bodies are not verified until they are read.
                 var next = new SegmentFile(disk, names[number]);
-                damage = ScanSegment(segment, checksBodies: !options.SyncEachGroup) ?? Check(next) ?? EndSegment(next);
-                EndContent(segment);
+                damage = ScanSegment(segment, checksBodies: !options.SyncEachGroup) ?? CheckHeader(next) ?? CheckLinkTo(next);
+                RecordSegment(segment);
                 segment.Dispose();
                 segment = next;
             }
@@ -47,7 +49,7 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options, Journal
             damage ??= ScanTail(segment);
             if (damage is null)
             {
-                return Result(names);
+                return BuildResult(names);
             }
 
             if (options.SyncEachGroup)
@@ -55,12 +57,12 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options, Journal
                 return new JournalScan { QuarantineReason = damage };
             }
 
-            if (contents.Count == 0)
+            if (scannedSegments.Count == 0)
             {
                 return EmptyScan() with { Dropped = names };
             }
 
-            return Result(names);
+            return BuildResult(names);
         }
         finally
         {
@@ -80,9 +82,9 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options, Journal
         return new JournalScan { Chain = new ChainEnd(first - 1, 0, GroupSummary.None, true) };
     }
 
-    private string? CheckFirst(SegmentFile segment)
+    private string? CheckFirstSegment(SegmentFile segment)
     {
-        if (Check(segment) is { } damage)
+        if (CheckHeader(segment) is { } damage)
         {
             return damage;
         }
@@ -95,7 +97,7 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options, Journal
             : $"The journal begins with {segment.Name}, and the groups from {oldest} on are missing.";
     }
 
-    private string? Check(SegmentFile segment) => segment.Header switch
+    private string? CheckHeader(SegmentFile segment) => segment.Header switch
     {
         null => $"Both copies of the header of {segment.Name} are damaged.",
         { } header when header.FolderSalt != options.FolderSalt => $"{segment.Name} belongs to a different data folder.",
@@ -120,8 +122,8 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options, Journal
                     : null;
             }
 
-            Confirm();
-            content = content.Union(header.Summary);
+            MarkSuspectGroupCorrupt();
+            segmentSummary = segmentSummary.Union(header.Summary);
             if (!checksBodies || segment.RecordsAt(tailEnd, header) is not null)
             {
                 index.Add(segment.Name, tailEnd, header);
@@ -129,7 +131,7 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options, Journal
             }
             else if (options.SyncEachGroup)
             {
-                unconfirmed = new Unconfirmed(chain, tailEnd, header);
+                suspectGroup = new SuspectGroup(chain, tailEnd, header);
             }
             else
             {
@@ -160,19 +162,19 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options, Journal
         }
 
         // A later header was written after the fdatasync of the group at this offset, so that group is corrupt, not torn.
-        Confirm();
+        MarkSuspectGroupCorrupt();
         damage = AddFaulty(segment.Name, found.Header.Sequence, found.Header.PreviousHash, found.Header.PreviousSummary);
         tailEnd = found.Offset;
         return damage is null ? found.Header : null;
     }
 
     /// <summary>Ends a segment that has a successor: the successor's header says which group was the last one.</summary>
-    private string? EndSegment(SegmentFile next)
+    private string? CheckLinkTo(SegmentFile next)
     {
         var header = next.Header!;
         if (options.SyncEachGroup && header.FirstSequence > chain.Sequence)
         {
-            Confirm();
+            MarkSuspectGroupCorrupt();
             if (AddFaulty(next.Name, header.FirstSequence, header.PreviousHash, header.PreviousSummary) is { } damage)
             {
                 return damage;
@@ -196,34 +198,34 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options, Journal
         if (end > tailEnd)
         {
             // The next write began, so the fdatasync of the group before it had returned: that group was acknowledged.
-            Confirm();
+            MarkSuspectGroupCorrupt();
             tornBytes = end - tailEnd;
         }
-        else if (unconfirmed is { } torn)
+        else if (suspectGroup is { } torn)
         {
             tornBytes = tailEnd - torn.Offset;
             tailEnd = torn.Offset;
             chain = torn.Before;
-            unconfirmed = null;
+            suspectGroup = null;
         }
 
-        EndContent(segment);
+        RecordSegment(segment);
         return null;
     }
 
-    private void EndContent(SegmentFile segment)
+    private void RecordSegment(SegmentFile segment)
     {
-        contents.Add(new SegmentContent(segment.Name, segment.Header!.FirstSequence, segment.Length, content));
-        content = GroupSummary.None;
+        scannedSegments.Add(new SegmentContent(segment.Name, segment.Header!.FirstSequence, segment.Length, segmentSummary));
+        segmentSummary = GroupSummary.None;
     }
 
-    /// <summary>Marks the unreadable group as corrupt, not torn: a later write proves that it was acknowledged.</summary>
-    private void Confirm()
+    /// <summary>Confirms that the suspect group is corrupt, not torn: a later write proves that it was acknowledged.</summary>
+    private void MarkSuspectGroupCorrupt()
     {
-        if (unconfirmed is { } damaged)
+        if (suspectGroup is { } damaged)
         {
             AddFaulty(damaged.Header.Sequence, damaged.Header.Summary);
-            unconfirmed = null;
+            suspectGroup = null;
         }
     }
 
@@ -244,7 +246,7 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options, Journal
                 + "and no intact header records what they held.";
         }
 
-        content = content.Union(summary);
+        segmentSummary = segmentSummary.Union(summary);
         AddFaulty(last, summary);
         chain = new ChainEnd(last, hash, summary, false);
         return null;
@@ -256,18 +258,20 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options, Journal
         journalPosition = sequence;
     }
 
-    private JournalScan Result(List<string> names) => new()
+    private JournalScan BuildResult(List<string> names) => new()
     {
-        Segments = contents,
-        Dropped = names[contents.Count..],
+        Segments = scannedSegments,
+        Dropped = names[scannedSegments.Count..],
         TailEnd = tailEnd,
         Chain = chain,
         JournalPosition = journalPosition,
         TornBytes = tornBytes,
     };
 
-    /// <summary>A group with an intact header and a damaged body, after which nothing was found yet.</summary>
-    private sealed record Unconfirmed(ChainEnd Before, long Offset, GroupHeader Header);
+    /// <summary>
+    /// A group with an intact header and a damaged body. It is a torn write if nothing follows it, and corrupt otherwise.
+    /// </summary>
+    private sealed record SuspectGroup(ChainEnd Before, long Offset, GroupHeader Header);
 }
 
 /// <summary>What a journal holds.</summary>

@@ -9,13 +9,13 @@ internal sealed record JournalStatistics
     /// <summary>The time of the last group's write and fdatasync.</summary>
     public TimeSpan LastSync { get; init; }
 
-    /// <summary>The longest such time since the start.</summary>
+    /// <summary>The longest write and fdatasync since startup.</summary>
     public TimeSpan MaxSync { get; init; }
 
     /// <summary>The duration so far of the disk call in flight; zero if none is. The two above cover only completed syncs.</summary>
     public TimeSpan SyncInFlight { get; init; }
 
-    /// <summary>Why the disk has no space for the journal to grow; empty while it has.</summary>
+    /// <summary>The error that keeps the journal from growing; empty while there is space.</summary>
     public string SpaceError { get; init; } = string.Empty;
 
     /// <summary>The number of the newest durable group of records.</summary>

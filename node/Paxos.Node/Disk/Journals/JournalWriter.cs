@@ -15,7 +15,7 @@ namespace Paxos.Node.Disk.Journals;
 /// thread nor a clock of its own, so that the simulator runs it, too.
 /// </remarks>
 /// <param name="journal">The open journal, which only this object writes.</param>
-/// <param name="writeSuperblockRecord">Makes a record durable that is kept in the superblock. The writing thread calls it.</param>
+/// <param name="writeSuperblockRecord">Durably stores a record in the superblock (metadata file). The writing thread calls it.</param>
 /// <param name="deliver">Takes messages that are ready to send. Either thread calls it.</param>
 /// <param name="onReleased">The writing thread calls it when it has delivered messages.</param>
 internal sealed class JournalWriter(
@@ -29,7 +29,7 @@ internal sealed class JournalWriter(
     // Guards the queue and the fields after it. It is never held during a call to the disk or a callback.
     private readonly Lock gate = new();
     private readonly Queue<JournalEntry> queue = [];
-    private JournalEntry? newest;
+    private JournalEntry? newestEntry;
     private long waitingBytes;
     private int essentialCount;
     private bool isStopping;
@@ -66,7 +66,7 @@ internal sealed class JournalWriter(
     /// Whether to delay the write to batch more entries. An unsynced journal promises nothing to other nodes, so only the number of
     /// writes matters.
     /// </summary>
-    private bool IsGathering =>
+    private bool ShouldDelayWrite =>
         !journal.IsSynced && !isStopping && essentialCount == 0 && waitingBytes < options.GatherBytesMax;
 
     public void Pass(IReadOnlyList<DurableRecord> records, IReadOnlyList<Envelope> afterDurable)
@@ -77,7 +77,7 @@ internal sealed class JournalWriter(
             entries[^1].Messages.AddRange(afterDurable);
             Enqueue(entries);
         }
-        else if (afterDurable.Count > 0 && !TryJoinNewest(afterDurable))
+        else if (afterDurable.Count > 0 && !TryAttachToNewestEntry(afterDurable))
         {
             deliver(afterDurable);
         }
@@ -94,14 +94,14 @@ internal sealed class JournalWriter(
         OnWork?.Invoke();
     }
 
-    /// <summary>What is to be done next, and after what time unless <see cref="OnWork"/> is called before.</summary>
+    /// <summary>The writing thread's next task, and the delay before it. Call it again if <see cref="OnWork"/> fires meanwhile.</summary>
     public (JournalWork Work, TimeSpan After) PlanWork()
     {
         lock (gate)
         {
             if (queue.Count > 0 && (!isOutOfSpace || (essentialCount > 0 && !wasEssentialTried)))
             {
-                return (JournalWork.WriteGroup, IsGathering ? RemainingPause(lastGroupAt, options.GatherFor) : TimeSpan.Zero);
+                return (JournalWork.WriteGroup, ShouldDelayWrite ? RemainingPause(lastGroupAt, options.GatherFor) : TimeSpan.Zero);
             }
 
             if (journal.NeedsSeal && !isSealTried)
@@ -166,9 +166,10 @@ internal sealed class JournalWriter(
             var bytes = 0L;
             var entries = queue.TakeWhile(entry => (bytes += entry.Bytes) <= journal.BodyBytesMax).ToList();
 
-            // The journal's part of a group is written first, and a promise must not be durable before its configuration (rule E6).
-            var identity = entries.FindIndex(entry => entry.Records[0] is IdentityRecord);
-            return new JournalGroup(identity < 0 ? entries : entries[..(identity + 1)], essentialCount > 0);
+            // End the group at an identity (configuration) record. It goes to the superblock after the group's journal records, and a later
+            // promise must not become durable before its configuration (rule E6 in protocol.md).
+            var identityIndex = entries.FindIndex(entry => entry.Records[0] is IdentityRecord);
+            return new JournalGroup(identityIndex < 0 ? entries : entries[..(identityIndex + 1)], essentialCount > 0);
         }
     }
 
@@ -179,9 +180,9 @@ internal sealed class JournalWriter(
         var encoded = group.Entries.SelectMany(entry => entry.Encoded).ToList();
         if (encoded.Count > 0)
         {
-            var (slots, highest) = RecordCodec.Summarise(group.JournalRecords);
+            var (slots, highestBallot) = RecordCodec.Summarise(group.JournalRecords);
             var start = timeProvider.GetTimestamp();
-            if (!journal.TryAppend(encoded.ConvertAll(record => record.Memory), new GroupSummary(slots, highest), group.IsEssential))
+            if (!journal.TryAppend(encoded.ConvertAll(record => record.Memory), new GroupSummary(slots, highestBallot), group.IsEssential))
             {
                 isOutOfSpace = true;
                 wasEssentialTried = group.IsEssential;
@@ -253,8 +254,8 @@ internal sealed class JournalWriter(
                 essentialCount += entry.IsEssential ? 1 : 0;
             }
 
-            newest = entries[^1];
-            if (IsGathering && queue.Count > entries.Count)
+            newestEntry = entries[^1];
+            if (ShouldDelayWrite && queue.Count > entries.Count)
             {
                 // The first entry has woken the writing thread, which sleeps until the group is due.
                 return;
@@ -282,14 +283,15 @@ internal sealed class JournalWriter(
     }
 
     /// <summary>A message without records of its own waits for the newest entry, because it may depend on what that one contains.</summary>
-    private bool TryJoinNewest(IReadOnlyList<Envelope> afterDurable)
+    private bool TryAttachToNewestEntry(IReadOnlyList<Envelope> afterDurable)
     {
         lock (gate)
         {
-            // Requests to the host are never retried and there are few, so they are not dropped.
-            var hasCapacity = newest?.Messages.Count < options.WaitingMessagesMax;
-            newest?.Messages.AddRange(hasCapacity ? afterDurable : afterDurable.Where(envelope => envelope.To == NodeId.Host));
-            return newest is not null;
+            // Over the limit, messages to other roles are dropped. Those to this process itself (the host) are kept: they are few, and
+            // never retried.
+            var hasCapacity = newestEntry?.Messages.Count < options.WaitingMessagesMax;
+            newestEntry?.Messages.AddRange(hasCapacity ? afterDurable : afterDurable.Where(envelope => envelope.To == NodeId.Host));
+            return newestEntry is not null;
         }
     }
 
@@ -302,8 +304,8 @@ internal sealed class JournalWriter(
             {
                 if (entry.Messages.Count == 0)
                 {
-                    // Only now may a message leave without waiting: it must not overtake those that have joined this entry.
-                    newest = newest == entry ? null : newest;
+                    // Cleared only now, so that a new message cannot overtake those that were attached to this entry.
+                    newestEntry = newestEntry == entry ? null : newestEntry;
                     return;
                 }
 
@@ -319,7 +321,7 @@ internal sealed class JournalWriter(
     /// <summary>What is left of a pause since <paramref name="start"/>; zero when it is over.</summary>
     private TimeSpan RemainingPause(long start, TimeSpan pause)
     {
-        var rest = pause - timeProvider.GetElapsedTime(start);
-        return rest > TimeSpan.Zero ? rest : TimeSpan.Zero;
+        var remaining = pause - timeProvider.GetElapsedTime(start);
+        return remaining > TimeSpan.Zero ? remaining : TimeSpan.Zero;
     }
 }

@@ -21,8 +21,8 @@ internal sealed class TailRewriter(IDisk disk, SegmentPreparer preparer)
     {
         using var tail = new SegmentFile(disk, scan.Segments[^1].Name);
 
-        // Without space for a second file the same bytes are written in place. A power loss at this moment could lose a vote only if the
-        // disk damages a sector while it writes the bytes that are in it already.
+        // Without space for a second file, the segment is rewritten in place. That loses a vote only if a power loss corrupts a sector
+        // while it is being overwritten with identical bytes.
         return TryReplace(tail, scan) ?? Copy(tail, tail.Writable, isZeroed: false, scan);
     }
 
@@ -46,7 +46,7 @@ internal sealed class TailRewriter(IDisk disk, SegmentPreparer preparer)
         }
         catch (DiskException failure) when (failure.IsTransient)
         {
-            // The file system takes the space only when it is written. Nothing depends on the copy yet.
+            // Some file systems run out of space even in a preallocated file. The copy is not in use yet, so it can be discarded.
             disk.DeleteIfPossible(TargetName);
             return null;
         }

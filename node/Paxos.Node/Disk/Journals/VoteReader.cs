@@ -14,16 +14,16 @@ internal sealed class VoteReader
     private readonly JournalReadRequest request;
     private readonly IReadOnlyList<JournalExtent> extents;
     private readonly SlotMap<Vote> votes = new();
-    private readonly SlotSet faulty = new();
-    private SlotRange covers;
-    private long bytes;
+    private readonly SlotSet faultySlots = new();
+    private SlotRange coveredSlots;
+    private long responseBytes;
 
     /// <summary>Looks up where the slots are; what is written later is not read.</summary>
     public VoteReader(JournalIndex index, JournalReadRequest request)
     {
         this.request = request;
-        covers = request.Slots;
-        extents = index.Find(covers);
+        coveredSlots = request.Slots;
+        extents = index.Find(coveredSlots);
     }
 
     /// <returns>A <see cref="JournalReadResponse"/>, or <see cref="JournalReadFailed"/>.</returns>
@@ -32,7 +32,7 @@ internal sealed class VoteReader
     {
         try
         {
-            foreach (var group in ExtentReader.Read(disk, extents, summary => summary.Overlaps(covers)))
+            foreach (var group in ExtentReader.Read(disk, extents, summary => summary.Overlaps(coveredSlots)))
             {
                 Add(group);
             }
@@ -43,7 +43,9 @@ internal sealed class VoteReader
         }
 
         return new JournalReadResponse(
-            covers, [.. votes.From(covers.First).Select(entry => entry.Value)], [.. faulty.Between(covers.First, covers.Last)]);
+            coveredSlots,
+            [.. votes.From(coveredSlots.First).Select(entry => entry.Value)],
+            [.. faultySlots.Between(coveredSlots.First, coveredSlots.Last)]);
     }
 
     private void Add(RecoveredGroup group)
@@ -52,16 +54,16 @@ internal sealed class VoteReader
         {
             foreach (var record in intact.Records)
             {
-                if (ToVote(RecordCodec.Decode(record)) is { } vote && covers.Contains(vote.Slot))
+                if (ToVote(RecordCodec.Decode(record)) is { } vote && coveredSlots.Contains(vote.Slot))
                 {
-                    // A slice would keep the whole group in memory.
+                    // Copy the batch, because a reference into the group's buffer would keep the whole group in memory.
                     Set(intact.Records.Count == 1 ? vote : vote with { Batch = Batch.Decode(vote.Batch.Bytes.ToArray()) });
                 }
             }
         }
         else if (group.Summary.Slots is { } slots)
         {
-            Mask(slots);
+            MarkFaulty(slots);
         }
     }
 
@@ -76,18 +78,20 @@ internal sealed class VoteReader
     {
         Remove(vote.Slot);
         votes.Set(vote.Slot, vote);
-        faulty.Remove(vote.Slot);
-        bytes += vote.Batch.Bytes.Length;
-        while (bytes > request.BytesMax && votes.Count > 1)
+        faultySlots.Remove(vote.Slot);
+        responseBytes += vote.Batch.Bytes.Length;
+
+        // Over the size limit, drop the highest slots and narrow the range that the response covers.
+        while (responseBytes > request.BytesMax && votes.Count > 1)
         {
-            covers = new SlotRange(covers.First, votes.Highest.Previous);
+            coveredSlots = new SlotRange(coveredSlots.First, votes.Highest.Previous);
             Remove(votes.Highest);
         }
     }
 
-    private void Mask(SlotRange slots)
+    private void MarkFaulty(SlotRange slots)
     {
-        faulty.Add(slots);
+        faultySlots.Add(slots);
         foreach (var (slot, _) in votes.From(slots.First).TakeWhile(entry => entry.Slot <= slots.Last).ToList())
         {
             Remove(slot);
@@ -96,7 +100,7 @@ internal sealed class VoteReader
 
     private void Remove(Slot slot)
     {
-        bytes -= votes.Find(slot)?.Batch.Bytes.Length ?? 0;
+        responseBytes -= votes.Find(slot)?.Batch.Bytes.Length ?? 0;
         votes.Remove(slot);
     }
 }

@@ -47,7 +47,7 @@ internal sealed class DataFolder : IDisposable
                 throw;
             }
         }
-        catch (DiskException failure) when (DataFolderException.AppliesTo(failure) || IsSetReadOnly(failure, folder))
+        catch (DiskException failure) when (DataFolderException.AppliesTo(failure) || IsReadOnlyOnPurpose(failure, folder))
         {
             throw DataFolderException.FromDiskException(folder, failure);
         }
@@ -61,9 +61,9 @@ internal sealed class DataFolder : IDisposable
         lockFile.Dispose();
     }
 
-    // Whether an administrator has made the folder read-only. If a process has had it open before and it is not mounted for reading, the
-    // kernel has done it after an error: the disk has failed.
-    private static bool IsSetReadOnly(DiskException failure, string folder) => failure.Errno is Errno.EROFS
+    // EROFS is a configuration error if the folder was never used (no lock file) or is deliberately mounted read-only. Otherwise the kernel
+    // remounted it after an I/O error, which means that the disk has failed.
+    private static bool IsReadOnlyOnPurpose(DiskException failure, string folder) => failure.Errno is Errno.EROFS
         && (!File.Exists(Path.Combine(folder, LockName))
             || MountTable.IsMountedReadOnly(File.ReadLines("/proc/self/mountinfo"), folder));
 
@@ -112,7 +112,7 @@ internal sealed class DataFolder : IDisposable
         }
         catch (DiskException failure) when (failure.IsTransient)
         {
-            // The lock holds without the text, which only an error message uses.
+            // The lock works without the process id, which is only for the error message above.
         }
     }
 }

@@ -10,15 +10,15 @@ internal static class FolderDevice
     private const int DeviceOffset = 136;
 
     /// <summary>Also false if either device cannot be determined.</summary>
-    public static bool IsSame(string first, string second) => Find(first) is { } device && device == Find(second);
+    public static bool IsSame(string first, string second) => FindDeviceId(first) is { } device && device == FindDeviceId(second);
 
-    private static ulong? Find(string path)
+    private static ulong? FindDeviceId(string path)
     {
         // statx ignores the directory descriptor for an absolute path.
-        using var none = new SafeFileHandle(-1, ownsHandle: false);
-        Span<byte> status = stackalloc byte[LibC.StatusBytes];
-        return LibC.Status(none, Path.GetFullPath(path), 0, 0, ref MemoryMarshal.GetReference(status)) == 0
-            ? MemoryMarshal.Read<ulong>(status[DeviceOffset..])
+        using var noDirectory = new SafeFileHandle(-1, ownsHandle: false);
+        Span<byte> statx = stackalloc byte[LibC.StatusBytes];
+        return LibC.Status(noDirectory, Path.GetFullPath(path), 0, 0, ref MemoryMarshal.GetReference(statx)) == 0
+            ? MemoryMarshal.Read<ulong>(statx[DeviceOffset..])
             : null;
     }
 }

@@ -5,19 +5,19 @@ namespace Paxos.Node.Disk.Linux;
 /// <summary>Measures a folder's file system in the background, because the event loop must not wait for a disk that hangs.</summary>
 internal sealed class FreeSpace(string folder)
 {
-    private Task<DiskStatus?>? reading;
-    private DiskStatus? last;
+    private Task<DiskStatus?>? measurement;
+    private DiskStatus? lastResult;
 
     /// <summary>Returns the last measurement, null before the first, and starts the next unless one is in progress.</summary>
     public DiskStatus? Poll()
     {
-        if (reading is not { IsCompleted: false })
+        if (measurement is not { IsCompleted: false })
         {
-            last = reading?.Result;
-            reading = Task.Factory.StartNew(Read, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+            lastResult = measurement?.Result;
+            measurement = Task.Factory.StartNew(Read, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
         }
 
-        return last;
+        return lastResult;
     }
 
     private DiskStatus? Read()

@@ -29,11 +29,13 @@ internal static partial class LibC
 
     public const int SeekEnd = 2;
 
+    /// <summary>F_SETSIG: selects the signal that is sent when a file lease is broken.</summary>
     public const int SetSignal = 10;
 
     /// <summary>SIGURG, which a process ignores unless it asks for it.</summary>
     public const int IgnoredSignal = 23;
 
+    /// <summary>F_SETLEASE, followed by its arguments F_WRLCK and F_UNLCK.</summary>
     public const int SetLease = 1024;
 
     public const int WriteLease = 1;

@@ -6,11 +6,8 @@ namespace Paxos.Node.Disk.Linux;
 /// A folder of a Linux file system. Every return value is checked, and an interrupted call is repeated, except for a sync.
 /// </summary>
 /// <param name="path">The folder's absolute path; it exists.</param>
-/// <param name="folder">
-/// The open folder. Without it each <see cref="SyncFolder()"/> needs a new descriptor. If the process has none left, that call fails, and
-/// it must not fail right after a rename.
-/// </param>
-/// <param name="releaser">Without it <see cref="DeleteGradually"/> frees a file at once.</param>
+/// <param name="folder">A descriptor of the folder, so that a sync after a rename cannot fail for lack of descriptors.</param>
+/// <param name="releaser">Frees deleted files in steps. If null, <see cref="DeleteGradually"/> frees them at once.</param>
 internal sealed class LinuxDisk(string path, SafeFileHandle? folder = null, SpaceReleaser? releaser = null) : IDisk
 {
     private const uint FileMode = 0b110_000_000; // rw for the owner alone: values that users store are in here

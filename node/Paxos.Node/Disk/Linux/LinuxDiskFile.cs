@@ -8,7 +8,7 @@ namespace Paxos.Node.Disk.Linux;
 /// <param name="path">The path that it was opened under.</param>
 internal sealed class LinuxDiskFile(SafeFileHandle handle, string path) : IDiskFile
 {
-    private const uint BeginWriteback = 2;
+    private const uint SyncFileRangeWrite = 2;
 
     /// <summary>
     /// Writeback is started after this many bytes. Otherwise the kernel would accumulate a snapshot, or half a minute of a learner's log,
@@ -81,7 +81,7 @@ internal sealed class LinuxDiskFile(SafeFileHandle handle, string path) : IDiskF
         {
             // Only a hint. It does not wait for the result, so a failed write is still reported by the next sync.
             dirtyBytes = 0;
-            _ = LibC.SyncRange(handle, offset: 0, length: 0, BeginWriteback);
+            _ = LibC.SyncRange(handle, offset: 0, length: 0, SyncFileRangeWrite);
         }
     }
 
@@ -103,7 +103,7 @@ internal sealed class LinuxDiskFile(SafeFileHandle handle, string path) : IDiskF
             var failure = LibC.Failure("fallocate", path);
             if (failure.Errno is Errno.EOPNOTSUPP or Errno.ENOSYS)
             {
-                // The file system allocates as it is written; a byte at the end gives the file its length meanwhile.
+                // Without fallocate, writing the last byte sets the file's length; blocks are then allocated as they are written.
                 Write(length - 1, [0]);
                 return;
             }
@@ -138,7 +138,7 @@ internal sealed class LinuxDiskFile(SafeFileHandle handle, string path) : IDiskF
         return true;
     }
 
-    /// <summary>Closing is not enough while another thread starts a process, which shares the lock until it executes.</summary>
+    /// <summary>Unlocks explicitly. Closing is not enough, because a child process shares the lock between fork and exec.</summary>
     public void Unlock()
     {
         if (!handle.IsClosed)

@@ -21,31 +21,31 @@ internal static class RoleFolder
     public static string Find(string data, Role role, bool isAlone)
     {
         var folder = Path.GetFullPath(data);
-        var below = Path.Combine(folder, NodeOptions.NameOf(role));
-        var (usual, other) = isAlone ? (folder, below) : (below, folder);
-        if (HoldsDisk(usual) || !HoldsDiskOf(other, role))
+        var subfolder = Path.Combine(folder, NodeOptions.NameOf(role));
+        var (expected, alternative) = isAlone ? (folder, subfolder) : (subfolder, folder);
+        if (HasState(expected) || !HasStateOf(alternative, role))
         {
-            return usual;
+            return expected;
         }
 
         // A learner's disk may stay where it is: nothing else reads it, and in a new folder the learner would have to fetch everything
         // again.
-        return role == Role.Learner ? other : throw MisplacedDisk(folder, below, isAlone);
+        return role == Role.Learner ? alternative : throw MisplacedStateError(folder, subfolder, isAlone);
     }
 
-    private static DataFolderException MisplacedDisk(string folder, string below, bool isAlone) => new(isAlone
-        ? $"The data folder {folder} belongs to a node with several roles, whose acceptor keeps its data in {below}; "
-            + $"starting with empty data would lose its votes. Give {below} as the data folder, or restore the node's former roles."
-        : $"The data folder {folder} belongs to an acceptor-only node; a node with several roles keeps the acceptor's data in {below}, "
-            + $"and starting with empty data there would lose its votes. Move the files of {folder} into {below}, "
+    private static DataFolderException MisplacedStateError(string folder, string subfolder, bool isAlone) => new(isAlone
+        ? $"The data folder {folder} belongs to a node with several roles, whose acceptor keeps its data in {subfolder}; "
+            + $"starting with empty data would lose its votes. Give {subfolder} as the data folder, or restore the node's former roles."
+        : $"The data folder {folder} belongs to an acceptor-only node; a node with several roles keeps the acceptor's data in {subfolder}, "
+            + $"and starting with empty data there would lose its votes. Move the files of {folder} into {subfolder}, "
             + "or start the node as an acceptor only.");
 
-    private static bool HoldsDisk(string folder) =>
+    private static bool HasState(string folder) =>
         Directory.Exists(folder) && new LinuxDisk(folder).List().Any(name => name == SuperblockFile.Name || SegmentFile.IsSegment(name));
 
-    // A disk without a readable superblock may be the acceptor's.
-    private static bool HoldsDiskOf(string folder, Role role) =>
-        HoldsDisk(folder) && (new SuperblockFile(new LinuxDisk(folder)).Read() is SuperblockReadResult.Found found
+    // If the superblock (the metadata file that names the role) is unreadable, assume that the state is the acceptor's, to be safe.
+    private static bool HasStateOf(string folder, Role role) =>
+        HasState(folder) && (new SuperblockFile(new LinuxDisk(folder)).Read() is SuperblockReadResult.Found found
             ? found.Superblock.RoleName == NodeOptions.NameOf(role)
             : role == Role.Acceptor);
 }

@@ -20,7 +20,7 @@ internal sealed class SpaceReleaser : IDisposable
     // Lets waiting syncs reach the device between two steps.
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(5);
 
-    private readonly BlockingCollection<SafeFileHandle> waiting = new(WaitingMax);
+    private readonly BlockingCollection<SafeFileHandle> queue = new(WaitingMax);
     private readonly string folder;
     private readonly Action<long> afterStep;
     private readonly Thread thread;
@@ -38,7 +38,7 @@ internal sealed class SpaceReleaser : IDisposable
     /// <summary>Takes over the descriptor of a deleted file, which is open for writing.</summary>
     public void Release(SafeFileHandle file)
     {
-        if (!waiting.TryAdd(file))
+        if (!queue.TryAdd(file))
         {
             file.Dispose();
         }
@@ -49,30 +49,31 @@ internal sealed class SpaceReleaser : IDisposable
     {
         if (thread.IsAlive)
         {
-            waiting.CompleteAdding();
+            queue.CompleteAdding();
             thread.Join();
-            waiting.Dispose();
+            queue.Dispose();
         }
     }
 
     // Somebody may have linked the file elsewhere as a backup, or be copying it. It must stay intact for them.
     private static bool IsUnshared(SafeFileHandle file)
     {
-        Span<byte> status = stackalloc byte[LibC.StatusBytes];
-        if (LibC.Status(file, string.Empty, LibC.EmptyPath, LibC.StatusLinks, ref MemoryMarshal.GetReference(status)) != 0
-            || MemoryMarshal.Read<uint>(status[LibC.StatusLinksOffset..]) != 0)
+        Span<byte> statx = stackalloc byte[LibC.StatusBytes];
+        if (LibC.Status(file, string.Empty, LibC.EmptyPath, LibC.StatusLinks, ref MemoryMarshal.GetReference(statx)) != 0
+            || MemoryMarshal.Read<uint>(statx[LibC.StatusLinksOffset..]) != 0)
         {
             return false;
         }
 
-        // The kernel grants a write lease only for the sole descriptor of a file. Whoever opens it meanwhile causes a signal, which must
-        // not be the usual one, because that terminates the process.
+        // The kernel grants a write lease only if no other descriptor has the file open. An open during the lease raises a signal, so the
+        // default SIGIO, which would terminate the process, is first replaced by an ignored one.
         return LibC.Control(file, LibC.SetSignal, LibC.IgnoredSignal) == 0
             && LibC.Control(file, LibC.SetLease, LibC.WriteLease) == 0
             && LibC.Control(file, LibC.SetLease, LibC.NoLease) == 0;
     }
 
-    // Otherwise a power loss might undo the unlink and leave a truncated file. The journal's own descriptor still gets any error.
+    // Makes the unlink durable before truncating, or a power loss could bring back a truncated file. Ignoring an error is safe: the kernel
+    // also reports it on the journal's own descriptor of the folder.
     private bool TrySyncFolder()
     {
         try
@@ -89,14 +90,14 @@ internal sealed class SpaceReleaser : IDisposable
     // No error matters here: closing the file frees what is left.
     private void Run()
     {
-        foreach (var file in waiting.GetConsumingEnumerable())
+        foreach (var file in queue.GetConsumingEnumerable())
         {
             using (file)
             {
-                var left = IsUnshared(file) && TrySyncFolder() ? LibC.Seek(file, 0, LibC.SeekEnd) - StepBytes : 0;
-                for (; left > 0 && !waiting.IsAddingCompleted && LibC.SetLength(file, left) == 0; left -= StepBytes)
+                var newLength = IsUnshared(file) && TrySyncFolder() ? LibC.Seek(file, 0, LibC.SeekEnd) - StepBytes : 0;
+                for (; newLength > 0 && !queue.IsAddingCompleted && LibC.SetLength(file, newLength) == 0; newLength -= StepBytes)
                 {
-                    afterStep(left);
+                    afterStep(newLength);
                 }
             }
         }

@@ -5,7 +5,7 @@ namespace Paxos.Node.Disk.Linux;
 
 /// <summary>
 /// Lets one thread sleep until another wakes it, by Linux's <c>futex(2)</c>: one system call to sleep, one to wake, and none if no thread
-/// sleeps. Each write wakes the thread of every disk that it reaches, and .NET's own monitor takes five calls for that.
+/// sleeps. Every store write wakes a journal thread, and .NET's <c>Monitor</c> needs five system calls for that.
 /// </summary>
 internal sealed unsafe partial class WakeSignal
 {
@@ -46,8 +46,8 @@ internal sealed unsafe partial class WakeSignal
     {
         if (Interlocked.CompareExchange(ref state[0], Waiting, Idle) == Idle)
         {
-            var (seconds, rest) = Math.DivRem(time.Ticks, TimeSpan.TicksPerSecond);
-            var limit = new KernelTime(seconds, rest * TimeSpan.NanosecondsPerTick);
+            var (seconds, ticks) = Math.DivRem(time.Ticks, TimeSpan.TicksPerSecond);
+            var limit = new Timespec(seconds, ticks * TimeSpan.NanosecondsPerTick);
 
             // Woken, interrupted and timed out are the same to the caller.
             _ = SystemCall(FutexCall, Address, WaitPrivate, Waiting, time == Timeout.InfiniteTimeSpan ? null : &limit);
@@ -58,7 +58,7 @@ internal sealed unsafe partial class WakeSignal
     }
 
     [LibraryImport("libc", EntryPoint = "syscall")]
-    private static partial nint SystemCall(nint number, int* address, nint operation, nint value, KernelTime* timeout);
+    private static partial nint SystemCall(nint number, int* address, nint operation, nint value, Timespec* timeout);
 
-    private readonly record struct KernelTime(long Seconds, long Nanoseconds);
+    private readonly record struct Timespec(long Seconds, long Nanoseconds);
 }

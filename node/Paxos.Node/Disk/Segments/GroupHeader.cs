@@ -10,7 +10,7 @@ namespace Paxos.Node.Disk.Segments;
 /// <param name="IsSeal">
 /// Whether the group is a seal: empty, written to prove that the group before it was complete.
 /// </param>
-/// <param name="Salt">The salt of the segment.</param>
+/// <param name="Salt">The segment's random id, which shows that the group was written for this segment.</param>
 /// <param name="Sequence">The group's number, from 1, without gaps through all segments.</param>
 /// <param name="PreviousHash">The <see cref="Hash"/> of the group before; 0 for the first group.</param>
 /// <param name="BodyLength">Bytes of records after the header, without the padding.</param>
@@ -92,8 +92,8 @@ internal sealed record GroupHeader(
         var salt = reader.Fixed64();
         var sequence = reader.Fixed64();
         var previousHash = FixedFields.ReadHash(ref reader);
-        var previous = FixedFields.ReadSummary(ref reader);
-        var own = FixedFields.ReadSummary(ref reader);
+        var previousSummary = FixedFields.ReadSummary(ref reader);
+        var summary = FixedFields.ReadSummary(ref reader);
         var bodyLength = (int)reader.Fixed32();
         var bodyHash = FixedFields.ReadHash(ref reader);
 
@@ -104,7 +104,7 @@ internal sealed record GroupHeader(
         }
 
         return new GroupHeader(
-            magic == SealMagic, salt, sequence, previousHash, previous, own, bodyLength, recordCount, bodyHash)
+            magic == SealMagic, salt, sequence, previousHash, previousSummary, summary, bodyLength, recordCount, bodyHash)
         {
             Hash = hash,
         };
@@ -134,8 +134,8 @@ internal readonly record struct GroupSummary(SlotRange? Slots, Ballot HighestBal
         Ballot.Max(HighestBallot, other.HighestBallot));
 }
 
-/// <summary>The last group of a journal, as far as the next group's header repeats it.</summary>
+/// <summary>The end of the journal's hash chain: the fields of the last group that the next group's header refers to.</summary>
 /// <param name="Sequence">Its number; one below the first group's when there is none.</param>
 /// <param name="Hash">Its header's hash; 0 when there is none.</param>
-/// <param name="IsSealed">Whether later damage in it would be recognised: it is a seal, faulty already, or there is none.</param>
+/// <param name="IsSealed">Whether no seal is needed: the last group is a seal or is known to be faulty, or there is no group.</param>
 internal readonly record struct ChainEnd(ulong Sequence, UInt128 Hash, GroupSummary Summary, bool IsSealed);

@@ -6,7 +6,7 @@ namespace Paxos.Node.Disk.Segments;
 /// <param name="Segment">The segment's file.</param>
 /// <param name="Offset">Where the first group begins.</param>
 /// <param name="Bytes">Their size; 0 for a single group that was found damaged at startup, which is not read again.</param>
-/// <param name="Summary">Every slot and the highest ballot in them.</param>
+/// <param name="Summary">The slot range and the highest ballot of the groups' records.</param>
 internal readonly record struct JournalExtent(string Segment, int Offset, int Bytes, ulong FirstSequence, GroupSummary Summary)
 {
     public int End => Offset + Bytes;
@@ -67,7 +67,7 @@ internal sealed class JournalIndex(int extentBytes)
         }
     }
 
-    /// <summary>The extents that may be about one of <paramref name="slots"/>, in the order in which they were written.</summary>
+    /// <summary>The extents that may hold records for any of <paramref name="slots"/>, in write order.</summary>
     public IReadOnlyList<JournalExtent> Find(SlotRange slots)
     {
         lock (gate)

@@ -6,8 +6,8 @@ namespace Paxos.Node.Disk.Segments;
 internal sealed record JournalOptions
 {
     /// <summary>
-    /// Bytes in a segment, a multiple of <see cref="Blocks.Size"/>. Larger ones mean fewer file changes, but more to write again at a
-    /// start and more to keep spare. Existing segments keep their size. Default: 64 MiB.
+    /// The size of a segment file, a multiple of <see cref="Blocks.Size"/>. Larger segments roll over less often, but the last one is
+    /// rewritten at startup, and the spare takes more space. Existing segments keep their size. Default: 64 MiB.
     /// </summary>
     public long SegmentBytes { get; init; } = 64 * 1024 * 1024;
 
@@ -37,8 +37,8 @@ internal sealed record JournalOptions
     public ulong OldestSequence { get; init; }
 
     /// <summary>
-    /// Bytes of the next segment that one step of preparation zeroes and syncs at least: a group may have to
-    /// wait for one step. Default: 256 KiB.
+    /// The minimum number of bytes that one step of preallocating the next segment zeroes and syncs. A commit may have to wait for one
+    /// step. Default: 256 KiB.
     /// </summary>
     public int PrepareStepBytes { get; init; } = 256 * 1024;
 
@@ -48,7 +48,7 @@ internal sealed record JournalOptions
     /// </summary>
     public int ExtentBytes { get; init; } = 4 * 1024 * 1024;
 
-    /// <summary>64 random bits at a time, for the segments' salts.</summary>
+    /// <summary>A source of random numbers, for each segment's random id (salt).</summary>
     public required Func<ulong> NextRandom { get; init; }
 
     /// <summary>Preallocated segments that votes may not use, so that an acceptor with a full disk can still promise.</summary>
@@ -68,7 +68,7 @@ internal sealed record JournalOptions
         {
             throw new ArgumentException(
                 $"GroupBytesMax must be from {Blocks.Size} to {SegmentBytes - SegmentHeader.DataOffset}, "
-                + $"what a segment holds. It is {GroupBytesMax}.");
+                + $"the capacity of a segment. It is {GroupBytesMax}.");
         }
 
         if (PrepareStepBytes < Blocks.Size)

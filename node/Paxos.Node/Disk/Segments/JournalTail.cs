@@ -10,15 +10,15 @@ namespace Paxos.Node.Disk.Segments;
 /// <param name="segments">Tracks what each segment holds.</param>
 internal sealed class JournalTail(IDisk disk, JournalOptions options, SegmentPreparer preparer, SegmentList segments) : IDisposable
 {
-    private const int KeptBufferBytes = 4 * 1024 * 1024;
+    private const int RetainedBufferBytesMax = 4 * 1024 * 1024;
 
     private IDiskFile? file;
     private ulong salt;
-    private long length;
+    private long segmentLength;
     private long end;
     private byte[] buffer = [];
 
-    // The end of a write that ran out of space. Its remains must not be mistaken for a group after the next one.
+    // The end offset of a write that ran out of space. Its bytes must be zeroed, or recovery could mistake them for a later group.
     private long partialWriteEnd;
 
     /// <summary>The last group.</summary>
@@ -36,21 +36,21 @@ internal sealed class JournalTail(IDisk disk, JournalOptions options, SegmentPre
     /// <summary>
     /// Whether the next segment should be prepared: from the middle of this one on, or when the largest group would need it.
     /// </summary>
-    public bool NeedsSuccessor => end >= length / 2 || !Fits(options.GroupBytesMax);
+    public bool NeedsSuccessor => end >= segmentLength / 2 || !Fits(options.GroupBytesMax);
 
-    public bool Fits(int groupBytes) => end + groupBytes <= length;
+    public bool Fits(int groupBytes) => end + groupBytes <= segmentLength;
 
-    /// <summary>Starts before the first segment, or continues at the end of the last one.</summary>
+    /// <summary>Resumes appending to the last segment, if the journal has one.</summary>
     /// <param name="chain">The last group.</param>
     /// <param name="name">The segment; null for none.</param>
-    /// <param name="nextGroup">Where the next group belongs in it.</param>
-    public void Open(ChainEnd chain, string? name, long nextGroup)
+    /// <param name="appendOffset">The offset in that segment at which the next group is written.</param>
+    public void Open(ChainEnd chain, string? name, long appendOffset)
     {
         Chain = chain;
         if (name is not null)
         {
             using var segment = new SegmentFile(disk, name);
-            Use(disk.Open(name), segment.Header!.Salt, nextGroup);
+            SwitchToSegment(disk.Open(name), segment.Header!.Salt, appendOffset);
         }
     }
 
@@ -72,8 +72,7 @@ internal sealed class JournalTail(IDisk disk, JournalOptions options, SegmentPre
                 next.Sync();
             }
 
-            // The file becomes a segment only when its header is durable, and is used only when its name is: a crash leaves no half
-            // segment.
+            // The header is synced before the rename, and the rename before the first append, so a crash leaves no partial segment.
             disk.Rename(prepared, name);
         }
         catch (DiskException failure) when (failure.IsRetryable)
@@ -86,8 +85,8 @@ internal sealed class JournalTail(IDisk disk, JournalOptions options, SegmentPre
 
         WriteError = null;
         SyncName();
-        Use(Reopen(name, next), header.Salt, SegmentHeader.DataOffset);
-        segments.Add(new SegmentContent(name, header.FirstSequence, length, GroupSummary.None));
+        SwitchToSegment(Reopen(name, next), header.Salt, SegmentHeader.DataOffset);
+        segments.Add(new SegmentContent(name, header.FirstSequence, segmentLength, GroupSummary.None));
         Chain = Chain with { IsSealed = true };
         return true;
     }
@@ -144,14 +143,14 @@ internal sealed class JournalTail(IDisk disk, JournalOptions options, SegmentPre
 
     public void Dispose() => file?.Dispose();
 
-    private void Use(IDiskFile segment, ulong segmentSalt, long nextGroup)
+    private void SwitchToSegment(IDiskFile segment, ulong segmentSalt, long appendOffset)
     {
         file?.Dispose();
         file = segment;
         salt = segmentSalt;
-        length = Blocks.RoundDown(segment.Length);
-        end = nextGroup;
-        partialWriteEnd = nextGroup;
+        segmentLength = Blocks.RoundDown(segment.Length);
+        end = appendOffset;
+        partialWriteEnd = appendOffset;
     }
 
     private void SyncName()
@@ -194,7 +193,7 @@ internal sealed class JournalTail(IDisk disk, JournalOptions options, SegmentPre
 
         segments.AddGroup(end - block.Length, written);
         Chain = new ChainEnd(written.Sequence, written.Hash, written.Summary, written.IsSeal);
-        if (buffer.Length > KeptBufferBytes)
+        if (buffer.Length > RetainedBufferBytesMax)
         {
             buffer = [];
         }
@@ -214,16 +213,16 @@ internal sealed class JournalTail(IDisk disk, JournalOptions options, SegmentPre
         end = partialWriteEnd;
     }
 
-    // Whole blocks, with zeroes behind the bytes that the caller fills.
-    private Span<byte> GetBuffer(int filled)
+    // A buffer rounded up to whole blocks, with the padding zeroed.
+    private Span<byte> GetBuffer(int contentBytes)
     {
-        var bytes = Blocks.RoundUp(filled);
+        var bytes = Blocks.RoundUp(contentBytes);
         if (buffer.Length < bytes)
         {
             buffer = GC.AllocateUninitializedArray<byte>(bytes);
         }
 
-        buffer.AsSpan(filled..bytes).Clear();
+        buffer.AsSpan(contentBytes..bytes).Clear();
         return buffer.AsSpan(0, bytes);
     }
 }

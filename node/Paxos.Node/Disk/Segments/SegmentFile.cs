@@ -57,8 +57,8 @@ internal sealed class SegmentFile : IDisposable
         }
 
         var header = GroupHeader.Decode(block);
-        var isOwn = header is not null && header.Salt == Header!.Salt && offset + header.PaddedLength <= Length;
-        return isOwn ? header : null;
+        var belongsToSegment = header is not null && header.Salt == Header!.Salt && offset + header.PaddedLength <= Length;
+        return belongsToSegment ? header : null;
     }
 
     /// <summary>The records of the group at <paramref name="offset"/>, or null when they are damaged.</summary>
@@ -117,7 +117,7 @@ internal sealed class SegmentFile : IDisposable
         }
     }
 
-    /// <summary>Writes into the segment itself; only for the rewriting in place that docs/internals/disk-format.md describes.</summary>
+    /// <summary>The underlying file, only for rewriting the last segment in place at startup when there is no space for a copy.</summary>
     public IDiskFile Writable => file;
 
     public void Dispose() => file.Dispose();

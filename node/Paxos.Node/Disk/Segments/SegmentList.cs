@@ -15,7 +15,7 @@ internal sealed class SegmentList(IDisk disk, JournalIndex index)
     /// <summary>Appends a segment.</summary>
     public void Add(SegmentContent segment) => segments.Add(segment);
 
-    /// <summary>Records a group that was written into the newest one.</summary>
+    /// <summary>Records a group that was written to the newest segment.</summary>
     public void AddGroup(long offset, GroupHeader header)
     {
         segments[^1] = segments[^1] with { Summary = segments[^1].Summary.Union(header.Summary) };
@@ -35,7 +35,7 @@ internal sealed class SegmentList(IDisk disk, JournalIndex index)
         return new TrimPlan(droppable.Count, segments[droppable.Count].FirstSequence, highest);
     }
 
-    /// <summary>Deletes the segments of a plan. Those that the disk cannot delete now belong to the next plan, as after a crash.</summary>
+    /// <summary>Deletes the segments of a plan. Any that cannot be deleted now are left for the next trim.</summary>
     public void Delete(TrimPlan plan)
     {
         for (var count = 0; count < plan.Count && TryDelete(segments[0].Name); count++)

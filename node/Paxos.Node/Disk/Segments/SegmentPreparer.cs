@@ -8,19 +8,19 @@ internal sealed class SegmentPreparer : IDisposable
 {
     private const string ReadyPrefix = "prepared-";
     private const string UnfinishedName = "preparing";
-    private const int WriteBytes = 1024 * 1024;
+    private const int ZeroChunkBytes = 1024 * 1024;
 
-    // With groups of this size, writing every block twice costs more than a sync that also writes the file's extents.
+    // From this average group size on, zero-filling is skipped: writing every block twice costs more than syncing file metadata.
     private const int LargeGroupBytes = 32 << 10;
 
-    private static readonly byte[] Zeroes = new byte[WriteBytes];
+    private static readonly byte[] Zeroes = new byte[ZeroChunkBytes];
 
     private readonly IDisk disk;
     private readonly JournalOptions options;
     private readonly SortedSet<string> ready = new(StringComparer.Ordinal);
     private IDiskFile? unfinished;
-    private long written;
-    private long usualGroupBytes;
+    private long preparedBytes;
+    private long averageGroupBytes;
 
     /// <summary>Takes over the prepared segments in the folder, and deletes what a crash has left unfinished.</summary>
     public SegmentPreparer(IDisk disk, JournalOptions options)
@@ -43,10 +43,10 @@ internal sealed class SegmentPreparer : IDisposable
 
     public int ReadyCount => ready.Count;
 
-    /// <summary>Whether one is started and not finished.</summary>
+    /// <summary>Whether a segment is partly prepared.</summary>
     public bool IsPreparing => unfinished is not null;
 
-    /// <summary>Why there was no space for the last try; null once a segment was finished after it.</summary>
+    /// <summary>The out-of-space error of the last attempt; null once a segment has been completed since.</summary>
     public DiskException? NoSpace { get; private set; }
 
     /// <summary>
@@ -54,53 +54,53 @@ internal sealed class SegmentPreparer : IDisposable
     /// </summary>
     public static void WriteZeroes(IDiskFile file, long start, long end)
     {
-        for (var offset = start; offset < end; offset += WriteBytes)
+        for (var offset = start; offset < end; offset += ZeroChunkBytes)
         {
-            file.Write(offset, Zeroes.AsSpan(0, (int)Math.Min(WriteBytes, end - offset)));
+            file.Write(offset, Zeroes.AsSpan(0, (int)Math.Min(ZeroChunkBytes, end - offset)));
         }
     }
 
-    /// <summary>Records the size of a group. While most are large, segments are only allocated.</summary>
-    public void CountGroup(int bytes) => usualGroupBytes += (bytes - usualGroupBytes) / 8;
+    /// <summary>Updates the moving average of the group size, which decides whether segments are zero-filled.</summary>
+    public void CountGroup(int bytes) => averageGroupBytes += (bytes - averageGroupBytes) / 8;
 
     /// <summary>
     /// Does one step towards one more segment. A lack of space, inodes, descriptors or memory does not throw: it shows in
     /// <see cref="NoSpace"/>, and the unfinished segment is deleted, so that others can use its space.
     /// </summary>
-    /// <param name="bytes">Bytes to write, as far as the segment has them.</param>
+    /// <param name="bytes">The maximum number of bytes to zero in this step.</param>
     /// <param name="syncs">Whether to wait for the disk. The last step of a segment always does.</param>
     /// <exception cref="DiskException">The disk fails otherwise.</exception>
     public void Step(long bytes, bool syncs = true)
     {
         try
         {
-            unfinished ??= Begin();
+            unfinished ??= CreateUnfinishedFile();
             if (options.SyncEachGroup)
             {
-                var skipsZeroes = usualGroupBytes >= LargeGroupBytes && unfinished.IsReserved;
-                var end = skipsZeroes ? options.SegmentBytes : Math.Min(options.SegmentBytes, written + bytes);
-                WriteZeroes(unfinished, skipsZeroes ? end : written, end);
-                written = end;
-                if (syncs || written == options.SegmentBytes)
+                var skipsZeroes = averageGroupBytes >= LargeGroupBytes && unfinished.IsReserved;
+                var end = skipsZeroes ? options.SegmentBytes : Math.Min(options.SegmentBytes, preparedBytes + bytes);
+                WriteZeroes(unfinished, skipsZeroes ? end : preparedBytes, end);
+                preparedBytes = end;
+                if (syncs || preparedBytes == options.SegmentBytes)
                 {
                     unfinished.Sync();
                 }
             }
             else
             {
-                written = options.SegmentBytes;
+                preparedBytes = options.SegmentBytes;
             }
 
-            if (written < options.SegmentBytes)
+            if (preparedBytes < options.SegmentBytes)
             {
                 return;
             }
 
-            disk.Rename(UnfinishedName, FreeName());
+            disk.Rename(UnfinishedName, NextUnusedName());
         }
         catch (DiskException failure) when (failure.IsTransient)
         {
-            // This holds for a failed sync, too, because the file is deleted.
+            // Even a failed sync is safe to survive here, because the file is discarded.
             unfinished?.Dispose();
             unfinished = null;
             disk.DeleteIfPossible(UnfinishedName);
@@ -142,9 +142,9 @@ internal sealed class SegmentPreparer : IDisposable
 
     public void Dispose() => unfinished?.Dispose();
 
-    private IDiskFile Begin()
+    private IDiskFile CreateUnfinishedFile()
     {
-        written = 0;
+        preparedBytes = 0;
         var file = disk.Create(UnfinishedName);
         try
         {
@@ -167,11 +167,11 @@ internal sealed class SegmentPreparer : IDisposable
             disk.SyncFolder();
         }
 
-        ready.Add(FreeName());
+        ready.Add(NextUnusedName());
         NoSpace = null;
     }
 
-    private string FreeName()
+    private string NextUnusedName()
     {
         var number = 0;
         while (ready.Contains($"{ReadyPrefix}{number}"))

@@ -9,7 +9,7 @@ internal static class ReadAhead
     /// </summary>
     public static IEnumerable<TResult> SelectAhead<TItem, TResult>(this IEnumerable<TItem> items, Func<TItem, TResult> prepare)
     {
-        using var rest = items.GetEnumerator();
+        using var enumerator = items.GetEnumerator();
         var next = BeginNext();
         try
         {
@@ -23,10 +23,10 @@ internal static class ReadAhead
         }
         finally
         {
-            // A caller that gives up may close the file that is being read.
+            // Wait for the prefetch in flight, because a caller that stops early may then close the file that it reads.
             ((Task?)next)?.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing).GetAwaiter().GetResult();
         }
 
-        Task<TResult>? BeginNext() => rest.MoveNext() && rest.Current is var item ? Task.Run(() => prepare(item)) : null;
+        Task<TResult>? BeginNext() => enumerator.MoveNext() && enumerator.Current is var item ? Task.Run(() => prepare(item)) : null;
     }
 }

@@ -26,7 +26,7 @@ internal sealed class RoleStorage
 
     public Journal Journal { get; }
 
-    /// <summary>Finds or creates the superblock, opens the journal, and reads what an earlier incarnation has left.</summary>
+    /// <summary>Finds or creates the superblock, opens the journal, and reads the state saved by the previous run.</summary>
     /// <param name="owner">Whose folder it must be.</param>
     /// <param name="options">The journal's options; salt and oldest group are taken from the superblock.</param>
     /// <exception cref="DataFolderException">
@@ -36,27 +36,27 @@ internal sealed class RoleStorage
     public static RecoveredRole Open(IDisk disk, DataFolderOwner owner, JournalOptions options)
     {
         var file = new SuperblockFile(disk);
-        var reading = file.Read();
-        if (reading is SuperblockReadResult.Missing && disk.List().Any(SegmentFile.IsSegment))
+        var readResult = file.Read();
+        if (readResult is SuperblockReadResult.Missing && disk.List().Any(SegmentFile.IsSegment))
         {
             return Quarantine($"{disk.Path} has journal segments and no superblock.", null);
         }
 
-        if (reading is SuperblockReadResult.Quarantined { Reason: var damage })
+        if (readResult is SuperblockReadResult.Quarantined { Reason: var damage })
         {
             return Quarantine(damage, null);
         }
 
-        var superblock = GetOrCreateSuperblock(reading, file, disk, owner, options);
+        var superblock = GetOrCreateSuperblock(readResult, file, disk, owner, options);
         if (superblock.QuarantineReason.Length > 0)
         {
             return Quarantine(superblock.QuarantineReason, superblock);
         }
 
-        var opening = Journal.Open(disk, options with { FolderSalt = superblock.Salt, OldestSequence = superblock.OldestSequence });
-        if (opening is not JournalOpenResult.Opened opened)
+        var openResult = Journal.Open(disk, options with { FolderSalt = superblock.Salt, OldestSequence = superblock.OldestSequence });
+        if (openResult is not JournalOpenResult.Opened opened)
         {
-            return Quarantine(((JournalOpenResult.Quarantined)opening).Reason, superblock);
+            return Quarantine(((JournalOpenResult.Quarantined)openResult).Reason, superblock);
         }
 
         var storage = new RoleStorage(file, superblock, opened.Journal);
@@ -109,14 +109,14 @@ internal sealed class RoleStorage
     {
         Invariant.Check(
             superblock.DiskId == Superblock.DiskId,
-            $"A1: disk {Superblock.DiskId} would become {superblock.DiskId}, which promised nothing");
+            $"A1: disk {Superblock.DiskId} would become {superblock.DiskId}, but a disk's id must never change");
         file.Write(superblock);
         Superblock = superblock;
     }
 
     /// <summary>
-    /// Makes durable that nothing about slots up to <paramref name="trimmedTo"/> is needed any more, and only then deletes the segments
-    /// that hold nothing else (rule T2 in protocol.md).
+    /// Truncates the log: durably records that slots up to <paramref name="trimmedTo"/> are no longer needed, and only then deletes the
+    /// segments that hold nothing newer (rule T2 in protocol.md).
     /// </summary>
     /// <exception cref="DiskException">The disk fails: the process must exit, unless the call can be tried again.</exception>
     public void Trim(Slot trimmedTo)
@@ -163,7 +163,7 @@ internal sealed class RoleStorage
         }
         catch (EncodingException failure)
         {
-            // The checksum held, so these bytes are what was written: another version of this program wrote them.
+            // The checksum is valid, so this is not corruption: another version of this program wrote the record.
             throw new DataFolderException($"The data folder {path} holds a record that cannot be read: {failure.Message}", failure);
         }
     }
@@ -194,9 +194,9 @@ internal sealed class RoleStorage
     }
 
     private static Superblock GetOrCreateSuperblock(
-        SuperblockReadResult reading, SuperblockFile file, IDisk disk, DataFolderOwner owner, JournalOptions options)
+        SuperblockReadResult readResult, SuperblockFile file, IDisk disk, DataFolderOwner owner, JournalOptions options)
     {
-        switch (reading)
+        switch (readResult)
         {
             case SuperblockReadResult.Found { Superblock: var found }:
                 CheckOwner(found, disk.Path, owner);
@@ -241,14 +241,12 @@ internal sealed record DataFolderOwner(string NodeName, string RoleName);
 
 /// <summary>The state recovered from a role's folder at startup.</summary>
 /// <param name="Storage">The open state; null when it cannot be trusted.</param>
-/// <param name="Records">What an earlier incarnation has left in the superblock, the identity first.</param>
+/// <param name="Records">The records recovered from the superblock, the identity first.</param>
 /// <param name="QuarantineReason">Why the disk must not vote again, for a person; null when it may.</param>
 /// <param name="TornBytes">Bytes of a write that a crash cut short.</param>
 internal sealed record RecoveredRole(
     RoleStorage? Storage, IReadOnlyList<DurableRecord> Records, string? QuarantineReason, long TornBytes)
 {
-    /// <summary>
-    /// What follows them in the journal, in order. It is read from the disk as it is enumerated, which may throw what opening throws.
-    /// </summary>
+    /// <summary>The journal's records, in order. They are read lazily, so enumerating can throw the same exceptions as opening.</summary>
     public IEnumerable<DurableRecord> JournalRecords { get; init; } = [];
 }

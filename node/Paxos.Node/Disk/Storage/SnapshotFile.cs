@@ -50,7 +50,8 @@ internal sealed class SnapshotFile : IDisposable
     }
 
     /// <summary>
-    /// Encodes the section between the chunks and the manifest, in parts: the next file's number, the addresses, and their hash.
+    /// Encodes the section between the chunks and the manifest, in parts: the next value file's number, the addresses of the separated
+    /// values, and a hash of both.
     /// </summary>
     public static IEnumerable<byte[]> Encode(SnapshotAddresses addresses)
     {
@@ -128,11 +129,11 @@ internal sealed class SnapshotFile : IDisposable
             return null;
         }
 
-        var end = file.Length - TrailerBytes - Manifest.Bytes.Length - HashBytes;
+        var hashOffset = file.Length - TrailerBytes - Manifest.Bytes.Length - HashBytes;
         var hash = new XxHash128();
-        var stated = new byte[HashBytes];
-        var numbers = new long[Math.Max(0, end - Manifest.Length) / sizeof(long)];
-        var isRead = numbers.Length > 0 && file.TryRead(end, stated);
+        var storedHash = new byte[HashBytes];
+        var numbers = new long[Math.Max(0, hashOffset - Manifest.Length) / sizeof(long)];
+        var isRead = numbers.Length > 0 && file.TryRead(hashOffset, storedHash);
         for (var first = 0; isRead && first < numbers.Length; first += AddressesPerPart)
         {
             var part = new byte[Math.Min(AddressesPerPart, numbers.Length - first) * sizeof(long)];
@@ -144,7 +145,7 @@ internal sealed class SnapshotFile : IDisposable
             }
         }
 
-        return isRead && hash.GetCurrentHash().AsSpan().SequenceEqual(stated)
+        return isRead && hash.GetCurrentHash().AsSpan().SequenceEqual(storedHash)
             ? new SnapshotAddresses(new ArraySegment<long>(numbers)[1..], NextFile: numbers[0])
             : throw new EncodingException($"The value file references of the snapshot {Manifest.Id} in {file.Path} are damaged.");
     }

@@ -13,23 +13,23 @@ namespace Paxos.Node.Disk.Storage;
 /// <param name="kept">How many finished snapshots to keep, at least 1.</param>
 internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
 {
-    private const string NewName = "snapshot.new";
+    private const string TemporaryName = "snapshot.new";
 
     private IDiskFile? unfinished;
     private int chunkBytes;
-    private SnapshotFile? open;
+    private SnapshotFile? cachedReader;
 
     /// <summary>
     /// Passes the newest intact snapshot to <paramref name="recover"/>, and the next older one if the learner does not use it. A damaged
     /// snapshot is reported and deleted, so that its space can be used.
     /// </summary>
     /// <param name="recover">Takes the records of a snapshot.</param>
-    /// <param name="isUsed">Whether the learner uses the snapshot that it has just got.</param>
+    /// <param name="isUsed">Whether the learner accepted the snapshot that was just replayed.</param>
     /// <exception cref="DataFolderException">The newest snapshot is of a later version of this program.</exception>
     public void Recover(Action<DurableRecord> recover, Func<bool> isUsed)
     {
-        disk.DeleteIfPossible(NewName);
-        foreach (var name in Names().AsEnumerable().Reverse())
+        disk.DeleteIfPossible(TemporaryName);
+        foreach (var name in ListSnapshots().AsEnumerable().Reverse())
         {
             if (Replay(name, recover) is { } reason)
             {
@@ -49,15 +49,15 @@ internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
     {
         Abort();
         chunkBytes = bytesOfChunk;
-        unfinished = disk.Create(NewName);
+        unfinished = disk.Create(TemporaryName);
     }
 
     /// <summary>Writes a chunk of the file that was started.</summary>
     /// <exception cref="DiskException">The disk fails, or is full.</exception>
     public void Write(int index, ReadOnlySpan<byte> chunk) => unfinished?.Write((long)index * chunkBytes, chunk);
 
-    /// <summary>Makes the file that was started durable under its name. Does nothing when none is.</summary>
-    /// <returns>Whether there was one.</returns>
+    /// <summary>Finalizes the unfinished snapshot: appends its manifest, syncs it and renames it.</summary>
+    /// <returns>False if no snapshot was being written.</returns>
     /// <exception cref="DiskException">The disk fails, or is full.</exception>
     public bool Seal(SnapshotManifest manifest, SnapshotAddresses? addresses = null)
     {
@@ -76,11 +76,11 @@ internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
         unfinished.Write(end, SnapshotFile.Trailer(manifest.Bytes.Length, end + SnapshotFile.TrailerBytes));
         unfinished.Sync();
         disk.SyncFolder();
-        disk.Rename(NewName, SnapshotFile.NameOf(manifest.Slot));
+        disk.Rename(TemporaryName, SnapshotFile.NameOf(manifest.Slot));
         unfinished.Dispose();
         unfinished = null;
         disk.SyncFolder();
-        Delete(Names().SkipLast(kept), isGradual: true);
+        Delete(ListSnapshots().SkipLast(kept), isGradual: true);
         return true;
     }
 
@@ -91,22 +91,22 @@ internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
         {
             unfinished.Dispose();
             unfinished = null;
-            disk.DeleteIfPossible(NewName);
+            disk.DeleteIfPossible(TemporaryName);
         }
     }
 
     /// <summary>Durably deletes the snapshots before that of a slot.</summary>
-    /// <returns>False if the disk cannot do so now, or does not have that one.</returns>
+    /// <returns>False if they cannot be deleted now, or no snapshot of that slot exists.</returns>
     /// <exception cref="DiskException">The disk fails.</exception>
     public bool TryDeleteBefore(Slot slot)
     {
         try
         {
-            var names = Names();
+            var names = ListSnapshots();
             var name = SnapshotFile.NameOf(slot);
             Delete(names.Take(names.IndexOf(name)), isGradual: false);
             disk.SyncFolder();
-            return Names().IndexOf(name) == 0;
+            return ListSnapshots().IndexOf(name) == 0;
         }
         catch (DiskException failure) when (failure.IsRetryable)
         {
@@ -114,20 +114,20 @@ internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
         }
     }
 
-    /// <summary>A chunk of a snapshot that is held; empty when it is not, or is damaged.</summary>
+    /// <summary>Reads a chunk for another learner; empty if the snapshot is missing or damaged.</summary>
     public ReadOnlyMemory<byte> ReadChunk(SnapshotId snapshot, int index)
     {
         try
         {
-            if (open?.Manifest.Id != snapshot)
+            if (cachedReader?.Manifest.Id != snapshot)
             {
-                open?.Dispose();
-                open = null;
+                cachedReader?.Dispose();
+                cachedReader = null;
                 var name = SnapshotFile.NameOf(snapshot.Slot);
-                open = Names().Contains(name) ? SnapshotFile.Open(disk, name) : null;
+                cachedReader = ListSnapshots().Contains(name) ? SnapshotFile.Open(disk, name) : null;
             }
 
-            return open?.Manifest.Id == snapshot ? open.ReadChunk(index).Bytes : default;
+            return cachedReader?.Manifest.Id == snapshot ? cachedReader.ReadChunk(index).Bytes : default;
         }
         catch (Exception failure) when (failure is EncodingException or DiskException { IsTransient: true })
         {
@@ -139,19 +139,19 @@ internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
     public void Dispose()
     {
         unfinished?.Dispose();
-        open?.Dispose();
+        cachedReader?.Dispose();
     }
 
-    private List<string> Names() => [.. disk.List().Where(SnapshotFile.IsSnapshot)];
+    private List<string> ListSnapshots() => [.. disk.List().Where(SnapshotFile.IsSnapshot)];
 
     private void Delete(IEnumerable<string> names, bool isGradual)
     {
         foreach (var name in names)
         {
-            if (open is not null && SnapshotFile.NameOf(open.Manifest.Slot) == name)
+            if (cachedReader is not null && SnapshotFile.NameOf(cachedReader.Manifest.Slot) == name)
             {
-                open.Dispose();
-                open = null;
+                cachedReader.Dispose();
+                cachedReader = null;
             }
 
             disk.DeleteIfPossible(name, isGradual);
@@ -172,9 +172,9 @@ internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
 
             return null;
         }
-        catch (UnsupportedFormatException other)
+        catch (UnsupportedFormatException unsupported)
         {
-            throw new DataFolderException($"{disk.Path}/{name} cannot be read: {other.Message}", other);
+            throw new DataFolderException($"{disk.Path}/{name} cannot be read: {unsupported.Message}", unsupported);
         }
         catch (EncodingException damage)
         {

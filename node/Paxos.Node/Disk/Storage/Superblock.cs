@@ -9,7 +9,7 @@ internal sealed record Superblock
 
     public const int PromisedFloorBytesMax = 1024;
 
-    /// <summary>Largest <see cref="JournalPositions"/>, in bytes: those of twice 64 acceptors take less than 6 KiB.</summary>
+    /// <summary>The maximum size of <see cref="JournalPositions"/>. Two configurations of 64 acceptors need less than 6 KiB.</summary>
     public const int JournalPositionsBytesMax = 8 * 1024;
 
     public const int QuarantineLengthMax = 4 * 1024;
@@ -32,7 +32,7 @@ internal sealed record Superblock
     /// <summary>Whether <see cref="Identity"/> has two configurations, which programs that know only format 2 cannot read.</summary>
     public bool IsReconfigured { get; init; }
 
-    /// <summary>A lower bound of the promised ballot, as an encoded record; empty for none.</summary>
+    /// <summary>The highest ballot promised in deleted journal segments, as an encoded record; empty for none.</summary>
     public ReadOnlyMemory<byte> PromisedFloor { get; init; }
 
     /// <summary>Slots up to this one may be missing from the journal without having been lost; 0 for none.</summary>
@@ -43,7 +43,10 @@ internal sealed record Superblock
     /// </summary>
     public required ulong Salt { get; init; }
 
-    /// <summary>The known journal positions of the other acceptors, as an encoded record; empty for none.</summary>
+    /// <summary>
+    /// How far the other acceptors' journals are known to have reached, which reveals a disk that was rolled back. An encoded record; empty
+    /// for none.
+    /// </summary>
     public ReadOnlyMemory<byte> JournalPositions { get; init; }
 
     /// <summary>Why the acceptor must never vote with this disk again; empty while it may.</summary>

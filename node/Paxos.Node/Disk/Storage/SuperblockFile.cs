@@ -17,11 +17,11 @@ internal sealed class SuperblockFile(IDisk disk)
     /// <summary>The name under which a new file is written; one that a crash has left is ignored.</summary>
     public const string NewName = "superblock.new";
 
-    /// <summary>The newest format, which is written once the acceptors have changed.</summary>
+    /// <summary>The newest format, which is written only after the set of acceptors has been reconfigured.</summary>
     public const uint FormatVersion = 3;
 
-    /// <summary>The format that is written until then, so that an older program can take over.</summary>
-    private const uint UnchangedFormatVersion = 2;
+    /// <summary>The format that is written before any reconfiguration, so that a downgrade stays possible.</summary>
+    private const uint CompatibleFormatVersion = 2;
 
     /// <summary>The layout without journal positions and quarantine, which is still read.</summary>
     private const uint FirstFormatVersion = 1;
@@ -40,7 +40,7 @@ internal sealed class SuperblockFile(IDisk disk)
 
     // The order in which the copies are written: those that do not hold the newest state come first.
     private int[] order = [0, 1, 2, 3];
-    private ulong lastWrite;
+    private ulong lastWriteNumber;
     private bool isSynced;
 
     /// <summary>Reads the newest state that at least two copies agree on.</summary>
@@ -54,11 +54,11 @@ internal sealed class SuperblockFile(IDisk disk)
 
         using var file = disk.Open(Name);
         var copies = Enumerable.Range(0, Copies).Select(number => ReadCopy(file, number)).OfType<Copy>().ToList();
-        lastWrite = copies.Select(copy => copy.Write).DefaultIfEmpty().Max();
+        lastWriteNumber = copies.Select(copy => copy.WriteNumber).DefaultIfEmpty().Max();
         var newest = copies
-            .GroupBy(copy => (copy.Write, Hash: XxHash128.HashToUInt128(copy.Body.Span)))
-            .Where(same => same.Count() >= CopiesNeeded)
-            .MaxBy(same => same.Key.Write);
+            .GroupBy(copy => (copy.WriteNumber, Hash: XxHash128.HashToUInt128(copy.Body.Span)))
+            .Where(identical => identical.Count() >= CopiesNeeded)
+            .MaxBy(identical => identical.Key.WriteNumber);
         if (newest is null)
         {
             return new SuperblockReadResult.Quarantined(
@@ -82,7 +82,7 @@ internal sealed class SuperblockFile(IDisk disk)
             using (var file = disk.Create(NewName))
             {
                 file.Allocate(Copies * CopyBytes);
-                lastWrite = 1;
+                lastWriteNumber = 1;
                 var body = Encode(superblock);
                 for (var number = 0; number < Copies; number++)
                 {
@@ -114,7 +114,7 @@ internal sealed class SuperblockFile(IDisk disk)
         SyncWhatWasRead();
 
         // The number is above every one that was read, even in a single copy, so that two different states never have the same number.
-        lastWrite++;
+        lastWriteNumber++;
         var body = Encode(superblock);
         using var file = disk.Open(Name);
         foreach (var pair in order.Chunk(CopiesNeeded))
@@ -198,20 +198,20 @@ internal sealed class SuperblockFile(IDisk disk)
             return null; // The other copies can replace a damaged one.
         }
 
-        var prefix = bytes.AsSpan(0, CopyHeaderBytes);
-        var length = BinaryPrimitives.ReadUInt32LittleEndian(prefix[12..]);
-        if (BinaryPrimitives.ReadUInt64LittleEndian(prefix) != Magic
+        var header = bytes.AsSpan(0, CopyHeaderBytes);
+        var length = BinaryPrimitives.ReadUInt32LittleEndian(header[12..]);
+        if (BinaryPrimitives.ReadUInt64LittleEndian(header) != Magic
             || length > CopyBytes - CopyHeaderBytes
-            || BinaryPrimitives.ReadUInt64LittleEndian(prefix[24..]) != (ulong)number
-            || BinaryPrimitives.ReadUInt128LittleEndian(prefix[HashOffset..]) != HashOf(bytes, (int)length))
+            || BinaryPrimitives.ReadUInt64LittleEndian(header[24..]) != (ulong)number
+            || BinaryPrimitives.ReadUInt128LittleEndian(header[HashOffset..]) != HashOf(bytes, (int)length))
         {
             return null;
         }
 
         return new Copy(
             number,
-            BinaryPrimitives.ReadUInt32LittleEndian(prefix[8..]),
-            BinaryPrimitives.ReadUInt64LittleEndian(prefix[16..]),
+            BinaryPrimitives.ReadUInt32LittleEndian(header[8..]),
+            BinaryPrimitives.ReadUInt64LittleEndian(header[16..]),
             bytes.AsMemory(CopyHeaderBytes, (int)length));
     }
 
@@ -223,7 +223,7 @@ internal sealed class SuperblockFile(IDisk disk)
         return hash.GetCurrentHashAsUInt128();
     }
 
-    // The good pair may be what a killed process has left in the page cache, and is about to be the only one.
+    // The copies that were read may exist only in the page cache, left by a killed process. Sync them before overwriting the other pair.
     private void SyncWhatWasRead()
     {
         if (!isSynced)
@@ -239,15 +239,15 @@ internal sealed class SuperblockFile(IDisk disk)
         var bytes = new byte[Blocks.RoundUp(CopyHeaderBytes + body.Length)];
         body.CopyTo(bytes.AsSpan(CopyHeaderBytes));
         BinaryPrimitives.WriteUInt64LittleEndian(bytes, Magic);
-        BinaryPrimitives.WriteUInt32LittleEndian(bytes.AsSpan(8), isReconfigured ? FormatVersion : UnchangedFormatVersion);
+        BinaryPrimitives.WriteUInt32LittleEndian(bytes.AsSpan(8), isReconfigured ? FormatVersion : CompatibleFormatVersion);
         BinaryPrimitives.WriteUInt32LittleEndian(bytes.AsSpan(12), (uint)body.Length);
-        BinaryPrimitives.WriteUInt64LittleEndian(bytes.AsSpan(16), lastWrite);
+        BinaryPrimitives.WriteUInt64LittleEndian(bytes.AsSpan(16), lastWriteNumber);
         BinaryPrimitives.WriteUInt64LittleEndian(bytes.AsSpan(24), (ulong)number);
         BinaryPrimitives.WriteUInt128LittleEndian(bytes.AsSpan(HashOffset), HashOf(bytes, body.Length));
         file.Write((long)number * CopyBytes, bytes);
     }
 
-    private sealed record Copy(int Number, uint Format, ulong Write, ReadOnlyMemory<byte> Body);
+    private sealed record Copy(int Number, uint Format, ulong WriteNumber, ReadOnlyMemory<byte> Body);
 }
 
 /// <summary>The result of reading the superblock.</summary>

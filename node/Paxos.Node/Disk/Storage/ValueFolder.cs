@@ -14,13 +14,13 @@ internal sealed class ValueFolder : IValueFiles, IDisposable
     private const string Prefix = "values-";
     private const int BufferBytes = 1 << 20;
 
-    // With less free space a file is freed at once, because the next measurement decides whether writes are refused.
+    // Below this much free space, a deleted file is freed at once, not gradually, so that writes are not refused for lack of space.
     private const long GradualFreeBytesMin = 2L << 30;
 
     private readonly IDisk disk;
     private readonly ConcurrentDictionary<long, IDiskFile> files = new();
-    private readonly Lock writing = new();
-    private readonly HashSet<long> unsynced = [];
+    private readonly Lock writeLock = new();
+    private readonly HashSet<long> unsyncedFiles = [];
     private byte[]? buffer;
 
     /// <param name="disk">Several threads must be able to read its files at once.</param>
@@ -48,10 +48,12 @@ internal sealed class ValueFolder : IValueFiles, IDisposable
         }
     }
 
+    /// <summary>The number and size of each file that existed when the folder was opened.</summary>
     public IReadOnlyList<(long File, long Bytes)> Found { get; }
 
     public static string NameOf(long file) => $"{Prefix}{file.ToString("D20", CultureInfo.InvariantCulture)}";
 
+    /// <summary>Reads a value. Its address packs a file number and an offset, which <c>ValuePlace</c> extracts.</summary>
     public bool TryRead(long address, Span<byte> value)
     {
         try
@@ -65,15 +67,18 @@ internal sealed class ValueFolder : IValueFiles, IDisposable
         }
     }
 
+    /// <summary>
+    /// Writes values consecutively from an address. Returns an empty string on success, or the message of a retryable error.
+    /// </summary>
     public string Write(long address, IReadOnlyList<ReadOnlyMemory<byte>> values)
     {
-        lock (writing)
+        lock (writeLock)
         {
             try
             {
                 var number = ValuePlace.FileOf(address);
                 var file = files.GetOrAdd(number, _ => disk.Create(NameOf(number)));
-                unsynced.Add(number);
+                unsyncedFiles.Add(number);
                 Write(file, ValuePlace.OffsetOf(address), values);
                 return string.Empty;
             }
@@ -86,26 +91,26 @@ internal sealed class ValueFolder : IValueFiles, IDisposable
 
     public void Sync()
     {
-        lock (writing)
+        lock (writeLock)
         {
-            foreach (var number in unsynced)
+            foreach (var number in unsyncedFiles)
             {
                 files[number].Sync();
             }
 
-            unsynced.Clear();
+            unsyncedFiles.Clear();
             disk.SyncFolder();
         }
     }
 
     public void Delete(long file)
     {
-        lock (writing)
+        lock (writeLock)
         {
-            unsynced.Remove(file);
-            if (files.TryRemove(file, out var open))
+            unsyncedFiles.Remove(file);
+            if (files.TryRemove(file, out var openFile))
             {
-                open.Dispose();
+                openFile.Dispose();
                 disk.DeleteIfPossible(NameOf(file), isGradual: MeasureFreeBytes() is not < GradualFreeBytesMin);
             }
         }

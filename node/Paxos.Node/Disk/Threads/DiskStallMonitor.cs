@@ -35,7 +35,7 @@ internal sealed partial class DiskStallMonitor : IDisposable
 
     /// <summary>A monitor that checks by itself until it is disposed.</summary>
     /// <param name="folder">The data folder, for the log.</param>
-    /// <param name="throttle">Bounds the lines about a disk that is slow again and again.</param>
+    /// <param name="throttle">Rate-limits the warnings about a disk that stalls repeatedly.</param>
     /// <param name="logger">Gets a line when a call takes longer than <see cref="StallThreshold"/>, and another at its end.</param>
     public DiskStallMonitor(string folder, TimeProvider timeProvider, LogThrottle throttle, ILogger logger)
     {

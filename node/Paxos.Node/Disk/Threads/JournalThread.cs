@@ -11,7 +11,7 @@ internal sealed class JournalThread : IDisposable
     private readonly WakeSignal wakeSignal;
     private readonly Thread thread;
 
-    /// <summary>A thread that does not run yet.</summary>
+    /// <summary>Creates the thread without starting it.</summary>
     /// <param name="wakeSignal">The one that the writer's <see cref="JournalWriter.OnWork"/> wakes.</param>
     /// <param name="onFailure">
     /// Called on the thread when the disk has failed, and expected to terminate the process: what waits will never be durable.
@@ -43,15 +43,15 @@ internal sealed class JournalThread : IDisposable
     {
         try
         {
-            for (var (work, after) = writer.PlanWork(); work != JournalWork.End; (work, after) = writer.PlanWork())
+            for (var (work, delay) = writer.PlanWork(); work != JournalWork.End; (work, delay) = writer.PlanWork())
             {
-                if (after == TimeSpan.Zero)
+                if (delay == TimeSpan.Zero)
                 {
                     writer.Perform(work);
                 }
                 else
                 {
-                    wakeSignal.Wait(after);
+                    wakeSignal.Wait(delay);
                 }
             }
         }

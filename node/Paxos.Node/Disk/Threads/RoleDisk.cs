@@ -22,7 +22,7 @@ internal sealed class RoleDisk : IDisposable
     private readonly DiskStallMonitor filesMonitor;
     private readonly TimeProvider timeProvider;
     private readonly JournalWriter writer;
-    private readonly JournalThread thread;
+    private readonly JournalThread journalThread;
 
     private RoleDisk(
         DataFolder folder,
@@ -46,7 +46,7 @@ internal sealed class RoleDisk : IDisposable
             OnWork = wakeSignal.Wake,
             OnGroupWritten = callbacks.OnGroupWritten,
         };
-        thread = new JournalThread(writer, wakeSignal, callbacks.OnFailure);
+        journalThread = new JournalThread(writer, wakeSignal, callbacks.OnFailure);
     }
 
     /// <summary>The identity that the disk got when it was first opened.</summary>
@@ -64,16 +64,18 @@ internal sealed class RoleDisk : IDisposable
     /// <summary>The folder's files, for the thread that writes snapshots or reads votes.</summary>
     public IDisk Files { get; }
 
-    /// <summary>What writes a learner's snapshots; null for others. It starts and stops with the journal's thread.</summary>
+    /// <summary>
+    /// The thread that writes a learner's snapshots; null for other roles. It starts and stops with the journal's thread.
+    /// </summary>
     public SnapshotThread? Snapshots { get; set; }
 
-    /// <summary>The same files for several threads at once. Calls that hang are not noticed.</summary>
+    /// <summary>The folder's files for concurrent use, without stall monitoring.</summary>
     public IDisk SharedFiles => folder.Disk;
 
-    /// <summary>What reads and writes a learner's value files; null for others. It stops with the journal's thread.</summary>
+    /// <summary>The threads for a learner's value files; null for other roles. They stop with the journal's thread.</summary>
     public ValueThreads? Values { get; set; }
 
-    /// <summary>What reads an acceptor's votes; null for others. It starts and stops with the journal's thread.</summary>
+    /// <summary>The thread that reads an acceptor's votes; null for other roles. It starts and stops with the journal's thread.</summary>
     public VoteReaderThread? Votes { get; set; }
 
     /// <summary>How the disk is doing. Any thread may read it.</summary>
@@ -85,7 +87,7 @@ internal sealed class RoleDisk : IDisposable
     /// <inheritdoc cref="DiskStallMonitor.StalledAfter"/>
     public TimeSpan StalledAfter => journalMonitor.StalledAfter;
 
-    /// <summary>Opens a role's folder and reads what an earlier incarnation has left in it.</summary>
+    /// <summary>Opens a role's folder and recovers the state saved by the previous run.</summary>
     /// <param name="owner">Whose folder it must be.</param>
     /// <param name="options">The journal's options; not synced for a log that can be fetched again from others.</param>
     /// <param name="newMonitor">Makes the monitor of one thread's calls to a folder.</param>
@@ -128,7 +130,7 @@ internal sealed class RoleDisk : IDisposable
 
     public void Start()
     {
-        thread.Start();
+        journalThread.Start();
         Snapshots?.Start();
         Votes?.Start();
     }
@@ -159,9 +161,9 @@ internal sealed class RoleDisk : IDisposable
     {
         Snapshots?.Dispose();
         Values?.Dispose();
-        thread.Dispose();
+        journalThread.Dispose();
 
-        // After the journal's thread, which may still release a request.
+        // Stopped after the journal's thread, which may still deliver a request to read votes.
         Votes?.Dispose();
         storage.Journal.Dispose();
         folder.Dispose();
@@ -170,7 +172,8 @@ internal sealed class RoleDisk : IDisposable
     }
 
     /// <summary>
-    /// Without space the write is tried again for a while. Then the process exits, because what follows may depend on this record.
+    /// Writes to the superblock (metadata file), retrying for a while on a full disk. After that the exception terminates the process,
+    /// because later records may depend on this one.
     /// </summary>
     private void WriteSuperblockRecord(DurableRecord record)
     {

@@ -19,7 +19,7 @@ internal sealed class SnapshotThread : IDisposable
     private ulong failedAttempt;
     private bool isStopping;
 
-    /// <summary>A thread that does not run yet.</summary>
+    /// <summary>Creates the thread without starting it.</summary>
     /// <param name="report">Takes the results for the learner; called on this thread.</param>
     /// <param name="onFailure">Called when the disk fails; terminates the process.</param>
     public SnapshotThread(SnapshotFolder folder, Action<Message> report, Action<DiskException> onFailure)
@@ -101,24 +101,25 @@ internal sealed class SnapshotThread : IDisposable
                 folder.Abort();
                 break;
             case BeginSnapshotFile begin:
-                Write(begin.Attempt, () => folder.Begin(begin.ChunkBytes), null);
+                RunWriteStep(begin.Attempt, () => folder.Begin(begin.ChunkBytes), null);
                 break;
             case WriteSnapshotChunk write:
-                Write(
+                RunWriteStep(
                     write.Attempt,
                     () => folder.Write(write.Index, write.Chunk.Span),
                     new SnapshotChunkWritten(write.Attempt, write.Index));
                 break;
             case SealSnapshotFile seal:
-                Write(seal.Attempt, () => folder.Seal(seal.Manifest, seal.Addresses), new SnapshotWritten(seal.Attempt));
+                RunWriteStep(seal.Attempt, () => folder.Seal(seal.Manifest, seal.Addresses), new SnapshotWritten(seal.Attempt));
                 break;
             default:
                 throw new System.Diagnostics.UnreachableException($"Unexpected snapshot request: {request.GetType().Name}.");
         }
     }
 
-    // A lack of space or of a descriptor ends only this snapshot: its file is deleted, and earlier ones stay as they are.
-    private void Write(ulong attempt, Action write, Message? done)
+    // An attempt number identifies one snapshot being written. Running out of space or descriptors aborts only that attempt: its file is
+    // deleted, its remaining requests are skipped, and earlier snapshots stay.
+    private void RunWriteStep(ulong attempt, Action write, Message? successReport)
     {
         if (attempt == failedAttempt)
         {
@@ -137,9 +138,9 @@ internal sealed class SnapshotThread : IDisposable
             return;
         }
 
-        if (done is not null)
+        if (successReport is not null)
         {
-            report(done);
+            report(successReport);
         }
     }
 }

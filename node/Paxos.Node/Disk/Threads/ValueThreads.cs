@@ -15,48 +15,48 @@ internal sealed class ValueThreads(ValueFolder folder, Action<Message> report, A
     // An SSD serves about this many parallel reads in the time of one.
     private const int ReadersMax = 8;
 
-    private readonly Lane reads = new("value reads", ReadersMax);
-    private readonly Lane writes = new("value writes", 1);
+    private readonly WorkerPool reads = new("value reads", ReadersMax);
+    private readonly WorkerPool writes = new("value writes", 1);
     private volatile bool isStopping;
 
     /// <summary>Takes a request of the learner; never waits for the disk.</summary>
     public void Enqueue(ValueWork work)
     {
-        var lane = work is ReadValues ? reads : writes;
-        lock (lane)
+        var pool = work is ReadValues ? reads : writes;
+        lock (pool)
         {
-            lane.Queue.Enqueue(work);
-            Monitor.Pulse(lane);
-            if (lane.Queue.Count > lane.Idle && lane.Threads.Count < lane.ThreadsMax && !isStopping)
+            pool.Queue.Enqueue(work);
+            Monitor.Pulse(pool);
+            if (pool.Queue.Count > pool.IdleThreads && pool.Threads.Count < pool.ThreadsMax && !isStopping)
             {
-                lane.Threads.Add(new Thread(() => Run(lane)) { Name = lane.Name, IsBackground = true });
-                lane.Threads[^1].Start();
+                pool.Threads.Add(new Thread(() => Run(pool)) { Name = pool.Name, IsBackground = true });
+                pool.Threads[^1].Start();
             }
         }
     }
 
-    /// <summary>Stops after the work in flight. No snapshot refers to values that are unwritten by then.</summary>
+    /// <summary>Stops after the work in flight. Dropping queued writes is safe, because no snapshot refers to their values yet.</summary>
     public void Dispose()
     {
         isStopping = true;
-        foreach (var lane in new[] { reads, writes })
+        foreach (var pool in new[] { reads, writes })
         {
-            lock (lane)
+            lock (pool)
             {
-                Monitor.PulseAll(lane);
+                Monitor.PulseAll(pool);
             }
 
-            lane.Threads.ForEach(thread => thread.Join());
+            pool.Threads.ForEach(thread => thread.Join());
         }
 
         folder.Dispose();
     }
 
-    private void Run(Lane lane)
+    private void Run(WorkerPool pool)
     {
         try
         {
-            while (RunNext(lane))
+            while (RunNext(pool))
             {
             }
         }
@@ -68,18 +68,18 @@ internal sealed class ValueThreads(ValueFolder folder, Action<Message> report, A
 
     // A method of its own, so that no local variable keeps the last values alive while the thread waits.
     [System.Runtime.CompilerServices.MethodImpl(System.Runtime.CompilerServices.MethodImplOptions.NoInlining)]
-    private bool RunNext(Lane lane)
+    private bool RunNext(WorkerPool pool)
     {
         ValueWork? work;
-        lock (lane)
+        lock (pool)
         {
-            for (; lane.Queue.Count == 0 && !isStopping; lane.Idle--)
+            for (; pool.Queue.Count == 0 && !isStopping; pool.IdleThreads--)
             {
-                lane.Idle++;
-                Monitor.Wait(lane);
+                pool.IdleThreads++;
+                Monitor.Wait(pool);
             }
 
-            work = isStopping ? null : lane.Queue.Dequeue();
+            work = isStopping ? null : pool.Queue.Dequeue();
         }
 
         if (work?.Run(folder) is { } result)
@@ -90,7 +90,7 @@ internal sealed class ValueThreads(ValueFolder folder, Action<Message> report, A
         return work is not null;
     }
 
-    private sealed class Lane(string name, int threadsMax)
+    private sealed class WorkerPool(string name, int threadsMax)
     {
         public string Name => name;
 
@@ -100,6 +100,6 @@ internal sealed class ValueThreads(ValueFolder folder, Action<Message> report, A
 
         public List<Thread> Threads { get; } = [];
 
-        public int Idle { get; set; }
+        public int IdleThreads { get; set; }
     }
 }

@@ -15,7 +15,7 @@ internal sealed class VoteReaderThread : IDisposable
     private readonly BlockingCollection<JournalReadRequest> requests = [];
     private readonly Thread thread;
 
-    /// <summary>A thread that does not run yet.</summary>
+    /// <summary>Creates the thread without starting it.</summary>
     /// <param name="report">Takes the results for the acceptor; called on this thread.</param>
     /// <param name="onFailure">Called when the disk fails; terminates the process.</param>
     public VoteReaderThread(IDisk disk, JournalIndex index, Action<Message> report, Action<DiskException> onFailure)

@@ -16,7 +16,7 @@ internal sealed class CountedBody(
     private readonly PipeReader body = http.Request.BodyReader;
     private ReadOnlySequence<byte> buffer;
     private long partialBytes;
-    private ReceiveDeadline? clock;
+    private ReceiveDeadline? deadline;
 
     public PipeReader Reader => this;
 
@@ -24,24 +24,25 @@ internal sealed class CountedBody(
 
     public override async ValueTask<ReadResult> ReadAsync(CancellationToken cancellationToken = default)
     {
+        // OwnBytes is the small request size that is always admitted; only larger partial messages are charged.
         if (partialBytes > RequestMemory.OwnBytes)
         {
             budget.Resize(reservation, partialBytes);
-            clock ??= new ReceiveDeadline(reservation, budget, timeProvider);
+            deadline ??= new ReceiveDeadline(reservation, budget, timeProvider);
         }
 
         try
         {
             if (!IsCancelled)
             {
-                var read = await (clock?.ReadAsync(body, partialBytes, cancellationToken) ?? body.ReadAsync(cancellationToken));
+                var read = await (deadline?.ReadAsync(body, partialBytes, cancellationToken) ?? body.ReadAsync(cancellationToken));
                 buffer = read.Buffer;
                 return read;
             }
         }
-        catch (Exception end) when (IsCancellation(end))
+        catch (Exception failure) when (IsCancellation(failure))
         {
-            Cancel();
+            MarkRequestAborted();
         }
 
         buffer = default;
@@ -70,14 +71,15 @@ internal sealed class CountedBody(
         {
             body.AdvanceTo(consumed, examined);
         }
-        catch (Exception end) when (IsCancellation(end))
+        catch (Exception failure) when (IsCancellation(failure))
         {
-            Cancel();
+            MarkRequestAborted();
         }
 
-        if (clock is not null && partialBytes < reservation.SmallBytes)
+        // Fewer bytes are pending than were reserved (SmallBytes), so the message was consumed. Release its memory.
+        if (deadline is not null && partialBytes < reservation.SmallBytes)
         {
-            clock = null;
+            deadline = null;
             budget.Resize(reservation, 0);
         }
     }
@@ -86,9 +88,9 @@ internal sealed class CountedBody(
 
     public override void Complete(Exception? exception = null) => body.Complete(exception);
 
-    private bool IsCancellation(Exception end) =>
-        isOpenEnded && (end is IOException and not BadHttpRequestException || (end is OperationCanceledException && IsCancelled));
+    private bool IsCancellation(Exception failure) =>
+        isOpenEnded && (failure is IOException and not BadHttpRequestException || (failure is OperationCanceledException && IsCancelled));
 
-    // The web server cancels its own token only later.
-    private void Cancel() => http.RequestAborted = new CancellationToken(canceled: true);
+    // Kestrel cancels RequestAborted only later, so it is replaced with a token that is already cancelled.
+    private void MarkRequestAborted() => http.RequestAborted = new CancellationToken(canceled: true);
 }

@@ -18,45 +18,46 @@ internal sealed class ReceiveDeadline(CallReservation reservation, RequestBudget
     private readonly long startedAt = timeProvider.GetTimestamp();
     private (TimeSpan At, long Bytes) lastCheck;
 
-    /// <summary>Reads once more.</summary>
+    /// <summary>Reads from the body, and checks the caller's progress periodically while the read is pending.</summary>
     /// <param name="arrived">The bytes of the message so far.</param>
     /// <exception cref="RpcException">The caller is too slow.</exception>
     public async ValueTask<ReadResult> ReadAsync(PipeReader body, long arrived, CancellationToken cancellationToken)
     {
-        var reading = body.ReadAsync(cancellationToken).AsTask();
+        var pendingRead = body.ReadAsync(cancellationToken).AsTask();
         while (true)
         {
-            var age = timeProvider.GetElapsedTime(startedAt);
-            if (age - lastCheck.At >= CheckInterval)
+            var elapsed = timeProvider.GetElapsedTime(startedAt);
+            if (elapsed - lastCheck.At >= CheckInterval)
             {
-                if (FindFault(age, arrived) is { } fault)
+                if (FindTooSlowReason(elapsed, arrived) is { } reason)
                 {
                     // The web server must not find a read in flight when the call ends.
                     body.CancelPendingRead();
-                    var buffer = (await reading).Buffer;
+                    var buffer = (await pendingRead).Buffer;
                     body.AdvanceTo(buffer.End);
-                    throw RequestBudget.Refusal($"{fault}; send it faster, or retry later");
+                    throw RequestBudget.Refusal($"{reason}; send it faster, or retry later");
                 }
 
-                lastCheck = (age, arrived);
+                lastCheck = (elapsed, arrived);
             }
 
-            await ((Task)reading).WaitAsync(lastCheck.At + CheckInterval - age, timeProvider, CancellationToken.None)
+            await ((Task)pendingRead).WaitAsync(lastCheck.At + CheckInterval - elapsed, timeProvider, CancellationToken.None)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            if (reading.IsCompleted)
+            if (pendingRead.IsCompleted)
             {
-                return await reading;
+                return await pendingRead;
             }
         }
     }
 
-    private string? FindFault(TimeSpan age, long arrived)
+    private string? FindTooSlowReason(TimeSpan elapsed, long arrived)
     {
-        if (age >= ArrivalTimeMax)
+        if (elapsed >= ArrivalTimeMax)
         {
             return $"the request has not arrived within {ArrivalTimeMax.TotalSeconds} s";
         }
 
+        // SmallBytes + LargeBytes is the call's total reservation. Requests up to OwnBytes are always admitted, so they are exempt.
         if (arrived - lastCheck.Bytes < BytesPerCheckMin && reservation.SmallBytes + reservation.LargeBytes > RequestMemory.OwnBytes
             && budget.IsContended)
         {

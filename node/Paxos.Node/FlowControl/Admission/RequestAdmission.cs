@@ -20,11 +20,11 @@ internal sealed class RequestAdmission(RequestBudget budget, SlowCallLog slowCal
     // window.
     private const int BytesBeforeQueueing = NodePorts.CallWindowBytes / 4;
 
-    private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan QueueTimeMax = TimeSpan.FromSeconds(5);
 
     private readonly int messageBytesMax = NodePorts.MessageBytesMax(options);
 
-    private CancellationToken tick = new(canceled: true);
+    private CancellationToken timer = new(canceled: true);
 
     /// <summary>Middleware for gRPC, after the routing. The peer port has bounds of its own.</summary>
     public Task InvokeAsync(HttpContext http, RequestDelegate next) =>
@@ -56,7 +56,7 @@ internal sealed class RequestAdmission(RequestBudget budget, SlowCallLog slowCal
             {
                 using var receiving = CallTrace.Of(http)?.Measure(CallWait.Receive);
                 var body = new ArrivingBody(http.Request.BodyReader);
-                if (jsonBytesMax is not null || !await body.TryReceiveSmallAsync(reservation, budget, NextTick()))
+                if (jsonBytesMax is not null || !await body.TryReceiveSmallAsync(reservation, budget, GetSharedTimer()))
                 {
                     await ReceiveAsync(http, reservation, body, jsonBytesMax);
                 }
@@ -65,6 +65,7 @@ internal sealed class RequestAdmission(RequestBudget budget, SlowCallLog slowCal
             // These calls can block indefinitely, and must not hold capacity that the call they wait for needs.
             if (method.Name is "Lock" or "Campaign" or "Observe" or "Watch")
             {
+                // Stop counting the call. Keep its memory reserved only if it exceeds the size that is always admitted (OwnBytes).
                 var bytes = reservation.SmallBytes + reservation.LargeBytes;
                 budget.Leave(reservation);
                 budget.Resize(reservation, bytes > RequestMemory.OwnBytes ? bytes : 0);
@@ -92,8 +93,8 @@ internal sealed class RequestAdmission(RequestBudget budget, SlowCallLog slowCal
     };
 
     // One timer is shared by all requests that start in its interval. A race only creates an extra timer.
-    private CancellationToken NextTick() =>
-        tick.IsCancellationRequested ? tick = new CancellationTokenSource(ReceiveDeadline.CheckInterval, timeProvider).Token : tick;
+    private CancellationToken GetSharedTimer() =>
+        timer.IsCancellationRequested ? timer = new CancellationTokenSource(ReceiveDeadline.CheckInterval, timeProvider).Token : timer;
 
     // Most requests come in one packet with their headers.
     private bool TryAdmitComplete(PipeReader body, CallReservation reservation, bool isJson)
@@ -136,8 +137,8 @@ internal sealed class RequestAdmission(RequestBudget budget, SlowCallLog slowCal
 
     private async Task ReceiveAsync(HttpContext http, CallReservation reservation, ArrivingBody body, int? jsonBytesMax)
     {
-        var bytes = jsonBytesMax is { } most
-            ? Math.Min(most, http.Request.ContentLength ?? (await FillAsync(BytesBeforeQueueing) ? body.Length : most))
+        var bytes = jsonBytesMax is { } bodyLimit
+            ? Math.Min(bodyLimit, http.Request.ContentLength ?? (await FillAsync(BytesBeforeQueueing) ? body.Length : bodyLimit))
             : await ReadPrefixAsync();
         if (bytes <= NodePorts.CallWindowBytes)
         {
@@ -146,16 +147,17 @@ internal sealed class RequestAdmission(RequestBudget budget, SlowCallLog slowCal
         else if (!budget.TryTakeLarge(reservation, bytes))
         {
             await FillAsync(BytesBeforeQueueing);
-            var timeout = GrpcHeaders.FindTimeout(http) * 0.75 is { } given && given < WaitMax ? given : WaitMax;
+            var timeout = GrpcHeaders.FindTimeout(http) * 0.75 is { } limit && limit < QueueTimeMax ? limit : QueueTimeMax;
             using var waiting = CallTrace.Of(http)?.Measure(CallWait.Admission);
             await budget.WaitAsync(reservation, bytes, timeout, http.RequestAborted);
         }
 
+        // Asking for one byte more than the request waits for the end of the body.
         await FillAsync(bytes + 1);
 
         Task<bool> FillAsync(long length) => body.FillAsync(length, new ReceiveDeadline(reservation, budget, timeProvider));
 
-        // The handler refuses a message that is too long by its prefix. A compressed one may grow to the limit.
+        // Returns the bytes to reserve: 0 for an oversized message, which the handler rejects; the limit for a compressed message.
         async Task<long> ReadPrefixAsync()
         {
             if (body.Prefix is null)

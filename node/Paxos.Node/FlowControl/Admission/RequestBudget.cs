@@ -36,7 +36,7 @@ internal sealed class RequestBudget(long bytesMax, TimeProvider timeProvider)
     /// </summary>
     public const int UnreadMax = (NodePorts.ConnectionWindowBytes / 2 / NodePorts.CallWindowBytes) - 2;
 
-    private static readonly TimeSpan ContentionTime = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan ContentionWindow = TimeSpan.FromSeconds(2);
 
     private readonly Lock gate = new();
     private readonly RequestMemory memory = new(bytesMax, NodePorts.StreamsMax);
@@ -51,7 +51,7 @@ internal sealed class RequestBudget(long bytesMax, TimeProvider timeProvider)
         {
             lock (gate)
             {
-                return memory.HasWaiting || (refusedAt is { } at && timeProvider.GetElapsedTime(at) < ContentionTime);
+                return memory.HasWaiting || (refusedAt is { } timestamp && timeProvider.GetElapsedTime(timestamp) < ContentionWindow);
             }
         }
     }
@@ -59,12 +59,12 @@ internal sealed class RequestBudget(long bytesMax, TimeProvider timeProvider)
     /// <summary>The bytes that calls hold.</summary>
     public long HeldBytes => memory.HeldBytes;
 
-    private string Limit => $"the node's {bytesMax >> 20} MiB for requests";
+    private string LimitText => $"the node's {bytesMax >> 20} MiB for requests";
 
     public static RpcException Refusal(string reason) =>
         new(TooManyRequests, new Metadata { { GrpcHeaders.ServiceTrailer, reason } });
 
-    /// <summary>Counts a call.</summary>
+    /// <summary>Counts a new call against the limit on concurrent calls.</summary>
     /// <exception cref="RpcException">There are too many.</exception>
     public void Enter(CallReservation reservation)
     {
@@ -72,7 +72,7 @@ internal sealed class RequestBudget(long bytesMax, TimeProvider timeProvider)
         {
             if (!memory.TryEnter(reservation))
             {
-                throw Full($"this connection has {reservation.Connection.Calls} of the {CallsMax} calls that the node accepts at once");
+                throw Overload($"this connection has {reservation.Connection.Calls} of the {CallsMax} calls that the node accepts at once");
             }
         }
     }
@@ -104,7 +104,7 @@ internal sealed class RequestBudget(long bytesMax, TimeProvider timeProvider)
 
             if (reservation.Connection.UnreadCalls >= UnreadMax)
             {
-                throw Full($"{UnreadMax} large requests of this connection are already waiting for {Limit}");
+                throw Overload($"{UnreadMax} large requests of this connection are already waiting for {LimitText}");
             }
 
             if (!memory.TryHoldWindow(reservation, NodePorts.CallWindowBytes))
@@ -132,7 +132,7 @@ internal sealed class RequestBudget(long bytesMax, TimeProvider timeProvider)
         }
         catch (TimeoutException)
         {
-            throw Full($"a request of {bytes} bytes did not fit into {Limit} within {(long)timeout.TotalMilliseconds} ms");
+            throw Overload($"a request of {bytes} bytes did not fit into {LimitText} within {(long)timeout.TotalMilliseconds} ms");
         }
     }
 
@@ -145,12 +145,12 @@ internal sealed class RequestBudget(long bytesMax, TimeProvider timeProvider)
         }
     }
 
-    private static RpcException Full(string reason) =>
+    private static RpcException Overload(string reason) =>
         Refusal($"{reason}; send fewer requests at once, retry later, or give the node more memory (--memory-mebibytes)");
 
     private RpcException RefuseBytes(CallReservation call, long bytes)
     {
         refusedAt = timeProvider.GetTimestamp();
-        return Full($"{Limit} cannot fit {bytes} more bytes from this connection, which holds {call.Connection.Bytes}");
+        return Overload($"{LimitText} cannot fit {bytes} more bytes from this connection, which holds {call.Connection.Bytes}");
     }
 }

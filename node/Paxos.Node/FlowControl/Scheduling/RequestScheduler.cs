@@ -14,17 +14,20 @@ internal sealed class ScheduledRequest(ClientRequest request, Requester requeste
 
     public Requester Requester { get; } = requester;
 
+    /// <summary>The user and connection whose fair share the request uses.</summary>
     public FlowId Flow => Requester.Flow;
 
-    /// <summary>Null for kinds that bypass fair queueing.</summary>
+    /// <summary>The queue for this kind of request; null for kinds that bypass fair queueing.</summary>
     public Lane? Lane { get; set; }
 
+    /// <summary>The request's entry in the fair queue.</summary>
     public FairQueue<ILaneRequest>.Place? Place { get; set; }
 
     public long Bytes { get; set; }
 
     public TimeSpan Since { get; set; }
 
+    /// <summary>The time spent in the queue; null until a queued request is sent.</summary>
     public TimeSpan? Queued { get; set; } = TimeSpan.Zero;
 }
 
@@ -45,29 +48,30 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
 
     private TimeSpan Now => timeProvider.GetElapsedTime(startedAt);
 
+    /// <summary>Decides whether a new request is sent at once, queued or refused.</summary>
     /// <param name="isNodeFull">Whether only the capacity reserved for urgent requests is left.</param>
-    public Arrival Add(ScheduledRequest added, bool isNodeFull)
+    public Arrival Add(ScheduledRequest scheduled, bool isNodeFull)
     {
         // Watches are long polls, so they bypass the queue.
-        var kind = added.Request.Kind;
-        var (connection, _, given) = added.Requester;
+        var kind = scheduled.Request.Kind;
+        var (connection, _, requestClass) = scheduled.Requester;
         if (kind > RequestKind.SerializableRead)
         {
             return isNodeFull ? Arrival.Refused : Arrival.Sent;
         }
 
-        added.Bytes =
-            RequestOverheadBytes + added.Request.Operation.Length + (kind == RequestKind.Write ? 0 : connection?.LastReadBytes ?? 0);
-        added.Since = Now;
+        scheduled.Bytes =
+            RequestOverheadBytes + scheduled.Request.Operation.Length + (kind == RequestKind.Write ? 0 : connection?.LastReadBytes ?? 0);
+        scheduled.Since = Now;
         lock (gate)
         {
-            var arrival = lanes.Add(added, kind, given, isAlone: connection is { Requests: 0 }, isNodeFull);
+            var arrival = lanes.Add(scheduled, kind, requestClass, isAlone: connection is { Requests: 0 }, isNodeFull);
             connection?.Requests += arrival == Arrival.Refused ? 0 : 1;
             return arrival;
         }
     }
 
-    /// <summary>Takes a request out of its queue; false if it does not wait.</summary>
+    /// <summary>Removes a request from its queue; false if it is not queued.</summary>
     public bool TryWithdraw(ScheduledRequest request)
     {
         lock (gate)
@@ -127,16 +131,17 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
         }
     }
 
+    // Dequeues the requests that may be sent now, and deducts their queueing time from their deadlines.
     private static List<ScheduledRequest>? TakeDue(Lane lane, TimeSpan now)
     {
-        List<ScheduledRequest>? due = null;
+        List<ScheduledRequest>? dequeued = null;
         while (RequestLanes.TakeDue(lane, now) is ScheduledRequest next)
         {
-            var left = next.Request.DeadlineMilliseconds - (long)next.Queued!.Value.TotalMilliseconds;
-            next.Request = next.Request with { DeadlineMilliseconds = Math.Max(1, left) };
-            (due ??= []).Add(next);
+            var millisecondsLeft = next.Request.DeadlineMilliseconds - (long)next.Queued!.Value.TotalMilliseconds;
+            next.Request = next.Request with { DeadlineMilliseconds = Math.Max(1, millisecondsLeft) };
+            (dequeued ??= []).Add(next);
         }
 
-        return due;
+        return dequeued;
     }
 }

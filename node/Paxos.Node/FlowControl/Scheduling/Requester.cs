@@ -11,26 +11,28 @@ namespace Paxos.Node.FlowControl.Scheduling;
 /// <param name="User">Empty without authentication.</param>
 internal readonly record struct Requester(CallerConnection? Connection, string User, RequestClass Class)
 {
+    /// <summary>The requester for the node's own internal requests.</summary>
     public static Requester Node { get; } = new(null, string.Empty, RequestClass.Bulk);
 
-    /// <summary>The store capacity, in bytes of <see cref="WriteCredit"/>, that the request reserves before it is sent.</summary>
+    /// <summary>The estimated bytes by which the request enlarges the store. They are reserved before it is sent.</summary>
     public long Growth { get; private init; }
 
     /// <summary>The call that waits for the request; null if none does, or it is not traced.</summary>
     public CallTrace? Trace { get; private init; }
 
+    /// <summary>The fair-queueing key: requests of the same user and connection share one flow.</summary>
     public FlowId Flow => new(User, Connection?.Number ?? 0);
 
-    /// <param name="called">The operation with its verified caller, if it has one.</param>
-    public static Requester Of(CallerConnection? connection, Operation called, CallTrace? trace = null)
+    /// <param name="wrapped">The operation, possibly wrapped together with its authenticated caller.</param>
+    public static Requester Of(CallerConnection? connection, Operation wrapped, CallTrace? trace = null)
     {
-        var (caller, operation) = Caller.Unwrap(called);
+        var (caller, operation) = Caller.Unwrap(wrapped);
         return new(connection, caller?.Name ?? string.Empty, ClassOf(operation))
         {
             Growth = WriteGrowth.Estimate(operation),
 
-            // The chunks (slices) of a large read are prefetched, and its snapshot (view) is closed afterwards, so both may outlast the
-            // call.
+            // A large read prefetches its chunks (slices) and closes its snapshot (view) afterwards. Both may outlast the call, so they are
+            // not traced.
             Trace = operation is ReadSliceOperation or CloseViewOperation ? null : trace,
         };
     }

@@ -15,8 +15,10 @@ internal sealed class CallerConnection
     /// <summary>Its calls that count against the request memory budget, whose lock guards this and the next two properties.</summary>
     public int Calls { get; set; }
 
+    /// <summary>Its large requests whose bodies are not read yet, because they wait for memory.</summary>
     public int UnreadCalls { get; set; }
 
+    /// <summary>The request memory that its calls have reserved.</summary>
     public long Bytes { get; set; }
 
     /// <summary>The size of the response to its last read, which is the best guess for the next one.</summary>

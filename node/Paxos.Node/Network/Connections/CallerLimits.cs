@@ -22,18 +22,18 @@ internal sealed partial class CallerLimits(MemoryShares shares, NodeMeters meter
     /// <summary>A watch, apart from its keys.</summary>
     public const int WatchBytes = 1 << 10;
 
-    // OpenSSL's memory is outside the heap, where there is space for a few hundred connections anyway.
+    // OpenSSL's native memory per connection. The heap limit is lowered by the total, in steps; a few hundred connections fit anyway.
     private const int OpenSslBytes = 92 << 10;
-    private const int OutsideHeapStepBytes = 16 << 20;
+    private const int HeapReductionStepBytes = 16 << 20;
 
     private readonly Lock gate = new();
     private readonly CallerBudget budget = new(shares.CallerBytes(storedBytes: 0));
     private readonly ConnectionRefusals refusals = new();
-    private long refused;
+    private long refusalCount;
     private long openSslBytes;
-    private long outsideHeapBytes;
+    private long heapReductionBytes;
 
-    /// <summary>Connection middleware of a client port, before TLS. <see cref="ConnectionRefusals.Wrap"/> must follow that.</summary>
+    /// <summary>Connection middleware of a client port. The required order is: this, TLS, <see cref="ConnectionRefusals.Wrap"/>.</summary>
     public Func<ConnectionDelegate, ConnectionDelegate> Wrap(bool takesTls) => next => async connection =>
     {
         var address = (connection.RemoteEndPoint as IPEndPoint)?.Address is { } ip ? AuditLog.From(ip) : "a socket";
@@ -45,7 +45,7 @@ internal sealed partial class CallerLimits(MemoryShares shares, NodeMeters meter
 
         if (account is null)
         {
-            await refusals.RefuseAsync(connection, Refuse("connections", address), next);
+            await refusals.RefuseAsync(connection, RecordRefusal("connections", address), next);
             return;
         }
 
@@ -69,7 +69,7 @@ internal sealed partial class CallerLimits(MemoryShares shares, NodeMeters meter
     /// <param name="what">A plural noun for the error message, such as "watches".</param>
     /// <returns>Why it is refused; null if it is charged.</returns>
     public string? Charge(CallerAccount? account, long bytes, string what) =>
-        TryCharge(account, bytes) ? null : Refuse(what, account!.Address);
+        TryCharge(account, bytes) ? null : RecordRefusal(what, account!.Address);
 
     /// <summary>Like <see cref="Charge"/>, for memory that the caller can do without. A failure is neither logged nor counted.</summary>
     public bool TryCharge(CallerAccount? account, long bytes)
@@ -91,35 +91,35 @@ internal sealed partial class CallerLimits(MemoryShares shares, NodeMeters meter
         }
     }
 
-    /// <summary>Shrinks the budget as the store grows. Callers whose connections are closed for that continue at other nodes.</summary>
+    /// <summary>Shrinks the budget as the store grows, and closes the connections that no longer fit. Their callers fail over.</summary>
     /// <param name="storedBytes">What the process's learner has in memory.</param>
     public void FollowStore(long storedBytes)
     {
-        IReadOnlyList<CallerAccount> shed;
+        IReadOnlyList<CallerAccount> evicted;
         lock (gate)
         {
-            shed = budget.Resize(shares.CallerBytes(storedBytes));
-            meters.Callers = new CallerMemory(budget.UsedBytes, budget.Capacity, Interlocked.Read(ref refused));
+            evicted = budget.Resize(shares.CallerBytes(storedBytes));
+            meters.Callers = new CallerMemory(budget.UsedBytes, budget.Capacity, Interlocked.Read(ref refusalCount));
         }
 
-        foreach (var account in shed)
+        foreach (var account in evicted)
         {
-            ((ConnectionContext)account.Owner).Abort(new ConnectionAbortedException(Refuse("connections", account.Address)));
+            ((ConnectionContext)account.Owner).Abort(new ConnectionAbortedException(RecordRefusal("connections", account.Address)));
         }
 
-        if (Interlocked.Read(ref openSslBytes) is var outside && Math.Abs(outside - outsideHeapBytes) >= OutsideHeapStepBytes)
+        if (Interlocked.Read(ref openSslBytes) is var nativeBytes && Math.Abs(nativeBytes - heapReductionBytes) >= HeapReductionStepBytes)
         {
-            outsideHeapBytes = outside < OutsideHeapStepBytes ? 0 : outside;
-            ProcessMemory.LeaveOutsideHeap(shares.Limit, outsideHeapBytes);
+            heapReductionBytes = nativeBytes < HeapReductionStepBytes ? 0 : nativeBytes;
+            ProcessMemory.LeaveOutsideHeap(shares.Limit, heapReductionBytes);
         }
     }
 
-    private string Refuse(string what, string address)
+    private string RecordRefusal(string what, string address)
     {
         var reason = $"etcdserver: too many {what}: connections, streams and watches use {budget.UsedBytes >> 20} of this node's "
             + $"{budget.Capacity >> 20} MiB for them, and the rest is reserved for other callers. Close some, add client nodes, "
             + $"or raise {shares.Limit.SettingName} ({shares.LimitBytes >> 20} MiB)";
-        Interlocked.Increment(ref refused);
+        Interlocked.Increment(ref refusalCount);
         if (throttle.TryEnter($"too many {what}", out var suppressed))
         {
             LogRefused(address, reason, suppressed);

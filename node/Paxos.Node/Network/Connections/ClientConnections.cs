@@ -13,9 +13,9 @@ internal sealed class ClientConnections(TimeProvider timeProvider)
     private static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(1);
 
     private readonly Lock gate = new();
-    private readonly HashSet<ConnectionContext> open = [];
+    private readonly HashSet<ConnectionContext> openConnections = [];
     private readonly List<IConnectionListener> listeners = [];
-    private readonly TaskCompletionSource closed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource allClosed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private bool isClosing;
 
     /// <summary>Registers a client port, before the node runs.</summary>
@@ -29,7 +29,7 @@ internal sealed class ClientConnections(TimeProvider timeProvider)
     {
         lock (gate)
         {
-            open.Add(connection);
+            openConnections.Add(connection);
             if (isClosing)
             {
                 RequestClose(connection);
@@ -44,8 +44,8 @@ internal sealed class ClientConnections(TimeProvider timeProvider)
         {
             lock (gate)
             {
-                open.Remove(connection);
-                NoteIfClosed();
+                openConnections.Remove(connection);
+                SignalIfAllClosed();
             }
         }
     }
@@ -58,8 +58,8 @@ internal sealed class ClientConnections(TimeProvider timeProvider)
         lock (gate)
         {
             isClosing = true;
-            closing = [.. open];
-            NoteIfClosed();
+            closing = [.. openConnections];
+            SignalIfAllClosed();
         }
 
         Array.ForEach(closing, RequestClose);
@@ -67,28 +67,28 @@ internal sealed class ClientConnections(TimeProvider timeProvider)
 
     /// <summary>Waits until all connections are closed, or the timeout expires.</summary>
     public Task WaitForCloseAsync(CancellationToken cancellationToken) =>
-        Task.WhenAny(closed.Task, Task.Delay(CloseTimeout, timeProvider, cancellationToken));
+        Task.WhenAny(allClosed.Task, Task.Delay(CloseTimeout, timeProvider, cancellationToken));
 
     /// <summary>Closes the connections that are still open.</summary>
     public void Abort()
     {
-        ConnectionContext[] left;
+        ConnectionContext[] remaining;
         lock (gate)
         {
-            left = [.. open];
+            remaining = [.. openConnections];
         }
 
-        Array.ForEach(left, connection => connection.Abort(new ConnectionAbortedException("The node has stopped.")));
+        Array.ForEach(remaining, connection => connection.Abort(new ConnectionAbortedException("The node has stopped.")));
     }
 
     private static void RequestClose(ConnectionContext connection) =>
         connection.Features.Get<IConnectionLifetimeNotificationFeature>()?.RequestClose();
 
-    private void NoteIfClosed()
+    private void SignalIfAllClosed()
     {
-        if (isClosing && open.Count == 0)
+        if (isClosing && openConnections.Count == 0)
         {
-            closed.TrySetResult();
+            allClosed.TrySetResult();
         }
     }
 }

@@ -19,14 +19,15 @@ internal sealed class ClientPortTransport(
     IOptionsFactory<SocketTransportOptions> socketOptions,
     ILoggerFactory loggers) : IConnectionListenerFactory, IConnectionListenerFactorySelector
 {
-    private const int MemoryPerLargeBuffers = 8 << 20;
+    // One connection per 8 MiB of the memory limit may have large send buffers; further connections get small buffers.
+    private const int MemoryBytesPerPermit = 8 << 20;
 
-    private long largeBuffersLeft = shares.LimitBytes / MemoryPerLargeBuffers;
+    private long largeBufferPermits = shares.LimitBytes / MemoryBytesPerPermit;
 
     public bool CanBind(EndPoint endpoint) =>
         options.Listeners.Any(listener => listener.EndPoint.Equals(endpoint) && listener.Serves(PortServices.Clients));
 
-    // The web server's buffers have one size for each listener, so two listeners share the socket.
+    // Kestrel fixes the buffer size per listener, so two listeners share the socket: one for large buffers and one for small.
     public async ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default)
     {
         Socket? socket = null;
@@ -35,14 +36,14 @@ internal sealed class ClientPortTransport(
         ValueTask<IConnectionListener> BindWithAsync(SendBuffers buffers)
         {
             // The factory's options have the web server's memory pool. With `new` ones each request would allocate fresh memory.
-            var created = socketOptions.Create(Options.DefaultName);
-            created.UnsafePreferInlineScheduling = false;
-            created.CreateBoundListenSocket = address => socket ??= SocketTransportOptions.CreateDefaultBoundListenSocket(address);
-            created.MaxWriteBufferSize = buffers.AheadBytes;
+            var transportOptions = socketOptions.Create(Options.DefaultName);
+            transportOptions.UnsafePreferInlineScheduling = false;
+            transportOptions.CreateBoundListenSocket = address => socket ??= SocketTransportOptions.CreateDefaultBoundListenSocket(address);
+            transportOptions.MaxWriteBufferSize = buffers.AheadBytes;
 
             // What a connection has read ahead is outside the budget of requests. The web server's default is 1 MiB.
-            created.MaxReadBufferSize = 64 << 10;
-            return new SocketTransportFactory(Options.Create(created), loggers).BindAsync(endpoint, cancellationToken);
+            transportOptions.MaxReadBufferSize = 64 << 10;
+            return new SocketTransportFactory(Options.Create(transportOptions), loggers).BindAsync(endpoint, cancellationToken);
         }
     }
 
@@ -52,7 +53,7 @@ internal sealed class ClientPortTransport(
 
         public async ValueTask<ConnectionContext?> AcceptAsync(CancellationToken cancellationToken = default)
         {
-            var isLarge = Interlocked.Read(ref transport.largeBuffersLeft) > 0;
+            var isLarge = Interlocked.Read(ref transport.largeBufferPermits) > 0;
             if (await (isLarge ? large : small).AcceptAsync(cancellationToken) is not { } connection)
             {
                 return null;
@@ -61,8 +62,8 @@ internal sealed class ClientPortTransport(
             (isLarge ? SendBuffers.Large : SendBuffers.Small).ApplyTo(connection);
             if (isLarge)
             {
-                Interlocked.Decrement(ref transport.largeBuffersLeft);
-                connection.ConnectionClosed.Register(() => Interlocked.Increment(ref transport.largeBuffersLeft));
+                Interlocked.Decrement(ref transport.largeBufferPermits);
+                connection.ConnectionClosed.Register(() => Interlocked.Increment(ref transport.largeBufferPermits));
             }
 
             return connection;

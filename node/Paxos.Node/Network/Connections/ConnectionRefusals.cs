@@ -12,33 +12,33 @@ namespace Paxos.Node.Network.Connections;
 /// </summary>
 internal sealed class ConnectionRefusals
 {
-    private const int ExplainedMax = 32;
+    private const int ConcurrentRepliesMax = 32;
 
-    private static readonly TimeSpan ExplainingTime = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan ReplyWindow = TimeSpan.FromSeconds(2);
 
-    private int explaining;
+    private int repliesInFlight;
 
     /// <summary>Connection middleware after TLS, which responds to the connections that are refused.</summary>
     public static ConnectionDelegate Wrap(ConnectionDelegate next) => connection =>
-        connection.Features.Get<Refusal>() is { } refusal ? ExplainAsync(connection, refusal.Reason) : next(connection);
+        connection.Features.Get<Refusal>() is { } refusal ? SendReasonAsync(connection, refusal.Reason) : next(connection);
 
-    /// <param name="next">Leads through TLS to <see cref="Wrap"/>.</param>
+    /// <param name="next">The remaining middleware: TLS, and then <see cref="Wrap"/>, which sends the reason.</param>
     public async Task RefuseAsync(ConnectionContext connection, string reason, ConnectionDelegate next)
     {
-        var explained = Task.CompletedTask;
-        if (Interlocked.Increment(ref explaining) <= ExplainedMax)
+        var reply = Task.CompletedTask;
+        if (Interlocked.Increment(ref repliesInFlight) <= ConcurrentRepliesMax)
         {
             connection.Features.Set(new Refusal(reason));
-            explained = next(connection);
-            await Task.Delay(ExplainingTime);
+            reply = next(connection);
+            await Task.Delay(ReplyWindow);
         }
 
-        Interlocked.Decrement(ref explaining);
+        Interlocked.Decrement(ref repliesInFlight);
         connection.Abort(new ConnectionAbortedException(reason));
-        await explained;
+        await reply;
     }
 
-    private static async Task ExplainAsync(ConnectionContext connection, string reason)
+    private static async Task SendReasonAsync(ConnectionContext connection, string reason)
     {
         if (await HttpVersionRouter.BeginsWithPrefaceAsync(connection) is { } isHttp2)
         {

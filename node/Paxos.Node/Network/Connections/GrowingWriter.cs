@@ -12,41 +12,41 @@ internal sealed class GrowingWriter(PipeWriter writer) : PipeWriter
     public const int LargeBytes = 32 << 10;
 
     // Large buffers are used from this many unflushed bytes on. Events fanned out to thousands of watchers come in smaller pieces.
-    private const int SmallBytes = 8 << 10;
+    private const int GrowThresholdBytes = 8 << 10;
 
-    private long unflushed;
+    private long unflushedBytes;
 
     // The free bytes of the last buffer. Requesting a large one before they are used would waste them.
-    private int left;
+    private int freeBytes;
 
     public override bool CanGetUnflushedBytes => true;
 
-    public override long UnflushedBytes => unflushed;
+    public override long UnflushedBytes => unflushedBytes;
 
     public override void Advance(int bytes)
     {
-        unflushed += bytes;
-        left -= bytes;
+        unflushedBytes += bytes;
+        freeBytes -= bytes;
         writer.Advance(bytes);
     }
 
     public override Memory<byte> GetMemory(int sizeHint = 0)
     {
-        var memory = writer.GetMemory(Enlarge(sizeHint));
-        left = memory.Length;
+        var memory = writer.GetMemory(AdjustSizeHint(sizeHint));
+        freeBytes = memory.Length;
         return memory;
     }
 
     public override Span<byte> GetSpan(int sizeHint = 0)
     {
-        var span = writer.GetSpan(Enlarge(sizeHint));
-        left = span.Length;
+        var span = writer.GetSpan(AdjustSizeHint(sizeHint));
+        freeBytes = span.Length;
         return span;
     }
 
     public override ValueTask<FlushResult> FlushAsync(CancellationToken cancellationToken = default)
     {
-        unflushed = 0;
+        unflushedBytes = 0;
         return writer.FlushAsync(cancellationToken);
     }
 
@@ -54,6 +54,6 @@ internal sealed class GrowingWriter(PipeWriter writer) : PipeWriter
 
     public override void Complete(Exception? exception = null) => writer.Complete(exception);
 
-    private int Enlarge(int sizeHint) =>
-        unflushed >= SmallBytes && left < Math.Max(1, sizeHint) ? Math.Max(sizeHint, LargeBytes) : sizeHint;
+    private int AdjustSizeHint(int sizeHint) =>
+        unflushedBytes >= GrowThresholdBytes && freeBytes < Math.Max(1, sizeHint) ? Math.Max(sizeHint, LargeBytes) : sizeHint;
 }

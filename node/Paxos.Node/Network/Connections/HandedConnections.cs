@@ -55,7 +55,7 @@ internal sealed class HandedConnections(EndPoint endpoint) : IConnectionListener
         public override string ToString() => name;
     }
 
-    /// <summary>A connection that the first listener has accepted and will close. This one only reports that it has finished.</summary>
+    /// <summary>Wraps a connection that the original listener still owns. Disposing it only signals that serving has finished.</summary>
     private sealed class HandedConnection(ConnectionContext accepted) : DelegatingConnection(accepted)
     {
         private readonly TaskCompletionSource ended = new(TaskCreationOptions.RunContinuationsAsynchronously);

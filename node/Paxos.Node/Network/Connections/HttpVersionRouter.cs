@@ -15,7 +15,7 @@ internal sealed class HttpVersionRouter(ClientConnections clients, NodeMeters me
     : IConnectionListenerFactory, IConnectionListenerFactorySelector
 {
     /// <summary>How long a connection may stay without a byte: Kestrel's own limit for an idle one.</summary>
-    private static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(130);
+    private static readonly TimeSpan FirstByteTimeout = TimeSpan.FromSeconds(130);
 
     private readonly HandedConnections http1 = new(EndPoint);
 
@@ -52,13 +52,13 @@ internal sealed class HttpVersionRouter(ClientConnections clients, NodeMeters me
     public static async Task<bool?> BeginsWithPrefaceAsync(ConnectionContext connection)
     {
         var stopping = connection.Features.Get<IConnectionLifetimeNotificationFeature>()?.ConnectionClosedRequested ?? default;
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(connection.ConnectionClosed, stopping);
-        limit.CancelAfter(SilenceMax);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(connection.ConnectionClosed, stopping);
+        deadline.CancelAfter(FirstByteTimeout);
         try
         {
             while (true)
             {
-                var read = await connection.Transport.Input.ReadAsync(limit.Token);
+                var read = await connection.Transport.Input.ReadAsync(deadline.Token);
                 var isPreface = IsPreface(read.Buffer);
                 if (isPreface is null && !read.IsCompleted)
                 {
@@ -71,19 +71,19 @@ internal sealed class HttpVersionRouter(ClientConnections clients, NodeMeters me
                 return isPreface;
             }
         }
-        catch (Exception end) when (end is OperationCanceledException or IOException)
+        catch (Exception failure) when (failure is OperationCanceledException or IOException)
         {
             return null;
         }
     }
 
-    // Null as long as both are possible.
+    // Null if too few bytes have arrived to tell HTTP/2 from HTTP/1.1.
     private static bool? IsPreface(ReadOnlySequence<byte> received)
     {
         var length = (int)Math.Min(received.Length, PrefaceStart.Length);
-        Span<byte> first = stackalloc byte[length];
-        received.Slice(0, length).CopyTo(first);
-        if (!PrefaceStart.StartsWith(first))
+        Span<byte> firstBytes = stackalloc byte[length];
+        received.Slice(0, length).CopyTo(firstBytes);
+        if (!PrefaceStart.StartsWith(firstBytes))
         {
             return false;
         }

@@ -15,30 +15,30 @@ internal sealed class LargeBlocks(IMemoryPoolFactory<byte> small, long bytesMax)
 {
     public const int BlockBytes = 64 << 10;
 
-    // The last one that was given back is still in the processor's cache.
-    private readonly ConcurrentStack<Block> free = new();
+    // A stack, because the most recently returned block is still in the CPU cache.
+    private readonly ConcurrentStack<Block> freeBlocks = new();
     private long allocatedBytes;
 
-    /// <summary>Replaces the web server's factory, which is registered.</summary>
+    /// <summary>Wraps Kestrel's memory pool factory, which must already be registered.</summary>
     public static void Register(IServiceCollection services, Func<IServiceProvider, long> findBytesMax)
     {
-        var own = services.Last(service => service.ServiceType == typeof(IMemoryPoolFactory<byte>)).ImplementationFactory!;
+        var createDefault = services.Last(service => service.ServiceType == typeof(IMemoryPoolFactory<byte>)).ImplementationFactory!;
         services.AddSingleton<IMemoryPoolFactory<byte>>(provider =>
-            new LargeBlocks((IMemoryPoolFactory<byte>)own(provider), findBytesMax(provider)));
+            new LargeBlocks((IMemoryPoolFactory<byte>)createDefault(provider), findBytesMax(provider)));
     }
 
     public MemoryPool<byte> Create(MemoryPoolOptions? options = null) => new Pool(this, small.Create(options));
 
     private Block? TryRent()
     {
-        if (free.TryPop(out var block))
+        if (freeBlocks.TryPop(out var block))
         {
             return block;
         }
 
         if (Volatile.Read(ref allocatedBytes) < bytesMax && Interlocked.Add(ref allocatedBytes, BlockBytes) <= bytesMax)
         {
-            return new Block(free);
+            return new Block(freeBlocks);
         }
 
         return null;
@@ -53,11 +53,11 @@ internal sealed class LargeBlocks(IMemoryPoolFactory<byte> small, long bytesMax)
         protected override void Dispose(bool disposing) => small.Dispose();
     }
 
-    private sealed class Block(ConcurrentStack<Block> free) : IMemoryOwner<byte>
+    private sealed class Block(ConcurrentStack<Block> freeBlocks) : IMemoryOwner<byte>
     {
         public Memory<byte> Memory { get; } = MemoryMarshal.CreateFromPinnedArray(
             GC.AllocateUninitializedArray<byte>(BlockBytes, pinned: true), 0, BlockBytes);
 
-        public void Dispose() => free.Push(this);
+        public void Dispose() => freeBlocks.Push(this);
     }
 }

@@ -26,8 +26,8 @@ internal sealed partial class LimitedTransport(
     {
         var transport = transports.First(
             candidate => candidate is not IConnectionListenerFactorySelector selector || selector.CanBind(endpoint));
-        var wanted = options.Listeners.First(listener => listener.EndPoint.Equals(endpoint));
-        var share = wanted.Kind switch
+        var configured = options.Listeners.First(listener => listener.EndPoint.Equals(endpoint));
+        var share = configured.Kind switch
         {
             PortKind.Peer => peers,
             PortKind.Client => clients,
@@ -61,13 +61,13 @@ internal sealed partial class LimitedTransport(
     /// <summary>The open connections of one kind of port.</summary>
     private sealed class Share(int max)
     {
-        private int open;
+        private int openCount;
 
         public int Max => max;
 
         public bool TryEnter()
         {
-            if (Interlocked.Increment(ref open) <= max)
+            if (Interlocked.Increment(ref openCount) <= max)
             {
                 return true;
             }
@@ -76,7 +76,7 @@ internal sealed partial class LimitedTransport(
             return false;
         }
 
-        public void Leave() => Interlocked.Decrement(ref open);
+        public void Leave() => Interlocked.Decrement(ref openCount);
     }
 
     private sealed class Listener(IConnectionListener listener, Share share, Action onFull) : IConnectionListener
@@ -105,15 +105,15 @@ internal sealed partial class LimitedTransport(
         public ValueTask DisposeAsync() => listener.DisposeAsync();
     }
 
-    /// <summary>A connection that leaves its share when its descriptor is free again.</summary>
+    /// <summary>A connection that counts against its port's limit until it is disposed.</summary>
     private sealed class CountedConnection(ConnectionContext connection, Share share) : DelegatingConnection(connection)
     {
-        private readonly ConnectionContext counted = connection;
+        private readonly ConnectionContext inner = connection;
         private int isDisposed;
 
         public override async ValueTask DisposeAsync()
         {
-            await counted.DisposeAsync();
+            await inner.DisposeAsync();
             await base.DisposeAsync();
             if (Interlocked.Exchange(ref isDisposed, 1) == 0)
             {

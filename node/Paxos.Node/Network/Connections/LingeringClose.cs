@@ -10,20 +10,20 @@ namespace Paxos.Node.Network.Connections;
 /// </summary>
 internal static class LingeringClose
 {
-    /// <summary>How long the caller has: many round trips, and little compared with the time that a process has to stop.</summary>
+    /// <summary>How long to wait for the caller to close: many round trips, but short compared with the shutdown timeout.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromMilliseconds(500);
 
     /// <summary>Connection middleware that waits for the caller after <paramref name="next"/> has finished.</summary>
     public static ConnectionDelegate Wrap(ConnectionDelegate next) => async connection =>
     {
         var transport = connection.Transport;
-        connection.Transport = new KeptOpen(transport);
+        connection.Transport = new NonClosingPipe(transport);
         await next(connection);
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(connection.ConnectionClosed);
-        limit.CancelAfter(Timeout);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(connection.ConnectionClosed);
+        deadline.CancelAfter(Timeout);
         try
         {
-            await transport.Input.CopyToAsync(Stream.Null, limit.Token);
+            await transport.Input.CopyToAsync(Stream.Null, deadline.Token);
         }
         catch (Exception end) when (end is OperationCanceledException or IOException or InvalidOperationException)
         {
@@ -34,14 +34,14 @@ internal static class LingeringClose
     };
 
     /// <summary>The server may complete both directions of this pipe without closing the connection.</summary>
-    private sealed class KeptOpen(IDuplexPipe transport) : IDuplexPipe
+    private sealed class NonClosingPipe(IDuplexPipe transport) : IDuplexPipe
     {
-        public PipeReader Input { get; } = new KeptReader(transport.Input);
+        public PipeReader Input { get; } = new NonClosingReader(transport.Input);
 
-        public PipeWriter Output { get; } = new KeptWriter(transport.Output);
+        public PipeWriter Output { get; } = new NonClosingWriter(transport.Output);
     }
 
-    private sealed class KeptReader(PipeReader reader) : PipeReader
+    private sealed class NonClosingReader(PipeReader reader) : PipeReader
     {
         public override ValueTask<ReadResult> ReadAsync(CancellationToken cancellationToken = default) =>
             reader.ReadAsync(cancellationToken);
@@ -60,7 +60,7 @@ internal static class LingeringClose
         }
     }
 
-    private sealed class KeptWriter(PipeWriter writer) : PipeWriter
+    private sealed class NonClosingWriter(PipeWriter writer) : PipeWriter
     {
         public override bool CanGetUnflushedBytes => writer.CanGetUnflushedBytes;
 

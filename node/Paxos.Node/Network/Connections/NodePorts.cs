@@ -130,6 +130,7 @@ internal static class NodePorts
             listen.Use(LingeringClose.Wrap);
         }
 
+        // Peers need larger HTTP/2 windows than clients, so a second Kestrel server takes these connections.
         if (isClientNode && listener.Kind == PortKind.Peer)
         {
             listen.Use(_ => NodeServer.HandOver(listen.ApplicationServices));
@@ -140,14 +141,14 @@ internal static class NodePorts
 /// <summary>Closes the connections of one port that exceed a number.</summary>
 internal sealed class ConnectionLimit(int connectionsMax)
 {
-    private int open;
+    private int openCount;
 
     /// <summary>Connection middleware that applies the limit before <paramref name="next"/>.</summary>
     public ConnectionDelegate Wrap(ConnectionDelegate next) => async connection =>
     {
         try
         {
-            if (Interlocked.Increment(ref open) > connectionsMax)
+            if (Interlocked.Increment(ref openCount) > connectionsMax)
             {
                 connection.Abort(new ConnectionAbortedException($"This port accepts at most {connectionsMax} connections."));
                 return;
@@ -157,7 +158,7 @@ internal sealed class ConnectionLimit(int connectionsMax)
         }
         finally
         {
-            Interlocked.Decrement(ref open);
+            Interlocked.Decrement(ref openCount);
         }
     };
 }
@@ -182,9 +183,9 @@ internal sealed record ConnectionShares(int Clients, int Peers, int Web)
     /// <summary>The shares of a process that may have <paramref name="descriptors"/>.</summary>
     public static ConnectionShares ForDescriptors(long descriptors)
     {
-        var all = (int)Math.Clamp(descriptors - OwnDescriptors, ConnectionsMin, int.MaxValue);
-        var peers = Math.Min(all / 4, NodePorts.PeerConnectionsMax);
-        var web = Math.Min(all / 8, NodePorts.WebConnectionsMax);
-        return new ConnectionShares(all - peers - web, peers, web);
+        var available = (int)Math.Clamp(descriptors - OwnDescriptors, ConnectionsMin, int.MaxValue);
+        var peers = Math.Min(available / 4, NodePorts.PeerConnectionsMax);
+        var web = Math.Min(available / 8, NodePorts.WebConnectionsMax);
+        return new ConnectionShares(available - peers - web, peers, web);
     }
 }

@@ -14,14 +14,14 @@ namespace Paxos.Node.Network.Connections;
 /// </summary>
 internal sealed class NodeServer : IServer
 {
-    private const string PortsKey = "ports";
+    private const string MainServerKey = "ports";
 
-    private readonly IServer ports;
-    private readonly KestrelServer? peers;
+    private readonly IServer mainServer;
+    private readonly KestrelServer? peerServer;
 
     private NodeServer(IServiceProvider services)
     {
-        ports = services.GetRequiredKeyedService<IServer>(PortsKey);
+        mainServer = services.GetRequiredKeyedService<IServer>(MainServerKey);
         var options = services.GetRequiredService<NodeOptions>();
         if (!options.Roles.Contains(Role.Client))
         {
@@ -32,17 +32,17 @@ internal sealed class NodeServer : IServer
         var kestrel = new KestrelServerOptions { ApplicationServices = services };
         NodePorts.ConfigureCommon(kestrel, options);
         kestrel.Listen(connections.EndPoint, listen => listen.Protocols = HttpProtocols.Http2);
-        peers = new KestrelServer(Options.Create(kestrel), connections, services.GetRequiredService<ILoggerFactory>());
+        peerServer = new KestrelServer(Options.Create(kestrel), connections, services.GetRequiredService<ILoggerFactory>());
     }
 
-    public IFeatureCollection Features => ports.Features;
+    public IFeatureCollection Features => mainServer.Features;
 
     /// <summary>Replaces the web server that is registered.</summary>
     public static IServiceCollection Register(IServiceCollection services)
     {
-        var first = services.Single(service => service.ServiceType == typeof(IServer));
-        services.Remove(first);
-        services.Add(new ServiceDescriptor(typeof(IServer), PortsKey, first.ImplementationType!, ServiceLifetime.Singleton));
+        var original = services.Single(service => service.ServiceType == typeof(IServer));
+        services.Remove(original);
+        services.Add(new ServiceDescriptor(typeof(IServer), MainServerKey, original.ImplementationType!, ServiceLifetime.Singleton));
         services.AddSingleton(_ => new HandedConnections(HandedConnections.Named("peer-ports")));
         return services.AddSingleton<IServer>(provider => new NodeServer(provider));
     }
@@ -53,12 +53,12 @@ internal sealed class NodeServer : IServer
     public async Task StartAsync<TContext>(IHttpApplication<TContext> application, CancellationToken cancellationToken)
         where TContext : notnull
     {
-        await (peers?.StartAsync(application, cancellationToken) ?? Task.CompletedTask);
-        await ports.StartAsync(application, cancellationToken);
+        await (peerServer?.StartAsync(application, cancellationToken) ?? Task.CompletedTask);
+        await mainServer.StartAsync(application, cancellationToken);
     }
 
     public Task StopAsync(CancellationToken cancellationToken) =>
-        Task.WhenAll(ports.StopAsync(cancellationToken), peers?.StopAsync(cancellationToken) ?? Task.CompletedTask);
+        Task.WhenAll(mainServer.StopAsync(cancellationToken), peerServer?.StopAsync(cancellationToken) ?? Task.CompletedTask);
 
-    public void Dispose() => peers?.Dispose();
+    public void Dispose() => peerServer?.Dispose();
 }

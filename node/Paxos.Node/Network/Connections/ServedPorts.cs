@@ -4,8 +4,8 @@ using Paxos.Node.Settings;
 namespace Paxos.Node.Network.Connections;
 
 /// <summary>
-/// An endpoint is served on the ports that have any of these services; null means on all. The same path may lead to another endpoint on
-/// another port.
+/// Endpoint metadata: the endpoint is served only on ports that offer one of these services; null means all ports. The same path may map to
+/// different endpoints on different ports.
 /// </summary>
 internal sealed record ServedPorts(PortServices? Services = null);
 

@@ -13,16 +13,16 @@ internal sealed class TlsPipe : IDuplexPipe
     private const int RecordBytes = 16 << 10;
 
     // An idle connection holds no buffer.
-    private static readonly StreamPipeReaderOptions Reading = new(bufferSize: RecordBytes, leaveOpen: true, useZeroByteReads: true);
+    private static readonly StreamPipeReaderOptions ReaderOptions = new(bufferSize: RecordBytes, leaveOpen: true, useZeroByteReads: true);
 
     private readonly Pipe output;
-    private readonly Task sending;
+    private readonly Task sendLoop;
 
     public TlsPipe(SslStream stream, TransportStream transport, SendBuffers buffers)
     {
         output = new Pipe(buffers.Plaintext);
-        Input = PipeReader.Create(stream, Reading);
-        sending = SendAsync(stream, transport, buffers.RecordBytes);
+        Input = PipeReader.Create(stream, ReaderOptions);
+        sendLoop = SendAsync(stream, transport, buffers.RecordBytes);
     }
 
     public PipeReader Input { get; }
@@ -33,7 +33,7 @@ internal sealed class TlsPipe : IDuplexPipe
     public async Task CloseAsync()
     {
         await Output.CompleteAsync();
-        await sending;
+        await sendLoop;
         await Input.CompleteAsync();
     }
 
@@ -45,16 +45,17 @@ internal sealed class TlsPipe : IDuplexPipe
             do
             {
                 read = await output.Reader.ReadAsync();
-                var left = read.Buffer.Length;
+                var bytesLeft = read.Buffer.Length;
                 foreach (var segment in read.Buffer)
                 {
                     for (var start = 0; start < segment.Length; start += recordBytes)
                     {
                         var record = segment[start..Math.Min(segment.Length, start + recordBytes)];
-                        left -= record.Length;
+                        bytesLeft -= record.Length;
 
-                        // With small buffers each record would wait for the socket.
-                        transport.IsCorked = left > 0 && recordBytes < RecordBytes;
+                        // With small buffers, flush only after the last record (as TCP_CORK does); otherwise each record would wait for the
+                        // socket.
+                        transport.IsCorked = bytesLeft > 0 && recordBytes < RecordBytes;
                         await stream.WriteAsync(record);
                     }
                 }
@@ -64,9 +65,9 @@ internal sealed class TlsPipe : IDuplexPipe
             while (!read.IsCompleted);
             await stream.ShutdownAsync();
         }
-        catch (Exception end) when (TlsPort.IsBroken(end))
+        catch (Exception failure) when (TlsPort.IsBroken(failure))
         {
-            // The web server learns of it when it reads or flushes.
+            // The connection broke. The web server notices that at its next read or flush.
         }
         finally
         {

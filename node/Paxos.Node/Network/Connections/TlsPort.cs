@@ -23,7 +23,7 @@ internal sealed partial class TlsPort(
     /// <summary>From accepting a connection to the end of its handshake, or to its first byte of plaintext.</summary>
     public static readonly TimeSpan HandshakeTimeout = TimeSpan.FromSeconds(10);
 
-    /// <summary>The content type that a TLS connection begins with (RFC 8446, section 5.1), and no request of HTTP.</summary>
+    /// <summary>The first byte of every TLS connection (RFC 8446, section 5.1). No HTTP request starts with it.</summary>
     private const byte HandshakeRecord = 22;
 
     /// <summary>The handshake timeout while the limit is reached, so that stalled handshakes do not block the queue.</summary>
@@ -32,7 +32,7 @@ internal sealed partial class TlsPort(
     /// <summary>The grace period for a closing connection's calls or last bytes. A watch would never end by itself.</summary>
     private static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(5);
 
-    private readonly SemaphoreSlim handshakes = new(HandshakesMax);
+    private readonly SemaphoreSlim handshakeSlots = new(HandshakesMax);
     private readonly string port = NodeListener.NameOf(listener.Kind);
     private readonly TimeProvider timeProvider = certificates.TimeProvider;
 
@@ -51,7 +51,7 @@ internal sealed partial class TlsPort(
         }
 
         var identity = connection.Features.Get<RemoteIdentity>();
-        using var counted = connections.Add(listener.Kind, from, identity);
+        using var registration = connections.Add(listener.Kind, from, identity);
         var buffers = connection.Features.Get<SendBuffers>() ?? SendBuffers.Large;
         await (identity is null ? next(connection) : ServeAsync(connection, new TlsPipe(stream!, transport, buffers), identity, next));
     };
@@ -62,23 +62,23 @@ internal sealed partial class TlsPort(
     private async Task<bool> AdmitAsync(ConnectionContext connection, SslStream stream, string from)
     {
         var stopping = connection.Features.Get<IConnectionLifetimeNotificationFeature>()?.ConnectionClosedRequested ?? default;
-        using var limit = new CancellationTokenSource(HandshakeTimeout, timeProvider);
-        await using var onStop = stopping.Register(limit.Cancel);
+        using var deadline = new CancellationTokenSource(HandshakeTimeout, timeProvider);
+        await using var onStop = stopping.Register(deadline.Cancel);
         CallerHandshake? handshake = null;
         TlsRefusal? refusal;
         try
         {
-            var received = (await connection.Transport.Input.ReadAsync(limit.Token)).Buffer;
-            byte? first = received.IsEmpty ? null : received.FirstSpan[0];
+            var received = (await connection.Transport.Input.ReadAsync(deadline.Token)).Buffer;
+            byte? firstByte = received.IsEmpty ? null : received.FirstSpan[0];
             connection.Transport.Input.AdvanceTo(received.Start);
-            if (first != HandshakeRecord)
+            if (firstByte != HandshakeRecord)
             {
-                return first is not null && AdmitPlaintext(from);
+                return firstByte is not null && AdmitPlaintext(from);
             }
 
             handshake = new CallerHandshake(certificates, listener);
-            await AuthenticateAsync(stream, handshake, limit);
-            refusal = await handshake.CheckAddressAsync(AddressOf(connection), limit.Token);
+            await AuthenticateAsync(stream, handshake, deadline);
+            refusal = await handshake.CheckAddressAsync(AddressOf(connection), deadline.Token);
             if (refusal is null)
             {
                 connection.Features.Set(handshake.Identity ?? throw new AuthenticationException(
@@ -88,7 +88,7 @@ internal sealed partial class TlsPort(
         }
         catch (Exception failure) when (IsBroken(failure))
         {
-            if (limit.IsCancellationRequested)
+            if (deadline.IsCancellationRequested)
             {
                 refusal = new(RefusalReason.Timeout, $"{from} did not finish its handshake in time.");
             }
@@ -128,37 +128,37 @@ internal sealed partial class TlsPort(
         return listener.TakesPlaintext;
     }
 
-    private async Task AuthenticateAsync(SslStream stream, CallerHandshake handshake, CancellationTokenSource limit)
+    private async Task AuthenticateAsync(SslStream stream, CallerHandshake handshake, CancellationTokenSource deadline)
     {
-        await handshakes.WaitAsync(limit.Token);
+        await handshakeSlots.WaitAsync(deadline.Token);
         try
         {
             await using var saturationTimer =
-                timeProvider.CreateTimer(_ => CancelIfSaturated(limit), null, SaturatedTimeout, SaturatedTimeout / 10);
-            await stream.AuthenticateAsServerAsync(handshake.CreateOptions(), limit.Token);
+                timeProvider.CreateTimer(_ => CancelIfSaturated(deadline), null, SaturatedTimeout, SaturatedTimeout / 10);
+            await stream.AuthenticateAsServerAsync(handshake.CreateOptions(), deadline.Token);
         }
         finally
         {
-            handshakes.Release();
+            handshakeSlots.Release();
         }
     }
 
-    private void CancelIfSaturated(CancellationTokenSource limit)
+    private void CancelIfSaturated(CancellationTokenSource deadline)
     {
-        if (handshakes.CurrentCount == 0)
+        if (handshakeSlots.CurrentCount == 0)
         {
-            limit.Cancel();
+            deadline.Cancel();
         }
     }
 
     private async Task ServeAsync(ConnectionContext connection, TlsPipe pipe, RemoteIdentity identity, ConnectionDelegate next)
     {
         var transport = connection.Transport;
-        using var overdue = new CancellationTokenSource(Timeout.InfiniteTimeSpan, timeProvider);
-        await using var onOverdue = overdue.Token.Register(connection.Abort);
+        using var abortTimer = new CancellationTokenSource(Timeout.InfiniteTimeSpan, timeProvider);
+        await using var onAbortTimer = abortTimer.Token.Register(connection.Abort);
         await using var onDistrusted = identity.Distrusted.Register(() =>
         {
-            overdue.CancelAfter(CloseTimeout);
+            abortTimer.CancelAfter(CloseTimeout);
             connection.Features.Get<IConnectionLifetimeNotificationFeature>()?.RequestClose();
         });
         try
@@ -168,12 +168,12 @@ internal sealed partial class TlsPort(
         }
         finally
         {
-            overdue.CancelAfter(CloseTimeout);
+            abortTimer.CancelAfter(CloseTimeout);
             await pipe.CloseAsync();
             connection.Transport = transport;
         }
     }
 
-    [LoggerMessage(3605, LogLevel.Information, "{From} still speaks plaintext to the {Port} port. ({Suppressed} more not logged.)")]
+    [LoggerMessage(3605, LogLevel.Information, "{From} still connects without TLS to the {Port} port. ({Suppressed} more not logged.)")]
     private partial void LogPlaintext(string from, string port, long suppressed);
 }

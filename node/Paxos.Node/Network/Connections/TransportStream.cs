@@ -47,7 +47,7 @@ internal sealed class TransportStream(IDuplexPipe transport) : Stream
         }
     }
 
-    // The runtime sends the alert of a failed handshake through the blocking method. It leaves when the connection is closed.
+    // SslStream writes a failed handshake's alert synchronously. The alert is flushed when the connection closes.
     public override void Write(byte[] buffer, int offset, int count) => transport.Output.Write(buffer.AsSpan(offset, count));
 
     public override Task FlushAsync(CancellationToken cancellationToken) => Task.CompletedTask;

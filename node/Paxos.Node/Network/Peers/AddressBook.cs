@@ -14,7 +14,7 @@ internal sealed record NodeIdentity(string Name, string PeerAddress, ClusterToke
 /// <summary>Where an address comes from.</summary>
 internal enum AddressSource
 {
-    /// <summary>A frame of the process itself.</summary>
+    /// <summary>The sender address in a frame from that process.</summary>
     Frame = 1,
 
     /// <summary>Gossip.</summary>
@@ -22,8 +22,8 @@ internal enum AddressSource
 }
 
 /// <summary>
-/// The addresses where the processes receive frames. The settings give the first ones; later each process's frames and gossip report its
-/// address, and the report that changed last counts. Thread-safe.
+/// Maps node names to peer addresses. It starts from the settings and is updated from received frames and gossip; the most recently changed
+/// report wins. Thread-safe.
 /// </summary>
 internal sealed class AddressBook(IEnumerable<NamedEndpoint> settings)
 {
@@ -33,7 +33,7 @@ internal sealed class AddressBook(IEnumerable<NamedEndpoint> settings)
     private readonly ConcurrentDictionary<string, string> addresses = new(
         settings.DistinctBy(node => node.Name).Select(node => KeyValuePair.Create(node.Name, node.Address)), StringComparer.Ordinal);
 
-    private readonly ConcurrentDictionary<(string Name, AddressSource Source), string> reported = new();
+    private readonly ConcurrentDictionary<(string Name, AddressSource Source), string> lastReports = new();
 
     /// <summary>The address of a process as host:port; null when it is unknown.</summary>
     public string? Find(string name) => addresses.GetValueOrDefault(name);
@@ -43,7 +43,7 @@ internal sealed class AddressBook(IEnumerable<NamedEndpoint> settings)
     public bool Update(string name, string address, AddressSource source)
     {
         var key = (name, source);
-        if (reported.TryGetValue(key, out var last) && string.Equals(last, address, StringComparison.Ordinal))
+        if (lastReports.TryGetValue(key, out var previous) && string.Equals(previous, address, StringComparison.Ordinal))
         {
             return true;
         }
@@ -53,7 +53,7 @@ internal sealed class AddressBook(IEnumerable<NamedEndpoint> settings)
             return false;
         }
 
-        reported[key] = address;
+        lastReports[key] = address;
         addresses[name] = address;
         return true;
     }

@@ -27,6 +27,7 @@ internal sealed class AdminService(INodeStatusSource status, LeadershipTransfer 
                 $"{status.Current.Name} is not the leader. The leader is {status.Current.Leader ?? "not known"}.");
         }
 
+        // With Pin, the target keeps the leadership even if another proposer has lower latency.
         var target = await leadership.TransferAsync(request.Target, request.Pin, context.CancellationToken);
         return target is { Length: > 0 }
             ? new HandOverResponse { Target = target }

@@ -11,18 +11,18 @@ namespace Paxos.Node.Network.Peers;
 /// </summary>
 internal sealed class ClusterIdFilter
 {
-    private ulong own;
+    private ulong ownId;
 
-    public bool HasCluster => Volatile.Read(ref own) != 0;
+    public bool HasCluster => Volatile.Read(ref ownId) != 0;
 
     /// <summary>Sets the cluster that all roles of this process belong to; 0 while they know none or differ.</summary>
-    public void SetClusterId(ulong clusterId) => Volatile.Write(ref own, clusterId);
+    public void SetClusterId(ulong clusterId) => Volatile.Write(ref ownId, clusterId);
 
     /// <summary>Whether this is the id of another cluster; false while either of the two is unknown.</summary>
     public bool IsForeign(ulong clusterId)
     {
-        var known = Volatile.Read(ref own);
-        return known != 0 && clusterId != 0 && clusterId != known;
+        var currentId = Volatile.Read(ref ownId);
+        return currentId != 0 && clusterId != 0 && clusterId != currentId;
     }
 
     public bool Rejects(Envelope envelope) =>
@@ -30,5 +30,5 @@ internal sealed class ClusterIdFilter
 
     public FrameException Rejection(Frame frame) => new(
         StatusCode.FailedPrecondition,
-        $"This node belongs to cluster {Volatile.Read(ref own):x16}. Sender '{frame.Sender}' belongs to cluster {frame.ClusterId:x16}.");
+        $"This node belongs to cluster {Volatile.Read(ref ownId):x16}. Sender '{frame.Sender}' belongs to cluster {frame.ClusterId:x16}.");
 }

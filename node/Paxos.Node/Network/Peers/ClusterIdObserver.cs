@@ -15,6 +15,7 @@ internal sealed class ClusterIdObserver(ClusterIdFilter filter, FormerCluster fo
     {
         if (roles.Find<Acceptor>() is { } acceptor)
         {
+            // FormerCluster detects members of a previous cluster by comparing their cluster id with the id on this acceptor's disk.
             former.SetRecorded(acceptor.Disk.Identity?.Configuration?.ClusterId ?? 0);
         }
 
@@ -23,8 +24,8 @@ internal sealed class ClusterIdObserver(ClusterIdFilter filter, FormerCluster fo
             updatedAt = now;
 
             // Nothing is filtered until all roles know the same cluster.
-            var known = roles.All.Select(hosted => hosted.Role.Configuration?.ClusterId ?? 0).Distinct().ToList();
-            filter.SetClusterId(known.Count == 1 ? known[0] : 0);
+            var clusterIds = roles.All.Select(hosted => hosted.Role.Configuration?.ClusterId ?? 0).Distinct().ToList();
+            filter.SetClusterId(clusterIds.Count == 1 ? clusterIds[0] : 0);
         }
     }
 }

@@ -11,28 +11,31 @@ internal sealed class FormerCluster(TimeProvider timeProvider) : IPeerPortObserv
     /// <summary>How long a member is remembered: several times a peer link's maximum reconnect delay.</summary>
     private static readonly TimeSpan Retention = TimeSpan.FromSeconds(10);
 
-    private readonly Dictionary<string, (FormerMember Member, long At)> callers = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (FormerMember Member, long SeenAt)> callers = new(StringComparer.Ordinal);
     private volatile bool isRestoring;
     private volatile bool hasHadConnection;
-    private volatile string? obstacle;
-    private ulong recorded;
+    private volatile string? unavailableReason;
+    private ulong recordedClusterId;
 
     /// <summary>Whether the node has a restored folder to load, and so must not join a cluster that has data.</summary>
     public bool IsRestoring { get => isRestoring; set => isRestoring = value; }
 
     /// <summary>Why the previous cluster keeps this node unavailable, for the status; null if it does not.</summary>
-    public string? Obstacle { get => obstacle; set => obstacle = value; }
+    public string? Obstacle { get => unavailableReason; set => unavailableReason = value; }
 
-    /// <summary>Whether anybody has connected to the peer port. Only a frame identifies the sender, some round trips later.</summary>
+    /// <summary>
+    /// Whether anybody has connected to the peer port. The sender is identified only later, by its first frame (message batch).
+    /// </summary>
     public bool HasHadConnection => hasHadConnection;
 
+    /// <summary>The previous cluster's members that have recently contacted this node.</summary>
     public IReadOnlyList<FormerMember> Callers
     {
         get
         {
             lock (callers)
             {
-                return [.. callers.Values.Where(IsCurrent).Select(call => call.Member).OrderBy(it => it.Name, StringComparer.Ordinal)];
+                return [.. callers.Values.Where(IsRecent).Select(call => call.Member).OrderBy(it => it.Name, StringComparer.Ordinal)];
             }
         }
     }
@@ -43,12 +46,15 @@ internal sealed class FormerCluster(TimeProvider timeProvider) : IPeerPortObserv
     /// Sets the cluster id that this node's acceptor has recorded. No node can belong to the new cluster before that (rule F2 in
     /// protocol.md).
     /// </summary>
-    public void SetRecorded(ulong clusterId) => Volatile.Write(ref recorded, clusterId);
+    public void SetRecorded(ulong clusterId) => Volatile.Write(ref recordedClusterId, clusterId);
 
-    /// <summary>Whether a frame is dropped, because it would lead a restored node to the data from before the restore.</summary>
+    /// <summary>
+    /// Whether to drop a frame because this node is restoring and the frame is from another cluster. Processing it could make the node
+    /// rejoin the cluster from before the restore.
+    /// </summary>
     public bool Hides(Frame frame)
     {
-        var isHidden = isRestoring && frame.ClusterId != 0 && frame.ClusterId != Volatile.Read(ref recorded);
+        var isHidden = isRestoring && frame.ClusterId != 0 && frame.ClusterId != Volatile.Read(ref recordedClusterId);
         if (isHidden)
         {
             Add(frame);
@@ -70,8 +76,8 @@ internal sealed class FormerCluster(TimeProvider timeProvider) : IPeerPortObserv
         }
     }
 
-    private bool IsCurrent((FormerMember Member, long At) call) =>
-        timeProvider.GetElapsedTime(call.At) < Retention && call.Member.ClusterId != Volatile.Read(ref recorded);
+    private bool IsRecent((FormerMember Member, long SeenAt) call) =>
+        timeProvider.GetElapsedTime(call.SeenAt) < Retention && call.Member.ClusterId != Volatile.Read(ref recordedClusterId);
 }
 
 internal sealed record FormerMember(string Name, string Address, ulong ClusterId);

@@ -23,14 +23,14 @@ internal sealed class FrameQueue(NodeIdentity self, LinkBudget budget)
     private readonly Lock gate = new();
     private readonly Lane urgent = new();
     private readonly Lane bulk = new();
-    private TaskCompletionSource? filled;
-    private long losses;
+    private TaskCompletionSource? notEmptySignal;
+    private long droppedCount;
 
-    // Bytes of urgent messages that have overtaken the oldest bulk.
+    // Bytes of urgent messages sent while the oldest bulk message has been waiting.
     private long overtakingBytes;
 
     /// <summary>Messages lost here since the start.</summary>
-    public long Losses => Interlocked.Read(ref losses);
+    public long Losses => Interlocked.Read(ref droppedCount);
 
     public bool IsEmpty
     {
@@ -55,15 +55,15 @@ internal sealed class FrameQueue(NodeIdentity self, LinkBudget budget)
             if (encoded.Length > WireMapping.MessageBytesMax || lane.Items.Count >= MessagesMax
                 || !budget.TryTake(encoded.Length, lane.Bytes))
             {
-                losses++;
+                droppedCount++;
                 return false;
             }
 
-            // Not the envelope: its message would keep the same bytes a second time.
+            // Queue only the encoded message (parcel). Keeping the envelope would hold the payload in memory twice.
             lane.Items.Enqueue(new Item(WireMapping.ToParcel(envelope, encoded), envelope.ClusterId, envelope.Epoch));
             lane.Bytes += encoded.Length;
-            waiter = filled;
-            filled = null;
+            waiter = notEmptySignal;
+            notEmptySignal = null;
         }
 
         waiter?.TrySetResult();
@@ -80,8 +80,8 @@ internal sealed class FrameQueue(NodeIdentity self, LinkBudget budget)
                 return Task.CompletedTask;
             }
 
-            filled ??= new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-            return filled.Task.WaitAsync(cancellationToken);
+            notEmptySignal ??= new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            return notEmptySignal.Task.WaitAsync(cancellationToken);
         }
     }
 
@@ -95,12 +95,12 @@ internal sealed class FrameQueue(NodeIdentity self, LinkBudget budget)
         {
             var lane = urgent.Items.Count == 0 || overtakingBytes >= FrameBytesTarget ? bulk : urgent;
             Frame? frame = null;
-            var size = 0;
+            var frameBytes = 0;
             while (lane.Items.TryPeek(out var item))
             {
                 // A frame has one cluster id and epoch, and the roles of a process may learn theirs at different moments.
                 var fits = frame is null
-                    || (size + item.Parcel.Message.Length <= FrameBytesTarget
+                    || (frameBytes + item.Parcel.Message.Length <= FrameBytesTarget
                         && frame.Parcels.Count < WireMapping.ParcelsMax
                         && frame.ClusterId == item.ClusterId
                         && frame.Epoch == item.Epoch);
@@ -112,12 +112,12 @@ internal sealed class FrameQueue(NodeIdentity self, LinkBudget budget)
                 lane.Items.Dequeue();
                 frame ??= NewFrame(item);
                 frame.Parcels.Add(item.Parcel);
-                size += item.Parcel.Message.Length;
+                frameBytes += item.Parcel.Message.Length;
             }
 
-            lane.Bytes -= size;
-            budget.Release(size);
-            overtakingBytes = lane == urgent && bulk.Items.Count > 0 ? overtakingBytes + size : 0;
+            lane.Bytes -= frameBytes;
+            budget.Release(frameBytes);
+            overtakingBytes = lane == urgent && bulk.Items.Count > 0 ? overtakingBytes + frameBytes : 0;
             return frame;
         }
     }
@@ -127,7 +127,7 @@ internal sealed class FrameQueue(NodeIdentity self, LinkBudget budget)
     {
         lock (gate)
         {
-            losses += Count;
+            droppedCount += Count;
             budget.Release(urgent.Bytes + bulk.Bytes);
             urgent.Items.Clear();
             bulk.Items.Clear();
@@ -137,7 +137,7 @@ internal sealed class FrameQueue(NodeIdentity self, LinkBudget budget)
         }
     }
 
-    // Responses to one request for slots stay in one lane, whatever their size: the last of them ends the request.
+    // All responses to one catch-up request use the same lane, whatever their size, so that the final response arrives last.
     private static bool IsBulk(Message message, int bytes) =>
         message is FetchResponse or VotesResponse or ChunkResponse || (message is QueryResponse && bytes >= BulkResponseBytes);
 

@@ -9,11 +9,11 @@ namespace Paxos.Node.Network.Peers;
 /// </summary>
 internal sealed class FrameStream(AsyncClientStreamingCall<Frame, FramesEnd> call, FrameQueue queue)
 {
-    private readonly TaskCompletionSource broken = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource writeFailure = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private int isWriting;
     private volatile bool isEnding;
 
-    /// <summary>Whether the receiver has announced the <see cref="EventLoop.LinkFeatures"/>.</summary>
+    /// <summary>Whether the receiver supports the optional message optimizations in <see cref="EventLoop.LinkFeatures"/>.</summary>
     public bool HasFeatures { get; init; }
 
     /// <summary>Whether nothing waits and nothing is being written.</summary>
@@ -22,7 +22,7 @@ internal sealed class FrameStream(AsyncClientStreamingCall<Frame, FramesEnd> cal
     /// <summary>Writes what is queued, unless another thread is writing already.</summary>
     public void Flush()
     {
-        if (!queue.IsEmpty && TryBegin())
+        if (!queue.IsEmpty && TryBecomeWriter())
         {
             _ = WriteAsync();
         }
@@ -32,16 +32,16 @@ internal sealed class FrameStream(AsyncClientStreamingCall<Frame, FramesEnd> cal
     public void End()
     {
         isEnding = true;
-        if (TryBegin())
+        if (TryBecomeWriter())
         {
             _ = WriteAsync();
         }
     }
 
     /// <summary>Completes when the other process closes the stream; throws when the stream breaks.</summary>
-    public async Task UntilEndedAsync() => await await Task.WhenAny(call.ResponseAsync, broken.Task);
+    public async Task UntilEndedAsync() => await await Task.WhenAny(call.ResponseAsync, writeFailure.Task);
 
-    private bool TryBegin() => Interlocked.Exchange(ref isWriting, 1) == 0;
+    private bool TryBecomeWriter() => Interlocked.Exchange(ref isWriting, 1) == 0;
 
     private async Task WriteAsync()
     {
@@ -63,13 +63,13 @@ internal sealed class FrameStream(AsyncClientStreamingCall<Frame, FramesEnd> cal
                 // A message that was queued after the last TakeFrame is written by the first thread that finds isWriting unset.
                 Interlocked.Exchange(ref isWriting, 0);
             }
-            while ((isEnding || !queue.IsEmpty) && TryBegin());
+            while ((isEnding || !queue.IsEmpty) && TryBecomeWriter());
         }
 #pragma warning disable CA1031 // UntilEndedAsync throws it to the link, which distinguishes broken connections from bugs.
         catch (Exception failure)
 #pragma warning restore CA1031
         {
-            broken.TrySetException(failure);
+            writeFailure.TrySetException(failure);
         }
     }
 }

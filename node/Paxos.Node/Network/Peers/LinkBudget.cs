@@ -10,12 +10,12 @@ internal sealed class LinkBudget
     /// <summary>The minimum budget: one queue gets half, and must hold the batches that are in flight.</summary>
     public const long BytesMin = 32L << 20;
 
-    private long used;
+    private long usedBytes;
 
     /// <summary>The size of the budget.</summary>
     public long BytesMax { get; init; } = BytesMin;
 
-    public long Used => Interlocked.Read(ref used);
+    public long Used => Interlocked.Read(ref usedBytes);
 
     /// <summary>Reserves memory for a message. An empty queue always gets it, so that other links cannot starve a healthy one.</summary>
     /// <param name="queuedBytes">What waits in its queue.</param>
@@ -26,9 +26,9 @@ internal sealed class LinkBudget
             return false;
         }
 
-        Interlocked.Add(ref used, bytes);
+        Interlocked.Add(ref usedBytes, bytes);
         return true;
     }
 
-    public void Release(long bytes) => Interlocked.Add(ref used, -bytes);
+    public void Release(long bytes) => Interlocked.Add(ref usedBytes, -bytes);
 }

@@ -10,18 +10,18 @@ namespace Paxos.Node.Network.Peers;
 /// </summary>
 internal sealed class OmittedBatches
 {
-    private (Accept Message, int Bytes)? last;
+    private (Accept Message, int Bytes)? lastAccept;
 
-    /// <summary>The message with its batches, and the bytes that it holds then.</summary>
+    /// <summary>Fills in omitted batches, if any. Returns the message and its size including those batches.</summary>
     public (Envelope Envelope, int Bytes) Restore(Envelope envelope, int bytes)
     {
         if (envelope.Message is Accept proposed)
         {
-            last = (proposed, bytes);
+            lastAccept = (proposed, bytes);
         }
 
         return envelope.Message is Learn { Batches.Count: 0 } learn
-            && last is ({ } accept, var acceptBytes) && accept.Ballot == learn.Ballot && accept.First == learn.First
+            && lastAccept is ({ } accept, var acceptBytes) && accept.Ballot == learn.Ballot && accept.First == learn.First
             ? (envelope with { Message = learn with { Batches = accept.Batches } }, bytes + acceptBytes)
             : (envelope, bytes);
     }

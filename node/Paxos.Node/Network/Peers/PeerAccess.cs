@@ -8,33 +8,33 @@ namespace Paxos.Node.Network.Peers;
 /// <summary>Authorizes calls on a peer port with TLS. It runs before routing, so a method without a rule is refused.</summary>
 internal sealed class PeerAccess(NodeOptions options, AuditLog audit) : IStartupFilter
 {
-    private static readonly string[] Nodes = ["proposer", "acceptor", "learner", "client"];
-    private static readonly string[] Admins = [NodeUri.OperatorRole, "client"];
+    private static readonly string[] NodeRoles = ["proposer", "acceptor", "learner", "client"];
+    private static readonly string[] AdminRoles = [NodeUri.OperatorRole, "client"];
 
     // Nodes forward admin calls with their own certificate. All may read, as they can read the log anyway, but a learner must not change
     // the acceptors.
-    private static readonly string[] Readers = [NodeUri.OperatorRole, .. Nodes];
-    private static readonly string[] Changers = [.. Admins, "proposer", "acceptor"];
+    private static readonly string[] ReaderRoles = [NodeUri.OperatorRole, .. NodeRoles];
+    private static readonly string[] ReconfigurerRoles = [.. AdminRoles, "proposer", "acceptor"];
 
     /// <summary>For each method, the roles of which the caller's certificate needs one.</summary>
     public static IReadOnlyDictionary<string, string[]> Rules { get; } = new Dictionary<string, string[]>(StringComparer.Ordinal)
     {
-        ["/paxos.v1.Peer/Frames"] = Nodes,
-        ["/paxos.v1.Admin/GetStatus"] = Admins,
-        ["/paxos.v1.Admin/HandOver"] = Admins,
-        ["/paxos.v1.Acceptors/GetAcceptors"] = Readers,
-        ["/paxos.v1.Acceptors/ChangeAcceptors"] = Changers,
-        ["/paxos.v1.Acceptors/SetExpectedMembers"] = Changers,
-        ["/paxos.v1.Backups/GetArchive"] = Readers,
-        ["/paxos.v1.Backups/BackUp"] = Readers,
-        ["/paxos.v1.Rescue/Plan"] = Admins,
-        ["/paxos.v1.Rescue/Export"] = Readers,
-        ["/paxos.v1.RescueSource/Inspect"] = Readers,
-        ["/paxos.v1.Reports/GetReport"] = Nodes,
-        ["/paxos.v1.Reports/GetNodeStatus"] = Nodes,
-        ["/paxos.v1.Reports/GetNodeLog"] = Nodes,
+        ["/paxos.v1.Peer/Frames"] = NodeRoles,
+        ["/paxos.v1.Admin/GetStatus"] = AdminRoles,
+        ["/paxos.v1.Admin/HandOver"] = AdminRoles,
+        ["/paxos.v1.Acceptors/GetAcceptors"] = ReaderRoles,
+        ["/paxos.v1.Acceptors/ChangeAcceptors"] = ReconfigurerRoles,
+        ["/paxos.v1.Acceptors/SetExpectedMembers"] = ReconfigurerRoles,
+        ["/paxos.v1.Backups/GetArchive"] = ReaderRoles,
+        ["/paxos.v1.Backups/BackUp"] = ReaderRoles,
+        ["/paxos.v1.Rescue/Plan"] = AdminRoles,
+        ["/paxos.v1.Rescue/Export"] = ReaderRoles,
+        ["/paxos.v1.RescueSource/Inspect"] = ReaderRoles,
+        ["/paxos.v1.Reports/GetReport"] = NodeRoles,
+        ["/paxos.v1.Reports/GetNodeStatus"] = NodeRoles,
+        ["/paxos.v1.Reports/GetNodeLog"] = NodeRoles,
         ["/paxos.v1.Reports/GetNodeTop"] = ["client"],
-        ["/paxos.v1.Reports/AskStore"] = Nodes,
+        ["/paxos.v1.Reports/AskStore"] = NodeRoles,
     };
 
     public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) =>
@@ -59,7 +59,7 @@ internal sealed class PeerAccess(NodeOptions options, AuditLog audit) : IStartup
         var cluster = options.Tls.ClusterName;
         if (!Rules.TryGetValue(method, out var roles))
         {
-            // Newer nodes recognize an older one by this code.
+            // Newer nodes interpret Unimplemented as "this node runs an older version".
             return new Status(StatusCode.Unimplemented, $"The peer port of {options.Name} does not serve {method}. Try a client port.");
         }
 
@@ -70,10 +70,10 @@ internal sealed class PeerAccess(NodeOptions options, AuditLog audit) : IStartup
         }
 
         var from = AuditLog.From(http);
-        var sentence = $"The certificate of {from} has {NodeUri.Describe(caller.Uris)}. "
+        var reason = $"The certificate of {from} has {NodeUri.Describe(caller.Uris)}. "
             + $"{options.Name} accepts {method} only from {string.Join(" or ", roles)} of cluster {cluster}. "
             + "Call with such a certificate, or correct cluster-name.";
-        audit.Refuse(caller.Subject ?? from, from, method, sentence);
-        return new Status(StatusCode.PermissionDenied, sentence);
+        audit.Refuse(caller.Subject ?? from, from, method, reason);
+        return new Status(StatusCode.PermissionDenied, reason);
     }
 }

@@ -10,19 +10,19 @@ internal sealed class PeerConnection : IDisposable
     private const int PeerResponseBytesMax = 256 << 20;
 
     private readonly Stream stream;
-    private readonly IDisposable counted;
-    private int uses;
+    private readonly IDisposable registration;
+    private int connectAttempts;
 
     public PeerConnection(Uri address, Stream stream, RemoteIdentity? identity, OpenConnections connections)
     {
         this.stream = stream;
         Identity = identity;
-        counted = connections.AddDialled(identity);
+        registration = connections.AddDialled(identity);
         Channel = GrpcChannel.ForAddress(address, new GrpcChannelOptions
         {
             HttpHandler = new SocketsHttpHandler
             {
-                ConnectCallback = (_, _) => Interlocked.Increment(ref uses) == 1
+                ConnectCallback = (_, _) => Interlocked.Increment(ref connectAttempts) == 1
                     ? ValueTask.FromResult(stream)
                     : throw new IOException("The connection was closed."),
                 KeepAlivePingDelay = PeerTimes.PingDelay,
@@ -43,9 +43,7 @@ internal sealed class PeerConnection : IDisposable
     /// <summary>Null for plaintext.</summary>
     public RemoteIdentity? Identity { get; }
 
-    /// <summary>
-    /// Why a node may have closed the connection before its first response. A port that refuses a caller gives no reason.
-    /// </summary>
+    /// <summary>Describes the likely reason why a peer closed the connection without responding; the peer itself sends no reason.</summary>
     public string ExplainClose(string name, string ownName) => $"{name} at {Channel.Target} closes the connection " + (Identity is null
         ? $"without a response. If it accepts TLS only, {ownName} needs peer-cert-file, peer-key-file and peer-trusted-ca-file."
         : $"after the TLS handshake. Its log says why; it may not trust the CA of {ownName}, or that certificate has expired.");
@@ -54,6 +52,6 @@ internal sealed class PeerConnection : IDisposable
     {
         Channel.Dispose();
         stream.Dispose();
-        counted.Dispose();
+        registration.Dispose();
     }
 }

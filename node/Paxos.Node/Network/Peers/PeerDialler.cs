@@ -10,7 +10,7 @@ using Paxos.Node.Settings;
 namespace Paxos.Node.Network.Peers;
 
 /// <summary>A process responds at a node's address, but the two do not accept each other.</summary>
-internal sealed class PeerRefusedException(string sentence) : RpcException(new Status(StatusCode.Unavailable, sentence))
+internal sealed class PeerRefusedException(string message) : RpcException(new Status(StatusCode.Unavailable, message))
 {
     /// <summary>Whether it proved to be another node, as when a pod has inherited the address.</summary>
     public bool IsOtherNode { get; init; }
@@ -25,7 +25,7 @@ internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections
     public SslStreamCertificateContext? Certificate => certificates.Dialling?.Current.Context;
 
     /// <summary>Connects to a peer port: with TLS if this node has a peer certificate, and then verifies the remote name.</summary>
-    /// <param name="connectTimeout">For TCP; the name's lookup and the handshake have their own, in <see cref="PeerTimes"/>.</param>
+    /// <param name="connectTimeout">The TCP connect timeout. The DNS and TLS timeouts are in <see cref="PeerTimes"/>.</param>
     /// <exception cref="RpcException">Nobody responds in time, or it is a <see cref="PeerRefusedException"/>.</exception>
     public async Task<PeerConnection> ConnectAsync(
         string name, string address, TimeSpan connectTimeout, CancellationToken cancellationToken)
@@ -35,10 +35,12 @@ internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections
         {
             // The scheme stays http because the channel gets a stream that is encrypted already.
             var uri = new Uri($"http://{address}");
+
+            // Dial only prepares the TLS handshake; it returns null if peer TLS is off.
             handshake = certificates.Dial(name, uri.IdnHost);
             if (handshake is not null)
             {
-                if (await SecureAsync(await OpenAsync(uri, connectTimeout, cancellationToken), handshake, cancellationToken) is { } secured)
+                if (await TryTlsAsync(await OpenAsync(uri, connectTimeout, cancellationToken), handshake, cancellationToken) is { } secured)
                 {
                     return new PeerConnection(uri, secured, handshake.Identity!, connections);
                 }
@@ -71,29 +73,29 @@ internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections
 
     private async Task<Stream> OpenAsync(Uri uri, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         if (certificates.Options.HasPeerSockets)
         {
-            limit.CancelAfter(timeout);
+            deadline.CancelAfter(timeout);
             var socket = new UnixDomainSocketEndPoint(Path.GetFileName(uri.OriginalString));
-            return await SocketDialler.ConnectAsync(socket, localAddress: null, limit.Token);
+            return await SocketDialler.ConnectAsync(socket, localAddress: null, deadline.Token);
         }
 
-        limit.CancelAfter(PeerTimes.LookupTimeout);
-        var addresses = await Resolver.ResolveAsync(uri.IdnHost, limit.Token);
-        limit.CancelAfter(timeout);
-        return await SocketDialler.ConnectAsync(addresses, uri.Port, certificates.Options.LocalAddress, limit.Token);
+        deadline.CancelAfter(PeerTimes.LookupTimeout);
+        var addresses = await Resolver.ResolveAsync(uri.IdnHost, deadline.Token);
+        deadline.CancelAfter(timeout);
+        return await SocketDialler.ConnectAsync(addresses, uri.Port, certificates.Options.LocalAddress, deadline.Token);
     }
 
     /// <returns>Null if the other end responds, but not in TLS.</returns>
-    private static async Task<Stream?> SecureAsync(Stream plain, PeerHandshake handshake, CancellationToken cancellationToken)
+    private static async Task<Stream?> TryTlsAsync(Stream plain, PeerHandshake handshake, CancellationToken cancellationToken)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(PeerTimes.HandshakeTimeout);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        deadline.CancelAfter(PeerTimes.HandshakeTimeout);
         var stream = new SslStream(plain);
         try
         {
-            await stream.AuthenticateAsClientAsync(handshake.Options, limit.Token);
+            await stream.AuthenticateAsClientAsync(handshake.Options, deadline.Token);
             return stream;
         }
         catch (Exception failure)

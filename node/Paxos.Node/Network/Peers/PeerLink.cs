@@ -23,17 +23,17 @@ internal sealed partial class PeerLink : IAsyncDisposable
     public const StatusCode ReconnectCode = StatusCode.Aborted;
 
     /// <summary>After this many consecutive connections close without a response, the peer counts as refusing, not as stopping.</summary>
-    private const int ClosesMax = 3;
+    private const int SilentClosesMax = 3;
 
     private readonly string name;
     private readonly LinkContext context;
     private readonly PeerMeter meter;
     private readonly ILogger logger;
     private readonly CancellationTokenSource stopping = new();
-    private readonly Task running;
-    private volatile FrameStream? open;
-    private Dialled? successor;
-    private int closes;
+    private readonly Task runLoop;
+    private volatile FrameStream? openStream;
+    private DialledCall? replacement;
+    private int silentCloses;
 
     /// <summary>Starts the link to the process <paramref name="name"/>.</summary>
     public PeerLink(string name, LinkContext context)
@@ -43,7 +43,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
         Queue = new FrameQueue(context.Self, context.Budget);
         meter = context.Meters.ForPeer(name);
         logger = context.Logger;
-        running = Task.Run(() => RunAsync(stopping.Token));
+        runLoop = Task.Run(() => RunAsync(stopping.Token));
     }
 
     private enum StreamEnd
@@ -55,17 +55,17 @@ internal sealed partial class PeerLink : IAsyncDisposable
         Lost,
 
         /// <summary>One of its certificates was replaced or is trusted no longer. Both processes run.</summary>
-        Outdated,
+        CertificateChanged,
     }
 
     /// <summary>The messages that wait to be sent.</summary>
     public FrameQueue Queue { get; }
 
     /// <summary>Whether nothing waits and nothing is being written.</summary>
-    public bool IsIdle => open?.IsIdle ?? Queue.IsEmpty;
+    public bool IsIdle => openStream?.IsIdle ?? Queue.IsEmpty;
 
     /// <summary>Whether the stream is open, and its receiver knows the <see cref="LinkFeatures"/>.</summary>
-    public bool HasFeatures => open is { HasFeatures: true };
+    public bool HasFeatures => openStream is { HasFeatures: true };
 
     /// <summary>Queues a message, or loses it when the queue is full.</summary>
     public void Send(Envelope envelope, ReadOnlyMemory<byte> encoded)
@@ -75,13 +75,13 @@ internal sealed partial class PeerLink : IAsyncDisposable
     }
 
     /// <summary>Sends what is queued, if the stream is open.</summary>
-    public void Flush() => open?.Flush();
+    public void Flush() => openStream?.Flush();
 
     public async ValueTask DisposeAsync()
     {
         await stopping.CancelAsync();
-        await running;
-        successor?.Dispose();
+        await runLoop;
+        replacement?.Dispose();
         stopping.Dispose();
     }
 
@@ -92,10 +92,10 @@ internal sealed partial class PeerLink : IAsyncDisposable
         {
             while (true)
             {
-                await (successor is null ? Queue.WaitAsync(cancellationToken) : Task.CompletedTask);
-                var end = await ConnectAndRunAsync(cancellationToken);
-                backoff = end == StreamEnd.Failed ? backoff : PeerTimes.BackoffMinimum;
-                if (end == StreamEnd.Outdated)
+                await (replacement is null ? Queue.WaitAsync(cancellationToken) : Task.CompletedTask);
+                var outcome = await ConnectAndRunAsync(cancellationToken);
+                backoff = outcome == StreamEnd.Failed ? backoff : PeerTimes.BackoffMinimum;
+                if (outcome == StreamEnd.CertificateChanged)
                 {
                     continue;
                 }
@@ -127,8 +127,8 @@ internal sealed partial class PeerLink : IAsyncDisposable
 
         try
         {
-            using var dialled = successor ?? await DialAsync(address, cancellationToken);
-            successor = null;
+            using var dialled = replacement ?? await DialAsync(address, cancellationToken);
+            replacement = null;
             return await RunStreamAsync(dialled, address, cancellationToken);
         }
         catch (PeerRefusedException refusal)
@@ -148,17 +148,17 @@ internal sealed partial class PeerLink : IAsyncDisposable
         return StreamEnd.Failed;
     }
 
-    private async Task<Dialled> DialAsync(string address, CancellationToken cancellationToken)
+    private async Task<DialledCall> DialAsync(string address, CancellationToken cancellationToken)
     {
         var certificate = context.Dialler.Certificate;
         var connection = await context.Dialler.ConnectAsync(name, address, PeerTimes.ConnectTimeout, cancellationToken);
         var headers = context.Self.Token is { } token ? new Metadata { { TokenHeader, token.Hash } } : null;
         var call = new Peer.PeerClient(connection.Channel).Frames(headers, cancellationToken: cancellationToken);
-        return new Dialled(connection, call, certificate);
+        return new DialledCall(connection, call, certificate);
     }
 
     /// <summary>Keeps the stream open until it breaks or is replaced.</summary>
-    private async Task<StreamEnd> RunStreamAsync(Dialled dialled, string address, CancellationToken cancellationToken)
+    private async Task<StreamEnd> RunStreamAsync(DialledCall dialled, string address, CancellationToken cancellationToken)
     {
         var isOpen = false;
         var (connection, call, _) = dialled;
@@ -174,24 +174,24 @@ internal sealed partial class PeerLink : IAsyncDisposable
         {
             cancellationToken.ThrowIfCancellationRequested();
             var rejection = await ReadRejectionAsync(call, failure);
-            if (rejection.Trailers.GetValue(DuplicateNameTrailer) is { } other)
+            if (rejection.Trailers.GetValue(DuplicateNameTrailer) is { } duplicateAddress)
             {
-                context.OnDuplicateName(other);
+                context.OnDuplicateName(duplicateAddress);
             }
 
-            if (!isOpen && failure is not TimeoutException && ++closes >= ClosesMax)
+            if (!isOpen && failure is not TimeoutException && ++silentCloses >= SilentClosesMax)
             {
                 throw new PeerRefusedException(connection.ExplainClose(name, context.Self.Name));
             }
 
-            return IsOutdated(dialled) || (connection.Identity is not null && rejection.StatusCode == ReconnectCode)
-                ? StreamEnd.Outdated
+            return NeedsReplacing(dialled) || (connection.Identity is not null && rejection.StatusCode == ReconnectCode)
+                ? StreamEnd.CertificateChanged
                 : OnBroken(address, isOpen, rejection.Status);
         }
 
-        if (IsOutdated(dialled))
+        if (NeedsReplacing(dialled))
         {
-            return StreamEnd.Outdated;
+            return StreamEnd.CertificateChanged;
         }
 
         // The other process closes the stream when it stops.
@@ -201,10 +201,10 @@ internal sealed partial class PeerLink : IAsyncDisposable
 
     // After a change of certificates the next stream is opened while this one still carries the frames. All links change at about the
     // same time, and on a busy machine their handshakes take longer than a leader may be silent.
-    private async Task WriteAsync(Dialled dialled, string address, CancellationToken cancellationToken)
+    private async Task WriteAsync(DialledCall dialled, string address, CancellationToken cancellationToken)
     {
         var headers = await dialled.Call.ResponseHeadersAsync;
-        var stream = open = new FrameStream(dialled.Call, Queue) { HasFeatures = headers.Get(LinkFeatures.Header) is not null };
+        var stream = openStream = new FrameStream(dialled.Call, Queue) { HasFeatures = headers.Get(LinkFeatures.Header) is not null };
         try
         {
             stream.Flush();
@@ -217,10 +217,10 @@ internal sealed partial class PeerLink : IAsyncDisposable
                     continue;
                 }
 
-                successor = await TryOpenAsync(address, cancellationToken);
-                if (IsOutdated(dialled))
+                replacement = await TryOpenAsync(address, cancellationToken);
+                if (NeedsReplacing(dialled))
                 {
-                    // If the stream just broke, the receiver would take this node for dead, and might elect another leader.
+                    // Close gracefully: after an abrupt close the receiver would consider this node dead, and might start an election.
                     stream.End();
                     ended = ended.WaitAsync(PeerTimes.AcceptTimeout, context.TimeProvider, cancellationToken);
                     break;
@@ -231,15 +231,15 @@ internal sealed partial class PeerLink : IAsyncDisposable
         }
         finally
         {
-            open = null;
+            openStream = null;
         }
     }
 
-    private bool IsOutdated(Dialled dialled) => successor is not null || dialled.IsDistrusted;
+    private bool NeedsReplacing(DialledCall dialled) => replacement is not null || dialled.IsDistrusted;
 
-    private async Task<Dialled?> TryOpenAsync(string address, CancellationToken cancellationToken)
+    private async Task<DialledCall?> TryOpenAsync(string address, CancellationToken cancellationToken)
     {
-        Dialled? next = null;
+        DialledCall? next = null;
         try
         {
             next = await DialAsync(address, cancellationToken);
@@ -256,7 +256,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
 
     private void ForgetRefusal()
     {
-        closes = 0;
+        silentCloses = 0;
         context.Refusals.Clear(name);
     }
 
@@ -334,8 +334,8 @@ internal sealed partial class PeerLink : IAsyncDisposable
         2004, LogLevel.Warning, "{Peer} at {Address} rejects this node's messages with {Status}: {Detail} ({Suppressed} more not logged.)")]
     private partial void LogRejected(string peer, string address, StatusCode status, string detail, long suppressed);
 
-    /// <param name="Certificate">This node's certificate at that time.</param>
-    private sealed record Dialled(
+    /// <param name="Certificate">This node's certificate when the connection was opened.</param>
+    private sealed record DialledCall(
         PeerConnection Connection, AsyncClientStreamingCall<Frame, FramesEnd> Call, SslStreamCertificateContext? Certificate) : IDisposable
     {
         public bool IsDistrusted => Connection.Identity is { Distrusted.IsCancellationRequested: true };

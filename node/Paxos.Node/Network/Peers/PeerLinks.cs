@@ -35,7 +35,7 @@ internal sealed record LinkContext(
 internal sealed class PeerLinks(LinkContext context) : IPeerSender, IAsyncDisposable
 {
     private readonly ConcurrentDictionary<string, Lazy<PeerLink>> links = new(StringComparer.Ordinal);
-    private ImmutableArray<PeerLink> opened = [];
+    private ImmutableArray<PeerLink> activeLinks = [];
 
     public void Send(Envelope envelope, ReadOnlyMemory<byte> encoded)
     {
@@ -58,7 +58,7 @@ internal sealed class PeerLinks(LinkContext context) : IPeerSender, IAsyncDispos
 
     public void Flush()
     {
-        foreach (var link in opened)
+        foreach (var link in activeLinks)
         {
             link.Flush();
         }
@@ -68,7 +68,7 @@ internal sealed class PeerLinks(LinkContext context) : IPeerSender, IAsyncDispos
     public async Task FlushAsync(CancellationToken cancellationToken)
     {
         var start = context.TimeProvider.GetTimestamp();
-        while (opened.Any(link => !link.IsIdle) && context.TimeProvider.GetElapsedTime(start) < PeerTimes.FlushTimeout)
+        while (activeLinks.Any(link => !link.IsIdle) && context.TimeProvider.GetElapsedTime(start) < PeerTimes.FlushTimeout)
         {
             await Task.Delay(TimeSpan.FromMilliseconds(10), context.TimeProvider, cancellationToken);
         }
@@ -77,14 +77,14 @@ internal sealed class PeerLinks(LinkContext context) : IPeerSender, IAsyncDispos
     // The service container calls this once for each of its two registrations.
     public async ValueTask DisposeAsync()
     {
-        var closing = ImmutableInterlocked.InterlockedExchange(ref opened, []);
+        var closing = ImmutableInterlocked.InterlockedExchange(ref activeLinks, []);
         await Task.WhenAll(closing.Select(link => link.DisposeAsync().AsTask()));
     }
 
     private PeerLink Open(string name)
     {
         var link = new PeerLink(name, context);
-        ImmutableInterlocked.Update(ref opened, links => links.Add(link));
+        ImmutableInterlocked.Update(ref activeLinks, links => links.Add(link));
         return link;
     }
 }
@@ -95,7 +95,7 @@ internal static class PeerTimes
     /// <summary>The delay after the first failed attempt: long enough not to keep a core busy with a closed port.</summary>
     public static readonly TimeSpan BackoffMinimum = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>The longest delay between attempts: a process that comes back is reached about as soon as it would be suspected.</summary>
+    /// <summary>The longest delay between attempts: a restarted peer is reached in about the time that failure detection takes.</summary>
     public static readonly TimeSpan BackoffMaximum = TimeSpan.FromSeconds(1);
 
     /// <summary>
@@ -106,13 +106,13 @@ internal static class PeerTimes
     /// <summary>How long one attempt to connect may take; a host that drops packets would otherwise hold it for minutes.</summary>
     public static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long the TLS handshake may take; a process that starts on a busy machine has one with every node at once.</summary>
+    /// <summary>The TLS handshake timeout. Generous, because a starting process shakes hands with all nodes at once.</summary>
     public static readonly TimeSpan HandshakeTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>How often a link with TLS looks whether this node has a new certificate; as often as the files are read.</summary>
     public static readonly TimeSpan RenewalInterval = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long the peer may take to accept the stream after that, or to confirm its end.</summary>
+    /// <summary>How long the peer may take to accept a new stream, or to confirm that a stream has ended.</summary>
     public static readonly TimeSpan AcceptTimeout = TimeSpan.FromSeconds(2);
 
     /// <summary>How long to wait for the status of a call that broke; mostly it is there at once.</summary>

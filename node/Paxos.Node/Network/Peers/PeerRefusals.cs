@@ -17,7 +17,7 @@ internal sealed class PeerRefusals(TimeProvider timeProvider)
             .OrderBy(entry => entry.Key, StringComparer.Ordinal).Select(entry => entry.Value.Sentence),
     ];
 
-    public void Set(string name, string sentence) => refusals[name] = (sentence, timeProvider.GetTimestamp());
+    public void Set(string name, string reason) => refusals[name] = (reason, timeProvider.GetTimestamp());
 
     public void Clear(string name) => refusals.TryRemove(name, out _);
 }

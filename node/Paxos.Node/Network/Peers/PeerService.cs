@@ -17,7 +17,7 @@ internal sealed partial class PeerService(
     NodeIdentity self,
     Inbox inbox,
     ClusterIdFilter clusterIdFilter,
-    FormerCluster former,
+    FormerCluster formerCluster,
     SenderRegistry senders,
     AddressBook addresses,
     PeerEvents events,
@@ -30,7 +30,7 @@ internal sealed partial class PeerService(
 {
     public override async Task<FramesEnd> Frames(IAsyncStreamReader<Frame> requestStream, ServerCallContext context)
     {
-        Frame? last = null;
+        Frame? lastFrame = null;
         var batches = new OmittedBatches();
         var http = context.GetHttpContext();
         var caller = http.Features.Get<RemoteIdentity>();
@@ -38,39 +38,39 @@ internal sealed partial class PeerService(
         var distrusted = caller?.Distrusted ?? CancellationToken.None;
 
         // When this process stops, it ends the streams itself, because their senders would keep them open.
-        using var ending = CancellationTokenSource.CreateLinkedTokenSource(
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(
             context.CancellationToken, lifetime.ApplicationStopping, distrusted);
         try
         {
             // The sender considers the stream open when it receives these.
             await context.WriteResponseHeadersAsync(new Metadata { { LinkFeatures.Header, "1" } });
             var hasOtherToken = CheckToken(context);
-            while (await requestStream.MoveNext(ending.Token))
+            while (await requestStream.MoveNext(cancellation.Token))
             {
                 Receive(requestStream.Current, senderCheck, batches, hasOtherToken);
-                last = requestStream.Current;
+                lastFrame = requestStream.Current;
             }
 
-            OnEnded(last);
+            ForgetSender(lastFrame);
         }
         catch (FrameException rejection)
         {
-            OnEnded(last);
-            OnRejected(context.Peer, last?.Sender, rejection);
+            ForgetSender(lastFrame);
+            OnRejected(context.Peer, lastFrame?.Sender, rejection);
             throw new RpcException(new Status(rejection.Status, rejection.Message), TrailersOf(rejection));
         }
         catch (Exception failure) when (failure is IOException or OperationCanceledException)
         {
-            OnEnded(last);
+            ForgetSender(lastFrame);
             if (distrusted.IsCancellationRequested)
             {
                 throw new RpcException(new Status(PeerLink.ReconnectCode, "The certificate of this connection is no longer trusted."));
             }
 
             // The other end is gone, or this process stops and closes its ports.
-            if (last is not null)
+            if (lastFrame is not null)
             {
-                events.OnLost(last.Sender);
+                events.OnLost(lastFrame.Sender);
             }
         }
 
@@ -78,11 +78,11 @@ internal sealed partial class PeerService(
     }
 
     // When a process is gone, its next incarnation may use the name from another address at once.
-    private void OnEnded(Frame? last)
+    private void ForgetSender(Frame? lastFrame)
     {
-        if (last is not null)
+        if (lastFrame is not null)
         {
-            senders.Forget(last.Sender, last.SenderAddress);
+            senders.Forget(lastFrame.Sender, lastFrame.SenderAddress);
         }
     }
 
@@ -90,7 +90,9 @@ internal sealed partial class PeerService(
     {
         WireMapping.CheckHead(frame);
         senderCheck?.Check(frame);
-        if (former.Hides(frame))
+
+        // During a restore, frames from the cluster that existed before it are dropped.
+        if (formerCluster.Hides(frame))
         {
             return;
         }
@@ -98,17 +100,17 @@ internal sealed partial class PeerService(
         CheckName(frame);
         addresses.Update(frame.Sender, frame.SenderAddress, AddressSource.Frame);
         var meter = meters.ForPeer(frame.Sender);
-        var losses = 0;
-        var isForeign = false;
+        var droppedCount = 0;
+        var isFromOtherCluster = false;
         foreach (var parcel in frame.Parcels)
         {
             var envelope = WireMapping.ToEnvelope(frame, parcel, self.Name);
             if (clusterIdFilter.Rejects(envelope))
             {
-                isForeign = true;
+                isFromOtherCluster = true;
                 if (envelope.To.Role == Role.Acceptor && !hasOtherToken)
                 {
-                    former.Add(frame);
+                    formerCluster.Add(frame);
                 }
             }
             else
@@ -118,22 +120,24 @@ internal sealed partial class PeerService(
                     meters.Clock.Observe(frame.Sender, frame.Date, roundTrip);
                 }
 
+                // A Learn may omit the batches that the preceding Accept carried; put them back.
                 var (restored, bytes) = batches.Restore(envelope, parcel.Message.Length);
-                losses += inbox.TryPost(restored, bytes) ? 0 : 1;
+                droppedCount += inbox.TryPost(restored, bytes) ? 0 : 1;
             }
         }
 
+        // Notifies the event loop, once per frame.
         inbox.Announce();
-        if (losses > 0)
+        if (droppedCount > 0)
         {
             counters.Count("InboxOverflowed", LogLevel.Warning);
             if (throttle.TryEnter("InboxOverflowed", out var suppressed))
             {
-                LogOverflow(losses, frame.Sender, suppressed);
+                LogOverflow(droppedCount, frame.Sender, suppressed);
             }
         }
 
-        if (isForeign)
+        if (isFromOtherCluster)
         {
             throw clusterIdFilter.Rejection(frame);
         }

@@ -13,39 +13,39 @@ namespace Paxos.Node.Network.Peers;
 /// </summary>
 internal sealed class SenderCheck(RemoteIdentity caller, string cluster, string from, AuditLog audit)
 {
-    // What the certificate grants to the last frame's sender, so that a frame costs one comparison of names.
-    private string? sender;
-    private RoleSet granted;
+    // Caches the roles that the certificate allows for the last frame's sender, so that most frames need only a name comparison.
+    private string? lastSender;
+    private RoleSet allowedRoles;
 
     /// <exception cref="FrameException">The frame claims more than the certificate has.</exception>
     public void Check(Frame frame)
     {
-        if (frame.Sender != sender)
+        if (frame.Sender != lastSender)
         {
-            sender = frame.Sender;
-            granted = RoleSet.Of([.. Enum.GetValues<Role>().Where(role => caller.Names(cluster, role, sender))]);
+            lastSender = frame.Sender;
+            allowedRoles = RoleSet.Of([.. Enum.GetValues<Role>().Where(role => caller.Names(cluster, role, lastSender))]);
         }
 
-        if (granted == RoleSet.None)
+        if (allowedRoles == RoleSet.None)
         {
-            throw Refuse(sender);
+            throw Refuse(lastSender);
         }
 
         for (var index = 0; index < frame.Parcels.Count; index++)
         {
             // WireMapping rejects other role numbers, except 0 (no role) in gossip.
-            if ((Role)frame.Parcels[index].FromRole is >= Role.Proposer and <= Role.Client and var claimed && !granted.Has(claimed))
+            if ((Role)frame.Parcels[index].FromRole is >= Role.Proposer and <= Role.Client and var claimed && !allowedRoles.Has(claimed))
             {
-                throw Refuse($"{sender} as {NodeOptions.NameOf(claimed)}");
+                throw Refuse($"{lastSender} as {NodeOptions.NameOf(claimed)}");
             }
         }
     }
 
-    private FrameException Refuse(string claim)
+    private FrameException Refuse(string claimedSender)
     {
-        var sentence = $"The certificate of {from} has {NodeUri.Describe(caller.Uris)}. The message claims to be from {claim}. "
+        var reason = $"The certificate of {from} has {NodeUri.Describe(caller.Uris)}. The message claims to be from {claimedSender}. "
             + "Give each node a certificate with its own name and roles.";
-        audit.Refuse(caller.Subject ?? from, from, $"frame of {claim}", sentence);
-        return new FrameException(StatusCode.PermissionDenied, AuditLog.Escape(sentence));
+        audit.Refuse(caller.Subject ?? from, from, $"frame of {claimedSender}", reason);
+        return new FrameException(StatusCode.PermissionDenied, AuditLog.Escape(reason));
     }
 }

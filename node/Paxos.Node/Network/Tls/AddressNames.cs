@@ -7,22 +7,22 @@ namespace Paxos.Node.Network.Tls;
 /// Reverse DNS lookup that returns all names of an address, as Go's does. The system's resolver gives only one, and a pod has one for
 /// each Service that selects it.
 /// </summary>
-/// <param name="servers">Null: those of the system.</param>
+/// <param name="servers">The DNS servers; null for the system's.</param>
 internal sealed class AddressNames(string hostsFile = "/etc/hosts", NameServer[]? servers = null)
 {
-    /// <returns>None if there are none, or nobody responds.</returns>
+    /// <returns>The names; empty if the address has no name or the lookup fails.</returns>
     public async Task<IReadOnlyList<string>> FindAsync(IPAddress address, CancellationToken cancellationToken)
     {
         try
         {
             var lines = File.Exists(hostsFile) ? await File.ReadAllLinesAsync(hostsFile, cancellationToken) : [];
-            List<string> listed = [.. lines
+            List<string> hostsFileNames = [.. lines
                 .Select(line => line.Split('#')[0].Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries))
-                .Where(words => words is [var first, ..] && IPAddress.TryParse(first, out var own) && own.Equals(address))
+                .Where(words => words is [var first, ..] && IPAddress.TryParse(first, out var lineAddress) && lineAddress.Equals(address))
                 .SelectMany(words => words.Skip(1))];
-            if (listed.Count > 0)
+            if (hostsFileNames.Count > 0)
             {
-                return listed;
+                return hostsFileNames;
             }
 
             var client = new LookupClient(new LookupClientOptions(servers ?? []) { AutoResolveNameServers = servers is null });

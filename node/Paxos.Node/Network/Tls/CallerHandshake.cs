@@ -18,15 +18,16 @@ internal sealed class CallerHandshake(NodeCertificates certificates, NodeListene
 
     private readonly TlsOptions tls = certificates.Options.Tls;
     private readonly PairOptions rules = certificates.Options.Tls.PairOf(listener.Kind)!;
-    private X509Certificate2? presented;
+    private X509Certificate2? callerCertificate;
 
     private bool IsPeer => listener.Kind == PortKind.Peer;
 
     /// <summary>False for etcd's metrics ports, which follow the rules of its client ports.</summary>
     private bool IsWebPort => listener.Services == PortServices.Web;
 
-    private TrustedCas? Cas => IsPeer ? certificates.PeerCas : certificates.ClientCas;
+    private TrustedCas? PortCas => IsPeer ? certificates.PeerCas : certificates.ClientCas;
 
+    // A web port that requires authentication also accepts the Kubernetes operator's certificate, which a peer CA issues.
     private TrustedCas? OperatorCas => IsWebPort && tls.GuardsPage ? certificates.PeerCas : null;
 
     public SslServerAuthenticationOptions CreateOptions() => new()
@@ -42,7 +43,7 @@ internal sealed class CallerHandshake(NodeCertificates certificates, NodeListene
         },
 
         // This only requests a certificate; CheckCertificate decides whether one is required.
-        ClientCertificateRequired = (Cas ?? OperatorCas) is not null,
+        ClientCertificateRequired = (PortCas ?? OperatorCas) is not null,
         CertificateChainPolicy = CertificateChain.CreatePolicy(),
         RemoteCertificateValidationCallback = Validate,
 
@@ -55,8 +56,8 @@ internal sealed class CallerHandshake(NodeCertificates certificates, NodeListene
     public async Task<TlsRefusal?> CheckAddressAsync(IPAddress? address, CancellationToken cancellationToken)
     {
         var from = AuditLog.From(address);
-        if (!rules.ChecksCallerAddress || Identity is not { IsEtcdMember: true } || presented?.Hosts() is not [_, ..] hosts
-            || presented.IsValidFor(from))
+        if (!rules.ChecksCallerAddress || Identity is not { IsEtcdMember: true } || callerCertificate?.Hosts() is not [_, ..] hosts
+            || callerCertificate.IsValidFor(from))
         {
             return null;
         }
@@ -65,9 +66,9 @@ internal sealed class CallerHandshake(NodeCertificates certificates, NodeListene
         var names = hosts.Where(host => Uri.CheckHostName(host) == UriHostNameType.Dns);
         var lookups = names.Select(async name =>
             (await Resolver.ResolveAsync(name, cancellationToken)).Any(found => AuditLog.From(found) == from));
-        async Task<bool> ReverseAsync() => !hosts.All(host => IPAddress.IsValid(host)) && IPAddress.TryParse(from, out var caller)
-            && (await new AddressNames().FindAsync(caller, cancellationToken)).Any(presented.IsValidFor);
-        await foreach (var lookup in Task.WhenEach(lookups.Append(ReverseAsync())).WithCancellation(cancellationToken))
+        async Task<bool> MatchesReverseDnsAsync() => !hosts.All(host => IPAddress.IsValid(host)) && IPAddress.TryParse(from, out var caller)
+            && (await new AddressNames().FindAsync(caller, cancellationToken)).Any(callerCertificate.IsValidFor);
+        await foreach (var lookup in Task.WhenEach(lookups.Append(MatchesReverseDnsAsync())).WithCancellation(cancellationToken))
         {
             if (lookup.Exception?.InnerException is not (SocketException or ArgumentException) && await lookup)
             {
@@ -75,16 +76,17 @@ internal sealed class CallerHandshake(NodeCertificates certificates, NodeListene
             }
         }
 
-        return WrongHost(presented, $"{from}, which it calls from, unless --peer-skip-client-san-verification is set");
+        return WrongHost(callerCertificate, $"{from}, which it calls from, unless --peer-skip-client-san-verification is set");
     }
 
     protected override TlsRefusal? CheckCertificate(
         X509Certificate2? leaf, X509Certificate2Collection intermediates, SslPolicyErrors errors)
     {
-        var takesEtcdMembers = IsPeer && certificates.Options.IsEtcd;
-        if (leaf is null || (Cas ?? OperatorCas) is not { } cas)
+        // With etcd's flags, a peer certificate needs no paxos:// URI (which names cluster, role and node).
+        var acceptsEtcdPeers = IsPeer && certificates.Options.IsEtcd;
+        if (leaf is null || (PortCas ?? OperatorCas) is not { } cas)
         {
-            Identity = new RemoteIdentity { IsEtcdMember = takesEtcdMembers };
+            Identity = new RemoteIdentity { IsEtcdMember = acceptsEtcdPeers };
             return rules.RequiresCertificate && !IsWebPort
                 ? new TlsRefusal(RefusalReason.Missing,
                     $"The caller presented no certificate. It needs one issued by a CA in {rules.CaFile?.Setting}.")
@@ -95,29 +97,29 @@ internal sealed class CallerHandshake(NodeCertificates certificates, NodeListene
         var isOperator = OperatorCas is not null && uris.Any(uri => uri.Cluster == tls.ClusterName && uri.Role == NodeUri.OperatorRole);
         var refusal = (isOperator ? OperatorCas! : cas).Verify(
             leaf, intermediates, CertificateChain.ClientUsage, certificates.TimeProvider.GetUtcNow(), out var chain);
-        presented = leaf;
+        callerCertificate = leaf;
         Identity = new RemoteIdentity
         {
             Subject = leaf.Subject,
             CommonName = leaf.CommonName(),
             User = tls.ClientCertAuth && !IsPeer && uris.Count == 0 ? leaf.CommonName() : null,
             Uris = uris,
-            IsEtcdMember = takesEtcdMembers && uris.Count == 0,
+            IsEtcdMember = acceptsEtcdPeers && uris.Count == 0,
             Chain = chain,
         };
 
-        // Which node it is, and of which cluster, is for the peer port's services to check: they can tell the caller why they refuse.
+        // The peer port's services check the node and cluster names later, because they can send the caller a reason.
         if (refusal is not null || isOperator)
         {
             return refusal;
         }
 
-        if (Cas is null)
+        if (PortCas is null)
         {
             return WrongName(leaf, NodeUri.Describe(uris), $"the operator of cluster {tls.ClusterName}");
         }
 
-        if (IsPeer && !takesEtcdMembers && uris.Count == 0)
+        if (IsPeer && !acceptsEtcdPeers && uris.Count == 0)
         {
             return WrongName(leaf, NodeUri.Describe(uris), "a node or an operator");
         }

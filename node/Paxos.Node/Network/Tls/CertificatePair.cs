@@ -37,7 +37,7 @@ internal sealed class CertificatePair(
         using var leaf = intermediates[0];
         intermediates.RemoveAt(0);
 
-        // A node starts with an expired certificate: its other ports may work, and it takes the renewed file as soon as that comes.
+        // An expired certificate is accepted at startup only: the node's other ports may work, and a renewed file is reloaded.
         var fault = findFault(leaf, intermediates)
             ?? (isFirst ? null : TlsRefusal.ForTime("It", leaf.NotBefore, leaf.NotAfter, timeProvider.GetUtcNow())?.Text);
         if (fault is not null)
@@ -45,13 +45,13 @@ internal sealed class CertificatePair(
             throw new TlsFileException($"{File} cannot be used. {fault}");
         }
 
-        // The former context is left to the collector: handshakes in flight still use it.
-        var context = SslStreamCertificateContext.Create(AddKey(leaf, contents[1]), intermediates, offline: true);
+        // The previous context is not disposed, because handshakes in flight still use it.
+        var context = SslStreamCertificateContext.Create(WithPrivateKey(leaf, contents[1]), intermediates, offline: true);
         current = new LoadedCertificate(
             context, leaf.SerialNumber, leaf.Fingerprint(), leaf.NotBefore.ToUniversalTime(), leaf.NotAfter.ToUniversalTime());
     }
 
-    private X509Certificate2 AddKey(X509Certificate2 leaf, FileContent key)
+    private X509Certificate2 WithPrivateKey(X509Certificate2 leaf, FileContent key)
     {
         const string Expected = "a private key in PEM (-----BEGIN PRIVATE KEY-----)";
         var text = key.ToText(Expected);

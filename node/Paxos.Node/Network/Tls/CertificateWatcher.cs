@@ -11,22 +11,24 @@ internal sealed partial class CertificateWatcher(
 
     private static readonly TimeSpan WarningInterval = TimeSpan.FromDays(1);
 
-    private readonly Dictionary<WatchedFiles, (string Text, long At)> warned = [];
+    private readonly Dictionary<WatchedFiles, (string Text, long At)> lastWarnings = [];
 
     /// <summary>Loads the files, and watches them until the node stops.</summary>
     /// <exception cref="TlsFileException">A file cannot be used.</exception>
     public void Start(CancellationToken stopping)
     {
         certificates.Load();
-        Report(certificates.Files);
+        AuditAndWarn(certificates.Files);
+
+        // Dialling is the certificate for outgoing peer connections.
         if (certificates is { PeerCas: not null, Dialling: { } pair } && NodeUri.ReadAll(pair.Current.Context.TargetCertificate).Count == 0)
         {
-            LogUnnamed(pair.File.Path);
+            LogMissingNodeUri(pair.File.Path);
         }
 
         if (certificates.Files.Any())
         {
-            // Its own thread, because a volume that hangs must hold up neither the small pool nor the node's stop.
+            // A dedicated thread, so that a hung volume blocks neither the thread pool nor the shutdown.
             new Thread(() => Run(stopping)) { IsBackground = true, Name = "certificates" }.Start();
         }
     }
@@ -35,14 +37,14 @@ internal sealed partial class CertificateWatcher(
     {
         while (!stopping.WaitHandle.WaitOne(Interval))
         {
-            Report([.. certificates.Files.Where(files => files.Refresh())]);
+            AuditAndWarn([.. certificates.Files.Where(files => files.Refresh())]);
             connections.Revalidate();
         }
     }
 
-    private void Report(IEnumerable<WatchedFiles> taken)
+    private void AuditAndWarn(IEnumerable<WatchedFiles> loaded)
     {
-        foreach (var files in taken)
+        foreach (var files in loaded)
         {
             audit.Write(certificates.Options.Name, "local", $"read {files.File.Setting}", $"taken: {files.Summary}");
         }
@@ -57,12 +59,12 @@ internal sealed partial class CertificateWatcher(
     {
         if (files.FindWarning() is not { } text)
         {
-            warned.Remove(files);
+            lastWarnings.Remove(files);
         }
-        else if (!warned.TryGetValue(files, out var last) || last.Text != text
+        else if (!lastWarnings.TryGetValue(files, out var last) || last.Text != text
             || certificates.TimeProvider.GetElapsedTime(last.At) >= WarningInterval)
         {
-            warned[files] = (text, certificates.TimeProvider.GetTimestamp());
+            lastWarnings[files] = (text, certificates.TimeProvider.GetTimestamp());
             LogWarning(text);
         }
     }
@@ -75,5 +77,5 @@ internal sealed partial class CertificateWatcher(
         LogLevel.Warning,
         "The peer certificate {Path} has no paxos:// URI. Such certificates are checked by etcd's rules (CA, host, allowed names), so "
         + "whoever holds one can speak as any member. Keep the peers' CA for members, or set --peer-cert-allowed-cn.")]
-    private partial void LogUnnamed(string path);
+    private partial void LogMissingNodeUri(string path);
 }

@@ -56,9 +56,9 @@ internal sealed class FileContent(SettingFile file, byte[] bytes, string? failur
         certificates.ImportFromPem(text);
 
         // The runtime skips a damaged block, which would drop a CA silently.
-        var begun = text.AsSpan().Count("-----BEGIN CERTIFICATE-----");
-        return begun > 0 && begun == certificates.Count
+        var blocks = text.AsSpan().Count("-----BEGIN CERTIFICATE-----");
+        return blocks > 0 && blocks == certificates.Count
             ? certificates
-            : throw new TlsFileException($"{file} must have {Expected}. {(begun == 0 ? "It has none" : "One is truncated or damaged")}.");
+            : throw new TlsFileException($"{file} must have {Expected}. {(blocks == 0 ? "It has none" : "One is truncated or damaged")}.");
     }
 }

@@ -15,7 +15,7 @@ internal abstract class Handshake
     /// <summary>Why its certificate was refused.</summary>
     public TlsRefusal? Fault { get; private set; }
 
-    /// <summary>The subject that it showed, trusted or not.</summary>
+    /// <summary>The subject of the certificate that the remote side presented, trusted or not.</summary>
     public string? ShownSubject { get; private set; }
 
     /// <summary>Applies the lists of allowed names.</summary>
@@ -40,7 +40,7 @@ internal abstract class Handshake
     protected static TlsRefusal WrongName(X509Certificate2 leaf, string shown, string expected) =>
         new(RefusalReason.Name, $"The certificate '{leaf.Subject}' has {shown}. It must name {expected}.");
 
-    /// <summary>Sets <see cref="Identity"/>, or says why not.</summary>
+    /// <summary>Sets <see cref="Identity"/>. Returns why the certificate is refused, or null if it is accepted.</summary>
     /// <param name="errors">The runtime's own verdict.</param>
     protected abstract TlsRefusal? CheckCertificate(
         X509Certificate2? leaf, X509Certificate2Collection intermediates, SslPolicyErrors errors);

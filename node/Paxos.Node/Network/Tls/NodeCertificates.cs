@@ -14,7 +14,7 @@ internal sealed class NodeCertificates
 
     private readonly List<(PortKind Port, WatchedFiles Files)> watched = [];
 
-    /// <summary>Reads nothing yet.</summary>
+    /// <summary>Registers the files; <see cref="Load"/> reads them.</summary>
     public NodeCertificates(NodeOptions options, TimeProvider timeProvider)
     {
         Options = options;
@@ -78,9 +78,9 @@ internal sealed class NodeCertificates
     public string? FindRefused(PortKind port) => watched.Where(entry => entry.Port == port)
         .Select(entry => entry.Files.Refused).FirstOrDefault(refused => refused is not null);
 
-    /// <summary>The handshake of one connection to another node; null without a peer certificate.</summary>
+    /// <summary>Prepares the TLS handshake for an outgoing peer connection; null without a peer certificate.</summary>
     /// <param name="node">Whom the other end's certificate must name.</param>
-    /// <param name="host">The host that is dialled. It only counts for a certificate that comes from etcd.</param>
+    /// <param name="host">The host that is dialled. It is verified only for etcd-style certificates, which have no paxos:// URI.</param>
     public PeerHandshake? Dial(string node, string host) => Dialling is null ? null : new PeerHandshake(this, node, host.Trim('[', ']'));
 
     // A missing serverAuth usage is tolerated with etcd's flags: etcd starts without it, and clients that skip verification work.
@@ -93,20 +93,20 @@ internal sealed class NodeCertificates
     {
         var uris = NodeUri.ReadAll(leaf);
         var missing = Options.Roles.Select(role => new NodeUri(Options.Tls.ClusterName, NodeOptions.NameOf(role), Options.Name))
-            .Where(wanted => !uris.Any(uri => uri.Role == wanted.Role && uri.Names(wanted.Cluster, wanted.Name))).ToList();
+            .Where(needed => !uris.Any(uri => uri.Role == needed.Role && uri.Names(needed.Cluster, needed.Name))).ToList();
         if (missing.Count > 0 && !(Options.IsEtcd && uris.Count == 0))
         {
             return $"It must name this node with {NodeUri.Describe(missing)}. It has {NodeUri.Describe(uris)}. "
                 + "Give this node's certificate ('paxosctl tls create'), or correct name, role or cluster-name.";
         }
 
-        // Nodes trust the same CAs, so the others would refuse what this one refuses.
+        // Verify this node's own certificate: all nodes trust the same CAs, so peers would reject it for the same reasons.
         return Options.IsEtcd ? null : (PeerCas!.Verify(leaf, intermediates, CertificateChain.ServerUsage, now: null, out _)
             ?? PeerCas.Verify(leaf, intermediates, CertificateChain.ClientUsage, now: null, out _))?.Text;
     }
 
     private TrustedCas? WatchCas(PortKind port, PairOptions pair) => pair.CaFile is { } file
-        ? Watch(port, new TrustedCas(file, pair.CrlFile is { } list ? Watch(port, new RevocationList(list)) : null))
+        ? Watch(port, new TrustedCas(file, pair.CrlFile is { } crl ? Watch(port, new RevocationList(crl)) : null))
         : null;
 
     private T Watch<T>(PortKind port, T files)

@@ -7,11 +7,11 @@ namespace Paxos.Node.Network.Tls;
 /// <summary>Tracks open connections, to count them and to revalidate their certificates. Thread-safe.</summary>
 internal sealed class OpenConnections(AuditLog audit, TimeProvider timeProvider)
 {
-    private readonly ConcurrentDictionary<Entry, bool> open = [];
+    private readonly ConcurrentDictionary<Entry, bool> entries = [];
     private readonly ConcurrentDictionary<(PortKind, bool), int> counts = [];
     private readonly ConcurrentDictionary<(string Port, string Reason), long> refusals = [];
 
-    /// <summary>How many were refused since the start.</summary>
+    /// <summary>The number of connections refused since startup, by port and reason.</summary>
     public IEnumerable<(string Port, string Reason, long Count)> Refused =>
         refusals.Select(refusal => (refusal.Key.Port, refusal.Key.Reason, refusal.Value)).Order();
 
@@ -19,11 +19,11 @@ internal sealed class OpenConnections(AuditLog audit, TimeProvider timeProvider)
     /// <param name="identity">Null for plaintext.</param>
     public IDisposable AddDialled(RemoteIdentity? identity) => Add(PortKind.Peer, "local", identity);
 
-    /// <summary>The same for any connection.</summary>
+    /// <summary>Records an incoming or outgoing connection until the result is disposed.</summary>
     public IDisposable Add(PortKind port, string from, RemoteIdentity? identity)
     {
         var entry = new Entry(this, port, from, identity);
-        open[entry] = true;
+        entries[entry] = true;
         AddToCount(entry, 1);
         return entry;
     }
@@ -43,7 +43,7 @@ internal sealed class OpenConnections(AuditLog audit, TimeProvider timeProvider)
     public void Revalidate()
     {
         var now = timeProvider.GetUtcNow();
-        foreach (var (entry, _) in open)
+        foreach (var (entry, _) in entries)
         {
             if (entry.Identity is not { Chain: { } chain, Distrusted.IsCancellationRequested: false } identity)
             {
@@ -51,8 +51,9 @@ internal sealed class OpenConnections(AuditLog audit, TimeProvider timeProvider)
             }
 
             // Peer links stay open when their certificates expire, so that an expiry cannot take the whole cluster down at once.
-            var isLink = entry.Port == PortKind.Peer && !identity.Uris.Any(uri => uri.Role == NodeUri.OperatorRole);
-            var refusal = chain.Cas.VerifyAgain(chain) ?? (isLink ? null : TlsRefusal.ForTime("The certificate", now, chain.NotAfter, now));
+            var isPeerLink = entry.Port == PortKind.Peer && !identity.Uris.Any(uri => uri.Role == NodeUri.OperatorRole);
+            var refusal =
+                chain.Cas.VerifyAgain(chain) ?? (isPeerLink ? null : TlsRefusal.ForTime("The certificate", now, chain.NotAfter, now));
             if (refusal is not null)
             {
                 Refuse(entry.Port, entry.From, identity.Subject, refusal with { Text = $"Closing an open connection. {refusal.Text}" });
@@ -74,7 +75,7 @@ internal sealed class OpenConnections(AuditLog audit, TimeProvider timeProvider)
 
         public void Dispose()
         {
-            if (owner.open.TryRemove(this, out _))
+            if (owner.entries.TryRemove(this, out _))
             {
                 owner.AddToCount(this, -1);
             }

@@ -12,13 +12,13 @@ internal sealed class PeerHandshake : Handshake
 {
     private readonly NodeCertificates certificates;
     private readonly PairOptions rules;
-    private readonly string node;
+    private readonly string peerName;
     private readonly string host;
 
-    public PeerHandshake(NodeCertificates certificates, string node, string host)
+    public PeerHandshake(NodeCertificates certificates, string peerName, string host)
     {
         this.certificates = certificates;
-        this.node = node;
+        this.peerName = peerName;
         this.host = host;
         rules = certificates.Options.Tls.Peer!;
         Options = new SslClientAuthenticationOptions
@@ -47,6 +47,7 @@ internal sealed class PeerHandshake : Handshake
     protected override TlsRefusal? CheckCertificate(
         X509Certificate2? leaf, X509Certificate2Collection intermediates, SslPolicyErrors errors)
     {
+        // With --peer-auto-tls the peer is not verified. IsEtcdMember means that its certificate is not tied to a node name.
         if (rules.SelfSigned is not null)
         {
             Identity = new RemoteIdentity { IsEtcdMember = true };
@@ -82,9 +83,9 @@ internal sealed class PeerHandshake : Handshake
             return WrongHost(leaf, host);
         }
 
-        if (!Identity.Names(cluster, node))
+        if (!Identity.Names(cluster, peerName))
         {
-            return WrongName(leaf, NodeUri.Describe(uris), $"{node} of cluster {cluster}");
+            return WrongName(leaf, NodeUri.Describe(uris), $"{peerName} of cluster {cluster}");
         }
 
         return CheckAllowed(leaf, rules);

@@ -3,7 +3,7 @@ using Paxos.Protocol;
 
 namespace Paxos.Node.Network.Tls;
 
-/// <summary>What the handshake proved about the other end. A feature of each TLS connection; plaintext ones have none.</summary>
+/// <summary>The remote side's identity, as verified by the TLS handshake. Stored as a connection feature; absent for plaintext.</summary>
 #pragma warning disable CA1001 // A source without a timer holds nothing to release, and its token may outlive the connection.
 internal sealed class RemoteIdentity
 #pragma warning restore CA1001
@@ -13,7 +13,7 @@ internal sealed class RemoteIdentity
     /// <summary>Null without a certificate.</summary>
     public string? Subject { get; init; }
 
-    /// <summary>Null without a certificate, or if its subject has none.</summary>
+    /// <summary>The subject's CN; null without a certificate or without a CN.</summary>
     public string? CommonName { get; init; }
 
     /// <summary>
@@ -34,7 +34,7 @@ internal sealed class RemoteIdentity
     /// <summary>Cancelled when the certificate is trusted no longer. An accepted connection is aborted a few seconds later.</summary>
     public CancellationToken Distrusted => distrusted.Token;
 
-    /// <summary>Whether it is that node of the cluster.</summary>
+    /// <summary>Whether the certificate identifies its holder as that node of the cluster.</summary>
     public bool Names(string cluster, string node) => IsEtcdMember || Uris.Any(uri => uri.Names(cluster, node));
 
     /// <summary>Whether it is that node, in that role.</summary>

@@ -25,37 +25,37 @@ internal sealed class RevocationList(SettingFile file) : WatchedFiles([file])
     protected override void Apply(IReadOnlyList<FileContent> contents, bool isFirst)
     {
         const string Expected = "a CRL in DER or PEM (-----BEGIN X509 CRL-----)";
-        var lists = contents[0].ToBytes() is [DerSequence, ..] der ? [der] : ReadPem(contents[0].ToText(Expected));
-        ids = lists.Count > 0
-            ? [.. lists.SelectMany(ReadIds)]
+        var crls = contents[0].ToBytes() is [DerSequence, ..] der ? [der] : ReadPem(contents[0].ToText(Expected));
+        ids = crls.Count > 0
+            ? [.. crls.SelectMany(ReadIds)]
             : throw new TlsFileException($"{File} must have {Expected}. It has none.");
     }
 
     private static List<byte[]> ReadPem(string text)
     {
-        var lists = new List<byte[]>();
+        var crls = new List<byte[]>();
         for (; PemEncoding.TryFind(text, out var block); text = text[block.Location.End..])
         {
             if (text[block.Label] == "X509 CRL")
             {
-                lists.Add(Convert.FromBase64String(text[block.Base64Data]));
+                crls.Add(Convert.FromBase64String(text[block.Base64Data]));
             }
         }
 
-        return lists;
+        return crls;
     }
 
     // In TBSCertList (RFC 5280, section 5.1) the issuer comes just before thisUpdate, and the entries are the only sequence after it.
-    private static IEnumerable<CertificateId> ReadIds(byte[] list)
+    private static IEnumerable<CertificateId> ReadIds(byte[] crl)
     {
-        var fields = new AsnReader(list, AsnEncodingRules.DER).ReadSequence().ReadSequence();
-        ReadOnlyMemory<byte> last = default;
+        var fields = new AsnReader(crl, AsnEncodingRules.DER).ReadSequence().ReadSequence();
+        ReadOnlyMemory<byte> previousField = default;
         while (fields.PeekTag() != Asn1Tag.UtcTime && fields.PeekTag() != Asn1Tag.GeneralizedTime)
         {
-            last = fields.ReadEncodedValue();
+            previousField = fields.ReadEncodedValue();
         }
 
-        var issuer = new X500DistinguishedName(last.Span).Name;
+        var issuer = new X500DistinguishedName(previousField.Span).Name;
         while (fields.HasData && fields.PeekTag() != Asn1Tag.Sequence)
         {
             fields.ReadEncodedValue();

@@ -13,13 +13,13 @@ namespace Paxos.Node.Network.Tls;
 [SupportedOSPlatform("linux")]
 internal static class SelfSignedPair
 {
-    private const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     /// <summary>Makes the files if <paramref name="pair"/> asks for that and they are missing.</summary>
     /// <exception cref="TlsFileException">They cannot be written.</exception>
     public static void Ensure(PairOptions? pair, DateTimeOffset now)
     {
-        if (pair?.SelfSigned is not { } wanted || (File.Exists(pair.Certificate.Path) && File.Exists(pair.Key.Path)))
+        if (pair?.SelfSigned is not { } selfSigned || (File.Exists(pair.Certificate.Path) && File.Exists(pair.Key.Path)))
         {
             return;
         }
@@ -27,7 +27,7 @@ internal static class SelfSignedPair
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest("O=paxos-node", key, HashAlgorithmName.SHA256);
         var names = new SubjectAlternativeNameBuilder();
-        foreach (var host in wanted.Hosts.Append("localhost").Distinct())
+        foreach (var host in selfSigned.Hosts.Append("localhost").Distinct())
         {
             if (IPAddress.TryParse(host, out var address))
             {
@@ -40,7 +40,7 @@ internal static class SelfSignedPair
         }
 
         request.CertificateExtensions.Add(names.Build());
-        using var certificate = request.CreateSelfSigned(now.AddHours(-1), now.AddYears(wanted.Years));
+        using var certificate = request.CreateSelfSigned(now.AddHours(-1), now.AddYears(selfSigned.Years));
         Write(pair.Key, key.ExportPkcs8PrivateKeyPem());
         Write(pair.Certificate, certificate.ExportCertificatePem());
     }
@@ -50,14 +50,14 @@ internal static class SelfSignedPair
         try
         {
             CreateFolder(new FileInfo(file.Path).Directory!);
-            var creation = new FileStreamOptions
+            var fileOptions = new FileStreamOptions
             {
                 Mode = FileMode.Create,
                 Access = FileAccess.Write,
                 Options = FileOptions.WriteThrough,
-                UnixCreateMode = Private,
+                UnixCreateMode = OwnerOnly,
             };
-            using (var writer = new StreamWriter($"{file.Path}.new", creation))
+            using (var writer = new StreamWriter($"{file.Path}.new", fileOptions))
             {
                 writer.WriteLine(pem);
             }
@@ -70,13 +70,13 @@ internal static class SelfSignedPair
         }
     }
 
-    // The runtime gives the mode to the last folder only, and the data folder may be among the new ones.
+    // Creates each level separately: .NET applies the mode only to the last folder, and a new data folder must be private too.
     private static void CreateFolder(DirectoryInfo folder)
     {
         if (!folder.Exists)
         {
             CreateFolder(folder.Parent!);
-            Directory.CreateDirectory(folder.FullName, Private | UnixFileMode.UserExecute);
+            Directory.CreateDirectory(folder.FullName, OwnerOnly | UnixFileMode.UserExecute);
         }
     }
 }

@@ -14,7 +14,7 @@ internal sealed class TrustedCas(SettingFile file, RevocationList? revoked) : Wa
 
     public override string Summary => $"CAs {string.Join(", ", Fingerprints)}";
 
-    /// <summary>Null if the certificate is good for <paramref name="usage"/>; only then there is a <paramref name="verified"/>.</summary>
+    /// <summary>Returns why the certificate is refused, or null if it is valid; <paramref name="verified"/> is set only if valid.</summary>
     /// <param name="now">Null skips the check of validity periods.</param>
     public TlsRefusal? Verify(
         X509Certificate2 leaf, X509Certificate2Collection intermediates, Oid usage, DateTimeOffset? now, out VerifiedChain? verified)

@@ -10,35 +10,35 @@ namespace Paxos.Node.Network.Tls;
 /// </summary>
 internal abstract class WatchedFiles(IReadOnlyList<SettingFile> files)
 {
-    private FileContent[] seen = [];
+    private FileContent[] lastRead = [];
     private FileContent[] applied = [];
-    private volatile string? refused;
+    private volatile string? loadError;
 
     public SettingFile File => files[0];
 
     /// <summary>Why the files' present contents are not in use; null if they are.</summary>
-    public string? Refused => refused;
+    public string? Refused => loadError;
 
     /// <summary>What is in use, for the log.</summary>
     public abstract string Summary { get; }
 
     /// <summary>What an administrator should act on; null if nothing.</summary>
-    public virtual string? FindWarning() => refused is { } reason ? $"{reason} The previously loaded version stays in use." : null;
+    public virtual string? FindWarning() => loadError is { } reason ? $"{reason} The previously loaded version stays in use." : null;
 
     /// <exception cref="TlsFileException">A file cannot be used.</exception>
     public void Load()
     {
-        seen = [.. files.Select(FileContent.Read)];
-        ApplySeen();
+        lastRead = [.. files.Select(FileContent.Read)];
+        ApplyLastRead();
     }
 
     /// <summary>Loads new contents once two reads agree, so that a half-written file is never used.</summary>
     /// <returns>Whether new contents were loaded.</returns>
     public bool Refresh()
     {
-        var before = seen;
-        seen = [.. files.Select(FileContent.Read)];
-        if (!AreSame(seen, before))
+        var previousRead = lastRead;
+        lastRead = [.. files.Select(FileContent.Read)];
+        if (!AreSame(lastRead, previousRead))
         {
             return false;
         }
@@ -46,18 +46,18 @@ internal abstract class WatchedFiles(IReadOnlyList<SettingFile> files)
         try
         {
             // Refused contents are retried: they may become valid, or their CA may be added.
-            var isNew = !AreSame(seen, applied);
+            var isNew = !AreSame(lastRead, applied);
             if (isNew)
             {
-                ApplySeen();
+                ApplyLastRead();
             }
 
-            refused = null;
+            loadError = null;
             return isNew;
         }
         catch (TlsFileException failure)
         {
-            refused = failure.Message;
+            loadError = failure.Message;
             return false;
         }
     }
@@ -67,12 +67,12 @@ internal abstract class WatchedFiles(IReadOnlyList<SettingFile> files)
 
     private static bool AreSame(FileContent[] left, FileContent[] right) => left.Zip(right).All(pair => pair.First.IsSameAs(pair.Second));
 
-    private void ApplySeen()
+    private void ApplyLastRead()
     {
         try
         {
-            Apply(seen, isFirst: applied.Length == 0);
-            applied = seen;
+            Apply(lastRead, isFirst: applied.Length == 0);
+            applied = lastRead;
         }
         catch (Exception failure) when (failure is CryptographicException or AsnContentException or NotSupportedException)
         {

@@ -8,17 +8,17 @@ using Paxos.Node.Telemetry;
 namespace Paxos.Node.Observability.Collecting;
 
 /// <summary>The gRPC service Activity (activity.proto): the cluster's overview and merged log, for paxosctl and the web UI.</summary>
-internal sealed class ActivityService(INodeStatusSource status, MemberCalls members, OwnReports own, TimeProvider timeProvider)
+internal sealed class ActivityService(INodeStatusSource status, MemberCalls members, OwnReports ownReports, TimeProvider timeProvider)
     : Activity.ActivityBase
 {
     private readonly Lock gate = new();
-    private (long Period, Task<Collected> Overview)? newest;
+    private (long Period, Task<CachedOverview> Overview)? cached;
 
     public override async Task<Overview> GetOverview(GetOverviewRequest request, ServerCallContext context) =>
-        (await CollectOnceAsync()).Overview;
+        (await GetCachedAsync()).Overview;
 
-    /// <summary>The same as JSON.</summary>
-    public async Task<string> ReadOverviewAsync() => (await CollectOnceAsync()).Json.Value;
+    /// <summary>Returns the overview as JSON.</summary>
+    public async Task<string> ReadOverviewAsync() => (await GetCachedAsync()).Json.Value;
 
     public override async Task<ClusterLog> GetLog(GetLogRequest request, ServerCallContext context)
     {
@@ -26,46 +26,49 @@ internal sealed class ActivityService(INodeStatusSource status, MemberCalls memb
         var names = status.Last.Members.Select(member => member.Name).ToList();
         if (request.Nodes.Except(names).FirstOrDefault() is { } unknown)
         {
-            var shown = SettingRule.Name.IsValid(unknown) ? unknown : "of that name";
-            throw new RpcException(new Status(StatusCode.NotFound, $"There is no node {shown}. There are {string.Join(", ", names)}."));
+            var safeName = SettingRule.Name.IsValid(unknown) ? unknown : "of that name";
+            throw new RpcException(new Status(StatusCode.NotFound, $"There is no node {safeName}. There are {string.Join(", ", names)}."));
         }
 
         var (responses, missing) = await members.CallAllAsync(
             member => request.Nodes.Count == 0 || request.Nodes.Contains(member.Name),
-            () => own.ReadLog(request),
+            () => ownReports.ReadLog(request),
             (node, options) => node.GetNodeLogAsync(request, options));
-        var logs = responses.Select(one => one.Response).ToList();
+        var logs = responses.Select(item => item.Response).ToList();
+
+        // Positions are per-node cursors for the next request. A node that did not respond (missing) keeps its previous cursor.
         var log = new ClusterLog
         {
-            Positions = { logs.SelectMany(one => one.Positions), request.After.Where(position => missing.Contains(position.Node)) },
+            Positions = { logs.SelectMany(item => item.Positions), request.After.Where(position => missing.Contains(position.Node)) },
             Missing = { missing },
-            Omitted = logs.Sum(one => one.Omitted),
+            Omitted = logs.Sum(item => item.Omitted),
         };
-        return OwnReports.AddNewest(log, [.. logs.SelectMany(one => one.Lines).OrderBy(line => line.Time)], request);
+        return OwnReports.AddNewest(log, [.. logs.SelectMany(item => item.Lines).OrderBy(line => line.Time)], request);
     }
 
     // Cached per sampling period, so that more browsers do not cause more requests to the other nodes.
-    private Task<Collected> CollectOnceAsync()
+    private Task<CachedOverview> GetCachedAsync()
     {
         lock (gate)
         {
             var now = timeProvider.GetUtcNow();
-            if (newest?.Period != PeriodHistory.NumberAt(now))
+            if (cached?.Period != PeriodHistory.NumberAt(now))
             {
-                newest = (PeriodHistory.NumberAt(now), CollectAsync(now));
+                cached = (PeriodHistory.NumberAt(now), CollectAsync(now));
             }
 
-            return newest.Value.Overview;
+            return cached.Value.Overview;
         }
     }
 
-    private async Task<Collected> CollectAsync(DateTimeOffset now)
+    private async Task<CachedOverview> CollectAsync(DateTimeOffset now)
     {
-        var (responses, missing) = await members.CallAllAsync(_ => true, own.ReadActivity, (node, it) => node.GetReportAsync(new(), it));
-        var overview = OverviewBuilder.Build([.. responses.Select(one => one.Response)], now);
+        var (responses, missing) =
+            await members.CallAllAsync(_ => true, ownReports.ReadActivity, (node, it) => node.GetReportAsync(new(), it));
+        var overview = OverviewBuilder.Build([.. responses.Select(item => item.Response)], now);
         overview.Missing.Add(missing);
         return new(overview, new(() => JsonMessages.Format(overview)));
     }
 
-    private sealed record Collected(Overview Overview, Lazy<string> Json);
+    private sealed record CachedOverview(Overview Overview, Lazy<string> Json);
 }

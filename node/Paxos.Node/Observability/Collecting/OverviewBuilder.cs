@@ -21,34 +21,34 @@ internal static class OverviewBuilder
             FullestQuota = reports.Select(report => report.FullestQuota).DefaultIfEmpty().Max(),
         };
         var periods = reports.SelectMany(report => report.Periods).ToLookup(period => period.Number);
-        var current = PeriodHistory.NumberAt(now);
-        var stored = 0L;
-        for (var number = current - PeriodHistory.Count; number < current; number++)
+        var currentPeriod = PeriodHistory.NumberAt(now);
+        var storeBytes = 0L;
+        for (var number = currentPeriod - PeriodHistory.Count; number < currentPeriod; number++)
         {
-            var parts = periods[number];
-            stored = parts.Select(part => part.StoredBytes).DefaultIfEmpty().Max() is > 0 and var bytes ? bytes : stored;
-            overview.WritesPerSecond.Add(parts.Sum(part => (float)part.Writes) / PeriodHistory.PeriodSeconds);
-            overview.ReadsPerSecond.Add(parts.Sum(part => (float)part.Reads) / PeriodHistory.PeriodSeconds);
-            overview.WriteP99Milliseconds.Add((float)Math.Round(FindP99(parts), 1));
-            overview.StoredBytes.Add(stored);
+            var samples = periods[number];
+            storeBytes = samples.Select(sample => sample.StoredBytes).DefaultIfEmpty().Max() is > 0 and var bytes ? bytes : storeBytes;
+            overview.WritesPerSecond.Add(samples.Sum(sample => (float)sample.Writes) / PeriodHistory.PeriodSeconds);
+            overview.ReadsPerSecond.Add(samples.Sum(sample => (float)sample.Reads) / PeriodHistory.PeriodSeconds);
+            overview.WriteP99Milliseconds.Add((float)Math.Round(FindP99(samples), 1));
+            overview.StoredBytes.Add(storeBytes);
         }
 
         return overview;
     }
 
-    // Within its bucket the rank is interpolated.
-    private static double FindP99(IEnumerable<Period> parts)
+    // The 99th percentile of write latency in milliseconds, from all nodes' histograms, interpolated within its bucket.
+    private static double FindP99(IEnumerable<Period> samples)
     {
-        var left = 0.99 * parts.Sum(part => part.WriteDurations.Sum(count => (long)count));
-        for (var bucket = 0; left > 0; bucket++)
+        var remainingRank = 0.99 * samples.Sum(sample => sample.WriteDurations.Sum(count => (long)count));
+        for (var bucket = 0; remainingRank > 0; bucket++)
         {
-            var count = parts.Sum(part => bucket < part.WriteDurations.Count ? (long)part.WriteDurations[bucket] : 0);
-            if (count >= left)
+            var count = samples.Sum(sample => bucket < sample.WriteDurations.Count ? (long)sample.WriteDurations[bucket] : 0);
+            if (count >= remainingRank)
             {
-                return PeriodHistory.MillisecondsOf(bucket - 1 + (left / count));
+                return PeriodHistory.MillisecondsOf(bucket - 1 + (remainingRank / count));
             }
 
-            left -= count;
+            remainingRank -= count;
         }
 
         return 0;
@@ -58,18 +58,18 @@ internal static class OverviewBuilder
     private static List<ClusterEvent> Merge(IEnumerable<ClusterEvent> reports)
     {
         var merged = new List<ClusterEvent>();
-        var newest = new Dictionary<string, ClusterEvent>(StringComparer.Ordinal);
+        var latestByKey = new Dictionary<string, ClusterEvent>(StringComparer.Ordinal);
         foreach (var report in reports.OrderBy(report => report.Time))
         {
-            var isKnown = newest.TryGetValue(report.Key, out var same);
-            var others = isKnown ? report.Nodes.Except(same!.Nodes).ToList() : [];
-            if (isKnown && (report.Unique || (others.Count > 0 && report.Time - same!.Time <= SameEventMilliseconds)))
+            var isKnown = latestByKey.TryGetValue(report.Key, out var earlier);
+            var newReporters = isKnown ? report.Nodes.Except(earlier!.Nodes).ToList() : [];
+            if (isKnown && (report.Unique || (newReporters.Count > 0 && report.Time - earlier!.Time <= SameEventMilliseconds)))
             {
-                same!.Nodes.Add(others);
+                earlier!.Nodes.Add(newReporters);
             }
             else
             {
-                merged.Add(newest[report.Key] = report.Clone());
+                merged.Add(latestByKey[report.Key] = report.Clone());
             }
         }
 

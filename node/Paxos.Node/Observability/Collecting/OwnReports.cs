@@ -33,7 +33,7 @@ internal sealed class OwnReports(
         }
     }
 
-    /// <summary>Adds the newest of some lines to a log, and counts the others.</summary>
+    /// <summary>Adds the newest lines that fit the line and byte limits to the log, and counts the rest as omitted.</summary>
     /// <param name="lines">The oldest first.</param>
     public static ClusterLog AddNewest(ClusterLog log, IReadOnlyList<NodeLogLine> lines, GetLogRequest request)
     {
@@ -61,12 +61,14 @@ internal sealed class OwnReports(
     public ClusterLog ReadLog(GetLogRequest request)
     {
         var name = status.Last.Name;
-        var position = request.After.FirstOrDefault(one => one.Node == name && one.Instance == logs.Instance);
+
+        // The caller's cursor is valid only for the same run (instance) of this process.
+        var position = request.After.FirstOrDefault(cursor => cursor.Node == name && cursor.Instance == logs.Instance);
         var page = logs.Read(Math.Clamp(position?.Sequence ?? 0, 0, long.MaxValue - 1), (LogLevel)request.Level);
 
-        // Redacted before the search, which would otherwise reveal whether a line contains a guessed prefix.
-        var shown = request.WithoutAudit ? page.Lines.Select(LogRedaction.Redact) : page.Lines;
-        var lines = shown.Select(line => new NodeLogLine
+        // Redact before searching; otherwise a caller could discover hidden key prefixes by searching for guesses.
+        var visibleLines = request.WithoutAudit ? page.Lines.Select(LogRedaction.Redact) : page.Lines;
+        var lines = visibleLines.Select(line => new NodeLogLine
         {
             Node = name,
             Time = line.Time.ToUnixTimeMilliseconds(),
@@ -81,10 +83,10 @@ internal sealed class OwnReports(
             Positions = { new LogPosition { Node = name, Instance = page.Instance, Sequence = page.Last } },
             Omitted = position is null ? 0 : page.Missed,
         };
-        return AddNewest(log, [.. lines.Where(line => IsWanted(line, request))], request);
+        return AddNewest(log, [.. lines.Where(line => MatchesFilter(line, request))], request);
     }
 
-    private static bool IsWanted(NodeLogLine line, GetLogRequest request) =>
+    private static bool MatchesFilter(NodeLogLine line, GetLogRequest request) =>
         line.Time >= request.Since && (request.Until == 0 || line.Time <= request.Until)
         && !(request.WithoutAudit && line.Category == AuditLog.Category)
         && line.Message.Contains(request.Search, StringComparison.OrdinalIgnoreCase);

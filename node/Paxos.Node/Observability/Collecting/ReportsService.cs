@@ -21,6 +21,7 @@ internal sealed class ReportsService(INodeStatusSource status, OwnReports own, C
 
     public override Task<Top> GetNodeTop(GetTopRequest request, ServerCallContext context) => Task.FromResult(requests.Traffic.ReadTop());
 
+    /// <summary>Runs a web UI query against the store, on behalf of a node that lacks the client role.</summary>
     public override async Task<JsonText> AskStore(PageQuestion request, ServerCallContext context) => queries is null
         ? throw new RpcException(new Status(StatusCode.Unimplemented, $"{status.Current.Name} is not a client node."))
         : new JsonText { Json = await queries.RespondAsync(request, context) };

@@ -18,9 +18,9 @@ namespace Paxos.Node.Observability.Pages;
 internal sealed class AuditGuard(
     NodeCertificates certificates, KnownAccess access, StoreGateway store, CallGuard calls, LoginCheck logins, CallAudit audit)
 {
-    private const string Basic = "Basic ";
+    private const string Scheme = "Basic ";
 
-    private static readonly string[] Paths =
+    private static readonly string[] LogPaths =
         ["/logs", "/logs/stream", "/view-logs", ClusterEndpoints.LogPath, ClusterEndpoints.NodeLogPath];
     private static readonly TimeSpan LookupTimeout = TimeSpan.FromSeconds(1);
 
@@ -32,13 +32,13 @@ internal sealed class AuditGuard(
 
     public void Guard(EndpointBuilder endpoint)
     {
-        if (endpoint is RouteEndpointBuilder { RequestDelegate: { } page } route && Paths.Contains(route.RoutePattern.RawText))
+        if (endpoint is RouteEndpointBuilder { RequestDelegate: { } handler } route && LogPaths.Contains(route.RoutePattern.RawText))
         {
-            endpoint.RequestDelegate = http => RespondAsync(http, page);
+            endpoint.RequestDelegate = http => RespondAsync(http, handler);
         }
     }
 
-    private async Task RespondAsync(HttpContext http, RequestDelegate page)
+    private async Task RespondAsync(HttpContext http, RequestDelegate handler)
     {
         if (!await IsPrivilegedAsync(http))
         {
@@ -56,7 +56,7 @@ internal sealed class AuditGuard(
             http.Features.Set(new UnprivilegedCaller(access));
         }
 
-        await page(http);
+        await handler(http);
     }
 
     private async Task<bool> IsPrivilegedAsync(HttpContext http)
@@ -70,8 +70,8 @@ internal sealed class AuditGuard(
 
         try
         {
-            return access.IsEnabled && (header.StartsWith(Basic, StringComparison.OrdinalIgnoreCase)
-                ? await IsRootsLoginAsync(http, Encoding.UTF8.GetString(Convert.FromBase64String(header[Basic.Length..])).Split(':', 2))
+            return access.IsEnabled && (header.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase)
+                ? await IsRootLoginAsync(http, Encoding.UTF8.GetString(Convert.FromBase64String(header[Scheme.Length..])).Split(':', 2))
                 : Credentials.Of(http).Identify(access) is not null && await calls.IsRootAsync(http));
         }
         catch (Exception failure) when (failure is RpcException or FormatException)
@@ -80,10 +80,11 @@ internal sealed class AuditGuard(
         }
     }
 
-    private async Task<bool> IsRootsLoginAsync(HttpContext http, string[] login)
+    // login is [user, password].
+    private async Task<bool> IsRootLoginAsync(HttpContext http, string[] login)
     {
-        var known = await store.ReadSecretsAsync(login[0], RequestKind.SerializableRead, LookupTimeout, http.RequestAborted);
-        var user = known.Users is [var found] ? found : null;
+        var secrets = await store.ReadSecretsAsync(login[0], RequestKind.SerializableRead, LookupTimeout, http.RequestAborted);
+        var user = secrets.Users is [var found] ? found : null;
         if (await logins.IsCorrectAsync(login[0], login[^1], user?.PasswordHash ?? default, http.Connection.RemoteIpAddress))
         {
             return user!.IsRoot;

@@ -62,7 +62,7 @@ internal sealed class ClientPortPages(EtcdStore store, ClientRequests requests, 
         var isSerializable = query["serializable"] == "true";
         var reason = !isSerializable && status.Current.Leader is null
             ? "RAFT NO LEADER"
-            : await ReadAsync(isSerializable, [.. query["exclude"].OfType<string>()], http.RequestAborted);
+            : await ProbeStoreAsync(isSerializable, [.. query["exclude"].OfType<string>()], http.RequestAborted);
         http.Response.StatusCode = reason.Length == 0 ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable;
         (reason.Length == 0 ? meters.HealthSuccesses : meters.HealthFailures).Add();
         var health = new JsonObject { ["health"] = reason.Length == 0 ? "true" : "false", ["reason"] = reason };
@@ -85,7 +85,7 @@ internal sealed class ClientPortPages(EtcdStore store, ClientRequests requests, 
         var isHealthy = true;
         foreach (var check in checks.Where(check => selected is null ? !query["exclude"].Contains(check) : check == selected))
         {
-            // A node that waits for a quorum is alive: restarting it would not help.
+            // A node that does not accept requests yet (IsOpen) may be waiting for a quorum. It is alive: a restart would not help.
             var reason = name == "livez" && !requests.IsOpen ? string.Empty : await CheckAsync(check, http.RequestAborted);
             isHealthy &= reason.Length == 0;
             text.Append(reason.Length == 0 ? $"[+]{check} ok\n" : $"[-]{check} failed: {reason}\n");
@@ -99,13 +99,13 @@ internal sealed class ClientPortPages(EtcdStore store, ClientRequests requests, 
     private async Task<string> CheckAsync(string check, CancellationToken cancellationToken) => check switch
     {
         NonLearner => status.Current.AwaitsPromotion ? "not supported for learner" : string.Empty,
-        DataCorruption => (await ReadAsync(isSerializable: true, [NodeStatus.NameOf(AlarmKind.StoreFull)], cancellationToken))
+        DataCorruption => (await ProbeStoreAsync(isSerializable: true, [NodeStatus.NameOf(AlarmKind.StoreFull)], cancellationToken))
             .Replace("ALARM", "alarm activated:", StringComparison.Ordinal),
-        _ => await ReadAsync(isSerializable: check == SerializableRead, AllAlarms, cancellationToken),
+        _ => await ProbeStoreAsync(isSerializable: check == SerializableRead, AllAlarms, cancellationToken),
     };
 
     // The reason of a failure; empty when the store responds and has no alarms, apart from the excluded ones.
-    private async Task<string> ReadAsync(bool isSerializable, string[] excluded, CancellationToken cancellationToken)
+    private async Task<string> ProbeStoreAsync(bool isSerializable, string[] excluded, CancellationToken cancellationToken)
     {
         if (store.HasRecentPut || !requests.IsOpen)
         {

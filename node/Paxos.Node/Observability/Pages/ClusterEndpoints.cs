@@ -34,8 +34,8 @@ internal sealed class ClusterEndpoints(
     private static readonly TimeSpan QueryTimeout = TimeSpan.FromSeconds(30);
 
     private readonly PageResponses responses = new();
-    private int running;
-    private Tuple<NodeStatus, string>? written;
+    private int runningQueries;
+    private Tuple<NodeStatus, string>? cache;
 
     public void Map(IEndpointRouteBuilder group)
     {
@@ -51,7 +51,7 @@ internal sealed class ClusterEndpoints(
     }
 
     // Prevents DNS rebinding: another site can point its name at this node, but cannot take over an IP address.
-    private static bool IsOwnHost(HostString host) =>
+    private static bool IsLocalhostOrIp(HostString host) =>
         host.Host.Equals("localhost", StringComparison.OrdinalIgnoreCase) || IPAddress.TryParse(host.Host, out _);
 
     private static async Task<string> ReadQueryAsync(HttpContext http)
@@ -77,7 +77,7 @@ internal sealed class ClusterEndpoints(
     private string ReadStatus()
     {
         var last = status.Last;
-        return (written is { } known && ReferenceEquals(known.Item1, last) ? known : written = new(last, NodeJson.Serialize(last))).Item2;
+        return (cache is { } cached && ReferenceEquals(cached.Item1, last) ? cached : cache = new(last, NodeJson.Serialize(last))).Item2;
     }
 
     private async Task RespondAsync(HttpContext http, Func<string, ServerCallContext, Task<string>> respond)
@@ -85,7 +85,7 @@ internal sealed class ClusterEndpoints(
         WebEndpoints.SetSecurityHeaders(http.Response);
         try
         {
-            await responses.WriteAsync(http, await ComputeAsync(await ReadQueryAsync(http), http, respond));
+            await responses.WriteAsync(http, await RunLimitedAsync(await ReadQueryAsync(http), http, respond));
         }
         catch (RpcException failure)
         {
@@ -97,11 +97,11 @@ internal sealed class ClusterEndpoints(
     }
 
     // A query counts only while the node works on it, and not while its caller sends or reads.
-    private async Task<string> ComputeAsync(string query, HttpContext http, Func<string, ServerCallContext, Task<string>> respond)
+    private async Task<string> RunLimitedAsync(string query, HttpContext http, Func<string, ServerCallContext, Task<string>> respond)
     {
         try
         {
-            if (Interlocked.Increment(ref running) > QueriesMax)
+            if (Interlocked.Increment(ref runningQueries) > QueriesMax)
             {
                 throw new RpcException(new Status(StatusCode.Unavailable,
                     $"{options.Name} serves at most {QueriesMax} queries at a time. Retry later."));
@@ -111,7 +111,7 @@ internal sealed class ClusterEndpoints(
         }
         finally
         {
-            Interlocked.Decrement(ref running);
+            Interlocked.Decrement(ref runningQueries);
         }
     }
 
@@ -127,7 +127,9 @@ internal sealed class ClusterEndpoints(
     private async Task<string> QueryAsync(string name, string json, ServerCallContext context)
     {
         var request = context.GetHttpContext().Request;
-        var query = new PageQuestion { Name = name, Json = json, WithoutUsers = options.ShowsKeys && IsOwnHost(request.Host) };
+
+        // WithoutUsers allows the query to show keys while authentication is disabled.
+        var query = new PageQuestion { Name = name, Json = json, WithoutUsers = options.ShowsKeys && IsLocalhostOrIp(request.Host) };
         if (queries is not null)
         {
             return await queries.RespondAsync(query, context);

@@ -12,12 +12,12 @@ internal sealed class EmbeddedPage
     private readonly byte[] body;
     private readonly string policy;
 
-    /// <param name="name">The HTML file. Its style and its script each hold a comment that lists their files.</param>
+    /// <param name="name">The HTML file. Its style and script elements each contain only a comment that lists the files to inline.</param>
     private EmbeddedPage(string name)
     {
         var html = Read(name);
-        var style = Insert("style");
-        var script = Insert("script");
+        var style = InlineAssets("style");
+        var script = InlineAssets("script");
         body = Encoding.UTF8.GetBytes(html);
         policy = string.Join(
             "; ",
@@ -30,7 +30,7 @@ internal sealed class EmbeddedPage
             "form-action 'none'",
             "frame-ancestors 'none'");
 
-        string Insert(string element)
+        string InlineAssets(string element)
         {
             var start = html.IndexOf($"<{element}>/* ", StringComparison.Ordinal) + element.Length + 2;
             var end = html.IndexOf($"</{element}>", start, StringComparison.Ordinal);

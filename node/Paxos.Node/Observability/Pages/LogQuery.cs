@@ -4,8 +4,8 @@ using System.Globalization;
 namespace Paxos.Node.Observability.Pages;
 
 /// <summary>The query of <c>/logs</c> and <c>/logs/stream</c>.</summary>
-/// <param name="After">Only lines above this sequence; null where it was not given.</param>
-/// <param name="Instance">The incarnation of the process that <paramref name="After"/> belongs to; null where it was not given.</param>
+/// <param name="After">Only lines with a higher sequence number; null if not given.</param>
+/// <param name="Instance">The id of the process run that <paramref name="After"/> refers to; null if not given.</param>
 /// <param name="Level">Only lines of at least this level.</param>
 internal sealed record LogQuery(long? After, string? Instance, LogLevel Level)
 {
@@ -47,8 +47,8 @@ internal sealed record LogQuery(long? After, string? Instance, LogLevel Level)
     }
 
     /// <summary>
-    /// The sequence to continue after in the incarnation <paramref name="current"/>. A reader of an earlier incarnation has seen none of
-    /// this one's lines, whatever number it sends.
+    /// The sequence number to resume after. Null if the query refers to a process run other than <paramref name="current"/>, because the
+    /// reader has then seen no line of this run.
     /// </summary>
     public long? AfterInInstance(string current) => Instance is null || Instance == current ? After : null;
 

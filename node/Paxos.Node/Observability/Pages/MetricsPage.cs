@@ -120,9 +120,9 @@ internal static class MetricsPage
         text.Gauge("paxos_acceptor_no_space", "1 while a full disk stops this acceptor voting.", Flag(acceptor.SpaceState != "Ok"));
         text.Gauge("paxos_acceptor_faulty_slots", "Damaged slots not yet repaired.", acceptor.FaultySlots);
         text.Gauge("paxos_acceptor_journal_bytes", "Bytes of the journal on disk.", acceptor.JournalBytes);
-        if (acceptor.DiskFullInSeconds is { } left)
+        if (acceptor.DiskFullInSeconds is { } seconds)
         {
-            text.Gauge("paxos_acceptor_disk_full_in_seconds", "Estimated time until the disk is full, while trimming is blocked.", left);
+            text.Gauge("paxos_acceptor_disk_full_in_seconds", "Estimated time until the disk is full, while trimming is blocked.", seconds);
         }
 
         text.Counter("paxos_acceptor_journal_groups_total", "Group commits, one fsync each.", acceptor.JournalGroups);
@@ -207,15 +207,15 @@ internal static class MetricsPage
         }
 
         text.Gauge("paxos_quota_fullest_ratio", "How much of its quota the fullest prefix uses; 0 without quotas.", quotas.Fullest);
-        WriteEach("paxos_quota_limit_bytes", "The quota of a prefix.", use => use.Quota.BytesMax);
-        WriteEach("paxos_quota_used_bytes", "Bytes of the current keys under a prefix with a quota.", use => use.Bytes);
+        WritePerPrefix("paxos_quota_limit_bytes", "The quota of a prefix.", usage => usage.Quota.BytesMax);
+        WritePerPrefix("paxos_quota_used_bytes", "Bytes of the current keys under a prefix with a quota.", usage => usage.Bytes);
 
-        void WriteEach(string name, string help, Func<QuotaUse, long> read)
+        void WritePerPrefix(string name, string help, Func<QuotaUse, long> read)
         {
             text.Gauge(name, help);
-            foreach (var use in hidesPrefixes ? [] : quotas.Uses)
+            foreach (var usage in hidesPrefixes ? [] : quotas.Uses)
             {
-                text.Sample(read(use), ("prefix", KeyText.Escape(use.Quota.Prefix.Span)));
+                text.Sample(read(usage), ("prefix", KeyText.Escape(usage.Quota.Prefix.Span)));
             }
         }
     }

@@ -24,45 +24,45 @@ internal sealed class PageGuard(NodeCertificates certificates, AuditLog audit)
     public static string AuthorizationOf(HttpContext context) =>
         context.Request.Headers[context.Request.Headers.ContainsKey(ProxiedHeader) ? ProxiedHeader : HeaderNames.Authorization].ToString();
 
-    /// <summary>Where to map pages so that they are guarded, if <paramref name="isOn"/>.</summary>
+    /// <summary>Returns a route group whose pages require authentication if <paramref name="isOn"/> is true.</summary>
     public IEndpointRouteBuilder Guard(IEndpointRouteBuilder endpoints, bool isOn)
     {
         var group = endpoints.MapGroup("");
         ((IEndpointConventionBuilder)group).Add(endpoint =>
         {
-            var page = endpoint.RequestDelegate!;
+            var handler = endpoint.RequestDelegate!;
             var isProbe = Probes.Contains(((RouteEndpointBuilder)endpoint).RoutePattern.RawText?.TrimStart('/').Split('/')[0]);
-            endpoint.RequestDelegate = isOn ? context => RespondAsync(context, page, isProbe) : page;
+            endpoint.RequestDelegate = isOn ? context => RespondAsync(context, handler, isProbe) : handler;
         });
         return group;
     }
 
-    private Task RespondAsync(HttpContext context, RequestDelegate page, bool isProbe)
+    private Task RespondAsync(HttpContext context, RequestDelegate handler, bool isProbe)
     {
         var hasCertificate = context.Features.Get<RemoteIdentity>()?.Chain is not null;
         var hasPassword = hasCertificate ? certificates.Password?.Accepts(AuthorizationOf(context)) == true : HasPassword(context);
         if (hasCertificate || hasPassword)
         {
             context.Features.Set(hasPassword ? new Administrator() : null);
-            return page(context);
+            return handler(context);
         }
 
         context.Features.Set(new Anonymous());
-        return isProbe ? page(context) : RefuseAsync(context);
+        return isProbe ? handler(context) : RefuseAsync(context);
     }
 
     private bool HasPassword(HttpContext context)
     {
-        var shown = AuthorizationOf(context);
-        var isRight = certificates.Password?.Accepts(shown) == true;
+        var authorization = AuthorizationOf(context);
+        var isCorrect = certificates.Password?.Accepts(authorization) == true;
 
-        // A browser always asks without a password first.
-        if (!isRight && shown.Length > 0)
+        // A missing password is not audited, because a browser's first request never has a password.
+        if (!isCorrect && authorization.Length > 0)
         {
             audit.Refuse(AuditLog.From(context), AuditLog.From(context), "page", "wrong user or password");
         }
 
-        return isRight;
+        return isCorrect;
     }
 
     private Task RefuseAsync(HttpContext context)

@@ -5,32 +5,32 @@ namespace Paxos.Node.Observability.Pages;
 /// </summary>
 internal sealed class PageResponses
 {
-    /// <summary>Each may take a few megabytes.</summary>
+    /// <summary>The maximum number of large responses in flight. Each may take a few megabytes.</summary>
     public const int LargeMax = 16;
 
-    // The web server buffers as much for any connection.
+    // Responses up to this size are not tracked, because they fit into any connection's send buffer.
     private const int SmallCharactersMax = 32 << 10;
 
     private readonly Lock gate = new();
-    private readonly List<HttpContext> sending = [];
+    private readonly List<HttpContext> inFlight = [];
 
-    // Not asynchronous, so that the text is freed while the web server's copy waits.
+    // Not an async method, whose state machine would keep the JSON string alive until the response is sent.
     public Task WriteAsync(HttpContext http, string json)
     {
         var writing = WebEndpoints.WriteAsync(http, "application/json", json);
-        return json.Length <= SmallCharactersMax ? writing : CountAsync(http, writing);
+        return json.Length <= SmallCharactersMax ? writing : TrackLargeAsync(http, writing);
     }
 
-    private async Task CountAsync(HttpContext http, Task writing)
+    private async Task TrackLargeAsync(HttpContext http, Task writing)
     {
         lock (gate)
         {
-            sending.Add(http);
-            if (sending.Count > LargeMax)
+            inFlight.Add(http);
+            if (inFlight.Count > LargeMax)
             {
                 // Under the lock, because the web server uses a context again once its request has ended.
-                var oldest = sending[0];
-                sending.RemoveAt(0);
+                var oldest = inFlight[0];
+                inFlight.RemoveAt(0);
                 oldest.Abort();
             }
         }
@@ -38,7 +38,7 @@ internal sealed class PageResponses
         await writing.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         lock (gate)
         {
-            sending.Remove(http);
+            inFlight.Remove(http);
         }
     }
 }

@@ -18,7 +18,7 @@ internal sealed class RelayedNodePages(
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
-    private int streams;
+    private int openStreams;
 
     public void Map(IEndpointRouteBuilder group)
     {
@@ -42,11 +42,13 @@ internal sealed class RelayedNodePages(
         return Task.CompletedTask;
     }
 
-    private static string Format(ClusterLog log, string? instance)
+    private static string FormatServerSentEvents(ClusterLog log, string? instance)
     {
         var lines = log.Lines.Select(line => new LogLine(
             line.Sequence, DateTimeOffset.FromUnixTimeMilliseconds(line.Time), (LogLevel)line.Level, line.Category, line.EventId,
             line.Message));
+
+        // An instance is one run of the member's process. A hello event tells the browser that it has changed.
         var current = log.Positions[0].Instance;
         return (current == instance ? "" : LogStream.Hello(current)) + (log.Omitted > 0 ? LogStream.Missed(log.Omitted) : "")
             + (log.Lines.Count > 0 ? LogStream.Lines([.. lines]) : LogStream.Heartbeat);
@@ -82,11 +84,11 @@ internal sealed class RelayedNodePages(
     // The web UI drops the lines that it has already, so a stream always begins with the whole log.
     private async Task WriteLogAsync(HttpContext http, string name)
     {
-        using var ending = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted, lifetime.ApplicationStopping);
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted, lifetime.ApplicationStopping);
         var request = new GetLogRequest { Nodes = { name }, Limit = OwnReports.LinesMax, WithoutAudit = true };
         try
         {
-            if (Interlocked.Increment(ref streams) > StreamsMax)
+            if (Interlocked.Increment(ref openStreams) > StreamsMax)
             {
                 throw new RpcException(
                     new Status(StatusCode.Unavailable, $"This node relays at most {StreamsMax} log streams of other nodes. Close one."));
@@ -98,15 +100,15 @@ internal sealed class RelayedNodePages(
                 var log = await activity.GetLog(request, new HttpCallContext(http, DateTime.MaxValue)) is { Missing.Count: 0 } response
                     ? response
                     : throw new RpcException(new Status(StatusCode.Unavailable, $"{name} does not respond."));
-                await http.Response.WriteAsync(Format(log, request.After.FirstOrDefault()?.Instance), ending.Token);
+                await http.Response.WriteAsync(FormatServerSentEvents(log, request.After.FirstOrDefault()?.Instance), stop.Token);
                 request.After.Clear();
                 request.After.Add(log.Positions);
-                await Task.Delay(PollInterval, timeProvider, ending.Token);
+                await Task.Delay(PollInterval, timeProvider, stop.Token);
             }
         }
         finally
         {
-            Interlocked.Decrement(ref streams);
+            Interlocked.Decrement(ref openStreams);
         }
     }
 }

@@ -75,10 +75,12 @@ internal sealed class WebEndpoints
     public static RequestDelegate CreateMetricsHandler(INodeStatusSource status, LogRing logs, EventCounters events, NodeMeters meters) =>
         async context =>
         {
-            var now = await status.ReadFreshAsync(context.RequestAborted);
-            var hidesPrefixes = now.Learner?.Quotas.NeedRights == true && !PageGuard.HasShownPassword(context);
-            var own = MetricsPage.Write(now, logs, events, hidesPrefixes);
-            await WriteAsync(context, PrometheusText.ContentType, own + EtcdMetrics.Write(now, meters));
+            var freshStatus = await status.ReadFreshAsync(context.RequestAborted);
+
+            // With authentication enabled (NeedRights), key prefixes are shown only to callers with the web UI password.
+            var hidesPrefixes = freshStatus.Learner?.Quotas.NeedRights == true && !PageGuard.HasShownPassword(context);
+            var paxosMetrics = MetricsPage.Write(freshStatus, logs, events, hidesPrefixes);
+            await WriteAsync(context, PrometheusText.ContentType, paxosMetrics + EtcdMetrics.Write(freshStatus, meters));
         };
 
     public static Task WriteAsync(HttpContext context, string contentType, string text)
@@ -153,9 +155,9 @@ internal sealed class WebEndpoints
             return;
         }
 
-        using var ending = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, stopping);
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, stopping);
         var stream = new LogStream(context.Response, logs, query, options.Heartbeat, timeProvider);
-        await stream.RunAsync(subscription, ending.Token);
+        await stream.RunAsync(subscription, cancellation.Token);
     }
 
     private Task WriteHealthAsync(HttpContext context)
@@ -174,8 +176,8 @@ internal sealed class WebEndpoints
 
     private Task WriteReadinessAsync(HttpContext context)
     {
-        // A node that can do its part stays ready while the cluster does not serve, because people need the nodes to repair the cluster.
-        // The rest of the text is for them.
+        // A working node stays ready while the cluster is unavailable, because administrators need to reach it for the repair. The response
+        // text then also describes the cluster's state.
         var current = status.Current;
         if (PageGuard.IsAnonymous(context))
         {
@@ -184,21 +186,21 @@ internal sealed class WebEndpoints
                 : WriteErrorAsync(context, StatusCodes.Status503ServiceUnavailable, $"{current.Condition}");
         }
 
-        var service = current.Service.State >= ClusterHealthState.ReadsOnly ? $"\nThe cluster {current.Service.Sentence}." : "";
+        var clusterNote = current.Service.State >= ClusterHealthState.ReadsOnly ? $"\nThe cluster {current.Service.Sentence}." : "";
         if (current.Ready)
         {
-            return WriteAsync(context, PlainText, $"ready{service}\n");
+            return WriteAsync(context, PlainText, $"ready{clusterNote}\n");
         }
 
-        var reason = current.Reason.Length == 0 ? "The node gives no reason." : current.Reason;
-        return WriteErrorAsync(context, StatusCodes.Status503ServiceUnavailable, $"{current.Condition}: {reason}{service}");
+        var reason = current.Reason.Length == 0 ? "No reason was reported." : current.Reason;
+        return WriteErrorAsync(context, StatusCodes.Status503ServiceUnavailable, $"{current.Condition}: {reason}{clusterNote}");
     }
 
     private Task WriteUnknownPathAsync(HttpContext context)
     {
         SetSecurityHeaders(context.Response);
-        var known = string.Join("\n", handlers.Keys.Order(StringComparer.Ordinal));
-        return WriteErrorAsync(context, StatusCodes.Status404NotFound, $"There is nothing at this path. The paths are:\n{known}");
+        var knownPaths = string.Join("\n", handlers.Keys.Order(StringComparer.Ordinal));
+        return WriteErrorAsync(context, StatusCodes.Status404NotFound, $"There is nothing at this path. The paths are:\n{knownPaths}");
     }
 
     public static Task WriteErrorAsync(HttpContext context, int statusCode, string text)

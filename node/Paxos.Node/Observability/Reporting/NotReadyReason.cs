@@ -45,6 +45,8 @@ internal sealed record NotReadyReason(NodeCondition Condition, string Reason, st
         Learner { DivergedReason.Length: > 0 } => NodeCondition.Diverged,
         Acceptor { Disk.QuarantineReason.Length: > 0 } => NodeCondition.Quarantined,
         Acceptor { Disk.IsRemoved: true } => NodeCondition.Removed,
+
+        // The acceptor's disk is new, and waits to be admitted to the existing cluster.
         Acceptor { Disk.IsForeign: true } => NodeCondition.Blank,
         { Configuration: null } => NodeCondition.Forming,
         Acceptor { Disk.IsConfirmed: false } => NodeCondition.Starting,

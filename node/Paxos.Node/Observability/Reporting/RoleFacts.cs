@@ -46,7 +46,7 @@ internal sealed record RoleFacts(
             ? statistics.Alarms.Select(alarm => alarm.Kind).Distinct().ToList()
             : [];
 
-        // A missing leader comes last: mostly other nodes are the cause, or another reason in this list.
+        // NoLeader sorts last, because it is usually only a symptom of a problem on other nodes or of another reason in this list.
         var reasons = roles
             .Select(NotReadyReason.Find)
             .OfType<NotReadyReason>()
@@ -84,7 +84,7 @@ internal sealed record RoleFacts(
         }
     }
 
-    // The node is ready, but an administrator should know that the acceptors' disks fill, or what a change of the acceptors waits for.
+    // A notice from a ready leader: what blocks log trimming (so the acceptors' disks fill), or what a reconfiguration waits for.
     private static string LeaderNotice(Proposer? proposer) => proposer switch
     {
         { TrimWaitsFor.Length: > 0 } => $"trim blocked by {proposer.TrimWaitsFor}",

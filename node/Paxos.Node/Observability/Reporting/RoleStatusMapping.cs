@@ -60,6 +60,8 @@ internal static class RoleStatusMapping
         Sessions = learner.SessionCount,
         LeaseOverdueMilliseconds = learner.LeaseOverdueMilliseconds,
         StoreBytes = learner.Store.Bytes,
+
+        // Only with key-value separation (KeepsValuesApart), which stores large values in value files.
         Values = learner.Store is { KeepsValuesApart: true, Values: var it }
             ? new(it.Count, it.Bytes, it.CachedBytes, it.MissingCount, it.UnplacedCount, it.BlockingReads, learner.Values)
             : null,

@@ -5,28 +5,28 @@ using Paxos.Node.Telemetry;
 
 namespace Paxos.Node.Observability.Reporting;
 
-/// <summary>The part of the node's status that says how well it is protected. Thread-safe.</summary>
+/// <summary>Adds the state of TLS and authentication to the node's status. Thread-safe.</summary>
 internal sealed class SecurityReporter(NodeOptions options, NodeCertificates certificates, OpenConnections connections, KnownAccess access)
     : IStatusContributor
 {
-    private const string Plaintext =
+    private const string PlaintextWarning =
         "Authentication is enabled over plaintext: passwords and tokens can be intercepted. Use TLS on client and peer ports.";
 
     public NodeStatus AddTo(NodeStatus status)
     {
-        string[] faults = [.. certificates.Files.Select(files => files.FindWarning()).OfType<string>()];
+        string[] fileWarnings = [.. certificates.Files.Select(files => files.FindWarning()).OfType<string>()];
         return status with
         {
             UsersEnabled = access.IsEnabled,
             PageIsOpen = !options.Tls.GuardsPage,
             Warnings = access.IsEnabled && options.TakesPlaintext
-                ? [.. faults, Plaintext, .. status.Warnings]
-                : [.. faults, .. status.Warnings],
+                ? [.. fileWarnings, PlaintextWarning, .. status.Warnings]
+                : [.. fileWarnings, .. status.Warnings],
             Tls = !options.Tls.HasCertificates ? null : new TlsStatus
             {
                 AllowPlain = [.. options.Tls.AllowPlain.Select(NodeListener.NameOf)],
                 Certificates = [.. certificates.Files.OfType<CertificatePair>().Select(ToStatus)],
-                CertificatesValid = faults.Length == 0,
+                CertificatesValid = fileWarnings.Length == 0,
                 PlainConnections = Count(isTls: false),
                 TlsConnections = Count(isTls: true),
                 RefusedConnections = [.. connections.Refused.Select(each => new RefusedConnections(each.Port, each.Reason, each.Count))],
@@ -40,8 +40,8 @@ internal sealed class SecurityReporter(NodeOptions options, NodeCertificates cer
     private CertificateStatus ToStatus(CertificatePair pair)
     {
         var (port, cas) = pair == certificates.Server ? (PortKind.Client, certificates.ClientCas) : (PortKind.Peer, certificates.PeerCas);
-        var used = pair.Current;
-        var refused = certificates.FindRefused(port);
-        return new(pair.Name, used.Serial, used.NotBefore, used.NotAfter, used.Fingerprint, cas?.Fingerprints ?? [], refused);
+        var loaded = pair.Current;
+        var reloadError = certificates.FindRefused(port);
+        return new(pair.Name, loaded.Serial, loaded.NotBefore, loaded.NotAfter, loaded.Fingerprint, cas?.Fingerprints ?? [], reloadError);
     }
 }

@@ -25,16 +25,16 @@ namespace Paxos.Node.Observability.Reporting;
 /// </summary>
 internal sealed class StatusReporter : INodeStatusSource, ITickObserver
 {
-    private const int RequestedIntervalMilliseconds = 250;
+    private const int ActiveIntervalMilliseconds = 250;
     private const int IdleIntervalMilliseconds = 1_000;
-    private const int RequestMemoryMilliseconds = 5_000;
+    private const int ActiveWindowMilliseconds = 5_000;
 
     private readonly NodeOptions options;
     private readonly IReadOnlyList<HostedRole> roles;
     private readonly Membership membership;
     private readonly AddressBook addresses;
     private readonly PeerEvents peerEvents;
-    private readonly FormerCluster former;
+    private readonly FormerCluster formerCluster;
     private readonly ClientRequests requests;
     private readonly NodeMeters meters;
     private readonly Client? client;
@@ -51,9 +51,9 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
     private DiskStatus? disk;
     private TimeSpan? diskFullIn;
     private ReportedTimings timings;
-    private long requestedAt = long.MinValue;
+    private long lastReadAt = long.MinValue;
     private Instant reportedAt;
-    private Instant publishedAt;
+    private Instant gossipedAt;
     private string? lastLeader;
     private (string? Leader, bool IsOpen) clientState;
     private TaskCompletionSource? nextReport;
@@ -65,7 +65,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         HostedRoles roles,
         AddressBook addresses,
         PeerEvents peerEvents,
-        FormerCluster former,
+        FormerCluster formerCluster,
         ClientRequests requests,
         NodeMeters meters,
         EventLog eventLog,
@@ -79,7 +79,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         membership = roles.Membership;
         this.addresses = addresses;
         this.peerEvents = peerEvents;
-        this.former = former;
+        this.formerCluster = formerCluster;
         this.requests = requests;
         this.meters = meters;
         client = Find<Client>()?.Role as Client;
@@ -100,48 +100,49 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
     {
         get
         {
-            Volatile.Write(ref requestedAt, timeProvider.GetTimestamp());
+            Volatile.Write(ref lastReadAt, timeProvider.GetTimestamp());
             return current;
         }
     }
 
+    /// <summary>The latest status. Unlike <see cref="Current"/>, reading it does not raise the refresh rate.</summary>
     public NodeStatus Last => current;
 
     public async Task<NodeStatus> ReadFreshAsync(CancellationToken cancellationToken)
     {
         var own = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var report = Interlocked.CompareExchange(ref nextReport, own, null) ?? own;
-        var limit = TimeSpan.FromMilliseconds(RequestedIntervalMilliseconds);
+        var limit = TimeSpan.FromMilliseconds(ActiveIntervalMilliseconds);
         await Task.WhenAny(report.Task, Task.Delay(limit, timeProvider, cancellationToken));
         return current;
     }
 
     public void AfterTick(HostedRoles roles, Instant now)
     {
-        var lastRequest = Volatile.Read(ref requestedAt);
-        var isRequested = lastRequest != long.MinValue
-            && timeProvider.GetElapsedTime(lastRequest).TotalMilliseconds < RequestMemoryMilliseconds;
-        var awaited = Interlocked.Exchange(ref nextReport, null);
+        var lastRead = Volatile.Read(ref lastReadAt);
+        var wasReadRecently = lastRead != long.MinValue
+            && timeProvider.GetElapsedTime(lastRead).TotalMilliseconds < ActiveWindowMilliseconds;
+        var waiter = Interlocked.Exchange(ref nextReport, null);
 
-        // Tools ask who leads right after a start or a move of the leadership.
+        // Refresh at once when the leader changes or the node starts accepting requests, because tools query the leader right then.
         var state = (client?.Leader, requests.IsOpen);
-        if (awaited is not null || state != clientState
-            || now.Since(reportedAt) >= (isRequested ? RequestedIntervalMilliseconds : IdleIntervalMilliseconds))
+        if (waiter is not null || state != clientState
+            || now.Since(reportedAt) >= (wasReadRecently ? ActiveIntervalMilliseconds : IdleIntervalMilliseconds))
         {
             reportedAt = now;
             clientState = state;
             current = CreateFullStatus();
             meters.LeaderChanges.Add(current.Leader is { } leader && leader != lastLeader ? 1 : 0);
             lastLeader = current.Leader ?? lastLeader;
-            awaited?.SetResult();
+            waiter?.SetResult();
         }
 
-        if (now.Since(publishedAt) >= IdleIntervalMilliseconds)
+        if (now.Since(gossipedAt) >= IdleIntervalMilliseconds)
         {
-            publishedAt = now;
+            gossipedAt = now;
             progress.Add(now.Milliseconds, current.ChosenSlot);
             disk = freeSpace?.Poll();
-            diskFullIn = ForecastDisk(now);
+            diskFullIn = EstimateTimeUntilDiskFull(now);
             timings = timings.Follow(meters.MedianSync.Read(), ReadRoundTrip(current.Leader));
             PublishByGossip(current);
             healthLog.Observe(current.Service, now);
@@ -175,7 +176,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         }
     }
 
-    private TimeSpan? ForecastDisk(Instant now)
+    private TimeSpan? EstimateTimeUntilDiskFull(Instant now)
     {
         if (current.Acceptor is not { } acceptor)
         {
@@ -183,17 +184,17 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         }
 
         journalGrowth.Add(now.Milliseconds, acceptor.JournalBytes);
-        var isBlocked = membership.Members.Any(
+        var isTrimBlocked = membership.Members.Any(
             member => ClusterFacts.IsRunning(member) && ReportedCondition.Find(member, ReportedCondition.TrimBlocked) is not null);
-        if (!isBlocked || disk is null)
+        if (!isTrimBlocked || disk is null)
         {
             return null;
         }
 
-        var free = current.Learner is { SnapshotBytes: var snapshot }
+        var freeBytes = current.Learner is { SnapshotBytes: var snapshot }
             ? JournalGrowth.FreeBesideLearner(disk.FreeBytes, ownLearner!.Headroom?.WritableBytes, snapshot, options.JournalSegmentBytes)
             : disk.FreeBytes;
-        return free > 0 ? journalGrowth.FindTimeLeft(now.Milliseconds, free) : TimeSpan.Zero;
+        return freeBytes > 0 ? journalGrowth.FindTimeLeft(now.Milliseconds, freeBytes) : TimeSpan.Zero;
     }
 
     private string FormatConditions(RoleFacts facts, NodeCondition condition)
@@ -201,9 +202,9 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         var statistics = CapacityText.Format(requests.Writes.Read(control => control.Report))
             .Select(entry => new ReportedCondition(entry.Name, entry.Detail))
             .ToList();
-        if (diskFullIn is { } left)
+        if (diskFullIn is { } timeLeft)
         {
-            statistics.Add(new ReportedCondition(ReportedCondition.DiskFullIn, ReportedCondition.FormatRoundedDown(left)));
+            statistics.Add(new ReportedCondition(ReportedCondition.DiskFullIn, ReportedCondition.FormatRoundedDown(timeLeft)));
         }
 
         statistics.AddRange(ArchiveWarnings.Report(current));
@@ -248,8 +249,10 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         // A slot that another node has applied is chosen, even if this process does not know the newest slots itself.
         var chosen = Math.Max(facts.ChosenTo.Number, applied);
         var cluster = CreateClusterFacts(facts, condition, members) with { Writes = requests.Writes.Verdict };
-        var service = former.Obstacle is { } obstacle ? HealthEvaluator.Down(obstacle) : HealthEvaluator.Evaluate(cluster);
-        requests.Health = service;
+
+        // Obstacle is set while members of a previous cluster keep this node from serving.
+        var health = formerCluster.Obstacle is { } obstacle ? HealthEvaluator.Down(obstacle) : HealthEvaluator.Evaluate(cluster);
+        requests.Health = health;
         var size = ownLearner?.Store is { } store
             ? new StoreSize(store.Bytes, store.Bytes - store.IndexBytes)
             : requests.Writes.Read(control => control.Credit.Size) ?? default;
@@ -268,6 +271,8 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
             ClusterId = $"{facts.Configuration?.ClusterId ?? 0:x16}",
             Epoch = facts.Configuration?.Epoch ?? 0,
             Acceptors = [.. facts.Configuration?.Acceptors.Select(it => new NamedDisk(it.Name, it.Disk.ToString())) ?? []],
+
+            // The members added through etcd's member API.
             Expected = client?.Expected ?? ReconfigurationState.Initial.Expected,
             Leader = facts.Leader.Length > 0 ? facts.Leader : null,
             Ballot = members.Select(member => member.Hints.Ballot).Aggregate(facts.Ballot, Ballot.Max).ToString(),
@@ -276,7 +281,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
             Condition = condition,
             Reason = reason,
             Ready = condition == NodeCondition.Ready,
-            Service = service,
+            Service = health,
             Alarms = [.. Enum.GetValues<AlarmKind>().Where(cluster.HasAlarm).Select(NodeStatus.NameOf)],
             ClockOffsetMilliseconds = meters.Clock.OffsetMilliseconds,
             StartedAt = startedAt,
@@ -305,7 +310,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
             return (NodeCondition.NameConflict, $"another node named {options.Name} runs at {other}; stop or rename one of them");
         }
 
-        if (former.Obstacle is { } obstacle)
+        if (formerCluster.Obstacle is { } obstacle)
         {
             return (NodeCondition.Forming, obstacle);
         }

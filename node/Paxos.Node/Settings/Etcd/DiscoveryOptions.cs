@@ -35,9 +35,9 @@ internal sealed class DiscoveryOptions(GivenFlags flags)
     /// <summary>Null if no discovery service is configured. Errors are added to <paramref name="flags"/>.</summary>
     public static DiscoveryOptions? Read(GivenFlags flags)
     {
-        foreach (var (given, needed) in Dependencies.Where(pair => flags.Has(pair.Given) && flags.Items(pair.Needed).Length == 0))
+        foreach (var (provided, needed) in Dependencies.Where(pair => flags.Has(pair.Given) && flags.Items(pair.Needed).Length == 0))
         {
-            flags.Errors.Add($"--{given} ({flags.Source(given)}) needs --{needed}. Give both, or neither.");
+            flags.Errors.Add($"--{provided} ({flags.Source(provided)}) needs --{needed}. Give both, or neither.");
         }
 
         if (!flags.Has(TokenFlag))

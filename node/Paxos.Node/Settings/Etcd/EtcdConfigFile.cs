@@ -34,7 +34,9 @@ internal static class EtcdConfigFile
         }
     }
 
-    /// <summary>In the file a duration is a number of nanoseconds, and a switch has the words of YAML 1.1.</summary>
+    /// <summary>
+    /// Converts a file value to flag syntax. In the file, durations are nanoseconds and booleans follow YAML 1.1 (yes, on).
+    /// </summary>
     public static string ToFlagValue(EtcdFlag flag, string text) => (flag.Type, Spellings.ToWholeNumber(text)) switch
     {
         (EtcdFlagType.Duration, not "" and var number) when number.All(char.IsAsciiDigit) => $"{number}ns",
@@ -47,7 +49,7 @@ internal static class EtcdConfigFile
     private static IEnumerable<(string Key, DocumentNode Value)> Entries(DocumentMapping? mapping) => (mapping?.Entries ?? [])
         .Select(entry => (Key: (entry.Key as DocumentScalar)?.Text.ToLowerInvariant() ?? "", entry.Value))
         .SelectMany(entry => entry is ("<<", DocumentMapping merged) && merged.Find("<<") is null ? Entries(merged) : [entry])
-        .GroupBy(entry => entry.Key, (_, same) => same.Last())
+        .GroupBy(entry => entry.Key, (_, duplicates) => duplicates.Last())
         .Where(entry => entry.Value is not DocumentScalar { IsEmpty: true });
 
     // The section of the discovery service has two sections of its own.
@@ -56,9 +58,9 @@ internal static class EtcdConfigFile
 
     private static string FlagName(string section, string key) => (section.Split('-')[0], key) switch
     {
-        (var side, "allowed-cn" or "allowed-hostname") => $"{side}-cert-{key}",
+        (var prefix, "allowed-cn" or "allowed-hostname") => $"{prefix}-cert-{key}",
         ("discovery", "username") => "discovery-user",
         ("client", _) => key,
-        var (side, _) => key.StartsWith($"{side}-", StringComparison.Ordinal) ? key : $"{side}-{key}",
+        var (prefix, _) => key.StartsWith($"{prefix}-", StringComparison.Ordinal) ? key : $"{prefix}-{key}",
     };
 }

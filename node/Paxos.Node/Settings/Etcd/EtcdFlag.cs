@@ -38,17 +38,17 @@ internal sealed record EtcdFlag(string Name, EtcdFlagType Type, string Default =
             _ => null,
         },
         EtcdFlagType.Number => ParseNumber(text)?.ToString(CultureInfo.InvariantCulture),
-        EtcdFlagType.Duration when !DurationText.TryParse(Unsigned(text), out _) => null,
-        EtcdFlagType.Duration => text.StartsWith('-') ? "0" : Unsigned(text),
+        EtcdFlagType.Duration when !DurationText.TryParse(StripSign(text), out _) => null,
+        EtcdFlagType.Duration => text.StartsWith('-') ? "0" : StripSign(text),
         _ => text,
     };
 
-    private static string Unsigned(string text) => text is ['-' or '+', .. var rest] ? rest : text;
+    private static string StripSign(string text) => text is ['-' or '+', .. var rest] ? rest : text;
 
     // Go's flags take the literals of the language: 0x10, 0o20, 020, 0b10000, 1_000.
     private static long? ParseNumber(string text)
     {
-        var (radix, digits) = Unsigned(text).Replace("_", "", StringComparison.Ordinal) switch
+        var (radix, digits) = StripSign(text).Replace("_", "", StringComparison.Ordinal) switch
         {
             ['0', 'x' or 'X', .. var rest] => (16, rest),
             ['0', 'o' or 'O', .. var rest] => (8, rest),
@@ -70,7 +70,7 @@ internal enum EtcdFlagType
 {
     Text,
 
-    /// <summary>True when it stands alone; it never takes the next argument.</summary>
+    /// <summary>A boolean flag: true if given without a value. It never consumes the next argument.</summary>
     Switch,
     Number,
     Duration,

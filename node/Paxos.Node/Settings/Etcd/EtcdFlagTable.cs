@@ -160,8 +160,8 @@ internal static class EtcdFlagTable
         .. Refused("Rotate the file with logrotate; the node needs no signal", Of(Switch, "enable-log-rotation", "false")),
     ];
 
-    private static EtcdFlag Honoured(string name, EtcdFlagType type, string fallback, string note) =>
-        new(name, type, fallback) { Support = EtcdFlagSupport.Honoured, Note = note };
+    private static EtcdFlag Honoured(string name, EtcdFlagType type, string defaultValue, string note) =>
+        new(name, type, defaultValue) { Support = EtcdFlagSupport.Honoured, Note = note };
 
     private static IEnumerable<EtcdFlag> Honoured(string note, IEnumerable<EtcdFlag> group) =>
         group.Select(flag => Honoured(flag.Name, flag.Type, flag.Default, note));
@@ -172,6 +172,7 @@ internal static class EtcdFlagTable
     private static IEnumerable<EtcdFlag> Refused(string advice, params IEnumerable<EtcdFlag>[] groups) =>
         groups.SelectMany(group => group).Select(flag => flag with { Support = EtcdFlagSupport.Refused, Note = advice });
 
-    private static IEnumerable<EtcdFlag> Of(EtcdFlagType type, string names, string fallback = "") =>
-        names.Split(' ').Select(name => new EtcdFlag(name, type, fallback));
+    // Creates one flag for each of the space-separated names.
+    private static IEnumerable<EtcdFlag> Of(EtcdFlagType type, string names, string defaultValue = "") =>
+        names.Split(' ').Select(name => new EtcdFlag(name, type, defaultValue));
 }

@@ -9,7 +9,7 @@ internal static class EtcdFolder
 
     /// <summary>The path of the term-1 Raft snapshot, which only etcd's snapshot restore writes; null if there is none.</summary>
     public static string? FindRestoreMark(string data) =>
-        Directory.Exists($"{data}/{Name}/snap") && Directory.GetFiles($"{data}/{Name}/snap", $"{1:x16}-*.snap") is [var raft] ? raft : null;
+        Directory.Exists($"{data}/{Name}/snap") && Directory.GetFiles($"{data}/{Name}/snap", $"{1:x16}-*.snap") is [var path] ? path : null;
 
     /// <summary>The members of a restored folder, each with its first peer URL; null if the folder was not restored.</summary>
     /// <remarks>A restore has at least one member, so an empty list means that they cannot be read.</remarks>

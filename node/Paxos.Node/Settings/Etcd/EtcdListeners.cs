@@ -11,10 +11,10 @@ internal sealed class EtcdListeners
     public EtcdListeners(GivenFlags flags)
     {
         this.flags = flags;
-        var http = PortServices.Web | PortServices.Health | (flags.IsOn("enable-grpc-gateway") ? PortServices.Gateway : 0);
+        var httpServices = PortServices.Web | PortServices.Health | (flags.IsOn("enable-grpc-gateway") ? PortServices.Gateway : 0);
         Peers = Add("listen-peer-urls", PortServices.Peers);
-        Http = Add("listen-client-http-urls", http);
-        Clients = Add("listen-client-urls", Http.Count > 0 ? PortServices.Grpc : PortServices.Grpc | http);
+        Http = Add("listen-client-http-urls", httpServices);
+        Clients = Add("listen-client-urls", Http.Count > 0 ? PortServices.Grpc : PortServices.Grpc | httpServices);
         Add("listen-metrics-urls", PortServices.Health);
     }
 
@@ -44,18 +44,18 @@ internal sealed class EtcdListeners
             {
                 flags.Reject(flag, "URLs with an IP address or localhost", url.ToString());
             }
-            else if (All.Find(other => other.EndPoint.Equals(endPoint)) is not { } same)
+            else if (All.Find(other => other.EndPoint.Equals(endPoint)) is not { } existing)
             {
                 All.Add(new NodeListener(endPoint, services) { TakesTls = url.IsTls, TakesPlaintext = !url.IsTls });
             }
-            else if (same.Services != services)
+            else if (existing.Services != services)
             {
                 flags.Reject(flag, "URLs that no other --listen flag has", url.ToString());
             }
             else
             {
                 // As in etcd, one port may be listed with both schemes.
-                All[All.IndexOf(same)] = url.IsTls ? same with { TakesTls = true } : same with { TakesPlaintext = true };
+                All[All.IndexOf(existing)] = url.IsTls ? existing with { TakesTls = true } : existing with { TakesPlaintext = true };
             }
         }
 

@@ -37,7 +37,8 @@ internal sealed class EtcdMembers
             flags.Warnings.Add($"Only the first URL of --{AdvertiseUrls} is used, {advertised[0].Address}: a member has one address.");
         }
 
-        // The saved address is for a member that listens on all addresses, and whose --initial flags were removed after its first start.
+        // This member's address, by precedence: advertised, listed in --initial-cluster, saved in the data folder, listened on. The saved
+        // address covers a member that listens on all addresses and whose --initial flags were removed after its first start.
         var listening = listenUrls.Select(url => ToNode(name, url)).ToList();
         Self = advertised.Concat(listed).Concat(saved.Where(node => saved.Count > 1 && listening.Any(own => own.Port == node.Port)))
             .Concat(listening)
@@ -52,9 +53,9 @@ internal sealed class EtcdMembers
         var names = known.Select(node => node.Name).Distinct();
 
         // An address in the flag wins over a saved one: that is how a whole cluster is moved to new addresses.
-        All = [.. names.Select(wanted => listed.Prepend(Self).Concat(saved).First(node => node.Name == wanted))];
+        All = [.. names.Select(nodeName => listed.Prepend(Self).Concat(saved).First(node => node.Name == nodeName))];
 
-        // 'member add' prints no token, so the default of a member that joined says nothing about its cluster.
+        // 'member add' prints no token, so a joining member's default token may differ from its cluster's and is not used.
         Token = IsJoining && !flags.Has(TokenFlag) ? null : new ClusterToken(Hash(flags.Text(TokenFlag)), !IsJoining && saved.Count == 0);
     }
 
@@ -116,26 +117,26 @@ internal sealed class EtcdMembers
         return listed;
     }
 
-    // etcd uses only the folder's member list. Here the flags apply if the restore named no members. They must not list more members than
-    // a one-member folder has, because each would form its own cluster.
+    // Chooses between the restored folder's member list, which etcd always uses, and --initial-cluster, which applies if the restore named
+    // no members. A one-member folder with more members in the flag is an error: each member would form its own cluster.
     private List<NamedEndpoint> ChooseRestored(
         List<(string Name, string Url)> restored, List<NamedEndpoint> listed, string name, string data)
     {
-        const string Step = "Restore each member's folder with its --name, its --initial-advertise-peer-urls and one --initial-cluster";
+        const string Advice = "Restore each member's folder with its --name, its --initial-advertise-peer-urls and one --initial-cluster";
         var folder = $"{data}/{EtcdFolder.Name}";
         var names = string.Join(", ", restored.Select(member => member.Name));
-        var isAlone = listed.TrueForAll(node => node.Name == name);
-        if (restored is [] or [("default", "http://localhost:2380")] || (restored.Count == 1 && isAlone))
+        var listsOnlySelf = listed.TrueForAll(node => node.Name == name);
+        if (restored is [] or [("default", "http://localhost:2380")] || (restored.Count == 1 && listsOnlySelf))
         {
             if (restored is [] && listed is [])
             {
                 flags.Errors.Add($"{folder} is restored, but its members cannot be read from wal/. Check that the node's user owns it, or "
                     + "name all members in --initial-cluster.");
             }
-            else if (IsJoining && !isAlone)
+            else if (IsJoining && !listsOnlySelf)
             {
                 flags.Errors.Add($"{folder} is restored and forms a new cluster, but it names no members, "
-                    + $"and --initial-cluster-state is existing. {Step}; or start all with state new and a complete --initial-cluster.");
+                    + $"and --initial-cluster-state is existing. {Advice}; or start all with state new and a complete --initial-cluster.");
             }
 
             return listed;
@@ -143,11 +144,11 @@ internal sealed class EtcdMembers
 
         if (!restored.Exists(member => ToNodeName(member.Name) == name))
         {
-            flags.Errors.Add($"{folder} was restored for {names}, and --name is \"{flags.Text("name")}\". {Step}.");
+            flags.Errors.Add($"{folder} was restored for {names}, and --name is \"{flags.Text("name")}\". {Advice}.");
         }
         else if (restored.Count == 1 && !IsJoining)
         {
-            flags.Errors.Add($"{folder} was restored for {names} alone, and --initial-cluster has more members. {Step}; or, for a "
+            flags.Errors.Add($"{folder} was restored for {names} alone, and --initial-cluster has more members. {Advice}; or, for a "
                 + "cluster of one, remove that flag.");
         }
 

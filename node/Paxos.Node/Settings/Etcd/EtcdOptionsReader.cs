@@ -11,7 +11,7 @@ namespace Paxos.Node.Settings.Etcd;
 internal sealed class EtcdOptionsReader
 {
     /// <summary>Settings that etcd's flags always decide.</summary>
-    private static readonly Setting[] Reserved =
+    private static readonly Setting[] FlagOnlySettings =
     [
         SettingTable.Name, SettingTable.Role, SettingTable.Acceptors, SettingTable.Data, SettingTable.AdvertiseAddress,
         SettingTable.ClientPorts, SettingTable.AdvertiseClientUrls, SettingTable.PeerPort, SettingTable.LogFormat,
@@ -33,7 +33,7 @@ internal sealed class EtcdOptionsReader
 
     private NodeOptions? Read()
     {
-        CheckReserved();
+        RejectFlagOnlySettings();
         var data = flags.Has("data-dir") ? flags.Text("data-dir") : $"{flags.Text("name")}.etcd";
         var listeners = new EtcdListeners(flags);
         var members = new EtcdMembers(flags, listeners.Peers, data);
@@ -58,6 +58,8 @@ internal sealed class EtcdOptionsReader
         {
             IsEtcd = true,
             HasPeerSockets = listeners.Peers[0].IsPeerSocket,
+
+            // TrimCopies is how many learners must have a slot in a snapshot before acceptors delete it from the log.
             Protocol = settings.Has(SettingTable.TrimCopies)
                 ? options.Protocol
                 : options.Protocol with { TrimCopies = 2, LimitsTrimCopiesToAcceptors = true },
@@ -98,9 +100,9 @@ internal sealed class EtcdOptionsReader
         return isOn && IPAddress.TryParse(host, out var address) && !IPAddress.IsLoopback(address) ? address : null;
     }
 
-    private void CheckReserved()
+    private void RejectFlagOnlySettings()
     {
-        foreach (var setting in Reserved)
+        foreach (var setting in FlagOnlySettings)
         {
             if (settings.TryGet(setting, out var value))
             {
@@ -127,8 +129,8 @@ internal sealed class EtcdOptionsReader
             flags.Reject("election-timeout", $"at least five times --heartbeat-interval, which is {flags.Text("heartbeat-interval")}");
         }
 
-        SetNearest("heartbeat-interval", SettingTable.Heartbeat);
-        var election = SetNearest("election-timeout", SettingTable.ElectionMinimum);
+        SetClamped("heartbeat-interval", SettingTable.Heartbeat);
+        var election = SetClamped("election-timeout", SettingTable.ElectionMinimum);
         Set("election-timeout", SettingTable.ElectionMaximum, $"{2 * election}");
 
         // As in etcd, 0 selects the default, and an interval below the minimum is raised to it.
@@ -151,8 +153,8 @@ internal sealed class EtcdOptionsReader
             Set(setting.Name, setting, flags.Text(setting.Name));
         }
 
-        SetNearest("max-txn-ops", SettingTable.MaxTxnOps);
-        SetNearest("max-request-bytes", SettingTable.MaxRequestBytes);
+        SetClamped("max-txn-ops", SettingTable.MaxTxnOps);
+        SetClamped("max-request-bytes", SettingTable.MaxRequestBytes);
         Set("log-level", SettingTable.LogLevel, Choose(
             "log-level",
             ("debug", "debug"), ("info", "information"), ("warn", "warning"), ("error", "error"),
@@ -186,17 +188,17 @@ internal sealed class EtcdOptionsReader
     private void TranslateTokens()
     {
         const string Token = "auth-token";
-        var life = SecuritySettings.AuthTokenTtl;
-        if (flags.Number(life.Name) != 0)
+        var tokenTtl = SecuritySettings.AuthTokenTtl;
+        if (flags.Number(tokenTtl.Name) != 0)
         {
-            SetNearest(life.Name, life);
+            SetClamped(tokenTtl.Name, tokenTtl);
         }
 
         var words = flags.Items(Token);
         var ttl = words.Select(word => word.Split('=', 2)).LastOrDefault(option => option is ["ttl", _])?[1] ?? "5m";
         if (words is ["jwt", ..] && DurationText.TryParse(ttl, out var time))
         {
-            Set(Token, life, $"{Math.Clamp((long)time.TotalSeconds, life.Rule.Range.Low, life.Rule.Range.High)}");
+            Set(Token, tokenTtl, $"{Math.Clamp((long)time.TotalSeconds, tokenTtl.Rule.Range.Low, tokenTtl.Rule.Range.High)}");
             Set(Token, SecuritySettings.AuthTokenFixed, "true");
             flags.Warnings.Add($"Of --{Token}=jwt only ttl is used: the cluster signs tokens with its own key, and accepts no others.");
         }
@@ -218,24 +220,25 @@ internal sealed class EtcdOptionsReader
     }
 
     // etcd's ranges are wider. A command line that starts etcd should start this node too, so the value is clamped with a warning.
-    private long SetNearest(string flag, Setting setting)
+    private long SetClamped(string flag, Setting setting)
     {
         var (low, high) = setting.Rule.Range;
-        var given = flags.Number(flag);
-        var nearest = Math.Clamp(given, low, high);
-        if (given <= 0)
+        var provided = flags.Number(flag);
+        var clamped = Math.Clamp(provided, low, high);
+        if (provided <= 0)
         {
             flags.Reject(flag, "above 0");
         }
-        else if (nearest != given)
+        else if (clamped != provided)
         {
-            flags.Warnings.Add($"--{flag} is {given} ({flags.Source(flag)}). This node accepts {low} to {high}, and uses {nearest}.");
+            flags.Warnings.Add($"--{flag} is {provided} ({flags.Source(flag)}). This node accepts {low} to {high}, and uses {clamped}.");
         }
 
-        Set(flag, setting, $"{nearest}");
-        return nearest;
+        Set(flag, setting, $"{clamped}");
+        return clamped;
     }
 
+    // Applies a flag's value to a setting. A flag's default does not override a PAXOS_ variable.
     private void Set(string flag, Setting setting, string text)
     {
         if (flags.Has(flag) || !settings.Has(setting))

@@ -7,7 +7,7 @@ namespace Paxos.Node.Settings.Etcd;
 internal sealed class EtcdTls(GivenFlags flags, EtcdListeners listeners, string data)
 {
     private const string PeerPrefix = "peer-";
-    private const string Validity = "self-signed-cert-validity";
+    private const string ValidityFlag = "self-signed-cert-validity";
     private const int YearsMax = 1_000;
 
     private static readonly string[] ClientUrlFlags = ["listen-client-urls", "listen-client-http-urls", "listen-metrics-urls"];
@@ -38,47 +38,49 @@ internal sealed class EtcdTls(GivenFlags flags, EtcdListeners listeners, string 
     private PairOptions? ReadPair(string prefix, string[] urlFlags, IReadOnlyList<EtcdUrl> listenUrls)
     {
         var side = prefix == PeerPrefix ? "peer" : "client";
-        var cas = $"{prefix}trusted-ca-file";
-        var auto = $"{prefix}auto-tls";
-        string[] rules = [$"{prefix}client-cert-auth", $"{side}-crl-file", $"{side}-cert-allowed-cn", $"{side}-cert-allowed-hostname"];
-        if (urlFlags.FirstOrDefault(flag => flags.Text(flag).Contains("s://", StringComparison.OrdinalIgnoreCase)) is not { } secured)
+        var caFlag = $"{prefix}trusted-ca-file";
+        var autoFlag = $"{prefix}auto-tls";
+        string[] checkFlags = [$"{prefix}client-cert-auth", $"{side}-crl-file", $"{side}-cert-allowed-cn", $"{side}-cert-allowed-hostname"];
+        if (urlFlags.FirstOrDefault(flag => flags.Text(flag).Contains("s://", StringComparison.OrdinalIgnoreCase)) is not { } tlsUrlFlag)
         {
-            WarnOfUnused([$"{prefix}cert-file", $"{prefix}key-file", auto, cas, .. rules], $"No {side} URL is https, so all is plaintext");
+            WarnOfUnused(
+                [$"{prefix}cert-file", $"{prefix}key-file", autoFlag, caFlag, .. checkFlags],
+                $"No {side} URL is https, so all is plaintext");
             return null;
         }
 
         if (flags.Has($"{prefix}cert-file") || flags.Has($"{prefix}key-file"))
         {
-            WarnOfUnused([auto], $"--{prefix}cert-file is used");
-            Require(cas, rules);
+            WarnOfUnused([autoFlag], $"--{prefix}cert-file is used");
+            Require(caFlag, checkFlags);
             return ReadFiles(prefix) is not { } pair ? null : pair with
             {
-                CaFile = File(cas),
-                RequiresCertificate = flags.Has(cas),
+                CaFile = File(caFlag),
+                RequiresCertificate = flags.Has(caFlag),
                 CrlFile = File($"{side}-crl-file"),
                 AllowedCommonNames = flags.Items($"{side}-cert-allowed-cn"),
                 AllowedHostnames = flags.Items($"{side}-cert-allowed-hostname"),
             };
         }
 
-        if (flags.IsOn(auto))
+        if (flags.IsOn(autoFlag))
         {
-            WarnOfUnused([cas, .. rules], $"With --{auto} no certificate is asked for");
-            return CreateSelfSigned(auto, side, listenUrls);
+            WarnOfUnused([caFlag, .. checkFlags], $"With --{autoFlag} no client certificate is requested");
+            return CreateSelfSigned(autoFlag, side, listenUrls);
         }
 
         // Tools match etcd's wording of this error.
-        var use = secured == "listen-metrics-urls" ? "metrics secure url" : $"{side} url";
-        flags.Errors.Add($"{side} TLS key/cert (--{prefix}cert-file, --{prefix}key-file) must be provided for {use}: --{secured} is "
-            + $"\"{flags.Text(secured)}\" ({flags.Source(secured)}).");
+        var urlKind = tlsUrlFlag == "listen-metrics-urls" ? "metrics secure url" : $"{side} url";
+        flags.Errors.Add($"{side} TLS key/cert (--{prefix}cert-file, --{prefix}key-file) must be provided for {urlKind}: --{tlsUrlFlag} is "
+            + $"\"{flags.Text(tlsUrlFlag)}\" ({flags.Source(tlsUrlFlag)}).");
         return null;
     }
 
     private PairOptions CreateSelfSigned(string flag, string side, IReadOnlyList<EtcdUrl> urls)
     {
-        if (flags.Number(Validity) is < 1 or > YearsMax)
+        if (flags.Number(ValidityFlag) is < 1 or > YearsMax)
         {
-            flags.Reject(Validity, $"1 to {YearsMax} years");
+            flags.Reject(ValidityFlag, $"1 to {YearsMax} years");
         }
 
         flags.Warnings.Add($"--{flag} encrypts but does not authenticate: anybody can connect, or pose as this member. "
@@ -86,7 +88,7 @@ internal sealed class EtcdTls(GivenFlags flags, EtcdListeners listeners, string 
         var folder = Path.Combine(data, "fixtures", side);
         return new PairOptions(new SettingFile($"--{flag}", $"{folder}/cert.pem"), new SettingFile($"--{flag}", $"{folder}/key.pem"))
         {
-            SelfSigned = new([.. urls.Where(url => url.Port is not null).Select(url => url.Host)], (int)flags.Number(Validity)),
+            SelfSigned = new([.. urls.Where(url => url.Port is not null).Select(url => url.Host)], (int)flags.Number(ValidityFlag)),
         };
     }
 
@@ -103,12 +105,12 @@ internal sealed class EtcdTls(GivenFlags flags, EtcdListeners listeners, string 
 
     private bool IsSet(string flag) => flags.Text(flag) is not ("" or "false");
 
-    private void Require(string needed, params string[] users)
+    private void Require(string needed, params string[] dependents)
     {
-        if (!IsSet(needed) && users.FirstOrDefault(IsSet) is { } user)
+        if (!IsSet(needed) && dependents.FirstOrDefault(IsSet) is { } flag)
         {
             flags.Errors.Add(
-                $"--{needed} is missing: --{user} needs it, and is \"{flags.Text(user)}\" ({flags.Source(user)}). Give both or neither.");
+                $"--{needed} is missing: --{flag} needs it, and is \"{flags.Text(flag)}\" ({flags.Source(flag)}). Give both or neither.");
         }
     }
 

@@ -32,7 +32,7 @@ internal sealed record EtcdUrl(string Host, int? Port, bool IsTls)
 
     public static EtcdUrl? Read(GivenFlags flags, string flag, string text)
     {
-        // Gossip carries addresses without a scheme.
+        // Peer URLs must be all unix:// or all TCP, because gossip carries addresses without a scheme.
         var url = Parse(flags, flag, text);
         if (url is not null && IsForPeers(flag)
             && url.IsPeerSocket != flags.Text("listen-peer-urls").Contains("unix://", StringComparison.OrdinalIgnoreCase))
@@ -107,8 +107,8 @@ internal sealed record EtcdUrl(string Host, int? Port, bool IsTls)
             return new EtcdUrl(host, port, isTls) { IsPeerSocket = isPeerSocket };
         }
 
-        var socket = isForPeers ? ", or unix://name:port" : $", or unix:// or unixs:// with a path of at most {PathBytesMax} bytes";
-        flags.Reject(flag, $"URLs of the form http://host:port or https://host:port without a path{socket}", text);
+        var socketHint = isForPeers ? ", or unix://name:port" : $", or unix:// or unixs:// with a path of at most {PathBytesMax} bytes";
+        flags.Reject(flag, $"URLs of the form http://host:port or https://host:port without a path{socketHint}", text);
         return null;
     }
 }

@@ -65,8 +65,8 @@ internal sealed class GivenFlags
 
     private static EtcdFlag Flag(string name) => EtcdFlagTable.Find(name) ?? throw new ArgumentException(name, nameof(name));
 
-    private static string Suggest(string word, Func<string, string> spell) =>
-        WordSuggestion.Suggest(word, EtcdFlagTable.All.Select(flag => spell(flag.Name)));
+    private static string Suggest(string word, Func<string, string> formatName) =>
+        WordSuggestion.Suggest(word, EtcdFlagTable.All.Select(flag => formatName(flag.Name)));
 
     private static IEnumerable<(string Name, string Text, EtcdFlag? Flag)> Variables(IReadOnlyDictionary<string, string> environment) =>
         environment
@@ -76,12 +76,12 @@ internal sealed class GivenFlags
             .Select(variable => (variable.Key, variable.Value,
                 EtcdFlagTable.Find(variable.Key[EtcdFlag.EnvironmentPrefix.Length..].ToLowerInvariant().Replace('_', '-'))));
 
-    // Go's syntax: one hyphen or two, the value after '=' or as the next argument, and the last of several counts.
+    // Go's flag syntax: one or two hyphens, and the value after '=' or as the next argument. If a flag is repeated, the last value wins.
     private void ReadArguments(IReadOnlyList<string> arguments)
     {
-        var rest = new Queue<string>(arguments);
+        var remaining = new Queue<string>(arguments);
         var spellings = new Dictionary<EtcdFlag, string>();
-        while (rest.TryDequeue(out var argument) && !(argument == "--" && rest.Count == 0))
+        while (remaining.TryDequeue(out var argument) && !(argument == "--" && remaining.Count == 0))
         {
             if (argument is not ['-', _, ..] or "--")
             {
@@ -105,9 +105,9 @@ internal sealed class GivenFlags
                 return;
             }
 
-            var implied = flag.Type is EtcdFlagType.Switch or EtcdFlagType.Obsolete ? "true" : null;
-            var text = parts is [_, var attached] ? attached : implied;
-            if (text is null && !rest.TryDequeue(out text))
+            var impliedValue = flag.Type is EtcdFlagType.Switch or EtcdFlagType.Obsolete ? "true" : null;
+            var text = parts is [_, var attached] ? attached : impliedValue;
+            if (text is null && !remaining.TryDequeue(out text))
             {
                 Errors.Add($"--{parts[0]} needs a value: {flag.Requirement} (command line).");
                 return;
@@ -126,7 +126,7 @@ internal sealed class GivenFlags
     {
         foreach (var (name, text, flag) in Variables(environment))
         {
-            // Images set ETCD_VERSION.
+            // Container images set ETCD_VERSION, which must not be read as --version.
             if (flag is null or { Name: "version" })
             {
                 Warnings.Add($"The environment variable {name} is not used.{(flag is null ? Suggest(name, EtcdFlag.VariableOf) : "")}");
@@ -182,7 +182,7 @@ internal sealed class GivenFlags
         }
     }
 
-    // No value is repeated here, because some are secrets.
+    // Reports unsupported and ineffective flags. The messages omit the values, because some are secrets.
     private void CheckSupport()
     {
         foreach (var group in values.Where(value => value.Value.Text != value.Key.Default).GroupBy(value => value.Key.Note))

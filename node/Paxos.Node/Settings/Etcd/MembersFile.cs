@@ -3,8 +3,8 @@ using System.Text;
 namespace Paxos.Node.Settings.Etcd;
 
 /// <summary>
-/// The members that a node knew last, one <c>name=host:port</c> a line. etcd's users leave <c>--initial-cluster</c> stale or remove it, so
-/// a restart cannot rely on that flag. The file only says where to look: who votes is in the log.
+/// The file with the last known members, one <c>name=host:port</c> per line. etcd's users leave <c>--initial-cluster</c> stale or remove
+/// it, so a restart cannot rely on that flag. The file only provides addresses; the Paxos log determines the voting members.
 /// </summary>
 internal static class MembersFile
 {
@@ -34,7 +34,7 @@ internal static class MembersFile
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or FormatException)
         {
-            warnings.Add($"{path} cannot be read, so the members are looked for by --initial-cluster: {failure.Message}");
+            warnings.Add($"{path} cannot be read, so the members are taken from --initial-cluster: {failure.Message}");
             return [];
         }
     }

@@ -20,27 +20,30 @@ internal static class RestoreWal
         using var file = File.OpenRead(path);
         var head = new byte[HeadBytes];
         var length = file.ReadAtLeast(head, head.Length, throwOnEndOfStream: false);
-        return [.. Split(head, length).Select(ReadFields)
+
+        // Protobuf field numbers: Record has 1 = type, 3 = data; Entry has 1 = type, 2 = term, 4 = data; ConfChange has 4 = context, which
+        // is the member as JSON.
+        return [.. SplitRecords(head, length).Select(ReadFields)
             .Where(record => record.Numbers.GetValueOrDefault(1) == EntryRecord).Select(record => ReadFields(record.Bytes[3]))
             .TakeWhile(entry => entry.Numbers.GetValueOrDefault(1) == ConfChangeEntry && entry.Numbers.GetValueOrDefault(2) == 1)
-            .Select(entry => Decode(ReadFields(entry.Bytes[4]).Bytes[4]))
+            .Select(entry => ParseMember(ReadFields(entry.Bytes[4]).Bytes[4]))
             .OrderBy(member => member.Name, StringComparer.Ordinal)];
     }
 
-    // Each record follows its length in seven bytes, and is padded to a multiple of eight. Zeros end the file.
-    private static IEnumerable<byte[]> Split(byte[] wal, int length)
+    // Each record has an 8-byte header with its length in the low 7 bytes, and is padded to a multiple of 8. Length 0 ends the file.
+    private static IEnumerable<byte[]> SplitRecords(byte[] wal, int length)
     {
-        for (var at = 0; at + sizeof(long) <= length;)
+        for (var offset = 0; offset + sizeof(long) <= length;)
         {
-            var size = BinaryPrimitives.ReadInt64LittleEndian(wal.AsSpan(at)) & ((1L << 56) - 1);
-            at += sizeof(long);
-            if (size == 0 || size > length - at)
+            var size = BinaryPrimitives.ReadInt64LittleEndian(wal.AsSpan(offset)) & ((1L << 56) - 1);
+            offset += sizeof(long);
+            if (size == 0 || size > length - offset)
             {
                 yield break;
             }
 
-            yield return wal[at..(at + (int)size)];
-            at += ((int)size + 7) & ~7;
+            yield return wal[offset..(offset + (int)size)];
+            offset += ((int)size + 7) & ~7;
         }
     }
 
@@ -64,7 +67,7 @@ internal static class RestoreWal
         return (numbers, bytes);
     }
 
-    private static (string Name, string Url) Decode(byte[] json)
+    private static (string Name, string Url) ParseMember(byte[] json)
     {
         using var document = JsonDocument.Parse(json);
         var member = document.RootElement;

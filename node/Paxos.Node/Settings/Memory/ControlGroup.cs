@@ -14,21 +14,21 @@ internal static class ControlGroup
         .Split('\n')
         .SelectMany(line => line.Split(':', 3) switch
         {
-            ["0", "", var group] => Upwards(group).SelectMany(path => LimitFiles.Select(file => $"/sys/fs/cgroup{path}/{file}")),
+            ["0", "", var group] => SelfAndAncestors(group).SelectMany(path => LimitFiles.Select(file => $"/sys/fs/cgroup{path}/{file}")),
             [_, var controllers, var group] when controllers.Split(',').Contains("memory") =>
-                Upwards(group).Select(path => $"/sys/fs/cgroup/memory{path}/memory.limit_in_bytes"),
+                SelfAndAncestors(group).Select(path => $"/sys/fs/cgroup/memory{path}/memory.limit_in_bytes"),
             _ => [],
         })
         .Min(file => ParseLimit(read(file)));
 
-    // A container may see its own group mounted as the root, while the line still has the host's path.
-    private static IEnumerable<string> Upwards(string group)
+    // Includes the root: a container may have its own cgroup mounted there, while /proc/self/cgroup shows the host's path.
+    private static IEnumerable<string> SelfAndAncestors(string group)
     {
         var names = group.Split('/', StringSplitOptions.RemoveEmptyEntries);
         return Enumerable.Range(0, names.Length + 1).Select(count => string.Concat(names.Take(count).Select(name => $"/{name}")));
     }
 
-    // Without a limit version 2 says "max", and version 1 has the largest number of whole pages.
+    // "No limit" is "max" in cgroup v2, and a number close to 2^63 in cgroup v1.
     private static long? ParseLimit(string? text) =>
         long.TryParse(text?.Trim(), NumberStyles.None, CultureInfo.InvariantCulture, out var bytes) && bytes is > 0 and < 1L << 62
             ? bytes

@@ -6,13 +6,13 @@ namespace Paxos.Node.Settings.Memory;
 internal sealed record MemoryLimit(long Bytes, MemorySource Source)
 {
     // Machine code, stacks and OpenSSL.
-    private const long ProgramBytes = 48 << 20;
+    private const long NativeBytes = 48 << 20;
 
     /// <summary>
     /// The limit for the managed heap. The runtime's default of 75% leaves a small container too little native memory, and wastes a fifth
     /// of a large one. One sixteenth is reserved for GC tables, sockets and dirty pages.
     /// </summary>
-    public long HeapBytes => Source == MemorySource.HeapLimit ? Bytes : Math.Max(Bytes / 2, Bytes - ProgramBytes - (Bytes / 16));
+    public long HeapBytes => Source == MemorySource.HeapLimit ? Bytes : Math.Max(Bytes / 2, Bytes - NativeBytes - (Bytes / 16));
 
     /// <summary>The name of the setting or limit to raise, for messages.</summary>
     public string SettingName => NameOf(Source);

@@ -18,7 +18,7 @@ internal sealed record MemoryShares
     /// <summary>The heap that a learner needs for each byte of its store.</summary>
     public const int HeapPerStoreByte = 2;
 
-    /// <summary>One object of the archive as it is read, joined and compressed.</summary>
+    /// <summary>The memory to read, assemble and compress one object for the backup archive.</summary>
     public const long ArchiveBytes = 32 << 20;
 
     // More makes nothing faster, and a queue of this size already takes a second to drain.
@@ -32,7 +32,9 @@ internal sealed record MemoryShares
     /// <summary>The memory of the whole process.</summary>
     public long LimitBytes => Limit.Bytes;
 
-    /// <summary>The web server's large blocks. They are few enough to be a part of <see cref="IdleBytes"/> where memory is short.</summary>
+    /// <summary>
+    /// The web server's pool of large buffers. With a low memory limit it is small enough to fit in <see cref="IdleBytes"/>.
+    /// </summary>
     public long BlockBytes => Math.Min(LimitBytes / 128, BlockBytesMax);
 
     /// <summary>How large the store's index may be, as the quota counts it; cached values take the rest. 0 without a learner.</summary>
@@ -66,8 +68,8 @@ internal sealed record MemoryShares
     public required long WorkingBytes { get; init; }
 
     /// <summary>
-    /// The memory for connections, streams and watches: what the shares and the store leave, but at least a quarter of the limit. The
-    /// store counts with the gaps in its pages.
+    /// The memory for connections, streams and watches: what the shares and the store leave, but at least a quarter of the limit. The store
+    /// counts 1.5 times, to allow for unused space in its pages.
     /// </summary>
     /// <param name="storedBytes">Bytes of the index and the cached values of the process's learner.</param>
     public long CallerBytes(long storedBytes) => Math.Max(LimitBytes / 4, Limit.HeapBytes - WorkingBytes - (storedBytes * 3 / 2));
@@ -86,41 +88,42 @@ internal sealed record MemoryShares
             QueueBytes = Math.Min(options.Values.QueueBytes, QueueBytes),
         },
 
-        // Batches in the learner's window have left the inbox and will become part of the store.
+        // The learn window holds batches that were received but are not applied yet.
         LearnWindowBytesMax = Math.Min(options.LearnWindowBytesMax, MessageBytes),
     };
 
     /// <summary>The shares of a process.</summary>
     public static MemoryShares For(MemoryLimit limit, IReadOnlyCollection<Role> roles, bool archives = false)
     {
-        var learns = roles.Contains(Role.Learner);
-        var serves = roles.Contains(Role.Client);
+        var isLearner = roles.Contains(Role.Learner);
+        var isClient = roles.Contains(Role.Client);
 
-        // A learner leaves most to its store. Other processes leave a third to the copies that a message goes through, and to garbage.
-        var part = limit.HeapBytes / (learns ? 48 : 12);
-        var share = Math.Clamp(part, ShareBytesMin, ShareBytesMax);
-        var tail = Math.Clamp(part, ShareBytesMin / 2, TailBytesMax);
-        var queue = Math.Min(share, QueueBytesMax);
-        var working = IdleBytes + (4 * queue)
-            + (serves ? share : 0)
-            + (serves || learns ? 2 * share : 0)
-            + (learns ? share + tail : 0)
+        // A learner's shares are small, to leave most of the heap to its store. Other processes keep a third of the heap free for temporary
+        // message copies and garbage.
+        var unclampedShare = limit.HeapBytes / (isLearner ? 48 : 12);
+        var share = Math.Clamp(unclampedShare, ShareBytesMin, ShareBytesMax);
+        var tailBytes = Math.Clamp(unclampedShare, ShareBytesMin / 2, TailBytesMax);
+        var queueBytes = Math.Min(share, QueueBytesMax);
+        var workingBytes = IdleBytes + (4 * queueBytes)
+            + (isClient ? share : 0)
+            + (isClient || isLearner ? 2 * share : 0)
+            + (isLearner ? share + tailBytes : 0)
             + (archives ? ArchiveBytes : 0)
-            + (roles.Contains(Role.Proposer) ? queue : 0)
-            + (roles.Contains(Role.Acceptor) ? tail : 0);
+            + (roles.Contains(Role.Proposer) ? queueBytes : 0)
+            + (roles.Contains(Role.Acceptor) ? tailBytes : 0);
         return new MemoryShares
         {
             Limit = limit,
-            StoreBytes = learns ? Math.Max(1 << 20, (limit.HeapBytes - working) / HeapPerStoreByte) >> 20 << 20 : 0,
+            StoreBytes = isLearner ? Math.Max(1 << 20, (limit.HeapBytes - workingBytes) / HeapPerStoreByte) >> 20 << 20 : 0,
             RequestBytes = share,
             ResponseBytes = share,
             WatchBytes = share,
             ViewBytes = share,
-            QueueBytes = queue,
-            VoteBytes = tail,
-            LogBytes = tail,
-            MessageBytes = 2 * queue,
-            WorkingBytes = working,
+            QueueBytes = queueBytes,
+            VoteBytes = tailBytes,
+            LogBytes = tailBytes,
+            MessageBytes = 2 * queueBytes,
+            WorkingBytes = workingBytes,
         };
     }
 }

@@ -18,8 +18,8 @@ internal static class ProcessMemory
     }
 
     /// <summary>
-    /// Makes the collector work harder near the limit, and throw at it: the kernel would kill the process silently. On a machine without
-    /// a limit the collector follows the free memory by itself.
+    /// Sets the GC's hard limit, so that the process gets an OutOfMemoryException instead of being killed silently by the kernel. Without a
+    /// configured or container limit, the GC adapts to the machine's free memory by itself.
     /// </summary>
     public static void LimitHeap(MemoryLimit limit)
     {
@@ -34,7 +34,7 @@ internal static class ProcessMemory
     {
         if (limit.Source == MemorySource.Container && !TrySetHeapLimit(limit.HeapBytes - bytes))
         {
-            // The runtime takes no limit below what it has committed, garbage included.
+            // The runtime rejects a limit below its committed memory, which includes garbage. So collect, and retry.
             GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
             TrySetHeapLimit(limit.HeapBytes - bytes);
         }

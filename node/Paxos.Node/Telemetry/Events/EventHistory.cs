@@ -6,15 +6,15 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Node.Telemetry.Events;
 
 /// <summary>
-/// The few events that concern the whole cluster, as this node has seen them. They name no keys and no users. Thread-safe.
+/// The recent cluster-wide events that this node has seen, such as leader changes. They contain no keys or user names. Thread-safe.
 /// </summary>
 internal sealed class EventHistory(string node, TimeProvider timeProvider)
 {
     public const int EventsMax = 200;
 
     // Hysteresis, so that a prefix that repeatedly fills and empties does not push out all other events.
-    private const double FullShare = 0.99;
-    private const double FreeShare = 0.9;
+    private const double FullUsageRatio = 0.99;
+    private const double RecoveredUsageRatio = 0.9;
 
     private readonly Lock gate = new();
     private readonly Queue<ClusterEvent> events = new();
@@ -69,18 +69,18 @@ internal sealed class EventHistory(string node, TimeProvider timeProvider)
     }
 
     /// <summary>Records a change of the cluster's health state. The first change after this node's startup is ignored.</summary>
-    public void Add(ClusterHealth health, ClusterHealth before)
+    public void Add(ClusterHealth health, ClusterHealth previous)
     {
-        if (health.State != before.State && before != ClusterHealth.Starting)
+        if (health.State != previous.State && previous != ClusterHealth.Starting)
         {
-            Add($"health {health.State}", $"the cluster {health.Sentence.Split(';')[0]}", health.State > before.State);
+            Add($"health {health.State}", $"the cluster {health.Sentence.Split(';')[0]}", health.State > previous.State);
         }
     }
 
     /// <summary>Records when the fullest key prefix reaches its quota or drops below it. Only one thread calls it.</summary>
-    public void FollowQuotas(double share)
+    public void FollowQuotas(double usageRatio)
     {
-        if (isPrefixFull ? share < FreeShare : share >= FullShare)
+        if (isPrefixFull ? usageRatio < RecoveredUsageRatio : usageRatio >= FullUsageRatio)
         {
             isPrefixFull = !isPrefixFull;
             Add($"quota {isPrefixFull}", isPrefixFull ? "a prefix has filled its quota" : "all prefixes are below their quotas "
@@ -109,11 +109,12 @@ internal sealed class EventHistory(string node, TimeProvider timeProvider)
         _ => null,
     };
 
+    // The key identifies equal events. A unique event, such as the election at one ballot, happens only once in the cluster.
     private void Add(string key, string text, bool isWarning = false, bool isUnique = false)
     {
         lock (gate)
         {
-            // Each role of a process reports a new leader, and a fault is reported with every attempt.
+            // Skip repeats: each role of a process reports the same new leader, and a fault is reported at every retry.
             if (events.Count > 0 && (isUnique || isWarning) && events.Last().Key == key)
             {
                 return;

@@ -61,7 +61,9 @@ internal readonly record struct EventCount(string Name, LogLevel Level, long Cou
 /// <summary>Counts events by type for <c>/metrics</c>. Thread-safe.</summary>
 internal sealed class EventCounters
 {
-    /// <summary>Kinds that are counted on their own: far above the number of event types, so that a bug cannot fill the memory.</summary>
+    /// <summary>
+    /// The maximum number of separate counters. It is far above the number of event types, and only bounds memory in case of a bug.
+    /// </summary>
     public const int KindsMax = 256;
 
     /// <summary>The name under which kinds beyond <see cref="KindsMax"/> are counted together.</summary>

@@ -6,18 +6,18 @@ using static Microsoft.Extensions.Logging.LogLevel;
 namespace Paxos.Node.Telemetry.Events;
 
 /// <summary>
-/// The log message of an event of the core. Critical: this node cannot do its work until an administrator acts. Warning: an administrator
-/// may have to act. Information: roles, leaders and members change. Debug: the protocol at work.
+/// Maps an event of the protocol core to its log message. Critical: this node cannot work until an administrator acts. Warning: an
+/// administrator may have to act. Information: changes of roles, leaders and members. Debug: routine protocol steps.
 /// </summary>
 internal sealed record EventMessage(LogLevel Level, int Id, string Template, params object?[] Values)
 {
     /// <summary>The message for an event that <paramref name="role"/> reported.</summary>
     public static EventMessage For(NodeId role, Event roleEvent) =>
-        ForForming(role, roleEvent) ?? ForElection(role, roleEvent) ?? ForLearning(role, roleEvent) ?? ForMember(roleEvent)
-        ?? ForSnapshot(role, roleEvent) ?? ForValues(role, roleEvent)
+        ForClusterFormation(role, roleEvent) ?? ForElection(role, roleEvent) ?? ForLearning(role, roleEvent) ?? ForMember(roleEvent)
+        ?? ForSnapshot(role, roleEvent) ?? ForValueFiles(role, roleEvent)
         ?? new EventMessage(Information, 1099, "{Role}: {Event}.", role, roleEvent.GetType().Name);
 
-    private static EventMessage? ForForming(NodeId role, Event roleEvent) => roleEvent switch
+    private static EventMessage? ForClusterFormation(NodeId role, Event roleEvent) => roleEvent switch
     {
         FormingWaits waits => new(Information, 1001, "{Role}: cluster formation is waiting for {Names}.", role, waits.Names),
         FormingContradicted wrong => new(Critical, 1002, "{Role}: cluster formation cannot continue: {Reason}", role, wrong.Reason),
@@ -48,11 +48,11 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
         _ => null,
     };
 
-    private static EventMessage? ForValues(NodeId role, Event roleEvent) => roleEvent switch
+    private static EventMessage? ForValueFiles(NodeId role, Event roleEvent) => roleEvent switch
     {
-        ValuesGoApart apart => new(
+        ValuesGoApart separation => new(
             Information, 1601, "{Role}: moving {Count} large values, {Mebibytes} MiB, into value files, which need version 0.5.0 or later.",
-            role, apart.Count, apart.Bytes >> 20),
+            role, separation.Count, separation.Bytes >> 20),
         ValuesDamaged damaged => new(
             Warning, 1602,
                 "{Role}: {Count} values are damaged, the last in value file {File}. Repairing them from other learners; check the disk.",
@@ -172,14 +172,14 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
         SnapshotRefused refused => new(
             Warning, 1408, "{Role}: refused a snapshot of {Source}: {Reason} Trying another source.", role, refused.Source, refused.Reason),
         SnapshotInstalled installed => new(Information, 1409, "{Role}: continues from the snapshot {Snapshot}.", role, installed.Snapshot),
-        StoreBegun begun => new(Information, 1412,
-            "{Role}: restored the store from {Origin}, with {Keys} keys.", role, begun.Origin, begun.Keys),
+        StoreBegun restored => new(Information, 1412,
+            "{Role}: restored the store from {Origin}, with {Keys} keys.", role, restored.Origin, restored.Keys),
         Diverged diverged => new(
             Critical, 1410, "{Role}: has stopped, because its state differs from another learner's: {Reason}. Find out which is right, and "
                 + "empty the other's data folder.",
             role, diverged.Reason),
-        DivergenceOver over => new(
-            Information, 1411, "{Role}: resumes, because {Learner}, whose state differed, has an empty disk now.", role, over.Learner),
+        DivergenceOver resolved => new(
+            Information, 1411, "{Role}: resumes, because {Learner}, whose state differed, has an empty disk now.", role, resolved.Learner),
         _ => null,
     };
 }

@@ -31,13 +31,14 @@ internal static class ArchiveWarnings
         string?[] parts =
         [
             health.Sentence,
-            Find(Unhealthy) is { } learners ? $"the archive is not healthy, see {learners}" : null,
-            Find(NotRestored) is not null ? "the archive has backups of another cluster, which were not restored" : null,
-            Find(WrongClock) is { } nodes ? $"the clock is wrong on {nodes}" : null,
+            ListReporters(Unhealthy) is { } learners ? $"the archive is not healthy, see {learners}" : null,
+            ListReporters(NotRestored) is not null ? "the archive has backups of another cluster, which were not restored" : null,
+            ListReporters(WrongClock) is { } nodes ? $"the clock is wrong on {nodes}" : null,
         ];
         return health with { Sentence = string.Join("; ", parts.OfType<string>()) };
 
-        string? Find(string condition) => facts.Members
+        // The names of the first few running members that report the condition; null if no member does.
+        string? ListReporters(string condition) => facts.Members
             .Where(member => ClusterFacts.IsRunning(member) && ReportedCondition.Find(member, condition) is not null)
             .Select(member => member.Name).Take(NamesMax).ToList() is [_, ..] names ? string.Join(", ", names) : null;
     }

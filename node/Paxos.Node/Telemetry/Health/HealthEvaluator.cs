@@ -8,7 +8,7 @@ namespace Paxos.Node.Telemetry.Health;
 /// <summary>What a node knows about its cluster at one point in time, as far as it matters for the cluster's health.</summary>
 /// <param name="Observer">The node that knows it.</param>
 /// <param name="Members">All members, the observer included, with the conditions that they report.</param>
-/// <param name="Acceptors">The configuration's acceptors; before there is one, those that are to form it.</param>
+/// <param name="Acceptors">The names of the configured acceptors; before the cluster is formed, those of the initial acceptors.</param>
 /// <param name="Quorum">How many of them must vote.</param>
 /// <param name="Alarms">The store's alarms, where the observer holds the store; other nodes learn of them by gossip.</param>
 internal sealed record ClusterFacts(
@@ -19,7 +19,7 @@ internal sealed record ClusterFacts(
     bool HasLeader,
     IReadOnlyList<AlarmKind> Alarms)
 {
-    /// <summary>Whether the store has capacity for writes, according to the observer.</summary>
+    /// <summary>Whether the store has capacity for writes, according to the observer. <c>Taken</c> means that they are accepted.</summary>
     public WriteVerdict Writes { get; init; } = WriteVerdict.Taken;
 
     /// <summary>Whether an alarm is raised, according to the observer's store or to any running learner.</summary>
@@ -43,6 +43,7 @@ internal static class HealthEvaluator
     /// <summary>The cluster's health; a pure function.</summary>
     public static ClusterHealth Evaluate(ClusterFacts facts)
     {
+        // The acceptors come first. A role's Spare is how many more of its nodes may fail; it is negative if too few work.
         var roles = RoleAvailability.ForAllRoles(facts).ToList();
 
         // A leader steps down without a quorum. So if there is a leader, a quorum has started, even if gossip still says "Starting".
@@ -51,13 +52,13 @@ internal static class HealthEvaluator
 
         // An acceptor with a full disk still promises, so a leader can be elected and can confirm reads. An acceptor with a stalled disk
         // only keeps the promises that it has made: an existing leader continues, and no other can be elected.
-        var readers = roles
+        var rolesForReads = roles
             .Select(role => role.CountAsWorking(nameof(NodeCondition.NoSpace)))
             .Select(role => facts.HasLeader ? role.CountAsWorking(nameof(NodeCondition.DiskStalled)) : role)
             .ToList();
-        if (readers.Find(role => role.Spare < 0) is { } lacking)
+        if (rolesForReads.Find(role => role.Spare < 0) is { } unavailableRole)
         {
-            return Down(ExplainMissingRole(facts, lacking));
+            return Down(ExplainMissingRole(facts, unavailableRole));
         }
 
         if (facts.HasAlarm(AlarmKind.Corrupt))
@@ -74,23 +75,23 @@ internal static class HealthEvaluator
         if (acceptors.Spare < 0 && (facts.Writes.Limit != LimitKind.AcceptorDisk
             || acceptors.Missing.Any(node => node.Condition.Name != nameof(NodeCondition.NoSpace))))
         {
-            return ReadsOnly(readers, $"serves reads only: {acceptors.Working} of {facts.Acceptors.Count} acceptors "
+            return ReadsOnly(rolesForReads, $"serves reads only: {acceptors.Working} of {facts.Acceptors.Count} acceptors "
                 + $"can write, {acceptors.Needed} needed; {Remedy.Describe(acceptors.Missing, -acceptors.Spare)}");
         }
 
         if (facts.Writes.RefusesAll)
         {
-            return ReadsOnly(acceptors.Spare < 0 ? readers : roles, facts.Writes.Sentence);
+            return ReadsOnly(acceptors.Spare < 0 ? rolesForReads : roles, facts.Writes.Sentence);
         }
 
-        var health = Up(roles, isAlone: facts.Members.Count == 1);
+        var health = Available(roles, isSingleNode: facts.Members.Count == 1);
         health = health with { Sentence = health.Sentence + FormatRemedy(facts.Writes.Reason) };
-        return ArchiveWarnings.AddTo(WithSlowness(WithFillingDisk(health, facts), facts), facts);
+        return ArchiveWarnings.AddTo(WithSlowness(WithDiskWarning(health, facts), facts), facts);
     }
 
     public static ClusterHealth Down(string reason) => new(ClusterHealthState.DoesNotServe, 0, $"does not serve: {reason}");
 
-    private static ClusterHealth WithFillingDisk(ClusterHealth health, ClusterFacts facts) => facts.Members
+    private static ClusterHealth WithDiskWarning(ClusterHealth health, ClusterFacts facts) => facts.Members
         .Where(ClusterFacts.IsRunning)
         .Select(member => ReportedCondition.Find(member, ReportedCondition.DiskFullIn) is { } time ? $"{member.Name} in {time}" : null)
         .OfType<string>()
@@ -106,28 +107,28 @@ internal static class HealthEvaluator
     private static ClusterHealth ReadsOnly(IReadOnlyList<RoleAvailability> roles, string sentence) =>
         new(ClusterHealthState.ReadsOnly, roles.Min(role => role.Spare), sentence);
 
-    private static ClusterHealth Up(IReadOnlyList<RoleAvailability> roles, bool isAlone)
+    private static ClusterHealth Available(IReadOnlyList<RoleAvailability> roles, bool isSingleNode)
     {
         var mayFail = roles.Min(role => role.Spare);
-        var weak = roles.Where(role => role.Spare == mayFail).ToList();
-        if (weak.Exists(role => role.Missing.Count > 0))
+        var weakestRoles = roles.Where(role => role.Spare == mayFail).ToList();
+        if (weakestRoles.Exists(role => role.Missing.Count > 0))
         {
-            // Where nodes have failed, the sentence names their roles only, not those that never had a spare node.
-            weak.RemoveAll(role => role.Missing.Count == 0);
+            // If nodes have failed, name only their roles, not the roles that never had redundancy.
+            weakestRoles.RemoveAll(role => role.Missing.Count == 0);
         }
 
-        var missing = (mayFail == 0 ? weak : roles).SelectMany(role => role.Missing).DistinctBy(node => node.Name).ToList();
+        var missing = (mayFail == 0 ? weakestRoles : roles).SelectMany(role => role.Missing).DistinctBy(node => node.Name).ToList();
         var remedy = FormatRemedy(Remedy.Describe(missing, missing.Count, canReplace: true));
         if (mayFail > 0)
         {
             return new ClusterHealth(ClusterHealthState.Serves, mayFail, $"serves, and {mayFail} may fail{remedy}");
         }
 
-        var reason = isAlone ? "it has only one node" : string.Join(", ", weak.Select(role => role.Summary));
+        var reason = isSingleNode ? "it has only one node" : string.Join(", ", weakestRoles.Select(role => role.Summary));
         return new ClusterHealth(ClusterHealthState.ServesWithoutSpare, 0, $"serves, none may fail: {reason}{remedy}");
     }
 
-    private static string ExplainMissingRole(ClusterFacts facts, RoleAvailability lacking)
+    private static string ExplainMissingRole(ClusterFacts facts, RoleAvailability unavailableRole)
     {
         var isIsolated = !facts.Members.Any(member => member.Name != facts.Observer && ClusterFacts.IsRunning(member));
         if (isIsolated && (facts.Members.Count > 1 || facts.Acceptors.Any(name => name != facts.Observer)))
@@ -136,16 +137,16 @@ internal static class HealthEvaluator
             return $"{facts.Observer} reaches none of the other nodes; check its network, or start them";
         }
 
-        if (lacking.Missing.Any(node => node.Condition.Name == nameof(NodeCondition.Forming)))
+        if (unavailableRole.Missing.Any(node => node.Condition.Name == nameof(NodeCondition.Forming)))
         {
-            var absent = lacking.CountAsWorking(nameof(NodeCondition.Forming)).Missing;
+            var absent = unavailableRole.CountAsWorking(nameof(NodeCondition.Forming)).Missing;
             return $"the cluster is being formed by all of its acceptors{FormatRemedy(Remedy.Describe(absent, absent.Count))}";
         }
 
-        var remedy = FormatRemedy(Remedy.Describe(lacking.Missing, -lacking.Spare));
-        return lacking.Role == Role.Acceptor
-            ? $"no majority, {lacking.Summary}{remedy}"
-            : $"no {lacking.DisplayName} works{(remedy.Length > 0 ? remedy : "; start one")}";
+        var remedy = FormatRemedy(Remedy.Describe(unavailableRole.Missing, -unavailableRole.Spare));
+        return unavailableRole.Role == Role.Acceptor
+            ? $"no majority, {unavailableRole.Summary}{remedy}"
+            : $"no {unavailableRole.DisplayName} works{(remedy.Length > 0 ? remedy : "; start one")}";
     }
 
     private static string FormatRemedy(string remedy) => remedy.Length > 0 ? $"; {remedy}" : "";
@@ -159,13 +160,13 @@ internal static class Remedy
     /// <summary>Text such as <c>start acceptor1 or acceptor2</c>; empty when nothing is missing.</summary>
     /// <param name="missing">The nodes that do not work.</param>
     /// <param name="needed">How many of them must work again; if not all of them, there is a choice.</param>
-    /// <param name="canReplace">Whether the cluster accepts writes, as it must to replace a disk.</param>
+    /// <param name="canReplace">Whether a lost disk can be replaced, which requires a cluster that accepts writes.</param>
     public static string Describe(IReadOnlyList<MissingNode> missing, int needed, bool canReplace = false)
     {
         var conjunction = needed < missing.Count ? "or" : "and";
         var steps = missing
             .DistinctBy(node => node.Name)
-            .GroupBy(node => KindOf(node.Condition.Name, canReplace))
+            .GroupBy(node => RemedyKindOf(node.Condition.Name, canReplace))
             .Select(group => DescribeStep(group.Key, JoinNames([.. group.Select(NameOf)], conjunction)))
             .ToList();
         return string.Join($", {conjunction} ", steps);
@@ -176,8 +177,9 @@ internal static class Remedy
         ? string.Concat(names)
         : $"{string.Join(", ", names.SkipLast(1))} {conjunction} {names[^1]}";
 
-    // Conditions with the same remedy. A node that stops must be started; one that starts or catches up only needs time.
-    private static string KindOf(string condition, bool canReplace) => condition switch
+    // Maps conditions with the same remedy to one key. The empty key means that the node is down and must be started. A node that is
+    // starting or catching up only needs time.
+    private static string RemedyKindOf(string condition, bool canReplace) => condition switch
     {
         nameof(NodeCondition.Stopping) => "",
         nameof(NodeCondition.Starting) or nameof(NodeCondition.Forming) => nameof(NodeCondition.CatchingUp),

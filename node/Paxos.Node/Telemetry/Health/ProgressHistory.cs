@@ -14,8 +14,8 @@ internal sealed class ProgressHistory
 
     private readonly Queue<(long At, ulong Slot)> samples = new(SamplesMax);
 
-    /// <summary>Records how far the cluster is.</summary>
-    /// <param name="at">Milliseconds of a clock that never goes back.</param>
+    /// <summary>Records the cluster's commit index at a point in time.</summary>
+    /// <param name="at">The time of a monotonic clock, in milliseconds.</param>
     /// <param name="slot">The last slot known to be chosen.</param>
     public void Add(long at, ulong slot)
     {
@@ -27,7 +27,7 @@ internal sealed class ProgressHistory
         samples.Enqueue((at, slot));
     }
 
-    /// <summary>Milliseconds since the cluster passed <paramref name="slot"/>; 0 while that may be gossip's delay.</summary>
+    /// <summary>Milliseconds since the cluster passed <paramref name="slot"/>; 0 if gossip delay alone could explain the lag.</summary>
     public long MillisecondsBehind(long now, ulong slot)
     {
         foreach (var sample in samples)

@@ -10,7 +10,7 @@ namespace Paxos.Node.Telemetry.Health;
 /// <c>DiskStalled 12 s</c>. A member with several roles may report several, separated by commas; lists show only the first.
 /// </summary>
 /// <param name="Name">A <see cref="NodeCondition"/>, or one of the constants here.</param>
-/// <param name="Detail">The rest; may be empty.</param>
+/// <param name="Detail">The text after the name, such as <c>12 s</c>; may be empty.</param>
 internal readonly record struct ReportedCondition(string Name, string Detail = "")
 {
     /// <summary>A leader works, but trimming is blocked and the acceptors' disks fill.</summary>
@@ -28,7 +28,7 @@ internal readonly record struct ReportedCondition(string Name, string Detail = "
     /// <summary>Statistics: the member's <see cref="ReportedTimings"/>.</summary>
     public const string Timings = "Timings";
 
-    // Every version shows the first name as the member's state, so this one comes first if there are only statistics.
+    // Nodes display the first entry as the member's state. So a healthy member puts this placeholder before its statistics.
     private const string Alive = nameof(MemberState.Alive);
     private const string Separator = ", ";
     private static readonly int[] RoundingSteps = [1, 2, 5, 10, 20, 30, 50, 100, 1_000];
@@ -42,7 +42,7 @@ internal readonly record struct ReportedCondition(string Name, string Detail = "
     };
 
     /// <summary>
-    /// A time rounded down to ever coarser steps, because gossip sends each change to every node, and they log it.
+    /// Formats a duration, rounded down coarsely so that the text rarely changes: every node receives and logs each change.
     /// </summary>
     public static string FormatRoundedDown(TimeSpan time)
     {
@@ -55,7 +55,7 @@ internal readonly record struct ReportedCondition(string Name, string Detail = "
         return $"{RoundingSteps.LastOrDefault(step => step <= count)} {unit}";
     }
 
-    /// <summary>The conditions in a member's text; none for a member that does its work.</summary>
+    /// <summary>Parses a member's gossiped text; empty for a member that is ready.</summary>
     public static IReadOnlyList<ReportedCondition> Parse(string text) => text is "" or nameof(NodeCondition.Ready)
         ? []
         : [.. text.Split(Separator, StringSplitOptions.RemoveEmptyEntries).Select(part => part.Split(' ', 2))
@@ -65,7 +65,7 @@ internal readonly record struct ReportedCondition(string Name, string Detail = "
     public static string? Find(Member member, string name) =>
         Parse(member.Hints.Condition).Where(condition => condition.Name == name).Select(condition => condition.Detail).FirstOrDefault();
 
-    /// <summary>The conditions, followed by statistics that indicate no problem, as far as they fit.</summary>
+    /// <summary>Formats the conditions, followed by as many statistics (informational entries) as fit into gossip's length limit.</summary>
     public static string Format(IReadOnlyList<ReportedCondition> conditions, IReadOnlyList<ReportedCondition> statistics)
     {
         if (statistics.Count == 0)
@@ -85,9 +85,9 @@ internal readonly record struct ReportedCondition(string Name, string Detail = "
     public static string Format(
         IReadOnlyList<ReportedCondition> conditions, IReadOnlyList<ReportedCondition> statistics, ReportedTimings timings)
     {
-        var without = Format(conditions, statistics);
-        var text = $"{(without == nameof(NodeCondition.Ready) ? Alive : without)}{Separator}{timings.ToCondition()}";
-        return text.Length <= GossipLimits.ConditionMax ? text : without;
+        var baseText = Format(conditions, statistics);
+        var text = $"{(baseText == nameof(NodeCondition.Ready) ? Alive : baseText)}{Separator}{timings.ToCondition()}";
+        return text.Length <= GossipLimits.ConditionMax ? text : baseText;
     }
 
     /// <summary>The conditions as text; only the first name if the whole is too long for gossip.</summary>

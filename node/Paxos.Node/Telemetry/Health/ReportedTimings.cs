@@ -4,8 +4,8 @@ using Paxos.Protocol.Gossip;
 namespace Paxos.Node.Telemetry.Health;
 
 /// <summary>
-/// A member's timings in gossip, in milliseconds, such as <c>Timings 2.5 0.4 500</c>. Each is null where the member reports none, as all do
-/// before 0.6.0.
+/// The latencies and the election timeout that a member gossips, in milliseconds, such as <c>Timings 2.5 0.4 500</c>. A value is null if
+/// the member does not report it. Versions before 0.6.0 report no timings.
 /// </summary>
 /// <param name="Sync">Its acceptor's current latency for one journal write with fsync.</param>
 /// <param name="RoundTrip">Its current round-trip time to the leader; null on the leader.</param>
@@ -27,27 +27,27 @@ internal readonly record struct ReportedTimings(double? Sync, double? RoundTrip,
     /// it appears in the health summary, whose changes every node logs.
     /// </summary>
     public ReportedTimings Follow(TimeSpan? sync, TimeSpan? roundTrip) =>
-        this with { Sync = Follow(Sync, sync?.TotalMilliseconds), RoundTrip = Follow(RoundTrip, roundTrip?.TotalMilliseconds) };
+        this with { Sync = Smooth(Sync, sync?.TotalMilliseconds), RoundTrip = Smooth(RoundTrip, roundTrip?.TotalMilliseconds) };
 
     public ReportedCondition ToCondition() =>
         new(ReportedCondition.Timings, $"{Format(Sync)} {Format(RoundTrip)} {Format(ElectionTimeout)}");
 
-    private static double? Follow(double? reported, double? measured)
+    private static double? Smooth(double? reported, double? measured)
     {
-        if (measured is not { } present)
+        if (measured is not { } current)
         {
             return null;
         }
 
-        if (reported is { } former && Math.Abs(present - former) <= former / 4)
+        if (reported is { } previous && Math.Abs(current - previous) <= previous / 4)
         {
-            return former;
+            return previous;
         }
 
-        return Parse(Round(Math.Clamp(present, MillisecondsMin, MillisecondsMax)));
+        return Parse(FormatTwoDigits(Math.Clamp(current, MillisecondsMin, MillisecondsMax)));
     }
 
-    private static string Round(double milliseconds)
+    private static string FormatTwoDigits(double milliseconds)
     {
         var unit = Math.Pow(10, Math.Floor(Math.Log10(milliseconds)) - 1);
         return Format(Math.Round(milliseconds / unit) * unit);

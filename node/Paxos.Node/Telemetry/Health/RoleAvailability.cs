@@ -5,13 +5,13 @@ using Paxos.Protocol.Gossip;
 namespace Paxos.Node.Telemetry.Health;
 
 /// <summary>A node that is unavailable for a role.</summary>
-/// <param name="Condition">The condition that it reports; with an empty name when it does not respond.</param>
+/// <param name="Condition">The condition that it reports. The condition's name is empty if the node is unreachable.</param>
 internal readonly record struct MissingNode(string Name, ReportedCondition Condition);
 
 /// <summary>How many nodes do the work of one role, and how many are needed.</summary>
 internal sealed record RoleAvailability(Role Role, int Needed, int Working, IReadOnlyList<MissingNode> Missing)
 {
-    /// <summary>How many more may fail; below 0, how many are missing.</summary>
+    /// <summary>How many more nodes may fail. If negative, how many more are needed.</summary>
     public int Spare => Working - Needed;
 
     public string DisplayName => Role == Role.Client ? "client node" : NodeOptions.NameOf(Role);
@@ -20,7 +20,10 @@ internal sealed record RoleAvailability(Role Role, int Needed, int Working, IRea
     public string Summary => Missing.Count == 0 && Working == 1 ? $"only one {DisplayName}"
         : $"{Working} of {Working + Missing.Count} {DisplayName}s{(Needed > 1 ? $", {Needed} needed" : "")}";
 
-    /// <summary>All four roles, the acceptors first. Only the configuration's acceptors count (rule G1 in protocol.md).</summary>
+    /// <summary>
+    /// The availability of all four roles, acceptors first. Only configured acceptors count, never those that are merely known by gossip
+    /// (rule G1 in protocol.md).
+    /// </summary>
     public static IReadOnlyList<RoleAvailability> ForAllRoles(ClusterFacts facts) =>
     [
         ForRole(facts, Role.Acceptor, facts.Quorum, facts.Acceptors),
@@ -30,8 +33,8 @@ internal sealed record RoleAvailability(Role Role, int Needed, int Working, IRea
     /// <summary>A copy in which the nodes in <paramref name="condition"/> count as working.</summary>
     public RoleAvailability CountAsWorking(string condition)
     {
-        var others = Missing.Where(node => node.Condition.Name != condition).ToList();
-        return this with { Working = Working + Missing.Count - others.Count, Missing = others };
+        var stillMissing = Missing.Where(node => node.Condition.Name != condition).ToList();
+        return this with { Working = Working + Missing.Count - stillMissing.Count, Missing = stillMissing };
     }
 
     /// <summary>Like <see cref="CountAsWorking"/>, but counts only as many nodes as it takes to reach <see cref="Needed"/>.</summary>
@@ -45,8 +48,8 @@ internal sealed record RoleAvailability(Role Role, int Needed, int Working, IRea
     private static IEnumerable<string> NamesOf(ClusterFacts facts, Role role)
     {
         var members = facts.Members.Where(member => member.Roles.Has(role)).ToList();
-        var staying = members.Where(member => member.State != MemberState.Left).ToList();
-        return (staying.Exists(ClusterFacts.IsRunning) ? staying : members).Select(member => member.Name);
+        var notDeparted = members.Where(member => member.State != MemberState.Left).ToList();
+        return (notDeparted.Exists(ClusterFacts.IsRunning) ? notDeparted : members).Select(member => member.Name);
     }
 
     private static RoleAvailability ForRole(ClusterFacts facts, Role role, int needed, IEnumerable<string> names)

@@ -46,9 +46,9 @@ internal static class SlowMembers
             .OrderByDescending(member => member.Milliseconds),
     ];
 
-    private static string List(List<(string Name, double Milliseconds)> slow, string what)
+    private static string List(List<(string Name, double Milliseconds)> slow, string metricName)
     {
-        var names = slow.Take(NamesMax).Select(member => $"{member.Name} ({what} {Format(member.Milliseconds)})").ToList();
+        var names = slow.Take(NamesMax).Select(member => $"{member.Name} ({metricName} {Format(member.Milliseconds)})").ToList();
         return Remedy.JoinNames(slow.Count > NamesMax ? [.. names, $"{slow.Count - NamesMax} more"] : names, "and");
     }
 }

@@ -14,7 +14,7 @@ internal static class TimingWarnings
     private const int ElectionRoundTrips = 4;
 
     /// <summary>The safety factor for a recommended timeout, because reported timings may be off by 25%.</summary>
-    private const double Reserve = 1.25;
+    private const double SafetyFactor = 1.25;
 
     /// <summary>
     /// Recommendations are rounded up to this step: the request timeout grows by one second per 500 ms of election timeout.
@@ -22,7 +22,7 @@ internal static class TimingWarnings
     private const double AdviceStepMilliseconds = 500;
 
     /// <summary>As in etcd, the request timeout is this time plus two election timeouts.</summary>
-    private const double RequestMilliseconds = 5_000;
+    private const double RequestBaseMilliseconds = 5_000;
 
     /// <summary>The clauses to append to the health summary, ending with the remedy; empty if the timeouts are long enough.</summary>
     public static IReadOnlyList<string> Describe(ClusterFacts facts)
@@ -42,48 +42,49 @@ internal static class TimingWarnings
         ];
     }
 
-    /// <summary>A client node's request timeout in milliseconds, without what it adds for slow writes.</summary>
+    /// <summary>A client node's request timeout in milliseconds, before the node extends it in response to slow writes.</summary>
     public static double FindBaseRequestTimeout(double electionMilliseconds) =>
-        RequestMilliseconds + (1_000 * Math.Max(2, Math.Floor(2 * electionMilliseconds / 1_000)));
+        RequestBaseMilliseconds + (1_000 * Math.Max(2, Math.Floor(2 * electionMilliseconds / 1_000)));
 
     // A write goes from the client node to the leader, to a quorum and back, and through a learner to the client node. At each acceptor
     // it may wait for the sync that is in flight before it gets its own.
     private static Finding? CheckRequests(ClusterFacts facts)
     {
-        var voting = FindForQuorum(facts, timings => (timings.RoundTrip ?? 0) + (2 * (timings.Sync ?? 0)));
-        var learning = Running(facts, Role.Learner).Select(member => ReportedTimings.Of(member).RoundTrip ?? 0).DefaultIfEmpty().Min();
+        var quorumLatency = QuorumTime(facts, timings => (timings.RoundTrip ?? 0) + (2 * (timings.Sync ?? 0)));
+        var toLearner = Running(facts, Role.Learner).Select(member => ReportedTimings.Of(member).RoundTrip ?? 0).DefaultIfEmpty().Min();
         var findings =
             from member in Running(facts, Role.Client)
             let timings = ReportedTimings.Of(member)
             where timings.ElectionTimeout is not null
             let timeout = FindBaseRequestTimeout(timings.ElectionTimeout!.Value)
-            let needed = (timings.RoundTrip ?? 0) + voting + learning
-            where needed >= timeout
+            let writeLatency = (timings.RoundTrip ?? 0) + quorumLatency + toLearner
+            where writeLatency >= timeout
             select new Finding(
-                $"writes need about {SlowMembers.Format(needed)}, "
+                $"writes need about {SlowMembers.Format(writeLatency)}, "
                     + $"but the base request timeout of {member.Name} is {SlowMembers.Format(timeout)}",
-                ((Reserve * needed) - RequestMilliseconds) / 2);
+                ((SafetyFactor * writeLatency) - RequestBaseMilliseconds) / 2);
         return findings.MaxBy(finding => finding.AdvisedElectionMilliseconds);
     }
 
-    // The leader reports no round trip, so the round trip to its quorum is used as a lower bound.
+    // Members report their round trip to the leader, so the leader itself reports none. The round trip between the leader and a quorum
+    // serves as a lower bound for every proposer.
     private static Finding? CheckElections(ClusterFacts facts)
     {
-        var toQuorum = FindForQuorum(facts, timings => timings.RoundTrip ?? 0);
+        var quorumRoundTrip = QuorumTime(facts, timings => timings.RoundTrip ?? 0);
         var findings =
             from member in Running(facts, Role.Proposer)
             let timings = ReportedTimings.Of(member)
-            let roundTrip = Math.Max(timings.RoundTrip ?? 0, toQuorum)
+            let roundTrip = Math.Max(timings.RoundTrip ?? 0, quorumRoundTrip)
             where timings.ElectionTimeout < ElectionRoundTrips * roundTrip
             select new Finding(
                 $"the election timeout of {member.Name} ({SlowMembers.Format(timings.ElectionTimeout!.Value)}) is less than "
                 + $"{ElectionRoundTrips} round trips of {SlowMembers.Format(roundTrip)} and is being extended automatically",
-                Reserve * ElectionRoundTrips * roundTrip);
+                SafetyFactor * ElectionRoundTrips * roundTrip);
         return findings.MaxBy(finding => finding.AdvisedElectionMilliseconds);
     }
 
     // The time of the slowest acceptor in the fastest quorum.
-    private static double FindForQuorum(ClusterFacts facts, Func<ReportedTimings, double> time) => Running(facts, Role.Acceptor)
+    private static double QuorumTime(ClusterFacts facts, Func<ReportedTimings, double> time) => Running(facts, Role.Acceptor)
         .Where(member => facts.Acceptors.Contains(member.Name))
         .Select(member => time(ReportedTimings.Of(member)))
         .Order()

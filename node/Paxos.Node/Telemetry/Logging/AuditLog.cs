@@ -23,7 +23,7 @@ internal sealed partial class AuditLog(ILoggerFactory loggers, TimeProvider time
 
     private readonly ILogger logger = loggers.CreateLogger(Category);
     private readonly Lock gate = new();
-    private readonly Dictionary<(string Who, string Call), (long At, long Suppressed)> refusals = [];
+    private readonly Dictionary<(string Who, string Call), (long LoggedAt, long Suppressed)> refusals = [];
 
     /// <summary>A key, or a range of keys, as printable text.</summary>
     public static string Range(ReadOnlySpan<byte> key, ReadOnlySpan<byte> end) => end.IsEmpty ? Key(key) : $"[{Key(key)}, {Key(end)})";
@@ -40,9 +40,9 @@ internal sealed partial class AuditLog(ILoggerFactory loggers, TimeProvider time
         var escaped = new StringBuilder();
         foreach (var character in text.Take(TextCharactersMax))
         {
-            var isHidden = char.GetUnicodeCategory(character)
+            var isUnprintable = char.GetUnicodeCategory(character)
                 is UnicodeCategory.Control or UnicodeCategory.Format or UnicodeCategory.LineSeparator or UnicodeCategory.ParagraphSeparator;
-            escaped.Append(isHidden || character == '"' ? $"\\u{(int)character:x4}" : $"{character}");
+            escaped.Append(isUnprintable || character == '"' ? $"\\u{(int)character:x4}" : $"{character}");
         }
 
         return text.Length > TextCharactersMax ? $"{escaped}…" : escaped.ToString();
@@ -61,12 +61,14 @@ internal sealed partial class AuditLog(ILoggerFactory loggers, TimeProvider time
         LogEntry(logger, who, from, call, range, outcome);
     }
 
-    /// <summary>Writes the first refusal of a caller and call in a minute, with the count of the others since the last entry.</summary>
+    /// <summary>
+    /// Logs a refused call, at most once a minute per caller and call, with the number of refusals suppressed since the last entry.
+    /// </summary>
     public void Refuse(string who, string from, string call, string outcome, string range = "")
     {
         who = Escape(who);
         call = Escape(call);
-        if (TryEnter((who, call), out var suppressed))
+        if (ShouldLogRefusal((who, call), out var suppressed))
         {
             LogRefusal(logger, who, Escape(from), call, Escape(range), Escape(outcome), suppressed);
         }
@@ -75,24 +77,25 @@ internal sealed partial class AuditLog(ILoggerFactory loggers, TimeProvider time
     private static string Key(ReadOnlySpan<byte> key) =>
         KeyText.Escape(key[..Math.Min(key.Length, ShownKeyBytesMax)]) + (key.Length > ShownKeyBytesMax ? "…" : "");
 
-    private bool TryEnter((string, string) kind, out long suppressed)
+    private bool ShouldLogRefusal((string, string) callerAndCall, out long suppressed)
     {
         lock (gate)
         {
-            if (refusals.Count >= KindsMax && !refusals.ContainsKey(kind))
+            if (refusals.Count >= KindsMax && !refusals.ContainsKey(callerAndCall))
             {
-                var oldest = refusals.MinBy(refusal => refusal.Value.At);
-                kind = IsOver(oldest.Value.At) && refusals.Remove(oldest.Key) ? kind : ("", "");
+                // The table is full: evict the oldest entry if it has expired, or else use the shared overflow entry.
+                var oldest = refusals.MinBy(refusal => refusal.Value.LoggedAt);
+                callerAndCall = HasIntervalPassed(oldest.Value.LoggedAt) && refusals.Remove(oldest.Key) ? callerAndCall : ("", "");
             }
 
-            var isDue = !refusals.TryGetValue(kind, out var last) || IsOver(last.At);
-            refusals[kind] = isDue ? (timeProvider.GetTimestamp(), 0) : (last.At, last.Suppressed + 1);
+            var isDue = !refusals.TryGetValue(callerAndCall, out var last) || HasIntervalPassed(last.LoggedAt);
+            refusals[callerAndCall] = isDue ? (timeProvider.GetTimestamp(), 0) : (last.LoggedAt, last.Suppressed + 1);
             suppressed = last.Suppressed;
             return isDue;
         }
     }
 
-    private bool IsOver(long at) => timeProvider.GetElapsedTime(at) >= RefusalInterval;
+    private bool HasIntervalPassed(long loggedAt) => timeProvider.GetElapsedTime(loggedAt) >= RefusalInterval;
 
     [LoggerMessage(3601, LogLevel.Information, "who=\"{Who}\" from={From} call=\"{Call}\" range=\"{Range}\" outcome=\"{Outcome}\"")]
     private static partial void LogEntry(ILogger logger, string who, string from, string call, string range, string outcome);

@@ -11,27 +11,27 @@ namespace Paxos.Node.Telemetry.Logging;
 /// </summary>
 internal sealed class ConsoleLog(IOptionsMonitor<ConsoleLoggerOptions> options, IEnumerable<ConsoleFormatter> formatters) : ILoggerProvider
 {
-    private readonly ConsoleLoggerProvider queue = new(options, formatters);
+    private readonly ConsoleLoggerProvider queuedProvider = new(options, formatters);
     private readonly ConsoleFormatter formatter = formatters.Single(candidate => candidate.Name == options.CurrentValue.FormatterName);
 
-    public ILogger CreateLogger(string categoryName) => new Category(this, categoryName, queue.CreateLogger(categoryName));
+    public ILogger CreateLogger(string categoryName) => new CategoryLogger(this, categoryName, queuedProvider.CreateLogger(categoryName));
 
     /// <summary>Waits, for a bounded time, until the queue has been written.</summary>
-    public void Dispose() => queue.Dispose();
+    public void Dispose() => queuedProvider.Dispose();
 
-    private sealed class Category(ConsoleLog log, string name, ILogger queued) : ILogger
+    private sealed class CategoryLogger(ConsoleLog log, string name, ILogger queuedLogger) : ILogger
     {
         public IDisposable? BeginScope<TState>(TState state)
-            where TState : notnull => queued.BeginScope(state);
+            where TState : notnull => queuedLogger.BeginScope(state);
 
-        public bool IsEnabled(LogLevel logLevel) => queued.IsEnabled(logLevel);
+        public bool IsEnabled(LogLevel logLevel) => queuedLogger.IsEnabled(logLevel);
 
         public void Log<TState>(
             LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
         {
             if (logLevel != LogLevel.Critical)
             {
-                queued.Log(logLevel, eventId, state, exception, formatter);
+                queuedLogger.Log(logLevel, eventId, state, exception, formatter);
                 return;
             }
 

@@ -6,13 +6,13 @@ namespace Paxos.Node.Telemetry.Logging;
 /// <param name="Sequence">From 1, without gaps, in the order in which the lines were logged.</param>
 /// <param name="Time">In UTC.</param>
 /// <param name="Category">The type that logged it.</param>
-/// <param name="EventId">The number of the message's kind; 0 where it has none.</param>
+/// <param name="EventId">The log event id; 0 if the message has no id.</param>
 /// <param name="Message">The text, followed by the exception's where there was one.</param>
 internal sealed record LogLine(long Sequence, DateTimeOffset Time, LogLevel Level, string Category, int EventId, string Message);
 
 /// <summary>What the ring held at one point in time after a given sequence number: the body of <c>/logs</c>.</summary>
-/// <param name="Instance">The process's incarnation. Sequence numbers of two incarnations cannot be compared.</param>
-/// <param name="First">The sequence of the oldest line kept; one more than <paramref name="Last"/> while there is none.</param>
+/// <param name="Instance">A random id of this run of the process. Sequence numbers of different runs cannot be compared.</param>
+/// <param name="First">The sequence of the oldest line kept; <paramref name="Last"/> + 1 if the ring is empty.</param>
 /// <param name="Last">The sequence of the newest line; 0 before the first.</param>
 /// <param name="Missed">Lines of any level after the requested sequence that the ring no longer keeps.</param>
 /// <param name="Lines">The lines, oldest first.</param>
@@ -32,7 +32,7 @@ internal sealed record LogRingOptions
     /// <summary>Characters of one message; the rest is cut off, so that no line can push out all others.</summary>
     public int MessageCharactersMax { get; init; } = 8_192;
 
-    /// <summary>Lines that wait for one live reader; beyond it the oldest are dropped, and the reader gets their number.</summary>
+    /// <summary>The queue length per live reader. On overflow the oldest lines are dropped, and the reader is told how many.</summary>
     public int SubscriptionLinesMax { get; init; } = 512;
 
     /// <summary>Live readers at a time; further ones are refused.</summary>
@@ -55,9 +55,9 @@ internal sealed class LogRing : ILoggerProvider
     private readonly Queue<LogLine> lines = new();
     private readonly List<LogSubscription> subscriptions = [];
     private readonly long[] countsByLevel = new long[(int)LogLevel.None];
-    private long last;
+    private long lastSequence;
     private long bytes;
-    private bool ended;
+    private bool isDisposed;
 
     public LogRing(LogRingOptions options, TimeProvider timeProvider)
     {
@@ -72,7 +72,7 @@ internal sealed class LogRing : ILoggerProvider
     }
 
     /// <summary>
-    /// The process's incarnation, 8 hexadecimal digits: a reader that comes back after a restart starts from the beginning.
+    /// A random id of this run of the process, 8 hexadecimal digits. It lets a reader detect a restart and read from the beginning.
     /// </summary>
     public string Instance { get; }
 
@@ -109,13 +109,13 @@ internal sealed class LogRing : ILoggerProvider
         var text = Truncate(message);
         lock (gate)
         {
-            if (ended)
+            if (isDisposed)
             {
                 return;
             }
 
             // The time is read inside the lock: a later sequence has an earlier time only where the clock went back.
-            var line = new LogLine(++last, timeProvider.GetUtcNow(), level, category, eventId, text);
+            var line = new LogLine(++lastSequence, timeProvider.GetUtcNow(), level, category, eventId, text);
             countsByLevel[(int)level]++;
             lines.Enqueue(line);
             bytes += BytesOf(line);
@@ -138,9 +138,9 @@ internal sealed class LogRing : ILoggerProvider
     {
         lock (gate)
         {
-            var first = last - lines.Count + 1;
+            var firstSequence = lastSequence - lines.Count + 1;
             var found = lines.Where(line => line.Sequence > after && line.Level >= level).ToList();
-            return new LogPage(Instance, first, last, Math.Max(0, first - after - 1), found);
+            return new LogPage(Instance, firstSequence, lastSequence, Math.Max(0, firstSequence - after - 1), found);
         }
     }
 
@@ -167,14 +167,14 @@ internal sealed class LogRing : ILoggerProvider
                 return null;
             }
 
-            var first = last - lines.Count + 1;
+            var firstSequence = lastSequence - lines.Count + 1;
 
             // A sequence beyond the newest line is a caller's error. That caller gets only new lines.
-            var expected = Math.Min(after + 1 ?? first, last + 1);
-            var backlog = lines.Where(line => line.Sequence >= expected).ToList();
-            var subscription = new LogSubscription(this, backlog, expected, options.SubscriptionLinesMax);
+            var startSequence = Math.Min(after + 1 ?? firstSequence, lastSequence + 1);
+            var backlog = lines.Where(line => line.Sequence >= startSequence).ToList();
+            var subscription = new LogSubscription(this, backlog, startSequence, options.SubscriptionLinesMax);
             subscriptions.Add(subscription);
-            if (ended)
+            if (isDisposed)
             {
                 subscription.Complete();
             }
@@ -188,7 +188,7 @@ internal sealed class LogRing : ILoggerProvider
     {
         lock (gate)
         {
-            ended = true;
+            isDisposed = true;
             foreach (var subscription in subscriptions)
             {
                 subscription.Complete();
@@ -208,19 +208,19 @@ internal sealed class LogRing : ILoggerProvider
 
     private string Truncate(string message)
     {
-        var kept = options.MessageCharactersMax;
-        if (message.Length <= kept)
+        var keptLength = options.MessageCharactersMax;
+        if (message.Length <= keptLength)
         {
             return message;
         }
 
-        // Half of a surrogate pair would be no character at all.
-        if (kept > 1 && char.IsHighSurrogate(message[kept - 1]))
+        // Do not split a surrogate pair.
+        if (keptLength > 1 && char.IsHighSurrogate(message[keptLength - 1]))
         {
-            kept--;
+            keptLength--;
         }
 
-        return $"{message.AsSpan(0, kept)}… ({message.Length - kept} more characters)";
+        return $"{message.AsSpan(0, keptLength)}… ({message.Length - keptLength} more characters)";
     }
 
     /// <summary>Writes one category's lines into the ring. The logging configuration decides which levels arrive here at all.</summary>

@@ -26,12 +26,12 @@ internal sealed class LogSubscription(LogRing ring, IReadOnlyList<LogLine> earli
         SingleWriter = true,
     });
 
-    private long expected = first;
-    private LogLine? beyondGap;
+    private long nextSequence = first;
+    private LogLine? lineAfterGap;
 
     /// <summary>Waits until there is something to read; false when logging has ended and no line will follow.</summary>
     public ValueTask<bool> WaitAsync(CancellationToken cancellationToken) =>
-        beyondGap is not null || backlog.Count > 0
+        lineAfterGap is not null || backlog.Count > 0
             ? ValueTask.FromResult(true)
             : channel.Reader.WaitToReadAsync(cancellationToken);
 
@@ -42,15 +42,15 @@ internal sealed class LogSubscription(LogRing ring, IReadOnlyList<LogLine> earli
         var lines = new List<LogLine>();
         while (lines.Count < BatchLinesMax && TryTake(out var line))
         {
-            // Sequences have no gaps of their own, so a gap here is what the full channel or the ring dropped.
-            if (line.Sequence != expected && lines.Count > 0)
+            // Sequence numbers are consecutive, so a gap means that lines were dropped. The line after it starts the next batch.
+            if (line.Sequence != nextSequence && lines.Count > 0)
             {
-                beyondGap = line;
+                lineAfterGap = line;
                 break;
             }
 
-            missed += line.Sequence - expected;
-            expected = line.Sequence + 1;
+            missed += line.Sequence - nextSequence;
+            nextSequence = line.Sequence + 1;
             lines.Add(line);
         }
 
@@ -68,10 +68,10 @@ internal sealed class LogSubscription(LogRing ring, IReadOnlyList<LogLine> earli
 
     private bool TryTake([System.Diagnostics.CodeAnalysis.NotNullWhen(true)] out LogLine? line)
     {
-        if (beyondGap is not null)
+        if (lineAfterGap is not null)
         {
-            line = beyondGap;
-            beyondGap = null;
+            line = lineAfterGap;
+            lineAfterGap = null;
             return true;
         }
 

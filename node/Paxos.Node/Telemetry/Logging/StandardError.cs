@@ -17,7 +17,7 @@ internal static partial class StandardError
     private const int Interrupted = 4; // EINTR
 
     /// <summary>A pipe that can be written takes this many bytes without blocking the writer (<c>PIPE_BUF</c>).</summary>
-    private const int PieceBytes = 4096;
+    private const int PipeBufferBytes = 4096;
 
     /// <summary>Writes the text, or as much of it as the reader takes in time.</summary>
     public static void Write(string text) => Write(Descriptor, text);
@@ -27,22 +27,22 @@ internal static partial class StandardError
 
     internal static void Write(int descriptor, string text) => Write(descriptor, Encoding.UTF8.GetBytes(text));
 
-    private static void Write(int descriptor, ReadOnlySpan<byte> rest)
+    private static void Write(int descriptor, ReadOnlySpan<byte> remaining)
     {
         var start = Stopwatch.GetTimestamp();
-        while (rest.Length > 0)
+        while (remaining.Length > 0)
         {
-            var left = Timeout - Stopwatch.GetElapsedTime(start);
-            var poll = new Poll { Descriptor = descriptor, Wanted = CanWrite };
-            if (left <= TimeSpan.Zero || Wait(ref poll, 1, (int)Math.Ceiling(left.TotalMilliseconds)) == 0)
+            var timeLeft = Timeout - Stopwatch.GetElapsedTime(start);
+            var poll = new PollDescriptor { Descriptor = descriptor, Events = CanWrite };
+            if (timeLeft <= TimeSpan.Zero || Poll(ref poll, 1, (int)Math.Ceiling(timeLeft.TotalMilliseconds)) == 0)
             {
                 return;
             }
 
-            var written = Write(descriptor, ref MemoryMarshal.GetReference(rest), (nuint)Math.Min(PieceBytes, rest.Length));
+            var written = Write(descriptor, ref MemoryMarshal.GetReference(remaining), (nuint)Math.Min(PipeBufferBytes, remaining.Length));
             if (written > 0)
             {
-                rest = rest[(int)written..];
+                remaining = remaining[(int)written..];
             }
             else if (Marshal.GetLastPInvokeError() != Interrupted)
             {
@@ -52,16 +52,16 @@ internal static partial class StandardError
     }
 
     [LibraryImport("libc", EntryPoint = "poll", SetLastError = true)]
-    private static partial int Wait(ref Poll descriptors, nuint count, int milliseconds);
+    private static partial int Poll(ref PollDescriptor descriptors, nuint count, int milliseconds);
 
     [LibraryImport("libc", EntryPoint = "write", SetLastError = true)]
     private static partial nint Write(int descriptor, ref byte buffer, nuint count);
 
     [StructLayout(LayoutKind.Sequential)]
-    private struct Poll
+    private struct PollDescriptor
     {
         public int Descriptor;
-        public short Wanted;
-        public short Found;
+        public short Events;
+        public short ReturnedEvents;
     }
 }

@@ -28,7 +28,7 @@ internal sealed class ZapFormatter(TimeProvider timeProvider) : ConsoleFormatter
             $$"""{"level":"{{level}}","ts":"{{time}}","caller":{{Quote(logEntry.Category)}},"msg":{{message}}{{error}}}""");
     }
 
-    // Through UTF-8, which replaces half a surrogate pair; the encoder would throw.
+    // Converting to UTF-8 first replaces unpaired surrogates, on which the JSON encoder would throw.
     private static string Quote(string text) =>
         $"\"{JsonEncodedText.Encode(System.Text.Encoding.UTF8.GetBytes(text), JavaScriptEncoder.UnsafeRelaxedJsonEscaping)}\"";
 }

@@ -6,7 +6,7 @@ namespace Paxos.Node.Telemetry.Metering;
 /// <summary>Counts the calls of one gRPC method. Thread-safe.</summary>
 internal sealed class CallMeter(IMethod method)
 {
-    private readonly long[] handled = new long[(int)StatusCode.Unauthenticated + 1];
+    private readonly long[] countsByStatusCode = new long[(int)StatusCode.Unauthenticated + 1];
 
     public IMethod Method => method;
 
@@ -14,7 +14,7 @@ internal sealed class CallMeter(IMethod method)
 
     public DurationHistogram Durations { get; } = new([0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10]);
 
-    /// <summary>etcd's name for such a request to its store; null for other calls.</summary>
+    /// <summary>The request type by which etcd's metrics label this method; null if it is not a request to the store.</summary>
     public string? RequestType { get; } = method switch
     {
         { ServiceName: "etcdserverpb.Auth", Name: var name } => name.StartsWith("Auth", StringComparison.Ordinal) ? name : $"Auth{name}",
@@ -36,11 +36,11 @@ internal sealed class CallMeter(IMethod method)
 
     public void End(long startedAt, StatusCode code)
     {
-        Interlocked.Increment(ref handled[(int)code]);
+        Interlocked.Increment(ref countsByStatusCode[(int)code]);
         var duration = Stopwatch.GetElapsedTime(startedAt);
         Durations.Add(duration);
         (code == StatusCode.OK ? Successes : Failures).Add(duration);
     }
 
-    public long CountHandled(StatusCode code) => Interlocked.Read(ref handled[(int)code]);
+    public long CountHandled(StatusCode code) => Interlocked.Read(ref countsByStatusCode[(int)code]);
 }

@@ -28,7 +28,7 @@ internal sealed class CallMetering(NodeMeters meters)
         }
     }
 
-    // A caller that goes away is how most streams end. It must not count as a failure, or etcd's alerts would fire.
+    // Most streams end because the client disconnects. That counts as Cancelled, not as a failure, or etcd's alerts would fire.
     private static StatusCode CodeOf(HttpContext http, MethodType type) =>
         http.Features.Get<IServerCallContextFeature>()?.ServerCallContext.Status switch
         {

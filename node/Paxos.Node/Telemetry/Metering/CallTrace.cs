@@ -30,7 +30,7 @@ internal sealed class CallTrace(TimeProvider timeProvider)
     private static readonly object StateKey = new();
 
     private readonly TimeSpan[] waits = new TimeSpan[(int)CallWait.Send + 1];
-    private TimeSpan waited;
+    private TimeSpan totalWait;
     private long startedAt;
     private bool isActive;
 
@@ -48,14 +48,14 @@ internal sealed class CallTrace(TimeProvider timeProvider)
 
     public TimeSpan Elapsed => timeProvider.GetElapsedTime(startedAt);
 
-    private TimeSpan Unaccounted => Elapsed - waited;
+    private TimeSpan TimeOutsideWaits => Elapsed - totalWait;
 
     public TimeSpan this[CallWait wait] => waits[(int)wait];
 
     /// <summary>The trace of a call; null if it is not traced.</summary>
     public static CallTrace? Of(HttpContext http) =>
-        http.Features.Get<IPersistentStateFeature>()?.State.TryGetValue(StateKey, out var kept) == true
-        && kept is CallTrace { isActive: true } trace
+        http.Features.Get<IPersistentStateFeature>()?.State.TryGetValue(StateKey, out var pooled) == true
+        && pooled is CallTrace { isActive: true } trace
             ? trace
             : null;
 
@@ -67,7 +67,7 @@ internal sealed class CallTrace(TimeProvider timeProvider)
             return null;
         }
 
-        if (!state.TryGetValue(StateKey, out var kept) || kept is not CallTrace trace)
+        if (!state.TryGetValue(StateKey, out var pooled) || pooled is not CallTrace trace)
         {
             trace = new CallTrace(timeProvider);
             state[StateKey] = trace;
@@ -84,12 +84,12 @@ internal sealed class CallTrace(TimeProvider timeProvider)
     }
 
     /// <summary>Starts a wait, which ends when the result is disposed. Waits within it are not counted twice.</summary>
-    public Measurement Measure(CallWait wait) => new(this, wait, Unaccounted);
+    public Measurement Measure(CallWait wait) => new(this, wait, TimeOutsideWaits);
 
     public void Add(CallWait wait, TimeSpan duration)
     {
         waits[(int)wait] += duration;
-        waited += duration;
+        totalWait += duration;
     }
 
     public void AddOperation(ReadOnlyMemory<byte> prefix, long requestBytes, long responseBytes)
@@ -108,11 +108,11 @@ internal sealed class CallTrace(TimeProvider timeProvider)
         RequestBytes = 0;
         ResponseBytes = 0;
         Array.Clear(waits);
-        waited = TimeSpan.Zero;
+        totalWait = TimeSpan.Zero;
     }
 
     public readonly struct Measurement(CallTrace trace, CallWait wait, TimeSpan start) : IDisposable
     {
-        public void Dispose() => trace.Add(wait, trace.Unaccounted - start);
+        public void Dispose() => trace.Add(wait, trace.TimeOutsideWaits - start);
     }
 }

@@ -3,7 +3,7 @@ using Paxos.Protocol.Gossip;
 
 namespace Paxos.Node.Telemetry.Metering;
 
-/// <summary>Counts the traffic with one other process, and times gossip's probes of it. Thread-safe.</summary>
+/// <summary>Counts the traffic with one peer, and measures the round-trip times of gossip pings (probes) to it. Thread-safe.</summary>
 internal sealed class PeerMeter(TimeProvider timeProvider)
 {
     /// <summary>
@@ -15,13 +15,13 @@ internal sealed class PeerMeter(TimeProvider timeProvider)
     private static readonly TimeSpan RoundTripAgeMax = TimeSpan.FromMinutes(5);
 
     private readonly Lock gate = new();
-    private readonly List<(ulong Sequence, long SentAt)> unanswered = [];
+    private readonly List<(ulong Sequence, long SentAt)> pendingProbes = [];
 
     public Counter SentBytes { get; } = new();
 
     public Counter ReceivedBytes { get; } = new();
 
-    /// <summary>Streams that broke or could not be opened; each loses the messages that wait.</summary>
+    /// <summary>Streams to the peer that broke or could not be opened. Each failure drops the queued messages.</summary>
     public Counter Failures { get; } = new();
 
     public DurationHistogram RoundTrips { get; } = DurationHistogram.Doubling(firstSeconds: 0.0001, count: 16);
@@ -59,18 +59,18 @@ internal sealed class PeerMeter(TimeProvider timeProvider)
     {
         lock (gate)
         {
-            // A probe that is repeated keeps its first time, or a slow link would seem faster by the wait before the repetition.
-            if (unanswered.Exists(probe => probe.Sequence == sequence))
+            // A resent ping keeps its first send time. Otherwise a late ack of the first ping would make a slow link seem fast.
+            if (pendingProbes.Exists(probe => probe.Sequence == sequence))
             {
                 return;
             }
 
-            if (unanswered.Count == ProbesMax)
+            if (pendingProbes.Count == ProbesMax)
             {
-                unanswered.RemoveAt(0);
+                pendingProbes.RemoveAt(0);
             }
 
-            unanswered.Add((sequence, timeProvider.GetTimestamp()));
+            pendingProbes.Add((sequence, timeProvider.GetTimestamp()));
         }
     }
 
@@ -78,14 +78,14 @@ internal sealed class PeerMeter(TimeProvider timeProvider)
     {
         lock (gate)
         {
-            var index = unanswered.FindIndex(probe => probe.Sequence == sequence);
+            var index = pendingProbes.FindIndex(probe => probe.Sequence == sequence);
             if (index < 0)
             {
                 return null;
             }
 
-            var sentAt = unanswered[index].SentAt;
-            unanswered.RemoveAt(index);
+            var sentAt = pendingProbes[index].SentAt;
+            pendingProbes.RemoveAt(index);
             return timeProvider.GetElapsedTime(sentAt);
         }
     }

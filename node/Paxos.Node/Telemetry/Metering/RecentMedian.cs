@@ -10,7 +10,7 @@ internal sealed class RecentMedian(TimeSpan ageMax, TimeProvider timeProvider)
     private const int SamplesMax = 5;
     private const int SamplesForMedian = 3;
 
-    private static readonly TimeSpan SampleTime = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan SampleInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>
     /// With too few samples for a median, only a duration up to this is reported. A longer one may be an outlier, such as a first ping that
@@ -20,31 +20,31 @@ internal sealed class RecentMedian(TimeSpan ageMax, TimeProvider timeProvider)
 
     private readonly Lock gate = new();
     private readonly Sample[] samples = new Sample[SamplesMax];
-    private int newest;
+    private int newestIndex;
 
     public void Add(TimeSpan duration)
     {
         var now = timeProvider.GetTimestamp();
         lock (gate)
         {
-            if (samples[newest].Count == 0 || timeProvider.GetElapsedTime(samples[newest].At, now) >= SampleTime)
+            if (samples[newestIndex].Count == 0 || timeProvider.GetElapsedTime(samples[newestIndex].StartedAt, now) >= SampleInterval)
             {
-                newest = (newest + 1) % SamplesMax;
-                samples[newest] = new Sample(now, TimeSpan.Zero, 0);
+                newestIndex = (newestIndex + 1) % SamplesMax;
+                samples[newestIndex] = new Sample(now, TimeSpan.Zero, 0);
             }
 
-            var sample = samples[newest];
-            samples[newest] = sample with { Sum = sample.Sum + duration, Count = sample.Count + 1 };
+            var sample = samples[newestIndex];
+            samples[newestIndex] = sample with { Sum = sample.Sum + duration, Count = sample.Count + 1 };
         }
     }
 
-    /// <summary>Null while too little was measured.</summary>
+    /// <summary>The current latency; null if there are too few recent samples.</summary>
     public TimeSpan? Read()
     {
         lock (gate)
         {
             var means = samples
-                .Where(sample => sample.Count > 0 && timeProvider.GetElapsedTime(sample.At) < ageMax)
+                .Where(sample => sample.Count > 0 && timeProvider.GetElapsedTime(sample.StartedAt) < ageMax)
                 .Select(sample => sample.Sum / sample.Count)
                 .Order()
                 .ToList();
@@ -62,5 +62,5 @@ internal sealed class RecentMedian(TimeSpan ageMax, TimeProvider timeProvider)
         }
     }
 
-    private readonly record struct Sample(long At, TimeSpan Sum, int Count);
+    private readonly record struct Sample(long StartedAt, TimeSpan Sum, int Count);
 }

@@ -1,8 +1,8 @@
 namespace Paxos.Node.Telemetry.Metering;
 
 /// <summary>
-/// The shortest of the last few durations, for timeouts that follow a link or a disk. It rises only when all of them were long, so a
-/// single stall lengthens no timeout, and it falls with the first short one. Thread-safe.
+/// The minimum of the last few durations, for timeouts that adapt to network or disk latency. It rises only when all of them were long, so
+/// a single stall does not lengthen a timeout, and it falls with the first short duration. Thread-safe.
 /// </summary>
 internal sealed class RecentMinimum
 {
@@ -10,19 +10,19 @@ internal sealed class RecentMinimum
 
     private readonly Lock gate = new();
     private readonly long[] ticks = [.. Enumerable.Repeat(long.MaxValue, Samples)];
-    private int next;
-    private long minimum;
+    private int nextIndex;
+    private long minimumTicks;
 
     /// <summary>Zero before the first duration.</summary>
-    public TimeSpan Value => TimeSpan.FromTicks(Volatile.Read(ref minimum));
+    public TimeSpan Value => TimeSpan.FromTicks(Volatile.Read(ref minimumTicks));
 
     public void Add(TimeSpan duration)
     {
         lock (gate)
         {
-            ticks[next] = duration.Ticks;
-            next = (next + 1) % Samples;
-            Volatile.Write(ref minimum, ticks.Min());
+            ticks[nextIndex] = duration.Ticks;
+            nextIndex = (nextIndex + 1) % Samples;
+            Volatile.Write(ref minimumTicks, ticks.Min());
         }
     }
 }

@@ -15,13 +15,13 @@ internal sealed partial class SlowCallLog(NodeOptions options, LogThrottle throt
 
     private static readonly SearchValues<char> TraceParentCharacters = SearchValues.Create("0123456789abcdef-");
 
-    /// <summary>Traces a call until the result is disposed. Within another scope of the same call it does nothing.</summary>
+    /// <summary>Traces a call until the result is disposed. Does nothing if the call is already being traced.</summary>
     public Scope Begin(HttpContext http, IMethod method) =>
-        options.SlowCallTime is not null && !WaitsOnPurpose(method) && CallTrace.TryBegin(http, timeProvider) is { } trace
+        options.SlowCallTime is not null && !IsLongRunningByDesign(method) && CallTrace.TryBegin(http, timeProvider) is { } trace
             ? new Scope(this, http, method, trace)
             : default;
 
-    private static bool WaitsOnPurpose(IMethod method) =>
+    private static bool IsLongRunningByDesign(IMethod method) =>
         method.Type == MethodType.Unary ? method.Name is "Lock" or "Campaign" or "BackUp" : method.Name != "RangeStream";
 
     private static string TraceParentOf(HttpContext http) => http.Request.Headers.TraceParent switch

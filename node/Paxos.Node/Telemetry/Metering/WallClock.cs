@@ -16,13 +16,14 @@ internal sealed class WallClock(TimeProvider time)
     {
         get
         {
-            var own = time.GetUtcNow().ToUnixTimeMilliseconds();
-            return own - Read(own);
+            var localUnixMilliseconds = time.GetUtcNow().ToUnixTimeMilliseconds();
+            return localUnixMilliseconds - Read(localUnixMilliseconds);
         }
     }
 
-    private Instant Now => new((long)time.GetElapsedTime(startedAt).TotalMilliseconds);
+    private Instant MonotonicNow => new((long)time.GetElapsedTime(startedAt).TotalMilliseconds);
 
+    /// <summary>Records a reading of a peer's clock.</summary>
     /// <param name="date">The peer's Unix time in milliseconds, from its response to a ping; 0 from a node before 0.6.0.</param>
     public void Observe(string name, long date, TimeSpan roundTrip)
     {
@@ -30,18 +31,19 @@ internal sealed class WallClock(TimeProvider time)
         {
             lock (gate)
             {
-                median.Observe(name, date, (long)roundTrip.TotalMilliseconds, Now);
+                median.Observe(name, date, (long)roundTrip.TotalMilliseconds, MonotonicNow);
             }
         }
     }
 
+    /// <summary>The cluster's current time, as the timestamp that a leader puts into a proposed batch.</summary>
     public CommitDate ReadDate() => new(Read(time.GetUtcNow().ToUnixTimeMilliseconds()));
 
-    private long Read(long own)
+    private long Read(long localUnixMilliseconds)
     {
         lock (gate)
         {
-            return median.Read(own, Now);
+            return median.Read(localUnixMilliseconds, MonotonicNow);
         }
     }
 }

@@ -7,8 +7,8 @@ namespace Paxos.Protocol.Gossip.Swim;
 public sealed class DuplicateNameDetector
 {
     /// <summary>
-    /// The number of returns to an earlier id that shows a conflict. A few are normal, because messages of the earlier incarnation may be
-    /// late.
+    /// How often the id must switch back to the previous one (a "return") before a conflict is reported. A few returns are normal after a
+    /// restart, because messages of the earlier process may be delayed.
     /// </summary>
     public const int ReturnsMax = 6;
 
@@ -17,20 +17,21 @@ public sealed class DuplicateNameDetector
     /// </summary>
     public const long QuietMilliseconds = 60_000;
 
+    // The last two processes seen with this name, the most recent one last.
     private readonly List<KnownHolder> holders = [];
-    private int returns;
-    private Instant lastReturn;
-    private Instant quietUntil;
+    private int returnCount;
+    private Instant lastReturnAt;
+    private Instant nextReportAt;
 
     /// <summary>Records a message from a process with the name.</summary>
     /// <returns>The event if two processes use the name, otherwise null.</returns>
     public NameConflict? Record(string name, NameHolder claimant, Instant now)
     {
-        var known = holders.FindIndex(other => other.Holder.IncarnationId == claimant.IncarnationId);
-        var isReturn = known >= 0 && known < holders.Count - 1;
-        if (known >= 0)
+        var holderIndex = holders.FindIndex(other => other.Holder.IncarnationId == claimant.IncarnationId);
+        var isReturn = holderIndex >= 0 && holderIndex < holders.Count - 1;
+        if (holderIndex >= 0)
         {
-            holders.RemoveAt(known);
+            holders.RemoveAt(holderIndex);
         }
 
         holders.Add(new KnownHolder(claimant, now.Plus(-claimant.AgeMilliseconds)));
@@ -44,23 +45,23 @@ public sealed class DuplicateNameDetector
             return null;
         }
 
-        returns = now.Since(lastReturn) > QuietMilliseconds ? 1 : returns + 1;
-        lastReturn = now;
-        return returns >= ReturnsMax && now.HasReached(quietUntil) ? Report(name, now) : null;
+        returnCount = now.Since(lastReturnAt) > QuietMilliseconds ? 1 : returnCount + 1;
+        lastReturnAt = now;
+        return returnCount >= ReturnsMax && now.HasReached(nextReportAt) ? Report(name, now) : null;
     }
 
     private NameConflict Report(string name, Instant now)
     {
-        returns = 0;
-        quietUntil = now.Plus(QuietMilliseconds);
+        returnCount = 0;
+        nextReportAt = now.Plus(QuietMilliseconds);
         var first = holders[0];
         var second = holders[1];
 
-        // Starts are compared, because ages reported at different times cannot be. For equal starts the ids decide, so that both
-        // processes and all members report the same one.
-        var byStart = first.StartedAt.CompareTo(second.StartedAt);
-        var firstIsElder = byStart != 0 ? byStart < 0 : first.Holder.IncarnationId < second.Holder.IncarnationId;
-        return firstIsElder
+        // Compare start times, because the uptimes were reported at different moments. The ids break a tie, so that all members agree on
+        // which process is older.
+        var startOrder = first.StartedAt.CompareTo(second.StartedAt);
+        var isFirstOlder = startOrder != 0 ? startOrder < 0 : first.Holder.IncarnationId < second.Holder.IncarnationId;
+        return isFirstOlder
             ? new NameConflict(name, first.Holder, second.Holder)
             : new NameConflict(name, second.Holder, first.Holder);
     }

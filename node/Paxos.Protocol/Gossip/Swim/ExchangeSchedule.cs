@@ -1,83 +1,83 @@
 namespace Paxos.Protocol.Gossip.Swim;
 
 /// <summary>
-/// Decides with which members to exchange messages besides probes: a seed at the start, a missing member at times, and a random living
-/// one for a full exchange.
+/// Schedules the gossip traffic other than SWIM probes: joining through a seed at startup, reconnecting to missing members, and periodic
+/// exchanges of the full member list with a random living member.
 /// </summary>
 internal sealed class ExchangeSchedule(MemberTable table, SortedSet<string> seeds, GossipOptions options, Prng prng)
 {
     private readonly IReadOnlyList<string> seedList = [.. seeds];
-    private bool joined = seeds.Count == 0;
-    private int nextSeed;
-    private Instant joinAt;
+    private bool hasJoined = seeds.Count == 0;
+    private int seedIndex;
+    private Instant nextJoinAt;
     private long joinDelay = options.JoinRetryMilliseconds;
-    private Instant reconnectAt;
-    private Instant exchangeAt;
-    private Instant newMemberAt;
+    private Instant nextReconnectAt;
+    private Instant nextExchangeAt;
+    private Instant nextNewMemberExchangeAt;
 
     /// <summary>Schedules joining at once, and the repeated exchanges at random times.</summary>
     public void Start(Instant now)
     {
-        joinAt = now;
-        nextSeed = seedList.Count == 0 ? 0 : (int)prng.Next(0, seedList.Count - 1);
-        reconnectAt = now.Plus(prng.Next(1, options.ReconnectIntervalMilliseconds));
-        exchangeAt = now.Plus(prng.Next(1, options.ExchangeIntervalMilliseconds));
+        nextJoinAt = now;
+        seedIndex = seedList.Count == 0 ? 0 : (int)prng.Next(0, seedList.Count - 1);
+        nextReconnectAt = now.Plus(prng.Next(1, options.ReconnectIntervalMilliseconds));
+        nextExchangeAt = now.Plus(prng.Next(1, options.ExchangeIntervalMilliseconds));
     }
 
     /// <summary>A full list of members arrived, so this process has joined.</summary>
-    public void OnExchanged() => joined = true;
+    public void OnExchanged() => hasJoined = true;
 
     /// <summary>
     /// The seed to exchange with now; null if it is not time. Seeds are tried in turn until one responds.
     /// </summary>
     public string? NextSeed(Instant now)
     {
-        if (joined || !now.HasReached(joinAt))
+        if (hasJoined || !now.HasReached(nextJoinAt))
         {
             return null;
         }
 
-        joinAt = now.Plus(joinDelay);
+        nextJoinAt = now.Plus(joinDelay);
         var delayMax = Math.Max(options.JoinRetryMilliseconds, options.ReconnectIntervalMilliseconds);
         joinDelay = Math.Min(joinDelay * 2, delayMax);
-        nextSeed = (nextSeed + 1) % seedList.Count;
-        return seedList[nextSeed];
+        seedIndex = (seedIndex + 1) % seedList.Count;
+        return seedList[seedIndex];
     }
 
     /// <summary>Whether it is time to probe missing members, and to remove those that were gone for long.</summary>
     public bool IsReconnectDue(Instant now)
     {
-        if (!now.HasReached(reconnectAt))
+        if (!now.HasReached(nextReconnectAt))
         {
             return false;
         }
 
-        reconnectAt = now.Plus(options.ReconnectIntervalMilliseconds);
+        nextReconnectAt = now.Plus(options.ReconnectIntervalMilliseconds);
         return true;
     }
 
     /// <summary>
-    /// A random member that is dead, or a seed that is unknown or has left; null if there is none. Only by this do the two halves of a
-    /// healed partition find each other, because each believes the other to be dead. A seed that left and was restarted may know no
-    /// member.
+    /// A random member that is dead, or a seed that is unknown or has left; null if there is none. Pinging it is the only way for the
+    /// halves of a healed partition to find each other, because each believes the other dead. Seeds that left are included because, after a
+    /// restart, they may know no member to contact.
     /// </summary>
     public string? NextMissing()
     {
         var missing = table.Others.Where(peer => peer.State == MemberState.Dead).Select(peer => peer.Name).ToList();
         missing.AddRange(seedList.Where(seed => table.Find(seed) is null or { State: MemberState.Left }));
-        return Pick(missing);
+        return PickRandom(missing);
     }
 
     /// <summary>The member to exchange with now; null if it is not time, or there is none.</summary>
     public string? NextPartner(Instant now)
     {
-        if (!now.HasReached(exchangeAt))
+        if (!now.HasReached(nextExchangeAt))
         {
             return null;
         }
 
-        exchangeAt = now.Plus(options.ExchangeIntervalMilliseconds);
-        return Pick(table.Others.Where(peer => peer.State == MemberState.Alive).Select(peer => peer.Name).ToList());
+        nextExchangeAt = now.Plus(options.ExchangeIntervalMilliseconds);
+        return PickRandom(table.Others.Where(peer => peer.State == MemberState.Alive).Select(peer => peer.Name).ToList());
     }
 
     /// <summary>
@@ -86,14 +86,14 @@ internal sealed class ExchangeSchedule(MemberTable table, SortedSet<string> seed
     /// </summary>
     public bool MayExchangeWithNewMember(Instant now)
     {
-        if (!now.HasReached(newMemberAt))
+        if (!now.HasReached(nextNewMemberExchangeAt))
         {
             return false;
         }
 
-        newMemberAt = now.Plus(options.ReconnectIntervalMilliseconds);
+        nextNewMemberExchangeAt = now.Plus(options.ReconnectIntervalMilliseconds);
         return true;
     }
 
-    private string? Pick(List<string> names) => names.Count == 0 ? null : names[(int)prng.Next(0, names.Count - 1)];
+    private string? PickRandom(List<string> names) => names.Count == 0 ? null : names[(int)prng.Next(0, names.Count - 1)];
 }

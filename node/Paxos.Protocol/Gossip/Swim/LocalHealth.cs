@@ -13,7 +13,10 @@ public sealed class LocalHealth(int multiplierMax)
     /// <summary>One probe succeeded.</summary>
     public void Improve() => Multiplier = Math.Max(1, Multiplier - 1);
 
-    /// <summary>A helper's response is missing, a probe failed without helpers, or this process had to refute.</summary>
+    /// <summary>
+    /// Raises the multiplier. Called when a member that was asked for an indirect probe stays silent, when a probe fails with nobody to
+    /// ask, or when this process has to refute a suspicion of itself.
+    /// </summary>
     public void Worsen(int steps) => Multiplier = Math.Min(multiplierMax, Multiplier + steps);
 
     /// <summary>Multiplies a timeout by the current factor.</summary>

@@ -17,7 +17,7 @@ internal sealed class MemberTable(Peer self, SortedSet<string> seeds)
     /// <summary>All other members, ordered by name.</summary>
     public IEnumerable<Peer> Others => peers.Values.Where(peer => peer != Self);
 
-    /// <summary>The members that are suspect, ordered by name; kept, because every tick asks for them.</summary>
+    /// <summary>The suspected members, ordered by name. Cached, because every tick reads them.</summary>
     public Peer[] Suspects { get; private set; } = [];
 
     /// <summary>The member with this name, or null.</summary>

@@ -22,10 +22,10 @@ internal sealed class MemberUpdates
         this.prober = prober;
         this.health = health;
         this.options = options;
-        RecordNameHolder(table.Self, table.Self.ToMember(now));
+        CheckForDuplicateName(table.Self, table.Self.ToMember(now));
     }
 
-    /// <summary>Sets the time of the following claims.</summary>
+    /// <summary>Sets the current time, which later calls use.</summary>
     public void SetNow(Instant instant) => now = instant;
 
     /// <summary>The events since the last call, in order.</summary>
@@ -41,8 +41,8 @@ internal sealed class MemberUpdates
         return taken;
     }
 
-    /// <summary>A message arrived from a member.</summary>
-    /// <returns>Whether it has just joined or returned by this.</returns>
+    /// <summary>Applies the state that a message's sender reports about itself.</summary>
+    /// <returns>Whether the sender was unknown, dead or gone before, and is living now.</returns>
     public bool OnSender(Member sender)
     {
         var wasLiving = table.Find(sender.Name) is { IsLiving: true };
@@ -53,7 +53,7 @@ internal sealed class MemberUpdates
         }
 
         peer.RecordContact(sender.Details);
-        RecordNameHolder(peer, sender);
+        CheckForDuplicateName(peer, sender);
         return !wasLiving && peer.IsLiving;
     }
 
@@ -114,14 +114,14 @@ internal sealed class MemberUpdates
     }
 
     /// <summary>
-    /// Another process used the name of this one. Whether it was an earlier incarnation or still runs shows in later messages.
+    /// Handles a claim with this process's name. Later messages show whether it is from an earlier run or from a running duplicate.
     /// </summary>
     public void OnDuplicateName(Member claim)
     {
         if (claim.IncarnationId != table.Self.Details.IncarnationId)
         {
-            RecordNameHolder(table.Self, claim);
-            RecordNameHolder(table.Self, table.Self.ToMember(now));
+            CheckForDuplicateName(table.Self, claim);
+            CheckForDuplicateName(table.Self, table.Self.ToMember(now));
         }
     }
 
@@ -151,7 +151,7 @@ internal sealed class MemberUpdates
             return;
         }
 
-        RecordNameHolder(peer, claim);
+        CheckForDuplicateName(peer, claim);
         rumours.Add(claim.Name);
         if (isGone)
         {
@@ -178,6 +178,7 @@ internal sealed class MemberUpdates
             rumours.Add(peer.Name);
         }
 
+        // Hints are the status that a member reports about itself. They have their own version.
         if (peer.AdoptHints(claim))
         {
             rumours.Add(peer.Name);
@@ -186,14 +187,14 @@ internal sealed class MemberUpdates
 
     private void ReplaceState(Peer peer, Member claim, string accuser)
     {
-        var before = peer.State;
+        var previousState = peer.State;
         var wasLiving = peer.IsLiving;
         var isRestarted = claim.IncarnationId != peer.Details.IncarnationId;
         peer.Adopt(claim, accuser, now);
         peer.Suspicion = null;
         table.Recount();
         rumours.Add(peer.Name);
-        RecordNameHolder(peer, claim);
+        CheckForDuplicateName(peer, claim);
         if (peer.IsLiving && !wasLiving)
         {
             prober.Insert(peer.Name);
@@ -207,7 +208,7 @@ internal sealed class MemberUpdates
             case MemberState.Dead when wasLiving:
                 events.Add(new MemberDied(peer.Name, accuser));
                 break;
-            case MemberState.Left when before != MemberState.Left:
+            case MemberState.Left when previousState != MemberState.Left:
                 events.Add(new MemberLeft(peer.Name));
                 break;
             case MemberState.Alive when !wasLiving:
@@ -216,7 +217,7 @@ internal sealed class MemberUpdates
             case MemberState.Alive when isRestarted:
                 events.Add(new MemberRestarted(peer.Name, peer.Details.IncarnationId));
                 break;
-            case MemberState.Alive when before == MemberState.Suspect:
+            case MemberState.Alive when previousState == MemberState.Suspect:
                 events.Add(new MemberCleared(peer.Name, peer.IncarnationNumber));
                 break;
             default:
@@ -236,15 +237,16 @@ internal sealed class MemberUpdates
     private void OnClaimAboutSelf(Member claim, string accuser)
     {
         var self = table.Self;
-        var isMine = claim.IncarnationId == self.Details.IncarnationId;
-        var isKnown = isMine && claim.State == MemberState.Alive && claim.IncarnationNumber == self.IncarnationNumber;
-        if (claim.IncarnationNumber < self.IncarnationNumber || isKnown)
+        var isAboutThisRun = claim.IncarnationId == self.Details.IncarnationId;
+        var isUpToDate = isAboutThisRun && claim.State == MemberState.Alive && claim.IncarnationNumber == self.IncarnationNumber;
+        if (claim.IncarnationNumber < self.IncarnationNumber || isUpToDate)
         {
             return;
         }
 
+        // Refute the claim with a higher incarnation number.
         self.Adopt(self.ToMember(now) with { IncarnationNumber = claim.IncarnationNumber + 1, StateMilliseconds = 0 }, "", now);
-        if (!isMine)
+        if (!isAboutThisRun)
         {
             OnDuplicateName(claim);
         }
@@ -255,7 +257,7 @@ internal sealed class MemberUpdates
         }
     }
 
-    private void RecordNameHolder(Peer peer, Member claim)
+    private void CheckForDuplicateName(Peer peer, Member claim)
     {
         var claimant = new NameHolder(claim.IncarnationId, claim.PeerAddress, claim.AgeMilliseconds);
         if (peer.DuplicateNames.Record(peer.Name, claimant, now) is { } conflict)

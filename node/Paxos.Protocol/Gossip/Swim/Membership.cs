@@ -53,15 +53,15 @@ public sealed class Membership
         TextLimit.Check(name, GossipLimits.NameMax, nameof(name));
         this.options = options;
         this.prng = prng;
-        var others = new SortedSet<string>(seeds, StringComparer.Ordinal);
-        others.Remove(name);
-        var first = new Member(name, self, 1, MemberState.Alive, 0, 0, 0, MemberHints.None);
-        table = new MemberTable(new Peer(first, "", now), others);
+        var otherSeeds = new SortedSet<string>(seeds, StringComparer.Ordinal);
+        otherSeeds.Remove(name);
+        var selfMember = new Member(name, self, 1, MemberState.Alive, 0, 0, 0, MemberHints.None);
+        table = new MemberTable(new Peer(selfMember, "", now), otherSeeds);
         health = new LocalHealth(options.HealthMultiplierMax);
         var rumours = new RumourQueue();
         outbox = new Outbox(table, rumours, options);
         prober = new Prober(table, outbox, health, options, prng);
-        schedule = new ExchangeSchedule(table, others, options, prng);
+        schedule = new ExchangeSchedule(table, otherSeeds, options, prng);
         updates = new MemberUpdates(table, rumours, prober, health, options);
     }
 
@@ -86,7 +86,8 @@ public sealed class Membership
     public string? AddressOf(string name) => table.Find(name)?.Address;
 
     /// <summary>
-    /// Milliseconds to a member and back, rounded down to whole ticks and at most 3,000; 0 while that is not known. Timeouts follow it.
+    /// The round-trip time to a member in milliseconds, rounded down to whole ticks and at most 3,000; 0 if unknown. Adaptive timeouts are
+    /// based on it.
     /// </summary>
     public long RoundTripTo(string name) => table.RoundTripTo(name);
 
@@ -100,8 +101,8 @@ public sealed class Membership
         .ToList();
 
     /// <summary>
-    /// Sets this process's hints, which are spread if they changed. Each change costs a rumour to all members, so it should be called
-    /// about once a second.
+    /// Sets the status ("hints") that this process gossips about itself. Each change is sent to all members, so call it only about once a
+    /// second.
     /// </summary>
     /// <exception cref="ArgumentException">A text in it is too long.</exception>
     public void SetHints(MemberHints hints)
@@ -131,8 +132,8 @@ public sealed class Membership
         }
 
         var incarnation = table.Self.IncarnationNumber;
-        var isNews = updates.OnSender(message.Sender);
-        if (isNews && message is not (Exchange or ExchangeResponse) && schedule.MayExchangeWithNewMember(now))
+        var isNewOrReturned = updates.OnSender(message.Sender);
+        if (isNewOrReturned && message is not (Exchange or ExchangeResponse) && schedule.MayExchangeWithNewMember(now))
         {
             outbox.Exchange(from);
         }
@@ -169,9 +170,9 @@ public sealed class Membership
 
         outbox.SetNow(now);
         updates.SetNow(now);
-        if (prober.Tick(now) is { } failed)
+        if (prober.Tick(now) is { } unresponsiveMember)
         {
-            updates.OnProbeFailed(failed);
+            updates.OnProbeFailed(unresponsiveMember);
         }
 
         updates.ExpireSuspicions();
@@ -192,9 +193,9 @@ public sealed class Membership
         var living = table.Others.Where(peer => peer.IsLiving).Select(peer => peer.Name).ToList();
         for (var sent = 0; sent < GossipLimits.LeaveMessagesMax && living.Count > 0; sent++)
         {
-            var pick = (int)prng.Next(0, living.Count - 1);
-            outbox.Ping(living[pick], prober.NextSequence());
-            living.RemoveAt(pick);
+            var randomIndex = (int)prng.Next(0, living.Count - 1);
+            outbox.Ping(living[randomIndex], prober.NextSequence());
+            living.RemoveAt(randomIndex);
         }
     }
 

@@ -9,7 +9,7 @@ internal sealed class Outbox(MemberTable table, RumourQueue rumours, GossipOptio
     private List<GossipEnvelope> messages = [];
     private Instant now;
 
-    /// <summary>Sets the time of the following messages.</summary>
+    /// <summary>Sets the current time, from which the uptimes in later messages are computed.</summary>
     public void SetNow(Instant instant) => now = instant;
 
     public void Ping(string to, ulong sequence) => Add(to, new Ping(sequence, Self(), RumoursFor(to)));
@@ -22,6 +22,7 @@ internal sealed class Outbox(MemberTable table, RumourQueue rumours, GossipOptio
 
     public void ProbeNack(string to, ulong sequence) => Add(to, new ProbeNack(sequence, Self(), RumoursFor(to)));
 
+    /// <summary>Sends the full member list, and requests the receiver's list.</summary>
     public void Exchange(string to) => Add(to, new Exchange(Self(), Others()));
 
     public void ExchangeResponse(string to) => Add(to, new ExchangeResponse(Self(), Others()));
@@ -51,7 +52,8 @@ internal sealed class Outbox(MemberTable table, RumourQueue rumours, GossipOptio
     {
         var list = new List<Rumour>();
 
-        // What is believed of the receiver comes first, in every message until it refutes, because it alone can (Lifeguard's buddy system).
+        // If the receiver is not believed alive, or has restarted, every message tells it so first, because only the receiver can refute
+        // that (Lifeguard's buddy system).
         if (table.Find(to) is { NeedsCorrection: true } receiver)
         {
             list.Add(ToRumour(receiver));

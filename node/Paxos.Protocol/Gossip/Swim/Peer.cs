@@ -9,7 +9,7 @@ namespace Paxos.Protocol.Gossip.Swim;
 internal sealed class Peer
 {
     private Instant startedAt;
-    private ulong lastIncarnationId;
+    private ulong lastContactIncarnationId;
 
     /// <summary>Creates the peer from the first claim about it.</summary>
     public Peer(Member claim, string accuser, Instant now)
@@ -49,7 +49,7 @@ internal sealed class Peer
     /// <summary>The suspicion against it; null unless it is suspect.</summary>
     public Suspicion? Suspicion { get; set; }
 
-    /// <summary>The processes that used its name.</summary>
+    /// <summary>Detects whether two running processes use this member's name.</summary>
     public DuplicateNameDetector DuplicateNames { get; } = new();
 
     /// <summary>How long it takes to acknowledge a ping.</summary>
@@ -59,11 +59,11 @@ internal sealed class Peer
     public bool IsLiving => State is MemberState.Alive or MemberState.Suspect;
 
     /// <summary>
-    /// Whether messages to it must contain what is believed of it, because it would refute that, or is a later incarnation than the
-    /// believed one.
+    /// Whether messages to the member must include this process's view of it, so that it can correct that view: it is not believed alive,
+    /// or it has restarted since.
     /// </summary>
     public bool NeedsCorrection =>
-        State != MemberState.Alive || (lastIncarnationId != 0 && lastIncarnationId != Details.IncarnationId);
+        State != MemberState.Alive || (lastContactIncarnationId != 0 && lastContactIncarnationId != Details.IncarnationId);
 
     /// <summary>Adopts a claim that overrides the current state.</summary>
     public void Adopt(Member claim, string accuser, Instant now)
@@ -100,7 +100,7 @@ internal sealed class Peer
     /// </summary>
     public void RecordContact(MemberDetails details)
     {
-        lastIncarnationId = details.IncarnationId;
+        lastContactIncarnationId = details.IncarnationId;
         Address = details.PeerAddress;
     }
 

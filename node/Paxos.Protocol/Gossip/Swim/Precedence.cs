@@ -1,7 +1,7 @@
 namespace Paxos.Protocol.Gossip.Swim;
 
 /// <summary>
-/// Which of two claims about one member holds (SWIM, section 4.2). The higher incarnation wins; within one
+/// Decides which of two gossiped states (claims) of one member wins (SWIM, section 4.2). The higher incarnation wins; within one
 /// incarnation Alive &lt; Suspect &lt; Dead &lt; Left.
 /// </summary>
 /// <remarks>
@@ -12,7 +12,7 @@ namespace Paxos.Protocol.Gossip.Swim;
 /// </remarks>
 public static class Precedence
 {
-    /// <summary>Whether a claim overrides what is held.</summary>
+    /// <summary>Whether a received state overrides the one that is currently stored ("held").</summary>
     public static bool Overrides(ulong incarnation, MemberState state, ulong heldIncarnation, MemberState heldState) =>
         incarnation > heldIncarnation || (incarnation == heldIncarnation && state > heldState);
 }

@@ -1,16 +1,17 @@
 namespace Paxos.Protocol.Gossip.Swim;
 
 /// <summary>
-/// Probes one member each period, in the order of a random permutation, so that every member is probed within 2n−1
-/// periods (SWIM, section 4.3), first directly and then through helpers (section 3.1); and is a helper to others.
+/// SWIM's failure detector. It probes one member each period, in the order of a random permutation, so that every member is probed within
+/// 2n−1 periods (section 4.3): first directly, then indirectly through other members, the "helpers" (section 3.1). It also relays such
+/// indirect probes for others.
 /// </summary>
 internal sealed class Prober(MemberTable table, Outbox outbox, LocalHealth health, GossipOptions options, Prng prng)
 {
-    private readonly List<string> order = [];
+    private readonly List<string> probeOrder = [];
     private readonly SortedList<ulong, Relay> relays = [];
     private readonly RoundTripMeter roundTrips = new(table);
-    private int next;
-    private Probe? current;
+    private int nextIndex;
+    private Probe? currentProbe;
     private Instant nextProbeAt;
 
     // It starts at random, so that a response to an earlier incarnation of this process matches no probe of this one.
@@ -31,9 +32,9 @@ internal sealed class Prober(MemberTable table, Outbox outbox, LocalHealth healt
     public void Insert(string name)
     {
         roundTrips.Request(name);
-        if (order.IndexOf(name, next) < 0)
+        if (probeOrder.IndexOf(name, nextIndex) < 0)
         {
-            order.Insert((int)prng.Next(next, order.Count), name);
+            probeOrder.Insert((int)prng.Next(nextIndex, probeOrder.Count), name);
         }
     }
 
@@ -49,8 +50,8 @@ internal sealed class Prober(MemberTable table, Outbox outbox, LocalHealth healt
             Ping(name, NextSequence(), now);
         }
 
-        var failed = current is null ? null : TickProbe(current, now);
-        if (current is null && now.HasReached(nextProbeAt))
+        var failed = currentProbe is null ? null : TickProbe(currentProbe, now);
+        if (currentProbe is null && now.HasReached(nextProbeAt))
         {
             StartProbe(now);
         }
@@ -59,26 +60,26 @@ internal sealed class Prober(MemberTable table, Outbox outbox, LocalHealth healt
     }
 
     /// <summary>An acknowledgement: of this process's own probe, or of a ping sent for another.</summary>
-    public void OnAck(string from, ulong acknowledged, Instant now)
+    public void OnAck(string from, ulong ackSequence, Instant now)
     {
-        roundTrips.OnAck(from, acknowledged, now);
-        if (current is not null && current.Sequence == acknowledged)
+        roundTrips.OnAck(from, ackSequence, now);
+        if (currentProbe is not null && currentProbe.Sequence == ackSequence)
         {
-            current = null;
+            currentProbe = null;
             health.Improve();
         }
-        else if (relays.Remove(acknowledged, out var relay))
+        else if (relays.Remove(ackSequence, out var relay))
         {
             outbox.Ack(relay.Requester, relay.RequesterSequence);
         }
     }
 
     /// <summary>A helper has no response from the target so far.</summary>
-    public void OnProbeNack(string helper, ulong rejected)
+    public void OnProbeNack(string helper, ulong nackSequence)
     {
-        if (current is not null && current.Sequence == rejected)
+        if (currentProbe is not null && currentProbe.Sequence == nackSequence)
         {
-            current.Nacks.Add(helper);
+            currentProbe.Nacks.Add(helper);
         }
     }
 
@@ -90,13 +91,13 @@ internal sealed class Prober(MemberTable table, Outbox outbox, LocalHealth healt
             return;
         }
 
-        var relayed = NextSequence();
+        var relaySequence = NextSequence();
 
         // At four fifths of the timeout, the nack still reaches the other member before its own timeout (Lifeguard, LHA-Probe).
         var expectedAt = now.Plus(table.RoundTripTo(target));
         var nackAt = expectedAt.Plus(options.AckTimeoutMilliseconds * 4 / 5);
-        relays.Add(relayed, new Relay(requester, requesterSequence, nackAt, expectedAt.Plus(options.ProbeIntervalMilliseconds)));
-        outbox.Ping(target, relayed);
+        relays.Add(relaySequence, new Relay(requester, requesterSequence, nackAt, expectedAt.Plus(options.ProbeIntervalMilliseconds)));
+        outbox.Ping(target, relaySequence);
     }
 
     private void StartProbe(Instant now)
@@ -107,25 +108,25 @@ internal sealed class Prober(MemberTable table, Outbox outbox, LocalHealth healt
             return;
         }
 
-        // Through a helper, the way there and back is twice as long as the direct one, which is tried first.
+        // Allow three round trips: one for the direct ping, and two for the indirect ping through a helper.
         var roundTrip = table.RoundTripTo(target);
-        var helpersAt = now.Plus(health.Scale(options.AckTimeoutMilliseconds) + roundTrip);
+        var askHelpersAt = now.Plus(health.Scale(options.AckTimeoutMilliseconds) + roundTrip);
         var endsAt = now.Plus(health.Scale(options.ProbeIntervalMilliseconds) + (3 * roundTrip));
-        current = new Probe(target, NextSequence(), helpersAt, endsAt);
-        Ping(target, current.Sequence, now);
+        currentProbe = new Probe(target, NextSequence(), askHelpersAt, endsAt);
+        Ping(target, currentProbe.Sequence, now);
     }
 
-    private void Ping(string target, ulong number, Instant now)
+    private void Ping(string target, ulong pingSequence, Instant now)
     {
-        roundTrips.OnPing(target, number, now);
-        outbox.Ping(target, number);
+        roundTrips.OnPing(target, pingSequence, now);
+        outbox.Ping(target, pingSequence);
     }
 
     private string? TickProbe(Probe probe, Instant now)
     {
-        if (!probe.HelpersAsked && now.HasReached(probe.HelpersAt))
+        if (!probe.HelpersAsked && now.HasReached(probe.AskHelpersAt))
         {
-            RequestHelp(probe);
+            StartIndirectProbes(probe);
         }
 
         if (!now.HasReached(probe.EndsAt))
@@ -134,38 +135,38 @@ internal sealed class Prober(MemberTable table, Outbox outbox, LocalHealth healt
         }
 
         // If all helpers sent a nack, the target is at fault. A silent helper suggests that this process is.
-        health.Worsen(probe.Helpers == 0 ? 1 : Math.Max(0, probe.Helpers - probe.Nacks.Count));
-        current = null;
+        health.Worsen(probe.HelperCount == 0 ? 1 : Math.Max(0, probe.HelperCount - probe.Nacks.Count));
+        currentProbe = null;
         return probe.Target;
     }
 
-    private void RequestHelp(Probe probe)
+    private void StartIndirectProbes(Probe probe)
     {
         probe.HelpersAsked = true;
         var helpers = table.Others
             .Where(peer => peer.State == MemberState.Alive && peer.Name != probe.Target)
             .Select(peer => peer.Name)
             .ToList();
-        probe.Helpers = Math.Min(options.IndirectProbes, helpers.Count);
-        for (var chosen = 0; chosen < probe.Helpers; chosen++)
+        probe.HelperCount = Math.Min(options.IndirectProbes, helpers.Count);
+        for (var helperIndex = 0; helperIndex < probe.HelperCount; helperIndex++)
         {
-            var pick = (int)prng.Next(chosen, helpers.Count - 1);
-            (helpers[chosen], helpers[pick]) = (helpers[pick], helpers[chosen]);
-            outbox.PingRequest(helpers[chosen], probe.Sequence, probe.Target);
+            var randomIndex = (int)prng.Next(helperIndex, helpers.Count - 1);
+            (helpers[helperIndex], helpers[randomIndex]) = (helpers[randomIndex], helpers[helperIndex]);
+            outbox.PingRequest(helpers[helperIndex], probe.Sequence, probe.Target);
         }
 
-        // One lost message must not be enough when helpers are few or lose messages themselves.
+        // Ping directly again, so that one lost message does not cause a suspicion when helpers are few or lose messages too.
         outbox.Ping(probe.Target, probe.Sequence);
     }
 
     private string? NextTarget()
     {
-        // A second pass reaches the end of a new permutation only if there is no member to probe.
+        // Finish the current permutation, then try a new one. If that has no living member either, there is nobody to probe.
         for (var pass = 0; pass < 2; pass++)
         {
-            while (next < order.Count)
+            while (nextIndex < probeOrder.Count)
             {
-                var name = order[next++];
+                var name = probeOrder[nextIndex++];
                 if (table.Find(name) is { IsLiving: true })
                 {
                     return name;
@@ -180,15 +181,15 @@ internal sealed class Prober(MemberTable table, Outbox outbox, LocalHealth healt
 
     private void Shuffle()
     {
-        order.Clear();
-        order.AddRange(table.Others.Where(peer => peer.IsLiving).Select(peer => peer.Name));
-        for (var last = order.Count - 1; last > 0; last--)
+        probeOrder.Clear();
+        probeOrder.AddRange(table.Others.Where(peer => peer.IsLiving).Select(peer => peer.Name));
+        for (var last = probeOrder.Count - 1; last > 0; last--)
         {
-            var pick = (int)prng.Next(0, last);
-            (order[last], order[pick]) = (order[pick], order[last]);
+            var randomIndex = (int)prng.Next(0, last);
+            (probeOrder[last], probeOrder[randomIndex]) = (probeOrder[randomIndex], probeOrder[last]);
         }
 
-        next = 0;
+        nextIndex = 0;
     }
 
     private void TickRelays(Instant now)
@@ -198,26 +199,26 @@ internal sealed class Prober(MemberTable table, Outbox outbox, LocalHealth healt
             return;
         }
 
-        foreach (var (relayed, relay) in relays.ToList())
+        foreach (var (relaySequence, relay) in relays.ToList())
         {
             if (!relay.Nacked && now.HasReached(relay.NackAt))
             {
-                relays[relayed] = relay with { Nacked = true };
+                relays[relaySequence] = relay with { Nacked = true };
                 outbox.ProbeNack(relay.Requester, relay.RequesterSequence);
             }
 
             if (now.HasReached(relay.EndsAt))
             {
-                relays.Remove(relayed);
+                relays.Remove(relaySequence);
             }
         }
     }
 
-    private sealed record Probe(string Target, ulong Sequence, Instant HelpersAt, Instant EndsAt)
+    private sealed record Probe(string Target, ulong Sequence, Instant AskHelpersAt, Instant EndsAt)
     {
         public bool HelpersAsked { get; set; }
 
-        public int Helpers { get; set; }
+        public int HelperCount { get; set; }
 
         public SortedSet<string> Nacks { get; } = new(StringComparer.Ordinal);
     }

@@ -8,41 +8,41 @@ namespace Paxos.Protocol.Gossip.Swim;
 /// </summary>
 internal sealed class RoundTripMeter(MemberTable table)
 {
-    // Samples are as coarse as the ticks.
+    // The tolerated measurement error: times are only as precise as the event loop's tick interval.
     private const long NoiseMilliseconds = 50;
 
     private readonly Queue<(ulong Sequence, string Target, Instant SentAt)> pings = new();
-    private readonly HashSet<ulong> unanswered = [];
-    private readonly SortedSet<string> due = new(StringComparer.Ordinal);
+    private readonly HashSet<ulong> pendingSequences = [];
+    private readonly SortedSet<string> extraPingTargets = new(StringComparer.Ordinal);
 
     /// <summary>Schedules an extra ping.</summary>
-    public void Request(string name) => due.Add(name);
+    public void Request(string name) => extraPingTargets.Add(name);
 
     /// <summary>The members that are due for an extra ping.</summary>
     public IReadOnlyList<string> TakeDue()
     {
-        IReadOnlyList<string> taken = due.Count == 0 ? [] : [.. due];
-        due.Clear();
+        IReadOnlyList<string> taken = extraPingTargets.Count == 0 ? [] : [.. extraPingTargets];
+        extraPingTargets.Clear();
         return taken;
     }
 
     public void OnPing(string target, ulong sequence, Instant now)
     {
         while (pings.TryPeek(out var oldest)
-            && (!unanswered.Contains(oldest.Sequence) || now.Since(oldest.SentAt) > 2 * LatencyEstimate.MillisecondsMax))
+            && (!pendingSequences.Contains(oldest.Sequence) || now.Since(oldest.SentAt) > 2 * LatencyEstimate.MillisecondsMax))
         {
-            unanswered.Remove(pings.Dequeue().Sequence);
+            pendingSequences.Remove(pings.Dequeue().Sequence);
         }
 
         pings.Enqueue((sequence, target, now));
-        unanswered.Add(sequence);
+        pendingSequences.Add(sequence);
     }
 
     public void OnAck(string from, ulong sequence, Instant now)
     {
-        // An acknowledgement that a helper passes on says nothing about the direct link.
+        // Ignore an ack that another member relayed (an indirect probe): it says nothing about the direct link.
         var ping = pings.FirstOrDefault(ping => ping.Sequence == sequence);
-        if (ping.Target != from || !unanswered.Remove(sequence) || table.Find(from) is not { } peer)
+        if (ping.Target != from || !pendingSequences.Remove(sequence) || table.Find(from) is not { } peer)
         {
             return;
         }

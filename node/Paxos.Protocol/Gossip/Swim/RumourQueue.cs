@@ -1,14 +1,15 @@
 namespace Paxos.Protocol.Gossip.Swim;
 
 /// <summary>
-/// The members whose state changed, and how often each change was sent (SWIM, section 4.1). Only names are queued, one entry each. A
-/// message contains the current state, so an older rumour never overtakes a newer one from the same process.
+/// The queue of rumours (membership updates to piggyback on messages), with how often each was sent (SWIM, section 4.1). Only member names
+/// are queued, one entry each. A message contains the member's current state, so an older rumour never overtakes a newer one from the same
+/// process.
 /// </summary>
 public sealed class RumourQueue
 {
     private readonly Dictionary<string, Entry> entries = new(StringComparer.Ordinal);
-    private readonly SortedSet<Entry> order = new(Comparer<Entry>.Create(FewestTransmitsFirst));
-    private ulong added;
+    private readonly SortedSet<Entry> sendOrder = new(Comparer<Entry>.Create(FewestTransmitsFirst));
+    private ulong lastSequence;
 
     /// <summary>The number of members with a rumour.</summary>
     public int Count => entries.Count;
@@ -17,7 +18,7 @@ public sealed class RumourQueue
     public void Add(string name)
     {
         Remove(name);
-        Insert(new Entry(name, 0, ++added));
+        Insert(new Entry(name, 0, ++lastSequence));
     }
 
     /// <summary>Removes the rumour of a member.</summary>
@@ -25,7 +26,7 @@ public sealed class RumourQueue
     {
         if (entries.Remove(name, out var entry))
         {
-            order.Remove(entry);
+            sendOrder.Remove(entry);
         }
     }
 
@@ -37,12 +38,12 @@ public sealed class RumourQueue
     /// <param name="except">The receiver, which needs no rumour of itself.</param>
     public IReadOnlyList<string> Take(int most, string except, int transmitsMax)
     {
-        if (order.Count == 0)
+        if (sendOrder.Count == 0)
         {
             return [];
         }
 
-        var taken = order.Where(entry => entry.Name != except).Take(most).ToList();
+        var taken = sendOrder.Where(entry => entry.Name != except).Take(most).ToList();
         foreach (var entry in taken)
         {
             Remove(entry.Name);
@@ -63,13 +64,13 @@ public sealed class RumourQueue
         multiplier * (int)Math.Ceiling(Math.Log10(members + 1));
 
     private static int FewestTransmitsFirst(Entry left, Entry right) =>
-        left.Transmits != right.Transmits ? left.Transmits.CompareTo(right.Transmits) : right.Added.CompareTo(left.Added);
+        left.Transmits != right.Transmits ? left.Transmits.CompareTo(right.Transmits) : right.Sequence.CompareTo(left.Sequence);
 
     private void Insert(Entry entry)
     {
         entries.Add(entry.Name, entry);
-        order.Add(entry);
+        sendOrder.Add(entry);
     }
 
-    private sealed record Entry(string Name, int Transmits, ulong Added);
+    private sealed record Entry(string Name, int Transmits, ulong Sequence);
 }

@@ -25,10 +25,9 @@ public sealed class Suspicion
         shortest = ShortestMilliseconds(members, options.SuspicionMultiplier, options.ProbeIntervalMilliseconds);
         longest = shortest * options.SuspicionFactorMax;
 
-        // Neither the suspect nor the accuser can confirm. Where too few others exist, waiting for them would only be
-        // slow.
-        var wanted = options.SuspicionMultiplier - 2;
-        confirmationsMax = members - 2 < wanted ? 0 : wanted;
+        // Neither the suspect nor the first accuser can confirm. If too few other members exist, use the shortest timeout at once.
+        var desiredConfirmations = options.SuspicionMultiplier - 2;
+        confirmationsMax = members - 2 < desiredConfirmations ? 0 : desiredConfirmations;
     }
 
     /// <summary>When the suspect is dead unless it refutes; each confirmation may bring it nearer.</summary>

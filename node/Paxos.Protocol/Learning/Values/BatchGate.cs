@@ -13,7 +13,7 @@ namespace Paxos.Protocol.Learning.Values;
 internal sealed class BatchGate(BaseNode node, AppliedState state, ValueStorage values)
 {
     private PrefetchRequest? prefetch;
-    private Slot loaded;
+    private Slot prefetchedSlot;
 
     /// <summary>Resumes applying batches. Called when the values of a delayed batch are loaded.</summary>
     public Action? Advance { get; set; }
@@ -35,9 +35,9 @@ internal sealed class BatchGate(BaseNode node, AppliedState state, ValueStorage 
                 return $"slot {state.AppliedTo.Next} needs a value that is damaged or missing; waits for its repair or a newer snapshot";
             }
 
-            if (state.Machine.Store.Values.MissingCount is > 0 and var missing && !values.Repair.IsUnrecoverable)
+            if (state.Machine.Store.Values.MissingCount is > 0 and var missingCount && !values.Repair.IsUnrecoverable)
             {
-                return $"fetches {missing} of {state.Machine.Store.Values.Count} large values from other learners";
+                return $"fetches {missingCount} of {state.Machine.Store.Values.Count} large values from other learners";
             }
 
             if (!values.Writer.HasCapacity && values.Writer.Failure.Length > 0)
@@ -57,36 +57,39 @@ internal sealed class BatchGate(BaseNode node, AppliedState state, ValueStorage 
             return false;
         }
 
-        if (slot == loaded || FindUncached(slot, batch) is not { Count: > 0 } needs)
+        if (slot == prefetchedSlot || FindUncached(slot, batch) is not { Count: > 0 } uncached)
         {
             return true;
         }
 
-        prefetch = new PrefetchRequest(() => FindUncached(slot, batch) ?? [], () => Run(slot), Fail: null);
-        values.Prefetcher.Add(prefetch, needs);
+        prefetch = new PrefetchRequest(() => FindUncached(slot, batch) ?? [], () => OnPrefetched(slot), Fail: null);
+        values.Prefetcher.Add(prefetch, uncached);
         return false;
     }
 
     /// <summary>Like <see cref="TryPass"/>, but at startup, where blocking reads are allowed. Skipped batches are fetched again.</summary>
     public bool TryPassAtStart(Slot slot, Batch batch)
     {
-        var store = state.Machine.Store.Values;
+        var storeValues = state.Machine.Store.Values;
+
+        // Write the queued values once enough have accumulated. Flush returns an error text, which is empty on success.
         if (state.IsPartlyApplied || (values.Log.WaitingBytes >= node.Options.Values.QueueBytes / 16 && values.Log.Flush().Length > 0))
         {
             return false;
         }
 
-        store.Evict(values.CacheBytes);
+        storeValues.Evict(values.CacheBytes);
         var bytesLeft = (long)ValueLimits.LoadedBytesMax;
         foreach (var value in FindUncached(slot, batch)?.TakeWhile(value => (bytesLeft -= value.Place.Length) >= 0) ?? [])
         {
+            // Place is the value's location in a value file, and Name is its key and revision.
             if (value.IsMissing || value.Place.ReadFrom(values.Log.Files) is not { } bytes)
             {
                 values.Reads.MarkDamaged(value.Name, value.Place);
                 return false;
             }
 
-            store.Cache(value.Name, bytes);
+            storeValues.Cache(value.Name, bytes);
         }
 
         return true;
@@ -96,6 +99,7 @@ internal sealed class BatchGate(BaseNode node, AppliedState state, ValueStorage 
     /// <returns>Null if the batch read a damaged value that was not prefetched. The state is then only partly applied.</returns>
     public IReadOnlyList<ApplyResult>? Apply(Slot slot, Batch batch)
     {
+        // Attach before and after: a restore may have replaced the store, and the batch may enable value files.
         values.AttachStore();
         try
         {
@@ -117,11 +121,11 @@ internal sealed class BatchGate(BaseNode node, AppliedState state, ValueStorage 
             batch.Commands.OfType<Execute>().Select(command => StateMachine.Decode(command.Payload).Operation).OfType<Operation>(),
             changesUntil: long.MaxValue);
 
-    private void Run(Slot slot)
+    private void OnPrefetched(Slot slot)
     {
         prefetch = null;
-        loaded = slot;
+        prefetchedSlot = slot;
         Advance!();
-        loaded = Slot.None;
+        prefetchedSlot = Slot.None;
     }
 }

@@ -18,23 +18,23 @@ internal sealed class ReadGate(AppliedState state, ValueStorage values, Func<boo
     /// <param name="fail">Receives the error for a lost value, or null if the read is dropped.</param>
     public void Execute(Operation read, Action<long> respond, Action<FailedResult?> fail)
     {
-        var until = state.Machine.Store.Revision;
-        if (FindUncached() is { Count: > 0 } needs)
+        var arrivalRevision = state.Machine.Store.Revision;
+        if (FindUncached() is { Count: > 0 } uncached)
         {
-            Wait(needs);
+            Prefetch(uncached);
         }
         else
         {
-            Run();
+            Serve();
         }
 
-        List<ColdValue> FindUncached() => mayServe() ? state.Machine.Store.FindUncached([read], until) : [];
+        List<ColdValue> FindUncached() => mayServe() ? state.Machine.Store.FindUncached([read], arrivalRevision) : [];
 
-        void Wait(List<ColdValue> wanted)
+        void Prefetch(List<ColdValue> toLoad)
         {
             if (values.Prefetcher.HasCapacity)
             {
-                values.Prefetcher.Add(new PrefetchRequest(FindUncached, Run, name => fail(values.DescribeLoss(name))), wanted);
+                values.Prefetcher.Add(new PrefetchRequest(FindUncached, Serve, name => fail(values.DescribeLoss(name))), toLoad);
             }
             else
             {
@@ -42,13 +42,13 @@ internal sealed class ReadGate(AppliedState state, ValueStorage values, Func<boo
             }
         }
 
-        void Run()
+        void Serve()
         {
             try
             {
                 if (mayServe())
                 {
-                    respond(until);
+                    respond(arrivalRevision);
                 }
                 else
                 {
@@ -57,6 +57,7 @@ internal sealed class ReadGate(AppliedState state, ValueStorage values, Func<boo
             }
             catch (ValueUnreadableException failure)
             {
+                // Schedule a repair. Recheck returns true only if no running learner has the value; otherwise the read is dropped.
                 values.Reads.MarkDamaged(failure.Value.Name, failure.Value.Place);
                 fail(values.Recheck(failure.Value.Name) ? values.DescribeLoss(failure.Value.Name) : null);
             }

@@ -10,9 +10,11 @@ namespace Paxos.Protocol.Learning.Values;
 internal sealed class SnapshotValues(AppliedState state, ValueStorage values) : IDisposable
 {
     private readonly ValuePin pin = values.Log.Pin();
-    private readonly long damagedCount = values.Reads.DamagedCount;
-    private List<long> located = [];
+    private readonly long damagedCountAtStart = values.Reads.DamagedCount;
+    private List<long> localAddresses = [];
     private bool lacksValues;
+
+    // The end of the value log when the snapshot was finished. Everything below this address must become durable.
     private long until;
 
     /// <summary>Null until <see cref="Finish"/>, and for a snapshot that stores its values inline.</summary>
@@ -22,18 +24,20 @@ internal sealed class SnapshotValues(AppliedState state, ValueStorage values) : 
     /// Whether no value of the snapshot is known to be missing here. Only then may acceptors trim their logs based on it (rule W1 in
     /// protocol.md).
     /// </summary>
-    public bool IsIntact => Addresses is null || (!lacksValues && damagedCount == values.Reads.DamagedCount);
+    public bool IsIntact => Addresses is null || (!lacksValues && damagedCountAtStart == values.Reads.DamagedCount);
 
     /// <summary>Records whether the current store, from which the snapshot is taken, is missing values.</summary>
     public void Freeze() => lacksValues = state.Machine.Store.Values.MissingCount > 0;
 
     /// <summary>Looks up a value of a fetched snapshot in the local files, so that it need not be fetched again.</summary>
-    public (long Address, bool IsMissing) Locate(ValueName name, ValuePlace wanted)
+    public (long Address, bool IsMissing) Locate(ValueName name, ValuePlace expected)
     {
-        var own = state.Machine.Store.Values.FindWritten(name);
-        located.Add(own is { } place && place with { Address = 0 } == wanted ? place.Address : 0);
-        lacksValues |= located[^1] == 0;
-        return (located[^1], located[^1] == 0);
+        var localCopy = state.Machine.Store.Values.FindWritten(name);
+
+        // Use the local copy if it matches in everything but its address. Address 0 means that the value is missing.
+        localAddresses.Add(localCopy is { } place && place with { Address = 0 } == expected ? place.Address : 0);
+        lacksValues |= localAddresses[^1] == 0;
+        return (localAddresses[^1], localAddresses[^1] == 0);
     }
 
     /// <summary>Records the addresses after the last chunk is encoded or fetched.</summary>
@@ -41,7 +45,7 @@ internal sealed class SnapshotValues(AppliedState state, ValueStorage values) : 
     public void Finish(SnapshotManifest manifest, IReadOnlyList<long>? addresses)
     {
         until = values.Log.End;
-        Addresses = manifest.LeavesValuesApart ? new SnapshotAddresses(addresses ?? located, ValuePlace.FileOf(until) + 1) : null;
+        Addresses = manifest.LeavesValuesApart ? new SnapshotAddresses(addresses ?? localAddresses, ValuePlace.FileOf(until) + 1) : null;
     }
 
     /// <summary>The snapshot was read from this learner's own disk.</summary>
@@ -52,7 +56,7 @@ internal sealed class SnapshotValues(AppliedState state, ValueStorage values) : 
     }
 
     /// <summary>
-    /// Requests a sync of the values, and returns whether they are durable. They must be before the snapshot is (rule W1).
+    /// Requests an fsync of the values, and returns whether they are durable. The snapshot must not become durable before them (rule W1).
     /// </summary>
     public bool MakeDurable() => Addresses is null || values.Writer.MakeDurable(until);
 
@@ -60,7 +64,7 @@ internal sealed class SnapshotValues(AppliedState state, ValueStorage values) : 
     public void Dispose()
     {
         pin.Dispose();
-        located = [];
+        localAddresses = [];
         Addresses = Addresses is null ? null : Addresses with { Addresses = [] };
     }
 }

@@ -15,10 +15,10 @@ internal sealed class ValueGarbageCollector(BaseNode node, AppliedState state, V
     private const int StepBytes = 1 << 20;
 
     // The selected files that are not deleted yet, each with its live bytes at selection.
-    private readonly SortedDictionary<long, long> sources = [];
+    private readonly SortedDictionary<long, long> selectedFiles = [];
 
     // Files that a pass could not empty because of damaged values. They are skipped, or they would starve the other files.
-    private readonly HashSet<long> damaged = [];
+    private readonly HashSet<long> damagedFiles = [];
 
     private ValueScan? scan;
     private bool isReading;
@@ -36,7 +36,7 @@ internal sealed class ValueGarbageCollector(BaseNode node, AppliedState state, V
 
     /// <summary>The bytes that are on the disk twice, because their old files are not deleted yet.</summary>
     public long CountCopiedBytes(IReadOnlyList<(long File, long Bytes, long Live)> files) =>
-        files.Sum(file => Math.Max(0, sources.GetValueOrDefault(file.File) - file.Live));
+        files.Sum(file => Math.Max(0, selectedFiles.GetValueOrDefault(file.File) - file.Live));
 
     /// <summary>Starts a pass if none is running and there is enough garbage.</summary>
     public void Plan(IReadOnlyList<(long File, long Bytes, long Live)> files, DiskSpace space, bool isDiskShort)
@@ -46,17 +46,19 @@ internal sealed class ValueGarbageCollector(BaseNode node, AppliedState state, V
             return;
         }
 
-        var live = files.ToDictionary(file => file.File, file => file.Live);
-        ForgetSources(live);
-        var (chosen, lacksSpace) = GarbageCollectionRule.Plan(files.Where(file => !damaged.Contains(file.File)), space, isDiskShort);
-        foreach (var file in chosen)
+        var liveBytesByFile = files.ToDictionary(file => file.File, file => file.Live);
+        PruneSelectedFiles(liveBytesByFile);
+        var (newFiles, lacksSpace) = GarbageCollectionRule.Plan(files.Where(file => !damagedFiles.Contains(file.File)), space, isDiskShort);
+        foreach (var file in newFiles)
         {
-            sources[file] = live[file];
+            selectedFiles[file] = liveBytesByFile[file];
         }
 
-        IsBlocked = lacksSpace && chosen.Count == 0;
-        scan = Values.UnplacedCount == 0 && chosen.Count == 0 ? null
-            : Values.Scan((address, _, isMissing) => !isMissing && (address == 0 || chosen.Contains(ValuePlace.FileOf(address))));
+        IsBlocked = lacksSpace && newFiles.Count == 0;
+
+        // Scan for the values to move: those without a file (address 0), and those in the newly selected files.
+        scan = Values.UnplacedCount == 0 && newFiles.Count == 0 ? null
+            : Values.Scan((address, _, isMissing) => !isMissing && (address == 0 || newFiles.Contains(ValuePlace.FileOf(address))));
         if (space.IsFull && GarbageCollectionRule.IsWorthwhile(Values.OpenFileGarbageBytes, space.FileBytes))
         {
             // Only closed files are collected, and this one would never fill up while writes are refused.
@@ -64,6 +66,7 @@ internal sealed class ValueGarbageCollector(BaseNode node, AppliedState state, V
         }
     }
 
+    /// <summary>Moves the next few values of the current pass, if the write queue has capacity for background work.</summary>
     public void Step()
     {
         if (scan is not { IsOver: false } || isReading || !writer.HasBackgroundCapacity)
@@ -71,7 +74,7 @@ internal sealed class ValueGarbageCollector(BaseNode node, AppliedState state, V
             return;
         }
 
-        var cold = new List<(ValueName Name, ValuePlace Place)>();
+        var uncached = new List<(ValueName Name, ValuePlace Place)>();
         foreach (var (name, value) in scan.Next(Math.Min(StepBytes, node.Options.Values.QueueBytes / 4)))
         {
             writer.UseBackgroundStep();
@@ -82,29 +85,30 @@ internal sealed class ValueGarbageCollector(BaseNode node, AppliedState state, V
             }
             else
             {
-                cold.Add((name, value.Cold.Place));
+                uncached.Add((name, value.Cold.Place));
             }
         }
 
-        isReading = cold.Count > 0;
+        isReading = uncached.Count > 0;
         if (isReading)
         {
-            reads.Read(cold, values =>
+            reads.Read(uncached, values =>
             {
                 isReading = false;
-                cold.Zip(values).Where(it => it.Second is not null).ToList().ForEach(it => Values.Place(it.First.Name, it.Second));
+                uncached.Zip(values).Where(it => it.Second is not null).ToList().ForEach(it => Values.Place(it.First.Name, it.Second));
             });
         }
     }
 
-    private void ForgetSources(Dictionary<long, long> live)
+    private void PruneSelectedFiles(Dictionary<long, long> liveBytesByFile)
     {
-        damaged.UnionWith(sources.Keys.Where(file => live.GetValueOrDefault(file) > 0));
-        foreach (var file in sources.Keys.Where(file => !live.ContainsKey(file) || damaged.Contains(file)).ToList())
+        // A selected file that still has live bytes after its pass contains values that could not be read.
+        damagedFiles.UnionWith(selectedFiles.Keys.Where(file => liveBytesByFile.GetValueOrDefault(file) > 0));
+        foreach (var file in selectedFiles.Keys.Where(file => !liveBytesByFile.ContainsKey(file) || damagedFiles.Contains(file)).ToList())
         {
-            sources.Remove(file);
+            selectedFiles.Remove(file);
         }
 
-        damaged.RemoveWhere(file => Values.MissingCount == 0 || !live.ContainsKey(file));
+        damagedFiles.RemoveWhere(file => Values.MissingCount == 0 || !liveBytesByFile.ContainsKey(file));
     }
 }

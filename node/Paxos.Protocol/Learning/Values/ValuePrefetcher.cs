@@ -14,9 +14,10 @@ internal sealed record PrefetchRequest(Func<List<ColdValue>> FindUncached, Actio
 
     public long Bytes { get; set; }
 
+    /// <summary>How many times values were loaded for it.</summary>
     public int Rounds { get; set; }
 
-    /// <summary>When it first needed a missing value; null if it never has.</summary>
+    /// <summary>When it first needed a missing value (one that must be fetched from another learner); null if it never has.</summary>
     public Instant? MissingSince { get; set; }
 }
 
@@ -30,18 +31,19 @@ internal sealed class ValuePrefetcher(BaseNode node, AppliedState state, ValueRe
     private const int RoundsMax = 4;
 
     private readonly Queue<PrefetchRequest> queued = new();
-    private List<PrefetchRequest> blocked = [];
-    private long bytes;
+    private List<PrefetchRequest> awaitingRepair = [];
+    private long reservedBytes;
 
     /// <summary>Whether one more read or watch may be queued. Otherwise it is dropped, and the client node retries.</summary>
-    public bool HasCapacity => queued.Count + blocked.Count < node.Options.WaitingReadsMax;
+    public bool HasCapacity => queued.Count + awaitingRepair.Count < node.Options.WaitingReadsMax;
 
     /// <summary>Queues an operation that needs values. It never runs before this call returns.</summary>
-    public void Add(PrefetchRequest request, List<ColdValue> needs)
+    public void Add(PrefetchRequest request, List<ColdValue> uncached)
     {
-        if (request.Fail is null || (queued.Count == 0 && bytes < node.Options.Values.QueueBytes))
+        // A batch (which has no Fail callback) bypasses the queue and the memory limit.
+        if (request.Fail is null || (queued.Count == 0 && reservedBytes < node.Options.Values.QueueBytes))
         {
-            Load(request, needs);
+            Load(request, uncached);
         }
         else
         {
@@ -52,74 +54,74 @@ internal sealed class ValuePrefetcher(BaseNode node, AppliedState state, ValueRe
     /// <summary>Starts queued operations while the memory limit allows.</summary>
     public void Flush()
     {
-        while (bytes < node.Options.Values.QueueBytes && queued.TryDequeue(out var request))
+        while (reservedBytes < node.Options.Values.QueueBytes && queued.TryDequeue(out var request))
         {
-            Attempt(request);
+            RunOrLoad(request);
         }
     }
 
     /// <summary>Retries the operations that wait for values from other learners.</summary>
     public void RetryMissing()
     {
-        if (blocked.Count > 0)
+        if (awaitingRepair.Count > 0)
         {
-            var requests = blocked;
-            blocked = [];
-            requests.ForEach(Attempt);
+            var requests = awaitingRepair;
+            awaitingRepair = [];
+            requests.ForEach(RunOrLoad);
         }
     }
 
-    private void Attempt(PrefetchRequest request)
+    private void RunOrLoad(PrefetchRequest request)
     {
         request.Loaded.ForEach(value => state.Machine.Store.Values.Cache(value.Name, value.Bytes));
-        var needs = request.FindUncached();
-        var missing = needs.Find(value => value.IsMissing);
+        var uncached = request.FindUncached();
+        var missing = uncached.Find(value => value.IsMissing);
         if (missing is not null && request.Fail is not null && repair.IsUnrecoverable)
         {
             Release(request);
             request.Fail(missing.Name);
         }
-        else if (missing is null && (needs.Count == 0 || request.Rounds == RoundsMax || request.Bytes >= ValueLimits.LoadedBytesMax))
+        else if (missing is null && (uncached.Count == 0 || request.Rounds == RoundsMax || request.Bytes >= ValueLimits.LoadedBytesMax))
         {
             Release(request);
             request.Run();
         }
         else
         {
-            Load(request, needs);
+            Load(request, uncached);
         }
     }
 
-    private void Load(PrefetchRequest request, List<ColdValue> needs)
+    private void Load(PrefetchRequest request, List<ColdValue> uncached)
     {
-        if (needs.Exists(value => value.IsMissing))
+        if (uncached.Exists(value => value.IsMissing))
         {
             Release(request);
             request.MissingSince ??= node.Now;
-            blocked.Add(request);
-            repair.Prioritize(needs.Where(value => value.IsMissing));
+            awaitingRepair.Add(request);
+            repair.Prioritize(uncached.Where(value => value.IsMissing));
             return;
         }
 
-        var wanted = new List<(ValueName Name, ValuePlace Place)>();
-        foreach (var value in needs.DistinctBy(value => value.Place.Address).TakeWhile(_ => request.Bytes < ValueLimits.LoadedBytesMax))
+        var toRead = new List<(ValueName Name, ValuePlace Place)>();
+        foreach (var value in uncached.DistinctBy(value => value.Place.Address).TakeWhile(_ => request.Bytes < ValueLimits.LoadedBytesMax))
         {
-            wanted.Add((value.Name, value.Place));
+            toRead.Add((value.Name, value.Place));
             request.Bytes += value.Place.Length;
-            bytes += value.Place.Length;
+            reservedBytes += value.Place.Length;
         }
 
         request.Rounds++;
-        reads.Read(wanted, values =>
+        reads.Read(toRead, values =>
         {
-            request.Loaded.AddRange(wanted.Zip(values, (value, read) => (value.Name, read!)).Where(value => value.Item2 is not null));
-            Attempt(request);
+            request.Loaded.AddRange(toRead.Zip(values, (value, read) => (value.Name, read!)).Where(value => value.Item2 is not null));
+            RunOrLoad(request);
         });
     }
 
     private void Release(PrefetchRequest request)
     {
-        bytes -= request.Bytes;
+        reservedBytes -= request.Bytes;
         request.Bytes = 0;
         request.Rounds = 0;
         request.Loaded.Clear();

@@ -11,15 +11,15 @@ namespace Paxos.Protocol.Learning.Values;
 internal sealed class ValueReads(BaseNode node, AppliedState state)
 {
     // A read is split into parallel parts, because a disk serves several requests in the time of one.
-    private const int Parts = 8;
+    private const int ParallelParts = 8;
     private const int PartValuesMax = 16;
 
-    private const int ReportMilliseconds = 1_000;
+    private const int ReportIntervalMilliseconds = 1_000;
 
-    private readonly Dictionary<ulong, (Reading Reading, int First)> parts = [];
-    private ulong lastNumber;
-    private (long File, long Count) unreported;
-    private Instant nextReport;
+    private readonly Dictionary<ulong, (PendingRead PendingRead, int Offset)> pendingParts = [];
+    private ulong lastRequestNumber;
+    private (long File, long Count) unreportedDamage;
+    private Instant nextReportAt;
 
     /// <summary>How many values were found damaged so far.</summary>
     public long DamagedCount { get; private set; }
@@ -28,35 +28,35 @@ internal sealed class ValueReads(BaseNode node, AppliedState state)
     public long Count { get; private set; }
 
     /// <summary>Reads some values, at least one.</summary>
-    /// <param name="then">Receives the values in order, with null for each that could not be read.</param>
-    public void Read(IReadOnlyList<(ValueName Name, ValuePlace Place)> values, Action<IReadOnlyList<byte[]?>> then)
+    /// <param name="onComplete">Receives the values in order, with null for each that could not be read.</param>
+    public void Read(IReadOnlyList<(ValueName Name, ValuePlace Place)> values, Action<IReadOnlyList<byte[]?>> onComplete)
     {
-        var reading = new Reading(values, new byte[values.Count][], then) { Left = values.Count };
+        var pending = new PendingRead(values, new byte[values.Count][], onComplete) { RemainingCount = values.Count };
         Count += values.Count;
-        var length = Math.Min(PartValuesMax, (values.Count + Parts - 1) / Parts);
-        foreach (var (index, part) in values.Select(value => value.Place).Chunk(length).Index())
+        var valuesPerPart = Math.Min(PartValuesMax, (values.Count + ParallelParts - 1) / ParallelParts);
+        foreach (var (index, part) in values.Select(value => value.Place).Chunk(valuesPerPart).Index())
         {
-            parts.Add(++lastNumber, (reading, index * length));
-            node.SendToHost(new ReadValues(lastNumber, part));
+            pendingParts.Add(++lastRequestNumber, (pending, index * valuesPerPart));
+            node.SendToHost(new ReadValues(lastRequestNumber, part));
         }
     }
 
     public void OnRead(ValuesRead read)
     {
-        parts.Remove(read.Number, out var part);
-        var (reading, first) = part;
+        pendingParts.Remove(read.Number, out var part);
+        var (pending, offset) = part;
         foreach (var (index, bytes) in read.Values.Index())
         {
-            reading.Bytes[first + index] = bytes;
+            pending.Bytes[offset + index] = bytes;
             if (bytes is null)
             {
-                MarkDamaged(reading.Values[first + index].Name, reading.Values[first + index].Place);
+                MarkDamaged(pending.Values[offset + index].Name, pending.Values[offset + index].Place);
             }
         }
 
-        if ((reading.Left -= read.Values.Count) == 0)
+        if ((pending.RemainingCount -= read.Values.Count) == 0)
         {
-            reading.Then(reading.Bytes);
+            pending.OnComplete(pending.Bytes);
         }
     }
 
@@ -66,23 +66,23 @@ internal sealed class ValueReads(BaseNode node, AppliedState state)
         if (state.Machine.Store.Values.MarkDamaged(name, place))
         {
             DamagedCount++;
-            unreported = (place.File, unreported.Count + 1);
+            unreportedDamage = (place.File, unreportedDamage.Count + 1);
         }
     }
 
     public void Tick()
     {
-        if (unreported.Count > 0 && node.Now.HasReached(nextReport))
+        if (unreportedDamage.Count > 0 && node.Now.HasReached(nextReportAt))
         {
-            node.Report(new ValuesDamaged(unreported.File, unreported.Count));
-            unreported = default;
-            nextReport = node.Now.Plus(ReportMilliseconds);
+            node.Report(new ValuesDamaged(unreportedDamage.File, unreportedDamage.Count));
+            unreportedDamage = default;
+            nextReportAt = node.Now.Plus(ReportIntervalMilliseconds);
         }
     }
 
-    private sealed record Reading(
-        IReadOnlyList<(ValueName Name, ValuePlace Place)> Values, byte[]?[] Bytes, Action<IReadOnlyList<byte[]?>> Then)
+    private sealed record PendingRead(
+        IReadOnlyList<(ValueName Name, ValuePlace Place)> Values, byte[]?[] Bytes, Action<IReadOnlyList<byte[]?>> OnComplete)
     {
-        public int Left { get; set; }
+        public int RemainingCount { get; set; }
     }
 }

@@ -14,24 +14,25 @@ namespace Paxos.Protocol.Learning.Values;
 internal sealed class ValueRepair(BaseNode node, AppliedState state, ValueWriter writer)
 {
     private const int NamesShownMax = 20;
-    private const int UrgentMax = 256;
-    private const int LateMax = 16;
+    private const int UrgentValuesMax = 256;
+    private const int TimedOutRequestsMax = 16;
 
-    private readonly SortedDictionary<ulong, ValuesAttempt> requested = [];
+    private readonly SortedDictionary<ulong, FetchAttempt> inFlight = [];
 
     // Requests that timed out. Their responses are still accepted (rule Q1 in protocol.md).
-    private readonly List<ValuesAttempt> late = [];
+    private readonly List<FetchAttempt> timedOut = [];
     private readonly SourceTimeouts timeouts = new(node);
-    private readonly List<ColdValue> urgent = [];
+    private readonly List<ColdValue> urgentValues = [];
     private ValueScan? scan;
-    private Instant nextPass;
+    private Instant nextPassAt;
     private Instant nextUrgentRequest;
     private Instant? failingSince;
-    private int passes;
+    private int passCount;
     private int nextSource;
     private int nextUrgentSource;
 
-    // Consecutive passes in which every request got a response without any value. Each pass rotates the learner asked for a value.
+    // A pass is one scan over all missing values; each pass asks a different learner for a given value. This counts the consecutive passes
+    // in which every request got a response, but no value.
     private int failedPasses;
     private bool isPassFailing;
     private long missingCount;
@@ -52,7 +53,7 @@ internal sealed class ValueRepair(BaseNode node, AppliedState state, ValueWriter
     }
 
     /// <summary>Requests these values ahead of the background scan, because a read or a batch waits for them.</summary>
-    public void Prioritize(IEnumerable<ColdValue> values) => urgent.AddRange(values.Take(UrgentMax - urgent.Count));
+    public void Prioritize(IEnumerable<ColdValue> values) => urgentValues.AddRange(values.Take(UrgentValuesMax - urgentValues.Count));
 
     public void Tick()
     {
@@ -62,11 +63,11 @@ internal sealed class ValueRepair(BaseNode node, AppliedState state, ValueWriter
             return;
         }
 
-        foreach (var attempt in requested.Values.Where(attempt => node.Now.HasReached(attempt.DueAt)).ToList())
+        foreach (var attempt in inFlight.Values.Where(attempt => node.Now.HasReached(attempt.Deadline)).ToList())
         {
-            requested.Remove(attempt.Nonce);
-            late.Add(attempt);
-            late.RemoveRange(0, Math.Max(0, late.Count - LateMax));
+            inFlight.Remove(attempt.Nonce);
+            timedOut.Add(attempt);
+            timedOut.RemoveRange(0, Math.Max(0, timedOut.Count - TimedOutRequestsMax));
             isPassFailing = false;
         }
 
@@ -83,32 +84,33 @@ internal sealed class ValueRepair(BaseNode node, AppliedState state, ValueWriter
     /// <returns>Whether at least one value was repaired.</returns>
     public bool OnResponse(ValuesResponse response)
     {
-        var request = requested.GetValueOrDefault(response.Nonce) ?? late.Find(attempt => attempt.Nonce == response.Nonce);
+        var request = inFlight.GetValueOrDefault(response.Nonce) ?? timedOut.Find(attempt => attempt.Nonce == response.Nonce);
         if (request is null)
         {
             return false;
         }
 
-        requested.Remove(request.Nonce);
-        late.Remove(request);
+        inFlight.Remove(request.Nonce);
+        timedOut.Remove(request);
         timeouts.OnResponse(request.Source);
-        var before = repairedCount;
+        var repairedBefore = repairedCount;
         foreach (var (name, bytes) in request.Names.Zip(response.Values))
         {
+            // Cold describes a value that is not in memory. Accept the bytes only if they match its recorded length and checksum.
             if (Values.Find(name)?.Cold is { IsMissing: true } missing && missing.Place.Matches(bytes.Span))
             {
-                // Copied, because it is a slice of a whole frame.
+                // Append the value to a value file. Copy it, or it would keep the whole network buffer alive.
                 Values.Place(name, bytes.ToArray());
                 repairedCount++;
             }
         }
 
-        if (repairedCount > before)
+        if (repairedCount > repairedBefore)
         {
             ResetFailures();
         }
 
-        return repairedCount > before;
+        return repairedCount > repairedBefore;
     }
 
     /// <summary>Sends requests, up to the limit of requests in flight.</summary>
@@ -120,25 +122,25 @@ internal sealed class ValueRepair(BaseNode node, AppliedState state, ValueWriter
             return;
         }
 
-        if (urgent.Count > 0 && node.Now.HasReached(nextUrgentRequest) && requested.Count <= node.Options.ChunksInFlightMax)
+        if (urgentValues.Count > 0 && node.Now.HasReached(nextUrgentRequest) && inFlight.Count <= node.Options.ChunksInFlightMax)
         {
             var bytesLeft = (long)node.Options.ChunkBytesMax;
-            var first = urgent.TakeWhile((it, index) => (bytesLeft -= it.Name.Key.Length + it.Place.Length) >= 0 || index == 0);
-            Send(sources[nextUrgentSource++ % sources.Count], [.. first.Select(value => value.Name)]);
-            urgent.Clear();
+            var firstChunk = urgentValues.TakeWhile((it, index) => (bytesLeft -= it.Name.Key.Length + it.Place.Length) >= 0 || index == 0);
+            Send(sources[nextUrgentSource++ % sources.Count], [.. firstChunk.Select(value => value.Name)]);
+            urgentValues.Clear();
             nextUrgentRequest = node.Now.Plus(1);
         }
 
-        if (scan is null or { IsOver: true } && requested.Count == 0 && node.Now.HasReached(nextPass))
+        if (scan is null or { IsOver: true } && inFlight.Count == 0 && node.Now.HasReached(nextPassAt))
         {
             failedPasses = scan is not null && isPassFailing ? failedPasses + 1 : 0;
             scan = Values.Scan((_, _, isMissing) => isMissing);
             isPassFailing = true;
-            nextSource = ++passes;
-            nextPass = node.Now.Plus((IsUnrecoverable ? 20L : 1L) * node.Options.ResendMilliseconds);
+            nextSource = ++passCount;
+            nextPassAt = node.Now.Plus((IsUnrecoverable ? 20L : 1L) * node.Options.ResendMilliseconds);
         }
 
-        while (scan is { IsOver: false } && requested.Count < node.Options.ChunksInFlightMax && writer.HasBackgroundCapacity
+        while (scan is { IsOver: false } && inFlight.Count < node.Options.ChunksInFlightMax && writer.HasBackgroundCapacity
             && scan.Next(node.Options.ChunkBytesMax) is { Count: > 0 } found)
         {
             writer.UseBackgroundStep();
@@ -149,8 +151,8 @@ internal sealed class ValueRepair(BaseNode node, AppliedState state, ValueWriter
     private void Send(NodeId source, IReadOnlyList<ValueName> names)
     {
         var nonce = node.Random.NextBits();
-        var dueAt = node.Now.Plus(timeouts.Stretch(source, node.Options.ChunkTimeoutMilliseconds));
-        requested[nonce] = new ValuesAttempt(nonce, source, names, dueAt);
+        var deadline = node.Now.Plus(timeouts.Stretch(source, node.Options.ChunkTimeoutMilliseconds));
+        inFlight[nonce] = new FetchAttempt(nonce, source, names, deadline);
         timeouts.OnRequest(source);
         node.SendAtOnce(source, new ValuesRequest(nonce, names));
     }
@@ -171,11 +173,11 @@ internal sealed class ValueRepair(BaseNode node, AppliedState state, ValueWriter
             && node.Now.Since(failingSince.Value) >= node.Options.ChunkTimeoutMilliseconds;
         if (IsUnrecoverable && !wasUnrecoverable)
         {
-            var first = Values.Scan((_, _, isMissing) => isMissing);
+            var missingScan = Values.Scan((_, _, isMissing) => isMissing);
             var names = new List<ValueName>();
-            while (!first.IsOver && names.Count < Math.Min(NamesShownMax, missingCount))
+            while (!missingScan.IsOver && names.Count < Math.Min(NamesShownMax, missingCount))
             {
-                names.AddRange(first.Next(bytesMax: 1).Select(value => value.Name));
+                names.AddRange(missingScan.Next(bytesMax: 1).Select(value => value.Name));
             }
 
             node.Report(new ValuesLost(missingCount, names));
@@ -189,12 +191,12 @@ internal sealed class ValueRepair(BaseNode node, AppliedState state, ValueWriter
             node.Report(new ValuesComplete(repairedCount));
             missingCount = 0;
             repairedCount = 0;
-            requested.Clear();
-            late.Clear();
-            urgent.Clear();
+            inFlight.Clear();
+            timedOut.Clear();
+            urgentValues.Clear();
             Restart();
         }
     }
 
-    private sealed record ValuesAttempt(ulong Nonce, NodeId Source, IReadOnlyList<ValueName> Names, Instant DueAt);
+    private sealed record FetchAttempt(ulong Nonce, NodeId Source, IReadOnlyList<ValueName> Names, Instant Deadline);
 }

@@ -18,7 +18,7 @@ internal sealed class ValueRetention(BaseNode node, ValueLog log)
     private readonly Dictionary<long, long> unusedSince = [];
 
     // The attempt number of the newest durable snapshot; 0 for the one found at startup.
-    private ulong written;
+    private ulong durableAttempt;
 
     /// <summary>The bytes of the files that only snapshots need.</summary>
     public long SnapshotBytes { get; private set; }
@@ -36,6 +36,7 @@ internal sealed class ValueRetention(BaseNode node, ValueLog log)
         snapshots.Add((0, addresses.FindFiles()));
     }
 
+    /// <summary>Retains the files of a snapshot that is being made durable. The attempt number identifies that snapshot.</summary>
     public void OnSealing(ulong attempt, SnapshotAddresses? addresses) =>
         snapshots.Add((attempt, addresses?.FindFiles() ?? new HashSet<long>()));
 
@@ -48,22 +49,24 @@ internal sealed class ValueRetention(BaseNode node, ValueLog log)
         snapshots.RemoveRange(0, Math.Max(0, snapshots.Count(snapshot => snapshot.Attempt <= attempt) - kept));
 
         // SnapshotBytes is stale until the next DeleteUnused, and must not trigger another snapshot.
-        written = attempt;
+        durableAttempt = attempt;
         SnapshotBytes = 0;
     }
 
     /// <summary>The host has deleted all durable snapshots but the newest.</summary>
-    public void OnOlderDeleted() => snapshots.RemoveRange(0, Math.Max(0, snapshots.Count(snapshot => snapshot.Attempt <= written) - 1));
+    public void OnOlderDeleted() =>
+        snapshots.RemoveRange(0, Math.Max(0, snapshots.Count(snapshot => snapshot.Attempt <= durableAttempt) - 1));
 
+    /// <summary>Deletes the files that nothing references, and recounts the bytes that only snapshots or views retain.</summary>
     /// <param name="oldestView">The least <see cref="ValueLog.Generation"/> of the open views.</param>
     public void DeleteUnused(IReadOnlyList<(long File, long Bytes, long Live)> files, long oldestView)
     {
         SnapshotBytes = 0;
         ViewBytes = 0;
         oldestView = Math.Min(oldestView, log.OldestPin);
-        foreach (var (file, bytes, live) in files)
+        foreach (var (file, bytes, liveBytes) in files)
         {
-            if (live > 0)
+            if (liveBytes > 0)
             {
                 unusedSince.Remove(file);
                 continue;

@@ -17,8 +17,8 @@ internal sealed class ValueScrubber(BaseNode node, AppliedState state, ValueRead
     private bool isWarming;
     private bool isWarm;
     private bool isReading;
-    private double credit;
-    private Instant? creditedAt;
+    private double budgetBytes;
+    private Instant? budgetUpdatedAt;
 
     private StoreValues Values => state.Machine.Store.Values;
 
@@ -31,15 +31,18 @@ internal sealed class ValueScrubber(BaseNode node, AppliedState state, ValueRead
 
     public void Tick(long cacheBytes)
     {
-        credit += (double)Values.Bytes * node.Now.Since(creditedAt ?? node.Now) / node.Options.Values.ScrubMilliseconds;
-        credit = Math.Min(credit, 2 * StepBytes);
-        creditedAt = node.Now;
+        // A token bucket, filled at the rate that reads all values once per scrub interval.
+        budgetBytes += (double)Values.Bytes * node.Now.Since(budgetUpdatedAt ?? node.Now) / node.Options.Values.ScrubMilliseconds;
+        budgetBytes = Math.Min(budgetBytes, 2 * StepBytes);
+        budgetUpdatedAt = node.Now;
         isWarm |= isWarming && scan is { IsOver: true };
-        var warms = !isWarm && Values.HasCold && Values.Bytes <= cacheBytes;
-        if (scan is not { IsOver: false } || warms != isWarming)
+
+        // HasCold: some values are not cached. Below, address 0 means that a value is not in a file yet.
+        var shouldWarm = !isWarm && Values.HasCold && Values.Bytes <= cacheBytes;
+        if (scan is not { IsOver: false } || shouldWarm != isWarming)
         {
-            scan = Values.Scan((address, isCached, isMissing) => address != 0 && !isMissing && !(warms && isCached));
-            isWarming = warms;
+            scan = Values.Scan((address, isCached, isMissing) => address != 0 && !isMissing && !(shouldWarm && isCached));
+            isWarming = shouldWarm;
         }
 
         Step();
@@ -47,28 +50,29 @@ internal sealed class ValueScrubber(BaseNode node, AppliedState state, ValueRead
 
     private void Step()
     {
-        if (isReading || scan is not { IsOver: false } || (!isWarming && credit < Math.Min(StepBytes, Values.Bytes / 16)))
+        if (isReading || scan is not { IsOver: false } || (!isWarming && budgetBytes < Math.Min(StepBytes, Values.Bytes / 16)))
         {
             return;
         }
 
-        var wanted = new List<(ValueName Name, ValuePlace Place)>();
-        foreach (var (name, value) in scan.Next(isWarming ? StepBytes : (long)credit))
+        var toRead = new List<(ValueName Name, ValuePlace Place)>();
+        foreach (var (name, value) in scan.Next(isWarming ? StepBytes : (long)budgetBytes))
         {
-            credit -= isWarming ? 0 : value.Length;
-            if ((!isWarming || Values.IsNewest(name)) && Values.FindWritten(name) is { } place)
+            budgetBytes -= isWarming ? 0 : value.Length;
+            if ((!isWarming || Values.IsNewest(name)) && Values.FindWritten(name) is { } fileLocation)
             {
-                wanted.Add((name, place));
+                toRead.Add((name, fileLocation));
             }
         }
 
-        isReading = wanted.Count > 0;
+        isReading = toRead.Count > 0;
         if (isReading)
         {
-            reads.Read(wanted, values =>
+            // The read itself verifies each value. It marks a damaged value for repair, and returns null for it.
+            reads.Read(toRead, values =>
             {
                 isReading = false;
-                foreach (var ((name, _), bytes) in wanted.Zip(values).Where(it => isWarming && it.Second is not null))
+                foreach (var ((name, _), bytes) in toRead.Zip(values).Where(it => isWarming && it.Second is not null))
                 {
                     Values.Cache(name, bytes!);
                 }

@@ -10,32 +10,35 @@ namespace Paxos.Protocol.Learning.Values;
 /// </summary>
 internal sealed class ValueSender(BaseNode node, AppliedState state, ValueReads reads)
 {
-    private int running;
+    private int readsInFlight;
 
-    /// <summary>Over the limit a request is dropped, and the other learner retries.</summary>
+    /// <summary>
+    /// Responds with the requested values, named by key and revision. A value that this learner lacks is sent empty. If too many disk reads
+    /// are in flight, the request is dropped, and the other learner retries.
+    /// </summary>
     public void OnRequest(NodeId from, ValuesRequest request)
     {
-        if (running >= node.Options.ChunkReadsMax)
+        if (readsInFlight >= node.Options.ChunkReadsMax)
         {
             return;
         }
 
         var bytesLeft = (long)node.Options.ChunkBytesMax + StoreLimits.EntryBytesMax;
-        var found = request.Names.Select(name => state.Machine.Store.Values.Find(name) ?? default)
+        var storedValues = request.Names.Select(name => state.Machine.Store.Values.Find(name) ?? default)
             .TakeWhile(value => (bytesLeft -= value.Length) >= 0).ToList();
-        var values = found.Select(value => value.Cold is null ? value.Read() : default).ToArray();
-        var cold = found.Index().Where(it => it.Item.Cold is { IsMissing: false }).ToList();
-        if (cold.Count == 0)
+        var values = storedValues.Select(value => value.Cold is null ? value.Read() : default).ToArray();
+        var uncached = storedValues.Index().Where(it => it.Item.Cold is { IsMissing: false }).ToList();
+        if (uncached.Count == 0)
         {
             node.SendAtOnce(from, new ValuesResponse(request.Nonce, values));
             return;
         }
 
-        running++;
-        reads.Read([.. cold.Select(it => (it.Item.Cold!.Name, it.Item.Cold.Place))], read =>
+        readsInFlight++;
+        reads.Read([.. uncached.Select(it => (it.Item.Cold!.Name, it.Item.Cold.Place))], loadedValues =>
         {
-            running--;
-            foreach (var ((index, _), bytes) in cold.Zip(read))
+            readsInFlight--;
+            foreach (var ((index, _), bytes) in uncached.Zip(loadedValues))
             {
                 values[index] = bytes;
             }

@@ -3,7 +3,7 @@ namespace Paxos.Protocol.Learning.Values;
 /// <summary>Statistics of a learner's value files and value cache, for status and metrics.</summary>
 /// <param name="FileBytes">The size of all value files.</param>
 /// <param name="CacheBytes">The memory that cached values may take.</param>
-/// <param name="Reads">Values that were read for the event loop, for garbage collection, scrubbing or another learner.</param>
+/// <param name="Reads">The number of values read from disk: for requests, garbage collection, scrubbing or another learner.</param>
 /// <param name="PackedBytes">Bytes that garbage collection has rewritten.</param>
 /// <param name="Damaged">Values that were found damaged.</param>
 /// <param name="AreMissingLost">Whether no running learner has the values that are missing.</param>

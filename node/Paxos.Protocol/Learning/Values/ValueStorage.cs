@@ -20,7 +20,7 @@ internal sealed class ValueStorage
     private readonly ValueSender sender;
     private readonly ValueScrubber scrubber;
     private KeyValueStore store;
-    private Instant nextPlan;
+    private Instant nextCleanupAt;
     private bool isMeasuring;
 
     public ValueStorage(BaseNode node, AppliedState state)
@@ -61,6 +61,7 @@ internal sealed class ValueStorage
     /// <summary>The last measurement of disk space.</summary>
     public DiskSpace Space { get; private set; } = new() { FreeBytes = DiskSpace.UnlimitedBytes };
 
+    /// <summary>The disk space available for writes; null if it is unknown, or separation is off.</summary>
     public DiskHeadroom? Headroom { get; private set; }
 
     /// <summary>Whether disk space is low, so that reclaiming it is worth extra I/O.</summary>
@@ -124,9 +125,10 @@ internal sealed class ValueStorage
             return Repair.IsUnrecoverable;
         }
 
-        if (store.Values.FindWritten(name) is { } place)
+        if (store.Values.FindWritten(name) is { } fileLocation)
         {
-            Reads.Read([(name, place)], _ => { });
+            // The result is not needed: a failed read marks the value as damaged, which starts its repair.
+            Reads.Read([(name, fileLocation)], _ => { });
         }
 
         return false;
@@ -141,9 +143,9 @@ internal sealed class ValueStorage
         }
 
         // No file is deleted during a measurement, so that the result is consistent with the list of files.
-        if (!isMeasuring && node.Now.HasReached(nextPlan))
+        if (!isMeasuring && node.Now.HasReached(nextCleanupAt))
         {
-            nextPlan = node.Now.Plus(2L * node.Options.ResendMilliseconds);
+            nextCleanupAt = node.Now.Plus(2L * node.Options.ResendMilliseconds);
             Retention.DeleteUnused(store.Values.ListFiles(), oldestView);
             var viewBytesMax = Space.IsFull ? 0 : (IsDiskShort ? 0 : store.Values.Bytes) + (4L * node.Options.Values.FileBytes);
             DoViewsPinTooMuch = Retention.ViewBytes > viewBytesMax;

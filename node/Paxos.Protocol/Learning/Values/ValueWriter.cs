@@ -15,10 +15,12 @@ internal sealed class ValueWriter(BaseNode node, ValueLog log)
 
     private bool isWriting;
     private bool isSyncing;
-    private bool hasBackgroundStep;
+    private bool mayRunBackgroundStep;
     private Instant retryAt;
-    private long wantedTo;
-    private long durableTo;
+
+    // An address is a position in the value log, which spans all value files.
+    private long syncTargetAddress;
+    private long durableAddress;
 
     /// <summary>Why values cannot be written; empty if they can.</summary>
     public string Failure { get; private set; } = string.Empty;
@@ -29,27 +31,29 @@ internal sealed class ValueWriter(BaseNode node, ValueLog log)
     public bool HasCapacity => log.WaitingBytes < node.Options.Values.QueueBytes;
 
     /// <summary>Whether repair or garbage collection may queue values. On a saturated disk they get one step per completed write.</summary>
-    public bool HasBackgroundCapacity => hasBackgroundStep || log.WaitingBytes <= node.Options.Values.QueueBytes / 4;
+    public bool HasBackgroundCapacity => mayRunBackgroundStep || log.WaitingBytes <= node.Options.Values.QueueBytes / 4;
 
-    public void UseBackgroundStep() => hasBackgroundStep = false;
+    /// <summary>Records that repair or garbage collection has used its one step since the last completed write.</summary>
+    public void UseBackgroundStep() => mayRunBackgroundStep = false;
 
     /// <summary>Requests a sync of the values below an address, and returns whether they are durable already.</summary>
-    public bool MakeDurable(long until)
+    public bool MakeDurable(long endAddress)
     {
-        wantedTo = Math.Max(wantedTo, until);
-        return durableTo >= until;
+        syncTargetAddress = Math.Max(syncTargetAddress, endAddress);
+        return durableAddress >= endAddress;
     }
 
     public void Flush(bool isTick)
     {
-        var isDue = isTick || wantedTo > log.WrittenTo || log.WaitingBytes >= Math.Min(RunBytesMin, node.Options.Values.QueueBytes / 4);
-        if (!isWriting && isDue && log.WaitingBytes > 0 && (Failure.Length == 0 || node.Now.HasReached(retryAt)))
+        var isWriteDue = isTick || syncTargetAddress > log.WrittenTo
+            || log.WaitingBytes >= Math.Min(RunBytesMin, node.Options.Values.QueueBytes / 4);
+        if (!isWriting && isWriteDue && log.WaitingBytes > 0 && (Failure.Length == 0 || node.Now.HasReached(retryAt)))
         {
             isWriting = true;
             node.SendToHost(new WriteValues(log.WrittenTo, log.PeekRun()));
         }
 
-        if (!isSyncing && wantedTo > durableTo && log.WrittenTo >= wantedTo)
+        if (!isSyncing && syncTargetAddress > durableAddress && log.WrittenTo >= syncTargetAddress)
         {
             isSyncing = true;
             node.SendToHost(new SyncValues(log.WrittenTo));
@@ -65,7 +69,7 @@ internal sealed class ValueWriter(BaseNode node, ValueLog log)
 
         isWriting = false;
         Failure = written.Failure;
-        hasBackgroundStep = !HasFailed;
+        mayRunBackgroundStep = !HasFailed;
         retryAt = node.Now.Plus(5L * node.Options.ResendMilliseconds);
         log.OnWritten(Failure.Length == 0 ? written.Count : 0);
     }
@@ -73,6 +77,6 @@ internal sealed class ValueWriter(BaseNode node, ValueLog log)
     public void OnSynced(ValuesSynced synced)
     {
         isSyncing = false;
-        durableTo = synced.Until;
+        durableAddress = synced.Until;
     }
 }

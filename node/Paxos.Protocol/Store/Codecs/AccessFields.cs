@@ -9,9 +9,12 @@ namespace Paxos.Protocol.Store.Codecs;
 /// </summary>
 internal static class AccessFields
 {
+    // A token's fields: Stamp is the auth revision of the user's last password change, KeyRevision the version of the signing key, and
+    // EndsAt the expiry time.
     public static ByteWriter Caller(this ByteWriter writer, Caller caller) => writer.Byte((byte)caller.Kind).Text(caller.Name)
         .SignedVarint(caller.Stamp).SignedVarint(caller.KeyRevision).SignedVarint(caller.EndsAt);
 
+    // Known() rejects an undefined enum value.
     public static Caller Caller(this ref ByteReader reader) => new(Known((CallerKind)reader.Byte()), reader.Text())
     {
         Stamp = reader.SignedVarint(),
@@ -64,6 +67,7 @@ internal static class AccessFields
         GetRoleOperation it => writer.Byte(13).Text(it.Name),
         ListUsersOperation => writer.Byte(14),
         ListRolesOperation => writer.Byte(15),
+        // Reads the token signing key and a user's password hash.
         SecretsOperation it => writer.Byte(16).Text(it.Name),
         AuthorizeOperation it => writer.Byte(17).Byte((byte)it.Right).Keys(it.Range),
         ExportAccessOperation it => writer.Byte(18).Varint((ulong)it.Skip),

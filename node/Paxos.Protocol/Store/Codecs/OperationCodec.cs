@@ -30,8 +30,11 @@ public static class OperationCodec
         TransactionOperation it => writer.Byte(10).List(it.Comparisons, EncodeComparison)
             .List(it.Then, static (writer, operation) => Encode(operation, writer))
             .List(it.Else, static (writer, operation) => Encode(operation, writer)),
+        // A read from a view: an immutable copy of the store, used to stream large responses.
         ViewOperation it => writer.Byte(27).ViewOperation(it),
+        // A wrapper that adds the authenticated caller.
         CalledOperation it => Encode(it.Inner, writer.Byte(22).Caller(it.Caller)),
+        // A watch's read of events. KnownAccessVersion is the version of users and roles that the watcher last saw.
         ChangesOperation { KnownAccessVersion: 0 } it => EncodeChanges(it, writer.Byte(17)),
         ChangesOperation it => EncodeChanges(it, writer.Byte(23)).SignedVarint(it.KnownAccessVersion),
         AccessOperation it => writer.Byte(24).AccessOperation(it),
@@ -44,6 +47,7 @@ public static class OperationCodec
         AlarmOperation it => writer.Byte(16).Fixed64(it.MemberId).Byte((byte)it.Kind).Boolean(it.IsRaised),
         HashOperation it => writer.Byte(18).SignedVarint(it.Revision),
         StatisticsOperation it => writer.Byte(it.OmitsHistory ? (byte)26 : (byte)19),
+        // Bumps the revision after a restore.
         AdvanceOperation it => writer.Byte(20).SignedVarint(it.Revision),
         LoadBackupOperation { Access: { } access } it => EncodeBackup(it, writer.Byte(25))
             .AccessState(access.State).List(access.Roles, AccessFields.UserRole).List(access.Users, AccessFields.User),
@@ -97,6 +101,7 @@ public static class OperationCodec
             13 => new RevokeLeaseOperation(reader.SignedVarint()),
             14 => new TimeToLiveOperation(reader.SignedVarint(), reader.Boolean()),
             15 => new LeasesOperation(),
+            // Known() rejects an undefined enum value.
             16 => new AlarmOperation(reader.Fixed64(), Known((AlarmKind)reader.Byte()), reader.Boolean()),
             17 => DecodeChanges(ref reader),
             18 => new HashOperation(reader.SignedVarint()),
@@ -168,6 +173,7 @@ public static class OperationCodec
         return range with { IsDescending = isDescending, HasKeysOnly = hasKeysOnly, HasCountOnly = hasCountOnly };
     }
 
+    // From is the start revision, and FromOrder the number of that revision's events to skip.
     private static ByteWriter EncodeChanges(ChangesOperation changes, ByteWriter writer) =>
         writer.Bytes(changes.Key.Span).Bytes(changes.RangeEnd.Span).SignedVarint(changes.From).SignedVarint(changes.FromOrder)
             .Options(changes.ReturnsPrevious, changes.SkipsPuts, changes.SkipsDeletions);

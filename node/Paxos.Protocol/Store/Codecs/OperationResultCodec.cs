@@ -39,11 +39,13 @@ public static class OperationResultCodec
         LeasesResult it =>
             writer.Byte(13).SignedVarint(it.Revision).List(it.Leases, static (writer, lease) => writer.SignedVarint(lease)),
         AlarmResult it => writer.Byte(14).SignedVarint(it.Revision).Alarms(it.Alarms),
+        // Watch events. AccessVersion is the version of users and roles; 0 while authentication is disabled.
         ChangesResult { AccessVersion: 0 } it => EncodeChanges(it, writer.Byte(15)),
         ChangesResult it => EncodeChanges(it, writer.Byte(18)).SignedVarint(it.AccessVersion),
         AccessResult it => writer.Byte(19).AccessResult(it),
         HashResult it => writer.Byte(16).SignedVarint(it.Revision).SignedVarint(it.HashRevision).SignedVarint(it.CompactRevision)
             .Fixed32(it.Hash),
+        // ApartBytes is the size of the large values that are stored separately, in value files.
         StatisticsResult it => (it.ApartBytes == 0 ? writer.Byte(17) : writer.Byte(25).SignedVarint(it.ApartBytes))
             .SignedVarint(it.Revision).SignedVarint(it.CompactRevision).SignedVarint(it.Keys).SignedVarint(it.Bytes).Alarms(it.Alarms),
         ViewResult it => EncodeView(it, writer.Byte(20)),
@@ -77,6 +79,7 @@ public static class OperationResultCodec
             3 => new CompareAndSetResult(reader.Boolean(), reader.SignedVarint(), reader.OptionalKeyValue()),
             4 => new CompactedResult(reader.SignedVarint()),
             5 => DecodeRange(ref reader),
+            // Known() rejects an undefined enum value.
             6 => new FailedResult(Known((StoreError)reader.Byte()), reader.Text()),
             7 => new WrittenResult(reader.SignedVarint(), reader.Bytes()) { Previous = reader.KeyValue() },
             8 => new DeletedResult(reader.SignedVarint(), reader.SignedVarint()) { Previous = reader.KeyValues() },
@@ -90,7 +93,7 @@ public static class OperationResultCodec
             14 => new AlarmResult(reader.SignedVarint(), reader.Alarms()),
             15 => DecodeChanges(ref reader),
             16 => new HashResult(reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint(), reader.Fixed32()),
-            17 or 25 => DecodeStatistics(apartBytes: kind == 17 ? 0 : reader.SignedVarint(), ref reader),
+            17 or 25 => DecodeStatistics(valueFileBytes: kind == 17 ? 0 : reader.SignedVarint(), ref reader),
             18 => DecodeChanges(ref reader) with { AccessVersion = reader.SignedVarint() },
             19 => reader.AccessResult(),
             20 when depth == 0 => new ViewResult(reader.Fixed64(), reader.SignedVarint(), reader.ScanSizes())
@@ -105,6 +108,7 @@ public static class OperationResultCodec
         };
     }
 
+    // The outline is the read's result without its keys, which follow in slices.
     private static ByteWriter EncodeView(ViewResult result, ByteWriter writer)
     {
         writer.Fixed64(result.View).SignedVarint(result.Revision).ScanSizes(result.Sizes).Boolean(result.Outline is not null);
@@ -138,15 +142,16 @@ public static class OperationResultCodec
         return new TransactionResult(succeeded, revision, results) { IsTruncated = isTruncated };
     }
 
+    // Next and NextOrder are where the watch resumes: a revision, and an event index within it.
     private static ByteWriter EncodeChanges(ChangesResult result, ByteWriter writer) =>
         writer.SignedVarint(result.Revision).SignedVarint(result.Next).Varint((ulong)result.NextOrder)
             .Reserve((int)result.Changes.Sum(change => change.Bytes))
             .List(result.Changes, static (writer, change) => writer.KeyValue(change.Current).OptionalKeyValue(change.Previous));
 
-    private static StatisticsResult DecodeStatistics(long apartBytes, ref ByteReader reader) =>
+    private static StatisticsResult DecodeStatistics(long valueFileBytes, ref ByteReader reader) =>
         new(reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint(), reader.Alarms())
         {
-            ApartBytes = apartBytes,
+            ApartBytes = valueFileBytes,
         };
 
     private static ChangesResult DecodeChanges(ref ByteReader reader)

@@ -6,8 +6,8 @@ namespace Paxos.Protocol.Store.Codecs;
 internal static class StoreFields
 {
     /// <summary>
-    /// Writes a key, without its position within its revision. Where a lease follows, the version is written as a negative number: most
-    /// keys have no lease, and then need no byte to say so.
+    /// Writes a key-value pair, without its sub-revision. A negated version signals that a lease id follows, which saves a flag byte for
+    /// the many keys without a lease.
     /// </summary>
     public static ByteWriter KeyValue(this ByteWriter writer, KeyValue keyValue)
     {
@@ -34,7 +34,7 @@ internal static class StoreFields
 
     public static IReadOnlyList<KeyValue> KeyValues(this ref ByteReader reader) => reader.List(KeyValue);
 
-    /// <summary>Writes a key, or that there is none.</summary>
+    /// <summary>Writes a presence flag, followed by the key-value pair unless it is null.</summary>
     public static ByteWriter OptionalKeyValue(this ByteWriter writer, KeyValue? keyValue) =>
         keyValue is null ? writer.Boolean(false) : writer.Boolean(true).KeyValue(keyValue);
 
@@ -50,6 +50,7 @@ internal static class StoreFields
     {
         writer.SignedVarint(metadata.Revision).SignedVarint(metadata.CompactRevision).SignedVarint(metadata.ClusterTime)
             .Alarms(metadata.Alarms);
+        // The sweep frees compacted versions incrementally. From is its next key, and IsRepeated means that another pass must follow.
         return metadata.Sweep is { } sweep
             ? writer.Boolean(true).Bytes(sweep.From.Span).Boolean(sweep.IsRepeated)
             : writer.Boolean(false);

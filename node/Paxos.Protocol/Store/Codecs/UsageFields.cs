@@ -8,6 +8,7 @@ namespace Paxos.Protocol.Store.Codecs;
 /// </summary>
 internal static class UsageFields
 {
+    // IsManaged: the quota comes from a PaxosCluster resource.
     public static ByteWriter Quota(this ByteWriter writer, PrefixQuota quota) =>
         writer.Bytes(quota.Prefix.Span).SignedVarint(quota.BytesMax).Boolean(quota.IsManaged);
 
@@ -15,19 +16,22 @@ internal static class UsageFields
         new(reader.Bytes(), reader.SignedVarint()) { IsManaged = reader.Boolean() };
 
     public static ByteWriter QuotasResult(this ByteWriter writer, QuotasResult result) =>
-        writer.SignedVarint(result.Revision).List(result.Quotas, static (writer, use) => writer.Quota(use.Quota).SignedVarint(use.Bytes));
+        writer.SignedVarint(result.Revision)
+            .List(result.Quotas, static (writer, usage) => writer.Quota(usage.Quota).SignedVarint(usage.Bytes));
 
     public static QuotasResult QuotasResult(this ref ByteReader reader) =>
         new(reader.SignedVarint(), reader.List(static (ref reader) => new QuotaUse(reader.Quota(), reader.SignedVarint())));
 
+    // Next is the key at which the next page starts.
     public static ByteWriter SurveyResult(this ByteWriter writer, SurveyResult result) =>
         writer.SignedVarint(result.Revision).List(result.Rows, Row).Row(result.Total).Bytes(result.Next.Span);
 
     public static SurveyResult SurveyResult(this ref ByteReader reader) =>
         new(reader.SignedVarint(), reader.List(Row), reader.Row(), reader.Bytes());
 
+    // Values in a version history may be truncated for display; ValueBytes is the original length.
     public static ByteWriter VersionsResult(this ByteWriter writer, VersionsResult result) => writer.SignedVarint(result.Revision)
-        .List(result.Versions, static (writer, shown) => writer.KeyValue(shown.Version).SignedVarint(shown.ValueBytes))
+        .List(result.Versions, static (writer, entry) => writer.KeyValue(entry.Version).SignedVarint(entry.ValueBytes))
         .Boolean(result.More);
 
     public static VersionsResult VersionsResult(this ref ByteReader reader) => new(

@@ -10,7 +10,7 @@ namespace Paxos.Protocol.Store.Codecs;
 /// </summary>
 internal static class ViewFields
 {
-    /// <summary>The kind of a <see cref="SliceResult"/>.</summary>
+    /// <summary>The type tag of a <see cref="SliceResult"/>.</summary>
     public const byte SliceKind = 21;
 
     /// <summary>
@@ -27,15 +27,20 @@ internal static class ViewFields
 
     public static ByteWriter ViewOperation(this ByteWriter writer, ViewOperation operation) => operation switch
     {
+        // A read that opens a view only if it is slow or its result exceeds BytesMax.
         BoundedReadOperation it => OperationCodec.Encode(it.Read, writer.Byte(1).Varint((ulong)it.BytesMax).Varint((ulong)it.SliceBytes)),
+        // A scan is one range or event list to stream. Field is its protobuf field number in etcd's response.
         OpenViewOperation it => writer.Byte(2).Varint((ulong)it.SliceBytes)
             .List(it.Scans, static (writer, scan) => OperationCodec.Encode(scan.Source, writer).Byte((byte)scan.Field)),
+        // Continues computing the size of the response.
         MeasureViewOperation it => writer.Byte(3).Fixed64(it.View),
         ReadSliceOperation it => writer.Byte(4).Fixed64(it.View).Varint((ulong)it.Index),
         CloseViewOperation it => writer.Byte(5).Fixed64(it.View),
         SurveyOperation it => writer.Byte(6).Byte((byte)it.Kind).Bytes(it.Prefix.Span).Varint((ulong)it.Limit).Bytes(it.From.Span)
             .Varint((ulong)it.Depth).Bytes(it.Text.Span),
+        // One key's history between two revisions. IsCut means that the given key is truncated, and is matched as a prefix.
         VersionsOperation it => writer.Byte(7).Bytes(it.Key.Span).Boolean(it.IsCut).SignedVarint(it.After).SignedVarint(it.Before),
+        // Reads watch events from history that is briefly retained after a compaction.
         RetainedChangesOperation it => OperationCodec.Encode(it.Changes, writer.Byte(8)),
         _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
     };
@@ -46,20 +51,20 @@ internal static class ViewFields
         switch (reader.Byte())
         {
             case 1:
-                var bytesMax = reader.Number();
-                var sliceBytes = reader.Number();
+                var bytesMax = reader.NonNegativeInt();
+                var sliceBytes = reader.NonNegativeInt();
                 return new BoundedReadOperation(readInner(ref reader), bytesMax, sliceBytes);
             case 2:
-                return ReadOpen(ref reader, readInner);
+                return ReadOpenView(ref reader, readInner);
             case 3:
                 return new MeasureViewOperation(reader.Fixed64());
             case 4:
-                return new ReadSliceOperation(reader.Fixed64(), reader.Number());
+                return new ReadSliceOperation(reader.Fixed64(), reader.NonNegativeInt());
             case 5:
                 return new CloseViewOperation(reader.Fixed64());
             case 6:
-                var survey = new SurveyOperation(ByteReader.Known((SurveyKind)reader.Byte()), reader.Bytes(), reader.Number());
-                return survey with { From = reader.Bytes(), Depth = reader.Number(), Text = reader.Bytes() };
+                var survey = new SurveyOperation(ByteReader.Known((SurveyKind)reader.Byte()), reader.Bytes(), reader.NonNegativeInt());
+                return survey with { From = reader.Bytes(), Depth = reader.NonNegativeInt(), Text = reader.Bytes() };
             case 7:
                 return new VersionsOperation(reader.Bytes(), reader.Boolean(), reader.SignedVarint(), reader.SignedVarint());
             case 8:
@@ -76,13 +81,13 @@ internal static class ViewFields
     public static IReadOnlyList<ScanSize> ScanSizes(this ref ByteReader reader) =>
         reader.List(static (ref reader) => new ScanSize(reader.SignedVarint(), reader.Boolean(), reader.SignedVarint()));
 
-    private static OpenViewOperation ReadOpen(ref ByteReader reader, ItemReader<Operation> readInner)
+    private static OpenViewOperation ReadOpenView(ref ByteReader reader, ItemReader<Operation> readInner)
     {
-        var sliceBytes = reader.Number();
+        var sliceBytes = reader.NonNegativeInt();
         return new OpenViewOperation(reader.List((ref reader) => new Scan(readInner(ref reader), reader.Byte())), sliceBytes);
     }
 
-    private static int Number(this ref ByteReader reader) => reader.Varint() is var number && number <= int.MaxValue
+    private static int NonNegativeInt(this ref ByteReader reader) => reader.Varint() is var number && number <= int.MaxValue
         ? (int)number
         : throw new EncodingException($"A size or an index must be at most {int.MaxValue}. It is {number}.");
 }

@@ -9,6 +9,7 @@ internal sealed class AccessCheck(AccessTable table, LeaseTable leases)
     // Limits the cache to some tens of megabytes. Each user has a copy of its roles' ranges, so the table's limits do not bound it.
     private const int MergedRangesMax = 500_000;
 
+    // The range in which AppendOperation generates its keys.
     private static readonly KeyRange AppendedKeys = new("values/"u8.ToArray(), "values0"u8.ToArray());
     private static readonly byte[] FirstKey = [0];
 
@@ -31,18 +32,23 @@ internal sealed class AccessCheck(AccessTable table, LeaseTable leases)
             return AccessFailures.NoCaller;
         }
 
+        // An internal request of a client node, not made for a user.
         if (caller.Kind == CallerKind.Node)
         {
             return AllowsNode(operation) ? null : AccessFailures.Denied;
         }
 
-        var own = FindRights(caller.Name);
-        if (caller.Kind == CallerKind.Token && !IsCurrent(caller, own?.User, clusterTime))
+        var granted = FindRights(caller.Name);
+        // A token is current if it has not expired, and neither the password (Stamp) nor the signing key (KeyRevision) has changed.
+        if (caller.Kind == CallerKind.Token && !IsCurrent(caller, granted?.User, clusterTime))
         {
             return AccessFailures.InvalidToken;
         }
 
-        return own is not null && (own.IsRoot ? operation is not SecretsOperation : Allows(own, operation)) ? null : AccessFailures.Denied;
+        // Not even root may read the token signing key (SecretsOperation).
+        return granted is not null && (granted.IsRoot ? operation is not SecretsOperation : Allows(granted, operation))
+            ? null
+            : AccessFailures.Denied;
     }
 
     /// <summary>The keys that an authorized caller may read.</summary>
@@ -53,12 +59,13 @@ internal sealed class AccessCheck(AccessTable table, LeaseTable leases)
         or AlarmOperation or CompactOperation or TimeToLiveOperation { HasKeys: false } or LoadBackupOperation
         or RangeOperation { HasCountOnly: true };
 
-    private static bool AllowsWatch(Rights own, ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> rangeEnd) =>
-        own.Readable.Contains(key.IsEmpty ? FirstKey : key, rangeEnd);
+    private static bool AllowsWatch(Rights granted, ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> rangeEnd) =>
+        granted.Readable.Contains(key.IsEmpty ? FirstKey : key, rangeEnd);
 
     private bool IsCurrent(Caller token, User? user, long clusterTime) =>
         token.Stamp == user?.Stamp && token.KeyRevision == table.State.KeyRevision && (token.EndsAt == 0 || clusterTime < token.EndsAt);
 
+    // Checks an operation against the caller's own permissions. ChangesOperation is a watch.
     private bool Allows(Rights own, Operation operation) => operation switch
     {
         RangeOperation it => own.Readable.Contains(it.Key, it.RangeEnd),
@@ -81,7 +88,7 @@ internal sealed class AccessCheck(AccessTable table, LeaseTable leases)
         AuthorizeOperation { Right: Right.Read } it => AllowsWatch(own, it.Range.From, it.Range.RangeEnd),
         GrantLeaseOperation or StatisticsOperation or AuthorizeOperation { Right: Right.AnyUser } => true,
 
-        // These leave out what the caller may not read.
+        // Quota lists, key listings and version histories are always allowed, because their results omit what the caller may not read.
         QuotasOperation or SurveyOperation or VersionsOperation => true,
         _ => false,
     };
@@ -100,14 +107,14 @@ internal sealed class AccessCheck(AccessTable table, LeaseTable leases)
                 mergedRanges = 0;
             }
 
-            rights.Add(name, found = new Rights(user, user.IsRoot, Merge(user, KeyAccess.Read), Merge(user, KeyAccess.Write)));
+            rights.Add(name, found = new Rights(user, user.IsRoot, MergeRanges(user, KeyAccess.Read), MergeRanges(user, KeyAccess.Write)));
             mergedRanges += found.Readable.Count + found.Writable.Count;
         }
 
         return found;
     }
 
-    private RangeSet Merge(User user, KeyAccess access) => new(user.Roles
+    private RangeSet MergeRanges(User user, KeyAccess access) => new(user.Roles
         .SelectMany(role => table.Roles.GetValueOrDefault(role)?.Grants ?? [])
         .Where(grant => grant.Access == access || grant.Access == KeyAccess.ReadWrite)
         .Select(grant => grant.Range));

@@ -4,16 +4,17 @@ using static Paxos.Protocol.Store.AccessTable;
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// Executes one operation on users and roles with etcd's rules. It copies bytes, so that the table does not retain their batch. The error
-/// texts are replicated state, so their wording must not change.
+/// Executes one operation on users and roles with etcd's rules. It copies byte strings, so that the table does not keep the whole log batch
+/// in memory. The error texts are replicated state, so their wording must not change.
 /// </summary>
 internal sealed class AccessEditor(AccessTable table, long revision, long clusterTime)
 {
     /// <summary>The table afterwards; the same object if nothing has changed.</summary>
     public AccessTable Table { get; private set; } = table;
 
-    private AccessResult Done => new(revision, Table.State with { TokenKey = default }, clusterTime);
+    private AccessResult Success => new(revision, Table.State with { TokenKey = default }, clusterTime);
 
+    // The next auth revision. It also becomes a user's Stamp when the password is set, which invalidates older tokens.
     private long NextRevision => Table.State.Revision + 1;
 
     /// <summary>Validates an operation's arguments; returns the error, or null.</summary>
@@ -36,8 +37,8 @@ internal sealed class AccessEditor(AccessTable table, long revision, long cluste
         DeleteUserOperation { Name: Root } or DeleteRoleOperation { Name: Root } or RevokeRoleOperation { Name: Root, RoleName: Root }
             when Table.State.IsEnabled =>
             new FailedResult(StoreError.InvalidAuthChange, "The user root and its role must stay while authentication is enabled."),
-        EnableAuthOperation it => Table.State.IsEnabled ? Done : Enable(it.TokenKey),
-        DisableAuthOperation => Table.State.IsEnabled ? Commit(Table with { State = AccessState.Initial }) : Done,
+        EnableAuthOperation it => Table.State.IsEnabled ? Success : Enable(it.TokenKey),
+        DisableAuthOperation => Table.State.IsEnabled ? Commit(Table with { State = AccessState.Initial }) : Success,
         AddUserOperation it => Table.Users.ContainsKey(it.Name)
             ? new FailedResult(StoreError.UserExists, "There is such a user already.")
             : Commit(new User(it.Name, it.PasswordHash.ToArray(), NextRevision, [])),
@@ -57,12 +58,14 @@ internal sealed class AccessEditor(AccessTable table, long revision, long cluste
         RevokePermissionOperation it => ForRole(it.Name, role => role.Grants.Any(grant => HasRange(grant, it.Range))
             ? Commit(role with { Grants = [.. role.Grants.Where(grant => !HasRange(grant, it.Range))] })
             : new FailedResult(StoreError.PermissionNotGranted, "The role has no permission for exactly this range.")),
-        GetUserOperation it => ForUser(it.Name, user => Done with { Names = user.Roles }),
-        GetRoleOperation it => ForRole(it.Name, role => Done with { Roles = [role] }),
-        ListUsersOperation => Done with { Names = [.. Table.Users.Keys] },
-        ListRolesOperation => Done with { Names = [.. Table.Roles.Keys] },
-        SecretsOperation it => Done with { State = Table.State, Users = Table.Users.TryGetValue(it.Name, out var named) ? [named] : [] },
-        AuthorizeOperation => Done,
+        GetUserOperation it => ForUser(it.Name, user => Success with { Names = user.Roles }),
+        GetRoleOperation it => ForRole(it.Name, role => Success with { Roles = [role] }),
+        ListUsersOperation => Success with { Names = [.. Table.Users.Keys] },
+        ListRolesOperation => Success with { Names = [.. Table.Roles.Keys] },
+        // The only result that includes the token signing key.
+        SecretsOperation it => Success with { State = Table.State, Users = Table.Users.TryGetValue(it.Name, out var named) ? [named] : [] },
+        // A pure permission check, which the caller has already passed.
+        AuthorizeOperation => Success,
         ExportAccessOperation it => Export(it.Skip),
         _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
     };
@@ -73,14 +76,14 @@ internal sealed class AccessEditor(AccessTable table, long revision, long cluste
     private static FailedResult? CheckHash(ReadOnlyMemory<byte> hash) =>
         CheckLimit("bytes of a password's hash", hash.Length, NameBytesMax, "Give one of bcrypt");
 
-    private static FailedResult? CheckLimit(string what, long count, int maximum, string step) => count <= maximum
+    private static FailedResult? CheckLimit(string what, long count, int maximum, string remedy) => count <= maximum
         ? null
-        : new FailedResult(StoreError.AccessLimit, $"The {what} must be at most {maximum}. They would be {count}. {step}.");
+        : new FailedResult(StoreError.AccessLimit, $"The {what} must be at most {maximum}. They would be {count}. {remedy}.");
 
     private static bool HasRange(KeyGrant grant, KeyRange range) =>
         grant.Range.From.Span.SequenceEqual(range.From.Span) && grant.Range.RangeEnd.Span.SequenceEqual(range.RangeEnd.Span);
 
-    private static User WithoutRole(User user, string role) => user with { Roles = [.. user.Roles.Where(own => own != role)] };
+    private static User WithoutRole(User user, string role) => user with { Roles = [.. user.Roles.Where(existing => existing != role)] };
 
     private OperationResult ForUser(string name, Func<User, OperationResult> run) =>
         Table.Users.TryGetValue(name, out var user) ? run(user) : new FailedResult(StoreError.UserNotFound, "There is no such user.");
@@ -97,22 +100,22 @@ internal sealed class AccessEditor(AccessTable table, long revision, long cluste
         }
 
         Table = Table with { State = Table.State with { KeyRevision = Table.State.Revision, TokenKey = key.ToArray() } };
-        return Done;
+        return Success;
     }
 
     private OperationResult GrantRole(User user, string role) =>
-        user.Roles.Contains(role) ? Done : Commit(user with { Roles = [.. user.Roles.Append(role).Order(StringComparer.Ordinal)] });
+        user.Roles.Contains(role) ? Success : Commit(user with { Roles = [.. user.Roles.Append(role).Order(StringComparer.Ordinal)] });
 
     private OperationResult DeleteRole(UserRole role) => Commit(Table.Users.Values
         .Where(user => user.Roles.Contains(role.Name))
-        .Aggregate(Table.Without(role), (rest, user) => rest.With(WithoutRole(user, role.Name))));
+        .Aggregate(Table.Without(role), (updated, user) => updated.With(WithoutRole(user, role.Name))));
 
-    private OperationResult Grant(UserRole role, KeyGrant given)
+    private OperationResult Grant(UserRole role, KeyGrant requested)
     {
-        var grant = given with { Range = new KeyRange(given.Range.From.ToArray(), given.Range.RangeEnd.ToArray()) };
-        var grants = role.Grants.Any(own => HasRange(own, grant.Range))
-            ? role.Grants.Select(own => HasRange(own, grant.Range) ? grant : own)
-            : role.Grants.Append(grant).OrderBy(own => own.Range.From, KeyComparer.Instance);
+        var grant = requested with { Range = new KeyRange(requested.Range.From.ToArray(), requested.Range.RangeEnd.ToArray()) };
+        var grants = role.Grants.Any(existing => HasRange(existing, grant.Range))
+            ? role.Grants.Select(existing => HasRange(existing, grant.Range) ? grant : existing)
+            : role.Grants.Append(grant).OrderBy(existing => existing.Range.From, KeyComparer.Instance);
         return Commit(role with { Grants = [.. grants] });
     }
 
@@ -120,8 +123,8 @@ internal sealed class AccessEditor(AccessTable table, long revision, long cluste
     {
         long budget = RoleBytesMax;
         return skip < Table.Roles.Count
-            ? Done with { Roles = [.. Table.Roles.Values.Skip(skip).TakeWhile(role => (budget -= role.Bytes) >= 0)] }
-            : Done with { Users = [.. Table.Users.Values.Skip(skip - Table.Roles.Count).TakeWhile(user => (budget -= user.Bytes) >= 0)] };
+            ? Success with { Roles = [.. Table.Roles.Values.Skip(skip).TakeWhile(role => (budget -= role.Bytes) >= 0)] }
+            : Success with { Users = [.. Table.Users.Values.Skip(skip - Table.Roles.Count).TakeWhile(it => (budget -= it.Bytes) >= 0)] };
     }
 
     private OperationResult Commit(User user) =>
@@ -134,14 +137,14 @@ internal sealed class AccessEditor(AccessTable table, long revision, long cluste
 
     private OperationResult Commit(AccessTable next)
     {
-        const string step = "Delete one first";
-        if ((CheckLimit("users", next.Users.Count, EntriesMax, step) ?? CheckLimit("roles", next.Roles.Count, EntriesMax, step)
-            ?? CheckLimit("bytes of all users and roles", next.Bytes, BytesMax, step)) is { } failure)
+        const string remedy = "Delete one first";
+        if ((CheckLimit("users", next.Users.Count, EntriesMax, remedy) ?? CheckLimit("roles", next.Roles.Count, EntriesMax, remedy)
+            ?? CheckLimit("bytes of all users and roles", next.Bytes, BytesMax, remedy)) is { } failure)
         {
             return failure;
         }
 
         Table = next with { State = next.State with { Revision = NextRevision } };
-        return Done;
+        return Success;
     }
 }

@@ -10,7 +10,7 @@ internal sealed class AlarmTable
     public IReadOnlyList<Alarm> Active { get; private set; } = [];
 
     /// <summary>
-    /// Whether leases do not expire. While the states of learners differ, nothing may be deleted that an operator may need.
+    /// Whether lease expiry is suspended. During a corruption alarm, no data may be deleted that an administrator may need.
     /// </summary>
     public bool SuspendsLeaseExpiry => IsActive(AlarmKind.Corrupt);
 
@@ -52,7 +52,8 @@ internal sealed class AlarmTable
             return null;
         }
 
-        // Operators need these to log in and find the cause, and leases are renewed as in etcd. A backup is loaded under an alarm.
+        // Always allowed: administrators must be able to log in and diagnose, leases stay renewable as in etcd, and loading a backup itself
+        // raises the Corrupt alarm until it is complete.
         if (operation is AlarmOperation or StatisticsOperation or HashOperation or RenewLeaseOperation or LoadBackupOperation
             or AccessOperation)
         {
@@ -64,7 +65,7 @@ internal sealed class AlarmTable
             return StoreFailures.Corrupt;
         }
 
-        if (IsActive(AlarmKind.StoreFull) && Grows(operation))
+        if (IsActive(AlarmKind.StoreFull) && MayGrowStore(operation))
         {
             return StoreFailures.StoreFull;
         }
@@ -72,10 +73,10 @@ internal sealed class AlarmTable
         return null;
     }
 
-    private static bool Grows(Operation operation) => operation switch
+    private static bool MayGrowStore(Operation operation) => operation switch
     {
         PutOperation or AppendOperation or CompareAndSetOperation or GrantLeaseOperation => true,
-        TransactionOperation transaction => transaction.Then.Any(Grows) || transaction.Else.Any(Grows),
+        TransactionOperation transaction => transaction.Then.Any(MayGrowStore) || transaction.Else.Any(MayGrowStore),
         _ => false,
     };
 

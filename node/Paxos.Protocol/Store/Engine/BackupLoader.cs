@@ -52,19 +52,21 @@ internal sealed class BackupLoader(KeySpace keys, LeaseTable leases, AlarmTable 
     /// <returns>The users and roles afterwards.</returns>
     public AccessTable Load(LoadBackupOperation part, AccessTable table, long clusterTime)
     {
-        var mark = new AlarmOperation((ulong)part.Revision, AlarmKind.Corrupt, IsRaised: true);
+        // The alarm's member id holds the backup's revision, which identifies the backup being loaded.
+        var loadingAlarm = new AlarmOperation((ulong)part.Revision, AlarmKind.Corrupt, IsRaised: true);
         if (keys is { Revision: KeyValueStore.FirstRevision, CompactRevision: 0 } && table.State.IsInitial)
         {
+            // First part: jump to the backup's revision, and compact everything before it.
             keys.Advance(part.Revision);
-            alarms.Change(mark);
+            alarms.Change(loadingAlarm);
         }
 
-        if (keys.Revision != part.Revision || !alarms.Active.Contains(new Alarm(mark.MemberId, mark.Kind)))
+        if (keys.Revision != part.Revision || !alarms.Active.Contains(new Alarm(loadingAlarm.MemberId, loadingAlarm.Kind)))
         {
             return table;
         }
 
-        // Until the last part, EndsAt holds the lease's remaining time.
+        // Until the last part, EndsAt holds the lease's remaining milliseconds (0 for its full TTL) instead of its expiry time.
         foreach (var (index, lease) in part.Leases.Index())
         {
             var seconds = Math.Max(lease.TimeToLiveSeconds, StoreLimits.LeaseSecondsMin);
@@ -84,7 +86,7 @@ internal sealed class BackupLoader(KeySpace keys, LeaseTable leases, AlarmTable 
                 leases.Set(lease with { EndsAt = clusterTime + (lease.EndsAt > 0 ? lease.EndsAt : lease.TimeToLiveSeconds * 1_000) });
             }
 
-            alarms.Change(mark with { IsRaised = false });
+            alarms.Change(loadingAlarm with { IsRaised = false });
         }
 
         return part.Access is { } access ? Add(table, access) : table;
@@ -106,6 +108,7 @@ internal sealed class BackupLoader(KeySpace keys, LeaseTable leases, AlarmTable 
         foreach (var user in access.Users.Where(user => !table.Users.ContainsKey(user.Name)))
         {
             var roles = user.Roles.Where(role => role == AccessTable.Root || table.Roles.ContainsKey(role)).Order(StringComparer.Ordinal);
+            // Stamp is the auth revision of the user's last password change, which tokens must match.
             table = table.With(user with { Stamp = table.State.Revision, Roles = [.. roles] });
         }
 
@@ -114,16 +117,17 @@ internal sealed class BackupLoader(KeySpace keys, LeaseTable leases, AlarmTable 
 
     private void Add(KeyValue entry)
     {
-        // The compacted revision itself can still be watched.
-        var isChange = entry.ModRevision == keys.Revision;
+        // The store is compacted at the backup's revision, but that revision can still be watched. So its versions enter the change log,
+        // with Order as their sub-revision.
+        var isWatchable = entry.ModRevision == keys.Revision;
         var version = new KeyVersion(entry.CreateRevision, entry.ModRevision, entry.Version, entry.Value)
         {
             Lease = entry.Lease,
-            Order = isChange ? keys.Changes.Count : 0,
+            Order = isWatchable ? keys.Changes.Count : 0,
         };
         var history = keys.Append(history: null, entry.Key, version);
         keys.Restore(history);
-        if (isChange)
+        if (isWatchable)
         {
             keys.Changes.Add(history.Ids.Newest);
         }

@@ -10,9 +10,10 @@ namespace Paxos.Protocol.Store.Engine;
 /// It takes 8 bytes for each change, far less than the version that the change wrote, and a compaction frees both. So it needs no other
 /// bound.
 /// </remarks>
+/// <param name="pages">The memory that holds the key versions. The log stores only their ids.</param>
 internal sealed class ChangeLog(VersionPages pages)
 {
-    // 32 KiB, which is below the size of large objects for the garbage collector.
+    // 32 KiB per segment, which keeps it off the large object heap.
     private const int SegmentLength = 4_096;
 
     private readonly List<VersionId[]> segments = [];
@@ -55,10 +56,10 @@ internal sealed class ChangeLog(VersionPages pages)
         return low;
     }
 
-    /// <summary>The current changes, as an immutable copy: a segment is only appended to.</summary>
-    public ChangeLog Freeze(VersionPages frozen)
+    /// <summary>An immutable copy of the log. It can share the segments, because they are append-only.</summary>
+    public ChangeLog Freeze(VersionPages frozenPages)
     {
-        var copy = new ChangeLog(frozen) { start = start, Count = Count };
+        var copy = new ChangeLog(frozenPages) { start = start, Count = Count };
         copy.segments.AddRange(segments);
         return copy;
     }
@@ -69,8 +70,8 @@ internal sealed class ChangeLog(VersionPages pages)
         var deleted = IndexOf(revision);
         start += deleted;
         Count -= deleted;
-        var freed = start / SegmentLength;
-        segments.RemoveRange(0, freed);
-        start -= freed * SegmentLength;
+        var freedSegments = start / SegmentLength;
+        segments.RemoveRange(0, freedSegments);
+        start -= freedSegments * SegmentLength;
     }
 }

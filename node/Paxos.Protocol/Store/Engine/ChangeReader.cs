@@ -4,18 +4,18 @@ using Paxos.Protocol.Store.Versions;
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// Reads the changes to a range from a revision on: as many whole revisions as fit into a result (rule M4 in protocol.md). Only a revision
+/// Reads a watch's events from a start revision on: as many whole revisions as fit into a result (rule M4 in protocol.md). Only a revision
 /// that does not fit into one result is returned in parts.
 /// </summary>
-/// <param name="until">The last revision to read, so that a watch whose values were prefetched does not need newer ones.</param>
-internal sealed class ChangeReader(ChangeHistory keys, ChangesOperation request, long until)
+/// <param name="lastRevision">The last revision to read, so that a watch whose values were prefetched does not need newer ones.</param>
+internal sealed class ChangeReader(ChangeHistory keys, ChangesOperation request, long lastRevision)
 {
     private readonly ChangeFilter filter = new(keys.Keys, keys.CompactRevision, request);
     private readonly List<Change> changes = [];
-    private long bytes;
+    private long resultBytes;
 
-    public ChangeReader(KeySpace keys, ChangesOperation request, long until)
-        : this(new ChangeHistory(keys.Keys, keys.Changes, keys.CompactRevision, keys.Revision), request, until)
+    public ChangeReader(KeySpace keys, ChangesOperation request, long lastRevision)
+        : this(new ChangeHistory(keys.Keys, keys.Changes, keys.CompactRevision, keys.Revision), request, lastRevision)
     {
     }
 
@@ -24,7 +24,7 @@ internal sealed class ChangeReader(ChangeHistory keys, ChangesOperation request,
     {
     }
 
-    /// <summary>The size of a result, unless its first change is larger.</summary>
+    /// <summary>The maximum size of a result, unless its first change is larger.</summary>
     public int BytesMax { get; init; } = StoreLimits.ChangesBytesMax;
 
     /// <returns>A <see cref="ChangesResult"/>, or a <see cref="FailedResult"/> if the revision is compacted.</returns>
@@ -40,23 +40,25 @@ internal sealed class ChangeReader(ChangeHistory keys, ChangesOperation request,
         var index = first;
         while (index < log.Count)
         {
-            // The changes of one revision follow each other in the order of the revision.
+            // Each iteration reads one revision, whose changes are contiguous in the log. FromOrder and NextOrder are indexes within a
+            // revision, for resuming one that was split.
             var revision = log.RevisionAt(index);
-            var countBefore = changes.Count;
+            var completeCount = changes.Count;
             var begin = index;
-            var skipped = revision == request.From ? request.FromOrder : 0;
+            var alreadyRead = revision == request.From ? request.FromOrder : 0;
 
             // Walking over the earlier parts of a large revision would make reading all of them quadratic.
-            index = skipped > 0 ? (int)Math.Min((long)begin + skipped, log.IndexOf(revision + 1)) : index;
+            index = alreadyRead > 0 ? (int)Math.Min((long)begin + alreadyRead, log.IndexOf(revision + 1)) : index;
             for (; index < log.Count && log.RevisionAt(index) == revision; index++)
             {
                 if (!TryAdd(index))
                 {
-                    return countBefore == 0 ? ToResult(revision, index - begin) : ToResult(revision, 0, countBefore);
+                    // The result is full. Split this revision if the result has nothing else; otherwise leave all of it for the next.
+                    return completeCount == 0 ? ToResult(revision, index - begin) : ToResult(revision, 0, completeCount);
                 }
             }
 
-            if ((index - first >= StoreLimits.ChangesVisitedMax || revision >= until) && index < log.Count)
+            if ((index - first >= StoreLimits.ChangesVisitedMax || revision >= lastRevision) && index < log.Count)
             {
                 return ToResult(log.RevisionAt(index), 0);
             }
@@ -65,35 +67,36 @@ internal sealed class ChangeReader(ChangeHistory keys, ChangesOperation request,
         return ToResult(Math.Max(request.From, keys.Revision + 1), 0);
     }
 
-    private ChangesResult ToResult(long next, int nextOrder, int count = int.MaxValue)
+    private ChangesResult ToResult(long nextRevision, int nextOrder, int count = int.MaxValue)
     {
         if (count < changes.Count)
         {
             changes.RemoveRange(count, changes.Count - count);
         }
 
-        return new ChangesResult(keys.Revision, next, changes) { NextOrder = nextOrder };
+        return new ChangesResult(keys.Revision, nextRevision, changes) { NextOrder = nextOrder };
     }
 
     /// <returns>False if the change does not fit. The first change always fits.</returns>
     private bool TryAdd(int index)
     {
-        var now = keys.Changes.Read(index, out var key);
-        if (!filter.IsWanted(key, now))
+        var version = keys.Changes.Read(index, out var key);
+        if (!filter.IsWanted(key, version))
         {
             return true;
         }
 
-        var before = filter.FindPrevious(key, now);
-        var hasPrevious = !before.IsTombstone;
-        var size = StoreLimits.ChangeOverheadBytes + key.Length + now.Value.Length + (hasPrevious ? key.Length + before.Value.Length : 0);
-        if (changes.Count > 0 && bytes + size > BytesMax)
+        var previous = filter.FindPrevious(key, version);
+        var hasPrevious = !previous.IsTombstone;
+        var size =
+            StoreLimits.ChangeOverheadBytes + key.Length + version.Value.Length + (hasPrevious ? key.Length + previous.Value.Length : 0);
+        if (changes.Count > 0 && resultBytes + size > BytesMax)
         {
             return false;
         }
 
-        bytes += size;
-        changes.Add(new Change(StoreView.ToKeyValue(key, now), hasPrevious ? StoreView.ToKeyValue(key, before) : null));
+        resultBytes += size;
+        changes.Add(new Change(StoreView.ToKeyValue(key, version), hasPrevious ? StoreView.ToKeyValue(key, previous) : null));
         return true;
     }
 }
@@ -104,14 +107,15 @@ internal readonly record struct ChangeHistory(KeyTree Keys, ChangeLog Changes, l
 /// <summary>Selects the events that a watch receives, and finds their previous versions (etcd's <c>prev_kv</c>).</summary>
 internal readonly struct ChangeFilter(KeyTree keys, long compactRevision, ChangesOperation request)
 {
-    public bool IsWanted(ReadOnlyMemory<byte> key, in KeyVersion now) =>
-        new KeyRange(request.Key, request.RangeEnd).Contains(key.Span) && !(now.IsTombstone ? request.SkipsDeletions : request.SkipsPuts);
+    public bool IsWanted(ReadOnlyMemory<byte> key, in KeyVersion version) =>
+        new KeyRange(request.Key, request.RangeEnd).Contains(key.Span)
+            && !(version.IsTombstone ? request.SkipsDeletions : request.SkipsPuts);
 
     /// <summary>
     /// The version before a change; a tombstone if there is none to report. The version before the compacted revision counts as compacted,
-    /// even if the sweep has not freed it yet.
+    /// even if background cleanup has not freed it yet.
     /// </summary>
-    public KeyVersion FindPrevious(ReadOnlyMemory<byte> key, in KeyVersion now) =>
-        request.ReturnsPrevious && now.ModRevision > compactRevision
-        && keys.Find(key.Span)!.Value.TryReadAt(now.ModRevision - 1, out var before) ? before : default;
+    public KeyVersion FindPrevious(ReadOnlyMemory<byte> key, in KeyVersion version) =>
+        request.ReturnsPrevious && version.ModRevision > compactRevision
+        && keys.Find(key.Span)!.Value.TryReadAt(version.ModRevision - 1, out var previous) ? previous : default;
 }

@@ -11,7 +11,7 @@ internal sealed class ImportRules
 {
     private readonly long revision;
     private readonly HashSet<long> leases = [];
-    private KeyValue? last;
+    private KeyValue? previous;
 
     /// <summary>Checks the metadata.</summary>
     /// <exception cref="EncodingException">The metadata is invalid.</exception>
@@ -30,16 +30,18 @@ internal sealed class ImportRules
             $"A store has at most {AlarmTable.CountMax} alarms. It has {metadata.Alarms.Count}.");
     }
 
-    /// <summary>Checks that every revision has all its changes, each once.</summary>
+    /// <summary>Checks that the sub-revisions (Order) of each revision count up from 0, without gaps or duplicates.</summary>
     /// <param name="changes">All changes from the compacted revision on, in their order.</param>
     /// <exception cref="EncodingException">A change is missing or repeated.</exception>
     public static void Check(IReadOnlyList<(long Revision, int Order, long Id)> changes)
     {
         for (var index = 0; index < changes.Count; index++)
         {
-            var (at, order, _) = changes[index];
-            var expected = index > 0 && changes[index - 1].Revision == at ? changes[index - 1].Order + 1 : 0;
-            Require(order == expected, $"Change {expected} of revision {at} is missing or duplicated: the next one is {order}.");
+            var (modRevision, subRevision, _) = changes[index];
+            var expected = index > 0 && changes[index - 1].Revision == modRevision ? changes[index - 1].Order + 1 : 0;
+            Require(
+                subRevision == expected,
+                $"Change {expected} of revision {modRevision} is missing or duplicated: the next one is {subRevision}.");
         }
     }
 
@@ -65,13 +67,13 @@ internal sealed class ImportRules
     public bool Check(KeyValue entry)
     {
         CheckFields(entry);
-        var order = last is null ? 1 : entry.Key.Span.SequenceCompareTo(last.Key.Span);
-        Require(order >= 0, $"An exported key of {entry.Key.Length} bytes is out of order: it sorts before the previous key.");
+        var keyComparison = previous is null ? 1 : entry.Key.Span.SequenceCompareTo(previous.Key.Span);
+        Require(keyComparison >= 0, $"An exported key of {entry.Key.Length} bytes is out of order: it sorts before the previous key.");
         Require(
-            order > 0 || entry.ModRevision > last?.ModRevision,
-            $"A key's version at revision {entry.ModRevision} is out of order: it follows the one at {last?.ModRevision}.");
-        last = entry;
-        return order == 0;
+            keyComparison > 0 || entry.ModRevision > previous?.ModRevision,
+            $"A key's version at revision {entry.ModRevision} is out of order: it follows the one at {previous?.ModRevision}.");
+        previous = entry;
+        return keyComparison == 0;
     }
 
     /// <summary>Throws <see cref="EncodingException"/> unless a rule on imported data holds.</summary>
@@ -96,10 +98,10 @@ internal sealed class ImportRules
             $"An exported mod revision must be 2 to {revision}. It is {entry.ModRevision}.");
         var isTombstone = entry is { Version: 0, CreateRevision: 0, Value.Length: 0, Lease: 0 };
         var isNew = entry.Version == 1 && entry.CreateRevision == entry.ModRevision;
-        var isChange = entry.Version > 1 && entry.CreateRevision > KeyValueStore.FirstRevision
+        var isUpdate = entry.Version > 1 && entry.CreateRevision > KeyValueStore.FirstRevision
             && entry.CreateRevision < entry.ModRevision;
         Require(
-            isTombstone || isNew || isChange,
+            isTombstone || isNew || isUpdate,
             $"Version {entry.Version} cannot be created at {entry.CreateRevision} and changed at {entry.ModRevision}.");
     }
 }

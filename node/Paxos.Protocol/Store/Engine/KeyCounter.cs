@@ -9,31 +9,38 @@ namespace Paxos.Protocol.Store.Engine;
 internal readonly struct KeyCounter(KeyTree keys, ChangeLog changes)
 {
     /// <summary>The count at a readable revision.</summary>
-    public long Count(KeyRange range, long at) => IsCurrent(at) ? keys.CountLive(range) : ListTerms(range, at).Sum();
+    public long Count(KeyRange range, long revision) =>
+        HasNoChangesAfter(revision) ? keys.CountLive(range) : ListTerms(range, revision).Sum();
 
-    /// <summary>About how many keys or changes a count visits.</summary>
-    public long CountVisits(KeyRange range, long at) => IsCurrent(at) ? 0 : Math.Min(CountChangesAfter(at), keys.CountLive(range));
+    /// <summary>Estimates the cost of <see cref="Count"/>, as the number of keys or changes that it would visit.</summary>
+    public long CountVisits(KeyRange range, long revision) =>
+        HasNoChangesAfter(revision) ? 0 : Math.Min(CountChangesAfter(revision), keys.CountLive(range));
 
     /// <summary>An upper bound on the count.</summary>
-    public long CountMax(KeyRange range, long at) => keys.CountLive(range) + (IsCurrent(at) ? 0 : CountChangesAfter(at));
+    public long CountMax(KeyRange range, long revision) =>
+        keys.CountLive(range) + (HasNoChangesAfter(revision) ? 0 : CountChangesAfter(revision));
 
-    /// <summary>Numbers whose sum is the count: one for each key or change visited, so that counting can pause.</summary>
-    public IEnumerable<long> ListTerms(KeyRange range, long at)
+    /// <summary>
+    /// Counts incrementally, so that the caller can pause: yields one term for each key or change visited. Their sum is the count.
+    /// </summary>
+    public IEnumerable<long> ListTerms(KeyRange range, long revision)
     {
-        var present = keys.CountLive(range);
-        var first = changes.IndexOf(at + 1);
-        if (present < changes.Count - first)
+        var currentCount = keys.CountLive(range);
+        var firstLaterChange = changes.IndexOf(revision + 1);
+        // Scan the range directly if it has fewer keys than there are later changes.
+        if (currentCount < changes.Count - firstLaterChange)
         {
             foreach (var history in keys.Within(range))
             {
-                yield return history.TryReadAt(at, out _) ? 1 : 0;
+                yield return history.TryReadAt(revision, out _) ? 1 : 0;
             }
 
             yield break;
         }
 
-        yield return present;
-        for (var index = first; index < changes.Count; index++)
+        // Otherwise start from the current count and undo each later change: +1 for a deletion, -1 for a creation (version 1).
+        yield return currentCount;
+        for (var index = firstLaterChange; index < changes.Count; index++)
         {
             var version = changes.Read(index, out var key);
             var correction = version.IsTombstone ? 1 : -1;
@@ -41,7 +48,7 @@ internal readonly struct KeyCounter(KeyTree keys, ChangeLog changes)
         }
     }
 
-    private bool IsCurrent(long at) => changes.Count == 0 || changes.RevisionAt(changes.Count - 1) <= at;
+    private bool HasNoChangesAfter(long revision) => changes.Count == 0 || changes.RevisionAt(changes.Count - 1) <= revision;
 
-    private int CountChangesAfter(long at) => changes.Count - changes.IndexOf(at + 1);
+    private int CountChangesAfter(long revision) => changes.Count - changes.IndexOf(revision + 1);
 }

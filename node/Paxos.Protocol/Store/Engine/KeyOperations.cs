@@ -121,13 +121,13 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
     {
         var holds = ComparisonEvaluator.AllHold(transaction.Comparisons, keys.Keys);
         comparisonResults.Enqueue(holds);
-        var chosen = holds ? transaction.Then : transaction.Else;
-        for (var index = 0; index < chosen.Count; index++)
+        var branch = holds ? transaction.Then : transaction.Else;
+        for (var index = 0; index < branch.Count; index++)
         {
             // Elsewhere a negative revision means the current one, but etcd takes it literally in transactions.
-            var rejection = chosen[index] is RangeOperation { Revision: < 0 } range && keys.CompactRevision > 0
+            var rejection = branch[index] is RangeOperation { Revision: < 0 } range && keys.CompactRevision > 0
                 ? StoreFailures.Compacted(range.Revision, keys.CompactRevision)
-                : Validate(chosen[index]);
+                : Validate(branch[index]);
             if (rejection is not null)
             {
                 return rejection;
@@ -173,15 +173,15 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
     {
         puts++;
         var history = keys.Keys.Find(put.Key.Span);
-        var before = put.KeepsValue || put.KeepsLease || put.ReturnsPrevious ? history?.Newest ?? default : default;
+        var previous = put.KeepsValue || put.KeepsLease || put.ReturnsPrevious ? history?.Newest ?? default : default;
         keys.Put(
             put.Key,
             history,
-            put.KeepsValue ? before.Value.Read() : put.Value,
-            put.KeepsLease ? before.Lease : put.Lease);
+            put.KeepsValue ? previous.Value.Read() : put.Value,
+            put.KeepsLease ? previous.Lease : put.Lease);
         var written = new WrittenResult(keys.Revision, put.Key);
-        return put.ReturnsPrevious && !before.IsTombstone && TryReserve(history!.Value)
-            ? written with { Previous = StoreView.ToKeyValue(put.Key, before) }
+        return put.ReturnsPrevious && !previous.IsTombstone && TryReserveResultBytes(history!.Value)
+            ? written with { Previous = StoreView.ToKeyValue(put.Key, previous) }
             : written;
     }
 
@@ -196,7 +196,7 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
         }
 
         var previous = new List<KeyValue>();
-        for (var index = 0; index < deleted.Count && TryReserve(deleted[index]); index++)
+        for (var index = 0; index < deleted.Count && TryReserveResultBytes(deleted[index]); index++)
         {
             previous.Add(StoreView.ToKeyValue(deleted[index].Key, deleted[index].Newest));
         }
@@ -204,7 +204,7 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
         return result with { Previous = previous };
     }
 
-    private bool TryReserve(KeyHistory history)
+    private bool TryReserveResultBytes(KeyHistory history)
     {
         var size = history.Key.Length + history.Newest.Value.Length + StoreLimits.KeyOverheadBytes;
         if (size > bytesLeft)

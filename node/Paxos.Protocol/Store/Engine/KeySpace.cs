@@ -8,10 +8,11 @@ namespace Paxos.Protocol.Store.Engine;
 /// which each key changes at most once. A view is an immutable copy of the store. The sweep frees compacted versions incrementally, one
 /// slice of the keys per batch.
 /// </summary>
+/// <param name="arena">Allocates the memory pages that hold the versions.</param>
 internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
 {
     /// <summary>
-    /// The overhead per key in the store's size. It must be equal in all releases, so that learners snapshot the same slots.
+    /// The overhead per key in the store's size. The size determines when snapshots are taken, so this must be equal in all releases.
     /// </summary>
     public const int StoredKeyOverheadBytes = 160;
 
@@ -21,12 +22,12 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     private readonly KeyTreeEditor tree = new(arena);
 
     // The number of changes in the current revision.
-    private int order;
+    private int nextSubRevision;
 
     // The number of keys with a version, including deleted ones.
-    private int count;
+    private int keyCount;
 
-    private long freezes;
+    private long viewCount;
 
     /// <summary>The current keys, for the writer's own reads; invalid after the next change.</summary>
     public KeyTree Keys => tree.Current;
@@ -75,14 +76,14 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     public (KeyTree Keys, ChangeLog Changes, FreezeMark Mark) Freeze()
     {
         var frozen = tree.Freeze();
-        return (frozen, Changes.Freeze(frozen.Pages), new FreezeMark(++freezes, arena.DroppedPages, tree.CopiedNodes, count));
+        return (frozen, Changes.Freeze(frozen.Pages), new FreezeMark(++viewCount, arena.DroppedPages, tree.CopiedNodes, keyCount));
     }
 
     /// <summary>The approximate memory that only a view retains: dropped pages, and tree nodes that were copied since.</summary>
-    /// <param name="counted">The pages that other views were charged with.</param>
-    public long MeasureKeptAlive(StoreView view, HashSet<VersionPage> counted) =>
+    /// <param name="countedPages">The pages already counted for other views, which are not counted again.</param>
+    public long MeasureKeptAlive(StoreView view, HashSet<VersionPage> countedPages) =>
         (TreeNode.Bytes * Math.Min(tree.CopiedNodes - view.Mark.CopiedNodes, (view.Mark.Keys / (TreeNode.Capacity / 2)) + 1))
-        + (view.Mark.DroppedPages == arena.DroppedPages ? 0 : arena.MeasureDropped(view.Keys.Pages, counted));
+        + (view.Mark.DroppedPages == arena.DroppedPages ? 0 : arena.MeasureDropped(view.Keys.Pages, countedPages));
 
     /// <summary>Restores the revisions and the sweep's position from a snapshot.</summary>
     public void Restore(StoreMetadata metadata)
@@ -95,7 +96,7 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     /// <summary>Stores a version, and returns its key's history, which is not in the index yet.</summary>
     public KeyHistory Append(KeyHistory? history, ReadOnlyMemory<byte> key, in KeyVersion version)
     {
-        count += history is null ? 1 : 0;
+        keyCount += history is null ? 1 : 0;
         Bytes += BytesOf(version) + (history is null ? BytesOf(key) : 0);
         var growth = LiveBytesOf(key, version) - (history is { } before ? LiveBytesOf(key, before.Newest) : 0);
         LiveBytes += growth;
@@ -119,12 +120,12 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     /// <param name="lease">The lease that the key is attached to; 0 for none.</param>
     public void Put(ReadOnlyMemory<byte> key, KeyHistory? history, ReadOnlyMemory<byte> value, long lease)
     {
-        var changeOrder = BeginChange();
+        var subRevision = BeginChange();
         var before = history?.Newest ?? default;
         var version = new KeyVersion(before.IsTombstone ? Revision : before.CreateRevision, Revision, before.Version + 1, value)
         {
             Lease = lease,
-            Order = changeOrder,
+            Order = subRevision,
         };
         Write(Append(history, key, version));
         if (before.Lease != lease)
@@ -136,8 +137,8 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     /// <summary>Deletes an existing key.</summary>
     public void Delete(KeyHistory history)
     {
-        var changeOrder = BeginChange();
-        Write(Append(history, history.Key, KeyVersion.Tombstone(Revision, changeOrder)));
+        var subRevision = BeginChange();
+        Write(Append(history, history.Key, KeyVersion.Tombstone(Revision, subRevision)));
         if (history.Newest.Lease != 0)
         {
             leases.Move(history.Key, history.Newest.Lease, 0);
@@ -145,7 +146,7 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     }
 
     /// <summary>Ends the revision, so that the next change gets a new one.</summary>
-    public void EndRevision() => order = 0;
+    public void EndRevision() => nextSubRevision = 0;
 
     /// <summary>
     /// Compacts everything below <paramref name="revision"/>. Readers no longer see it (rule M2 in protocol.md), and
@@ -155,6 +156,7 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     {
         CompactRevision = revision;
         Changes.DeleteBelow(revision);
+        // A sweep in progress has already passed some keys, so it is marked to run once more.
         Sweep = Sweep is null ? new SweepPosition(ReadOnlyMemory<byte>.Empty, IsRepeated: false) : Sweep with { IsRepeated = true };
     }
 
@@ -176,13 +178,13 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
         }
 
         // Keys are collected first, because the index cannot be edited during the walk. The key after the slice starts the next one.
-        var length = Math.Max(StoreLimits.CompactionSliceKeys, (count / StoreLimits.CompactionSlices) + 1);
+        var keysPerSlice = Math.Max(StoreLimits.CompactionSliceKeys, (keyCount / StoreLimits.CompactionSlices) + 1);
         var visited = 0;
         KeyHistory? next = null;
-        var spent = new List<KeyHistory>();
+        var keysToFree = new List<KeyHistory>();
         foreach (var history in Keys.From(sweep.From))
         {
-            if (visited++ == length)
+            if (visited++ == keysPerSlice)
             {
                 next = history;
                 break;
@@ -190,17 +192,18 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
 
             if (history.CountCompacted(CompactRevision) > 0)
             {
-                spent.Add(history);
+                keysToFree.Add(history);
             }
         }
 
-        spent.ForEach(Free);
+        keysToFree.ForEach(FreeCompactedVersions);
         if (next is { Key: var from })
         {
             Sweep = sweep with { From = from.ToArray() };
             return;
         }
 
+        // The pass is complete. Start defragmenting the pages that it left sparse.
         arena.BeginRepacking();
         Sweep = sweep.IsRepeated ? new SweepPosition(ReadOnlyMemory<byte>.Empty, IsRepeated: false) : null;
     }
@@ -214,12 +217,12 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
 
     private int BeginChange()
     {
-        if (order == 0)
+        if (nextSubRevision == 0)
         {
             Revision++;
         }
 
-        return order++;
+        return nextSubRevision++;
     }
 
     private void Write(KeyHistory history)
@@ -228,7 +231,7 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
         Changes.Add(history.Ids.Newest);
     }
 
-    private void Free(KeyHistory history)
+    private void FreeCompactedVersions(KeyHistory history)
     {
         var compacted = history.CountCompacted(CompactRevision);
         if (compacted < history.VersionCount)
@@ -237,7 +240,7 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
         }
         else
         {
-            count--;
+            keyCount--;
             Bytes -= BytesOf(history.Key);
             tree.Remove(history.Key.Span);
         }

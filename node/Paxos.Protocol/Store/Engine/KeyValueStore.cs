@@ -75,7 +75,7 @@ public sealed class KeyValueStore
     public bool IsBlank =>
         Revision == FirstRevision && CompactRevision == 0 && leases.Leases.IsEmpty && Access.State.IsInitial && keys.Quotas.IsEmpty;
 
-    /// <summary>What it has executed, for metrics.</summary>
+    /// <summary>The number of executed operations by type, for metrics.</summary>
     public OperationCounts Counts => operations.Counts;
 
     /// <summary>The number of keys.</summary>
@@ -138,6 +138,7 @@ public sealed class KeyValueStore
             AppendOperation append => Append(append),
             CompareAndSetOperation compare => CompareAndSet(compare),
             CompactOperation compact => Compact(compact.Revision),
+            // Bumps the revision after a restore.
             AdvanceOperation advance => Advance(advance.Revision),
             LoadBackupOperation part => Load(part),
             GrantLeaseOperation grant => Grant(grant),
@@ -152,6 +153,7 @@ public sealed class KeyValueStore
                 ?? (OperationResult)ListQuotas(prefix => prefix.From.Span.SequenceEqual(quota.Prefix.Span)),
             QuotasOperation => ListQuotas(prefix => ReadableBy(caller).Contains(prefix.From, prefix.RangeEnd)),
             HashOperation hash => Current().Hash(hash.Revision),
+            // The size without history. ApartBytes is the part that is stored in value files.
             StatisticsOperation { OmitsHistory: true } =>
                 ReadStatistics() with { Bytes = Bytes - keys.Bytes + keys.LiveBytes, ApartBytes = 0 },
             StatisticsOperation => ReadStatistics(),
@@ -170,6 +172,7 @@ public sealed class KeyValueStore
             return Apply(operation);
         }
 
+        // As a read, a revision bump changes nothing. It only tests that this learner supports the operation.
         if (Caller.Unwrap(operation) is (var caller, AdvanceOperation advance))
         {
             return OperationRules.Check(advance) ?? access.FindRefusal(caller, advance, ClusterTime)
@@ -209,6 +212,7 @@ public sealed class KeyValueStore
     public StoreView Snapshot()
     {
         var (tree, changes, mark) = keys.Freeze();
+        // Mark is used to estimate the memory that the view retains, and Generation to keep the value files that it needs.
         return new StoreView(tree, changes, ToMetadata(), leases.Leases) { Mark = mark, Generation = Values.Log?.Generation ?? 0 };
     }
 
@@ -222,14 +226,14 @@ public sealed class KeyValueStore
             : Read(operation);
 
     /// <summary>The values that are not cached, and that operations would probably read; see <see cref="PrefetchPlanner"/>.</summary>
-    internal List<ColdValue> FindUncached(IEnumerable<Operation> upcoming, long changesUntil) => Values.FindUncached(wanted =>
+    internal List<ColdValue> FindUncached(IEnumerable<Operation> upcoming, long changesUntil) => Values.FindUncached(uncached =>
     {
-        var needs = new PrefetchPlanner(keys, wanted);
+        var planner = new PrefetchPlanner(keys, uncached);
         foreach (var (caller, operation) in upcoming.Select(Caller.Unwrap))
         {
             if ((OperationRules.Check(operation) ?? FindRefusal(caller, (operation as BoundedReadOperation)?.Read ?? operation)) is null)
             {
-                needs.Add(operation, changesUntil);
+                planner.Add(operation, changesUntil);
             }
         }
     });
@@ -300,8 +304,8 @@ public sealed class KeyValueStore
         return result is ChangesResult changes && AccessVersion > 0 ? changes with { AccessVersion = AccessVersion } : result;
     }
 
-    private QuotasResult ListQuotas(Func<KeyRange, bool> isWanted) =>
-        new(Revision, [.. Quotas.Where(use => isWanted(KeyRange.OfPrefix(use.Quota.Prefix)))]);
+    private QuotasResult ListQuotas(Func<KeyRange, bool> includesPrefix) =>
+        new(Revision, [.. Quotas.Where(use => includesPrefix(KeyRange.OfPrefix(use.Quota.Prefix)))]);
 
     private OperationResult Append(AppendOperation append)
     {
@@ -381,7 +385,7 @@ public sealed class KeyValueStore
         return Renew(new Lease(grant.Lease, Math.Max(grant.TimeToLiveSeconds, StoreLimits.LeaseSecondsMin), 0));
     }
 
-    // A lease that is due no longer exists for clients, even if it has not been removed yet.
+    // A lease past its expiry time no longer exists for clients, even if it has not been removed yet.
     private LeaseResult Renew(long id) => leases.Find(id) is { } lease && lease.EndsAt > ClusterTime
         ? Renew(lease)
         : new LeaseResult(Revision, id, 0);
@@ -410,8 +414,8 @@ public sealed class KeyValueStore
             return new TimeToLiveResult(Revision, query.Lease, -1, 0, []);
         }
 
-        var left = Math.Max(lease.EndsAt - ClusterTime, 0) / 1_000;
-        var own = new List<ReadOnlyMemory<byte>>();
+        var secondsLeft = Math.Max(lease.EndsAt - ClusterTime, 0) / 1_000;
+        var attachedKeys = new List<ReadOnlyMemory<byte>>();
         var bytesLeft = query.HasKeys ? StoreLimits.WriteResponseBytesMax : 0;
         foreach (var key in leases.KeysOf(lease.Id))
         {
@@ -421,10 +425,10 @@ public sealed class KeyValueStore
                 break;
             }
 
-            own.Add(key);
+            attachedKeys.Add(key);
         }
 
-        return new TimeToLiveResult(Revision, lease.Id, left, lease.TimeToLiveSeconds, own);
+        return new TimeToLiveResult(Revision, lease.Id, secondsLeft, lease.TimeToLiveSeconds, attachedKeys);
     }
 
     // The keys are deleted in the order of their bytes, all at one revision.

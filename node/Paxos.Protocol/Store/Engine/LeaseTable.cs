@@ -8,20 +8,20 @@ namespace Paxos.Protocol.Store.Engine;
 /// </summary>
 internal sealed class LeaseTable
 {
-    private readonly SortedSet<(long EndsAt, long Id)> byEnd = [];
-    private readonly SortedDictionary<long, SortedSet<byte[]>> keys = [];
+    private readonly SortedSet<(long EndsAt, long Id)> byExpiry = [];
+    private readonly SortedDictionary<long, SortedSet<byte[]>> keysByLease = [];
 
     /// <summary>The current leases by id, as an immutable collection.</summary>
     public ImmutableSortedDictionary<long, Lease> Leases { get; private set; } = ImmutableSortedDictionary<long, Lease>.Empty;
 
-    /// <summary>The cluster time at which the first lease expires, in milliseconds; null without leases.</summary>
-    public long? FirstEnd => byEnd.Count > 0 ? byEnd.Min.EndsAt : null;
+    /// <summary>The cluster time (replicated clock) at which the first lease expires, in milliseconds; null without leases.</summary>
+    public long? FirstEnd => byExpiry.Count > 0 ? byExpiry.Min.EndsAt : null;
 
     /// <summary>The lease that expires first; there must be one.</summary>
-    public long First => byEnd.Min.Id;
+    public long First => byExpiry.Min.Id;
 
     /// <summary>The lease ids in order of expiry, as many as fit into a result.</summary>
-    public IReadOnlyList<long> Ids => [.. byEnd.Take(StoreLimits.LeasesListedMax).Select(lease => lease.Id)];
+    public IReadOnlyList<long> Ids => [.. byExpiry.Take(StoreLimits.LeasesListedMax).Select(lease => lease.Id)];
 
     public bool Contains(long id) => Leases.ContainsKey(id);
 
@@ -33,46 +33,46 @@ internal sealed class LeaseTable
     {
         if (Find(lease.Id) is { } before)
         {
-            byEnd.Remove((before.EndsAt, before.Id));
+            byExpiry.Remove((before.EndsAt, before.Id));
         }
 
-        byEnd.Add((lease.EndsAt, lease.Id));
+        byExpiry.Add((lease.EndsAt, lease.Id));
         Leases = Leases.SetItem(lease.Id, lease);
     }
 
     /// <summary>Removes a lease, whose keys must be deleted first.</summary>
     public void Remove(Lease lease)
     {
-        Invariant.Check(!keys.ContainsKey(lease.Id), $"lease {lease.Id} would be removed before its keys");
-        byEnd.Remove((lease.EndsAt, lease.Id));
+        Invariant.Check(!keysByLease.ContainsKey(lease.Id), $"lease {lease.Id} would be removed before its keys");
+        byExpiry.Remove((lease.EndsAt, lease.Id));
         Leases = Leases.Remove(lease.Id);
     }
 
     /// <summary>The keys attached to a lease, in the order of their bytes.</summary>
-    public SortedSet<byte[]> KeysOf(long id) => keys.TryGetValue(id, out var own) ? own : [];
+    public SortedSet<byte[]> KeysOf(long id) => keysByLease.TryGetValue(id, out var attached) ? attached : [];
 
     /// <summary>Moves a key from one lease to another.</summary>
-    /// <param name="moved">The key. It is copied, because a slice would keep its whole page in memory.</param>
-    /// <param name="before">The previous lease; 0 for none.</param>
-    /// <param name="now">The new lease; 0 for none.</param>
-    public void Move(ReadOnlyMemory<byte> moved, long before, long now)
+    /// <param name="keyBytes">The key. It is copied, because a slice would keep its whole page in memory.</param>
+    /// <param name="oldLease">The previous lease; 0 for none.</param>
+    /// <param name="newLease">The new lease; 0 for none.</param>
+    public void Move(ReadOnlyMemory<byte> keyBytes, long oldLease, long newLease)
     {
-        var key = moved.ToArray();
-        if (before != 0 && keys.TryGetValue(before, out var left) && left.Remove(key) && left.Count == 0)
+        var key = keyBytes.ToArray();
+        if (oldLease != 0 && keysByLease.TryGetValue(oldLease, out var oldKeys) && oldKeys.Remove(key) && oldKeys.Count == 0)
         {
-            keys.Remove(before);
+            keysByLease.Remove(oldLease);
         }
 
-        if (now == 0)
+        if (newLease == 0)
         {
             return;
         }
 
-        if (!keys.TryGetValue(now, out var joined))
+        if (!keysByLease.TryGetValue(newLease, out var newKeys))
         {
-            keys.Add(now, joined = new SortedSet<byte[]>(KeyComparer.Instance));
+            keysByLease.Add(newLease, newKeys = new SortedSet<byte[]>(KeyComparer.Instance));
         }
 
-        joined.Add(key);
+        newKeys.Add(key);
     }
 }

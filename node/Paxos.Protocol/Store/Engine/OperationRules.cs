@@ -19,24 +19,27 @@ public static class OperationRules
         PutOperation put => CheckPut(put, limits),
         AppendOperation append => CheckValue(append.Value, limits.ValueBytesMax),
         DeleteRangeOperation delete => CheckRange(delete.Key, delete.RangeEnd, limits),
-        CompareAndSetOperation compare => CheckCompare(compare, limits),
-        RangeOperation range => CheckRange(range.Key, range.RangeEnd, limits) ?? CheckOrder(range.SortBy),
+        CompareAndSetOperation compare => CheckCompareAndSet(compare, limits),
+        RangeOperation range => CheckRange(range.Key, range.RangeEnd, limits) ?? CheckSortField(range.SortBy),
         TransactionOperation transaction => TransactionRules.Check(transaction, limits),
         GrantLeaseOperation grant => CheckGrant(grant),
         ChangesOperation changes => CheckChanges(changes, limits),
         AccessOperation access => AccessEditor.CheckForm(access),
+        // A wrapper that adds the authenticated caller.
         CalledOperation called => Check(called.Inner, limits),
         BoundedReadOperation bounded => CheckView(HasOnlyRanges(bounded.Read), bounded.SliceBytes) ?? Check(bounded.Read, limits),
-        OpenViewOperation open => CheckView(open.Scans.Count > 0 && open.Scans.All(IsPinned), open.SliceBytes)
+        OpenViewOperation open => CheckView(open.Scans.Count > 0 && open.Scans.All(IsValidScan), open.SliceBytes)
             ?? open.Scans.Select(scan => Check(scan.Source, limits)).FirstOrDefault(failure => failure is not null),
-        AdvanceOperation advance => CheckAdvance(advance.Revision),
+        // A revision bump after a restore.
+        AdvanceOperation advance => CheckBump(advance.Revision),
         SetQuotaOperation change => QuotaTable.Check(change.Quota),
         SurveyOperation survey => CheckSurvey(survey),
         RetainedChangesOperation retained => Check(retained.Changes, limits),
         VersionsOperation versions => CheckNotEmpty(versions.Key) ?? CheckLength("key", versions.Key, SurveyOperation.NameBytesMax),
         LoadBackupOperation part => BackupLoader.IsWellFormed(part)
-            ? CheckAdvance(part.Revision) ?? BackupLoader.Check(part.Access)
+            ? CheckBump(part.Revision) ?? BackupLoader.Check(part.Access)
             : new FailedResult(StoreError.Malformed, "A backup has a key or a lease that no store can have had."),
+        // Nothing to validate. A ViewStep measures, reads or closes a view that is already open.
         CompactOperation or RenewLeaseOperation or RevokeLeaseOperation or TimeToLiveOperation or LeasesOperation or AlarmOperation
             or HashOperation or StatisticsOperation or QuotasOperation or ViewStep => null,
         _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
@@ -59,12 +62,13 @@ public static class OperationRules
     private static bool HasOnlyRanges(Operation operation) => operation is RangeOperation
         || (operation is TransactionOperation transaction && transaction.Then.All(HasOnlyRanges) && transaction.Else.All(HasOnlyRanges));
 
-    private static bool IsPinned(Scan scan) =>
+    // A scan must read a range or watch events at an explicit revision. Field is its protobuf field number in etcd's response.
+    private static bool IsValidScan(Scan scan) =>
         scan is { Source: RangeOperation or ChangesOperation, Field: >= 1 and <= Scan.FieldMax } && scan.Revision > 0;
 
-    private static FailedResult? CheckView(bool hasReads, int sliceBytes)
+    private static FailedResult? CheckView(bool hasValidReads, int sliceBytes)
     {
-        if (!hasReads)
+        if (!hasValidReads)
         {
             return new FailedResult(StoreError.Malformed, "A view reads ranges and changes. This one has something else, or nothing.");
         }
@@ -123,11 +127,11 @@ public static class OperationRules
     private static FailedResult? CheckBounds(ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> rangeEnd, OperationLimits limits) =>
         CheckLength("key", key, limits.BoundBytesMax) ?? CheckLength("range end", rangeEnd, limits.BoundBytesMax);
 
-    private static FailedResult? CheckOrder(KeyField field) => field is >= KeyField.Key and <= KeyField.Value
+    private static FailedResult? CheckSortField(KeyField field) => field is >= KeyField.Key and <= KeyField.Value
         ? null
         : new FailedResult(StoreError.Malformed, $"A range is sorted by the key, its version, revisions or value. It says {field}.");
 
-    private static FailedResult? CheckCompare(CompareAndSetOperation compare, OperationLimits limits)
+    private static FailedResult? CheckCompareAndSet(CompareAndSetOperation compare, OperationLimits limits)
     {
         var expected = compare.ExpectedModRevision;
         return CheckEntry(compare.Key, compare.Value, limits) ?? (expected >= 0
@@ -154,6 +158,7 @@ public static class OperationRules
         return null;
     }
 
+    // A watch starts at the revision From, and skips the first FromOrder events of that revision.
     private static FailedResult? CheckChanges(ChangesOperation changes, OperationLimits limits) =>
         CheckBounds(changes.Key, changes.RangeEnd, limits) ?? (changes.From >= 1 && changes.FromOrder >= 0
             ? null
@@ -161,7 +166,7 @@ public static class OperationRules
                 StoreError.NegativeRevision,
                 $"Changes are told from revision 1 and order 0 on. They are asked for from {changes.From} and {changes.FromOrder}."));
 
-    private static FailedResult? CheckAdvance(long revision) => revision is >= KeyValueStore.FirstRevision and <= StoreLimits.RevisionMax
+    private static FailedResult? CheckBump(long revision) => revision is >= KeyValueStore.FirstRevision and <= StoreLimits.RevisionMax
         ? null
         : new FailedResult(
             StoreError.Malformed,

@@ -17,20 +17,22 @@ public static class OriginStep
     /// <param name="keepsTimeLeft">Whether leases keep their remaining time; otherwise each restarts with its full time to live.</param>
     public static void Prepare(KeyValueStore store, long nextRevision, bool keepsTimeLeft)
     {
-        var before = store.Current();
-        store.Restore(before.Metadata with { ClusterTime = 0, Alarms = [] });
-        foreach (var lease in before.Leases)
+        var loaded = store.Current();
+        store.Restore(loaded.Metadata with { ClusterTime = 0, Alarms = [] });
+        foreach (var lease in loaded.Leases)
         {
-            var left = keepsTimeLeft ? lease.EndsAt - before.Metadata.ClusterTime : lease.TimeToLiveSeconds * 1_000;
-            store.Restore(lease with { EndsAt = left });
+            var millisecondsLeft = keepsTimeLeft ? lease.EndsAt - loaded.Metadata.ClusterTime : lease.TimeToLiveSeconds * 1_000;
+            store.Restore(lease with { EndsAt = millisecondsLeft });
         }
 
-        // Even an empty store must not stay blank, or a duplicate command would restore it again.
+        // A restore command applies only to a blank (never written) store. So even an empty store is compacted, which makes it non-blank;
+        // otherwise a duplicate command would restore it again.
         if (nextRevision > store.Revision || store.IsBlank)
         {
             store.KeySpace.Advance(Math.Max(nextRevision, store.Revision));
         }
 
+        // Free all compacted versions now instead of incrementally.
         while (store.IsSweeping)
         {
             store.Sweep();
@@ -45,13 +47,13 @@ public static class OriginStep
     internal static void Begin(KeyValueStore store, long clusterTime, ReadOnlyMemory<byte> tokenKey)
     {
         var prepared = store.Current();
-        var state = store.Access.State;
-        var access = store.Access with { State = state.IsEnabled ? state with { TokenKey = tokenKey } : state };
+        var authState = store.Access.State;
+        var access = store.Access with { State = authState.IsEnabled ? authState with { TokenKey = tokenKey } : authState };
         store.Restore(prepared.Metadata with { ClusterTime = clusterTime, Access = access });
-        var start = clusterTime + (store.Bytes / BytesPerMillisecond);
+        var leaseStart = clusterTime + (store.Bytes / BytesPerMillisecond);
         foreach (var lease in prepared.Leases)
         {
-            store.Restore(lease with { EndsAt = start + lease.EndsAt });
+            store.Restore(lease with { EndsAt = leaseStart + lease.EndsAt });
         }
     }
 }

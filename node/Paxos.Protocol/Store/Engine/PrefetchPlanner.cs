@@ -6,11 +6,14 @@ namespace Paxos.Protocol.Store.Engine;
 /// Predicts which values operations will read, by a dry run that changes nothing. A value that it misses is read on demand, so no result
 /// depends on the prediction (rule W4 in protocol.md).
 /// </summary>
-/// <param name="wanted">The values that were touched and are not cached.</param>
-internal sealed class PrefetchPlanner(KeySpace keys, List<ColdValue> wanted)
+/// <param name="uncached">
+/// The output. During the dry run, reading an uncached (cold) value appends it to this list instead of going to disk. That is why the
+/// results of the reads below are discarded.
+/// </param>
+internal sealed class PrefetchPlanner(KeySpace keys, List<ColdValue> uncached)
 {
     // Read-ahead: a watch that needs the disk also loads the values of its next responses, so that many reads run in parallel.
-    private const int AheadBytes = 16 * StoreLimits.ChangesBytesMax;
+    private const int ReadAheadBytes = 16 * StoreLimits.ChangesBytesMax;
 
     private long bytesLeft;
 
@@ -27,11 +30,11 @@ internal sealed class PrefetchPlanner(KeySpace keys, List<ColdValue> wanted)
         switch (operation)
         {
             case ChangesOperation changes:
-                var before = wanted.Count;
+                var countBefore = uncached.Count;
                 new ChangeReader(keys, changes, changesUntil).Read();
-                if (wanted.Count > before)
+                if (uncached.Count > countBefore)
                 {
-                    new ChangeReader(keys, changes, changesUntil) { BytesMax = AheadBytes }.Read();
+                    new ChangeReader(keys, changes, changesUntil) { BytesMax = ReadAheadBytes }.Read();
                 }
 
                 break;
@@ -39,15 +42,16 @@ internal sealed class PrefetchPlanner(KeySpace keys, List<ColdValue> wanted)
                 _ = newest.ModRevision == compare.ExpectedModRevision ? default : newest.Value.Read();
                 break;
             case BoundedReadOperation bounded:
-                Add(bounded.Read, isQuickOnly: true);
+                // A bounded read runs on the event loop only if it visits at most LoopStepsMax keys. Longer ones are streamed instead.
+                Add(bounded.Read, skipsLongScans: true);
                 break;
             default:
-                Add(operation, isQuickOnly: false);
+                Add(operation, skipsLongScans: false);
                 break;
         }
     }
 
-    private void Add(Operation operation, bool isQuickOnly)
+    private void Add(Operation operation, bool skipsLongScans)
     {
         var reader = new RangeReader(keys.Keys, keys.Changes, keys.Revision);
         switch (operation)
@@ -62,18 +66,18 @@ internal sealed class PrefetchPlanner(KeySpace keys, List<ColdValue> wanted)
                 }
 
                 break;
-            case RangeOperation range when IsReadable(range) && (!isQuickOnly || reader.CountVisits(range) <= ViewLimits.LoopStepsMax):
+            case RangeOperation range when IsReadable(range) && (!skipsLongScans || reader.CountVisits(range) <= ViewLimits.LoopStepsMax):
                 reader.Read(range, bytesLeft, out var bytes);
                 bytesLeft -= bytes;
                 break;
             case TransactionOperation transaction:
-                var before = wanted.Count;
+                var countBefore = uncached.Count;
                 var holds = ComparisonEvaluator.AllHold(transaction.Comparisons, keys.Keys);
                 // The branch that will run is unknown until the compared values are loaded.
                 var branch = holds ? transaction.Then : transaction.Else;
-                foreach (var inner in wanted.Count > before ? [] : branch)
+                foreach (var inner in uncached.Count > countBefore ? [] : branch)
                 {
-                    Add(inner, isQuickOnly);
+                    Add(inner, skipsLongScans);
                 }
 
                 break;

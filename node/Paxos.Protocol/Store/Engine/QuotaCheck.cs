@@ -11,14 +11,15 @@ internal sealed class QuotaCheck(KeySpace keys)
     /// <summary>The refusal of an operation that makes these puts and deletions; null if there is none.</summary>
     public FailedResult? FindRefusal(ReadOnlySpan<Operation> writes)
     {
-        if (Table.IsEmpty || SurelyFit(writes))
+        if (Table.IsEmpty || FitsInWorstCase(writes))
         {
             return null;
         }
 
         var growth = new SortedDictionary<int, long>();
-        foreach (var (key, bytes) in ListChanges([.. writes]))
+        foreach (var (key, bytes) in ListSizeDeltas([.. writes]))
         {
+            // Quotas can be nested: charge the longest matching prefix and all that enclose it.
             for (var index = Table.FindInnermost(key.Span); index >= 0; index = Table.ParentOf(index))
             {
                 growth[index] = growth.GetValueOrDefault(index) + bytes;
@@ -36,7 +37,7 @@ internal sealed class QuotaCheck(KeySpace keys)
         + "Delete keys under it, or raise the quota with 'paxosctl quota set'.");
 
     // Fast path: nearly all writes are far below their quotas, and need no key lookups.
-    private bool SurelyFit(ReadOnlySpan<Operation> writes)
+    private bool FitsInWorstCase(ReadOnlySpan<Operation> writes)
     {
         var bytes = 0L;
         var bytesLeft = long.MaxValue;
@@ -55,12 +56,12 @@ internal sealed class QuotaCheck(KeySpace keys)
         return bytes <= bytesLeft;
     }
 
-    private IEnumerable<(ReadOnlyMemory<byte> Key, long Bytes)> ListChanges(Operation[] writes)
+    private IEnumerable<(ReadOnlyMemory<byte> Key, long Bytes)> ListSizeDeltas(Operation[] writes)
     {
         foreach (var put in writes.OfType<PutOperation>().Where(put => !put.KeepsValue))
         {
-            var before = keys.Keys.Find(put.Key.Span) is { } history ? KeySpace.LiveBytesOf(history) : 0;
-            yield return (put.Key, KeySpace.LiveBytesOf(put.Key.Length, put.Value.Length) - before);
+            var oldBytes = keys.Keys.Find(put.Key.Span) is { } history ? KeySpace.LiveBytesOf(history) : 0;
+            yield return (put.Key, KeySpace.LiveBytesOf(put.Key.Length, put.Value.Length) - oldBytes);
         }
 
         // Deletions may overlap, and a key is freed only once.

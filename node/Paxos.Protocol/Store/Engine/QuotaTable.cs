@@ -3,12 +3,12 @@ using Paxos.Protocol.Store.Tree;
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// The quotas of prefixes, and the bytes under each. Only the quotas are in snapshots: the bytes follow from the keys.
+/// The quotas of key prefixes, and the bytes used under each. Snapshots store only the quotas; usage is recomputed from the keys.
 /// </summary>
 internal sealed class QuotaTable
 {
     private PrefixQuota[] quotas = [];
-    private long[] used = [];
+    private long[] usedBytes = [];
 
     // For each quota, the index of the nearest enclosing quota; -1 if there is none.
     private int[] parents = [];
@@ -18,9 +18,9 @@ internal sealed class QuotaTable
 
     public bool IsEmpty => quotas.Length == 0;
 
-    public IEnumerable<QuotaUse> Uses => quotas.Select((quota, index) => new QuotaUse(quota, used[index]));
+    public IEnumerable<QuotaUse> Uses => quotas.Select((quota, index) => new QuotaUse(quota, usedBytes[index]));
 
-    /// <summary>The rule that a quota breaks, or null.</summary>
+    /// <summary>Validates a quota; returns the error, or null.</summary>
     public static FailedResult? Check(PrefixQuota quota)
     {
         if (quota.Prefix.Length is 0 or > PrefixQuota.PrefixBytesMax)
@@ -40,7 +40,7 @@ internal sealed class QuotaTable
         return null;
     }
 
-    /// <summary>The index of the innermost quota that holds for a key; -1 if none does.</summary>
+    /// <summary>The index of the quota with the longest prefix that matches a key; -1 if none matches.</summary>
     public int FindInnermost(ReadOnlySpan<byte> key)
     {
         // Any quota that covers the key also covers the last entry at or below the key, so walk up from that entry.
@@ -57,19 +57,19 @@ internal sealed class QuotaTable
     public int ParentOf(int index) => parents[index];
 
     /// <summary>The bytes that are free in a quota; negative if it was set below what is stored.</summary>
-    public long FreeBytesOf(int index) => quotas[index].BytesMax - used[index];
+    public long FreeBytesOf(int index) => quotas[index].BytesMax - usedBytes[index];
 
     /// <summary>Adds a key's change in size to all quotas that cover it.</summary>
     public void Count(ReadOnlySpan<byte> key, long growth)
     {
         for (var index = FindInnermost(key); index >= 0; index = parents[index])
         {
-            used[index] += growth;
+            usedBytes[index] += growth;
         }
     }
 
-    /// <summary>Sets a quota or removes it.</summary>
-    /// <returns>Why it was not done; null if it was.</returns>
+    /// <summary>Sets a quota, or removes it if its limit is 0.</summary>
+    /// <returns>The error, or null on success.</returns>
     public FailedResult? Set(PrefixQuota quota, KeyTree keys)
     {
         var floor = FindFloor(quota.Prefix.Span);
@@ -82,19 +82,19 @@ internal sealed class QuotaTable
 
         // The prefix is copied, or it would keep its batch in memory.
         PrefixQuota[] added = quota.BytesMax == 0 ? [] : [quota with { Prefix = quota.Prefix.ToArray() }];
-        long[] bytes = quota.BytesMax == 0 ? [] : [exists ? used[floor] : Measure(quota.Prefix, keys)];
-        var before = exists ? floor : floor + 1;
-        var after = floor + 1;
-        quotas = [.. quotas[..before], .. added, .. quotas[after..]];
-        used = [.. used[..before], .. bytes, .. used[after..]];
-        Link();
+        long[] addedUsage = quota.BytesMax == 0 ? [] : [exists ? usedBytes[floor] : MeasureUsage(quota.Prefix, keys)];
+        var headEnd = exists ? floor : floor + 1;
+        var tailStart = floor + 1;
+        quotas = [.. quotas[..headEnd], .. added, .. quotas[tailStart..]];
+        usedBytes = [.. usedBytes[..headEnd], .. addedUsage, .. usedBytes[tailStart..]];
+        RebuildParents();
         return null;
     }
 
-    private static long Measure(ReadOnlyMemory<byte> prefix, KeyTree keys) =>
+    private static long MeasureUsage(ReadOnlyMemory<byte> prefix, KeyTree keys) =>
         keys.SumLiveBytes(prefix) + (keys.CountLive(KeyRange.OfPrefix(prefix)) * KeySpace.LiveBytesOf(keyBytes: 0, valueBytes: 0));
 
-    private void Link()
+    private void RebuildParents()
     {
         parents = new int[quotas.Length];
         for (var index = 0; index < quotas.Length; index++)
@@ -109,6 +109,7 @@ internal sealed class QuotaTable
         }
     }
 
+    // The index of the last prefix that sorts at or before the key; -1 if there is none.
     private int FindFloor(ReadOnlySpan<byte> key)
     {
         var low = 0;

@@ -7,7 +7,7 @@ namespace Paxos.Protocol.Store.Engine;
 /// Reads a range with etcd's rules: the count ignores limit and filters, the limit applies after filters and order, and the default order
 /// is ascending.
 /// </summary>
-internal readonly struct RangeReader(KeyTree keys, ChangeLog changes, long current)
+internal readonly struct RangeReader(KeyTree keys, ChangeLog changes, long currentRevision)
 {
     private readonly KeyCounter counter = new(keys, changes);
 
@@ -16,17 +16,17 @@ internal readonly struct RangeReader(KeyTree keys, ChangeLog changes, long curre
     /// <param name="bytes">The size of the keys and values returned.</param>
     public RangeResult Read(RangeOperation range, long bytesMax, out long bytes)
     {
-        var at = range.Revision <= 0 ? current : range.Revision;
+        var revision = range.Revision <= 0 ? currentRevision : range.Revision;
         var keyRange = new KeyRange(range.Key, range.RangeEnd);
         var page = new RangePage(range, bytesMax);
         var count = range switch
         {
-            { HasCountOnly: true } => counter.Count(keyRange, at),
-            _ when RangeSorter.IsInKeyOrder(range) => Fill(page, range, keyRange, at),
-            _ => FillSorted(page, range, keyRange, at),
+            { HasCountOnly: true } => counter.Count(keyRange, revision),
+            _ when RangeSorter.IsInKeyOrder(range) => FillInKeyOrder(page, range, keyRange, revision),
+            _ => FillSorted(page, range, keyRange, revision),
         };
         bytes = page.Bytes;
-        return new RangeResult(current, page.KeyValues, page.More, count);
+        return new RangeResult(currentRevision, page.KeyValues, page.More, count);
     }
 
     /// <summary>About how many keys and changes <see cref="Read"/> visits, found in logarithmic time.</summary>
@@ -38,11 +38,11 @@ internal readonly struct RangeReader(KeyTree keys, ChangeLog changes, long curre
             return 1;
         }
 
-        var at = range.Revision <= 0 ? current : range.Revision;
+        var revision = range.Revision <= 0 ? currentRevision : range.Revision;
         var endsAtLimit = RangeSorter.IsInKeyOrder(range)
             && range is { Limit: > 0, MinModRevision: 0, MaxModRevision: 0, MinCreateRevision: 0, MaxCreateRevision: 0 };
-        return counter.CountVisits(keyRange, at)
-            + (range.HasCountOnly ? 0 : Math.Min(counter.CountMax(keyRange, at), endsAtLimit ? range.Limit : long.MaxValue));
+        return counter.CountVisits(keyRange, revision)
+            + (range.HasCountOnly ? 0 : Math.Min(counter.CountMax(keyRange, revision), endsAtLimit ? range.Limit : long.MaxValue));
     }
 
     /// <summary>Whether a version passes the filters of a range.</summary>
@@ -52,43 +52,44 @@ internal readonly struct RangeReader(KeyTree keys, ChangeLog changes, long curre
         && (range.MinCreateRevision == 0 || version.CreateRevision >= range.MinCreateRevision)
         && (range.MaxCreateRevision == 0 || version.CreateRevision <= range.MaxCreateRevision);
 
-    private long Fill(RangePage page, RangeOperation range, KeyRange keyRange, long at)
+    // Both Fill methods return the total number of keys in the range.
+    private long FillInKeyOrder(RangePage page, RangeOperation range, KeyRange keyRange, long revision)
     {
-        var walked = 0L;
+        var keyCount = 0L;
         foreach (var history in keys.Within(keyRange))
         {
             if (page.More)
             {
-                return counter.Count(keyRange, at);
+                return counter.Count(keyRange, revision);
             }
 
-            if (!history.TryReadAt(at, out var version))
+            if (!history.TryReadAt(revision, out var version))
             {
                 continue;
             }
 
-            walked++;
+            keyCount++;
             if (IsWanted(range, version))
             {
                 page.Add(history.Key, version);
             }
         }
 
-        return walked;
+        return keyCount;
     }
 
-    private long FillSorted(RangePage page, RangeOperation range, KeyRange keyRange, long at)
+    private long FillSorted(RangePage page, RangeOperation range, KeyRange keyRange, long revision)
     {
         var count = 0L;
         var sorter = new RangeSorter(range, keys.Pages, capacity: 0);
         foreach (var history in keys.Within(keyRange))
         {
-            if (history.TryReadAt(at, out var version))
+            if (history.TryReadAt(revision, out var version))
             {
                 count++;
                 if (IsWanted(range, version))
                 {
-                    sorter.Add(history, at, version);
+                    sorter.Add(history, revision, version);
                 }
             }
         }

@@ -8,14 +8,14 @@ internal sealed class RangeSet
 
     public RangeSet(IEnumerable<KeyRange> ranges)
     {
-        foreach (var given in ranges.OrderBy(range => range.From, KeyComparer.Instance))
+        foreach (var input in ranges.OrderBy(range => range.From, KeyComparer.Instance))
         {
-            var range = given.IsSingle ? given with { RangeEnd = (byte[])[.. given.From.Span, 0] } : given;
-            if (merged.Count == 0 || !Reaches(merged[^1], range.From))
+            var range = input.IsSingle ? input with { RangeEnd = (byte[])[.. input.From.Span, 0] } : input;
+            if (merged.Count == 0 || !EndsAtOrAfter(merged[^1], range.From))
             {
                 merged.Add(range);
             }
-            else if (range.IsUnbounded || !Reaches(merged[^1], range.RangeEnd))
+            else if (range.IsUnbounded || !EndsAtOrAfter(merged[^1], range.RangeEnd))
             {
                 merged[^1] = merged[^1] with { RangeEnd = range.RangeEnd };
             }
@@ -28,43 +28,47 @@ internal sealed class RangeSet
     /// <summary>The number of ranges after merging.</summary>
     public int Count => merged.Count;
 
-    /// <summary>Whether it contains all of a range. One that ends before it starts counts as its first key.</summary>
+    /// <summary>Whether the set contains the entire range. An inverted range is treated as just its first key.</summary>
     public bool Contains(ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> rangeEnd = default) =>
-        Find(key.Span) is { } own && (new KeyRange(key, rangeEnd).IsUnbounded ? own.IsUnbounded : Reaches(own, rangeEnd));
+        FindContaining(key.Span) is { } stored
+            && (new KeyRange(key, rangeEnd).IsUnbounded ? stored.IsUnbounded : EndsAtOrAfter(stored, rangeEnd));
 
-    /// <summary>Whether it contains all keys. Those of a lease mostly lie within one range, and are then not visited.</summary>
+    /// <summary>
+    /// Whether the set contains all the keys. Fast path: a lease's keys usually lie within one range, so checking the lowest and highest is
+    /// enough.
+    /// </summary>
     public bool Contains(SortedSet<byte[]> keys) =>
-        keys.Count == 0 || Find(keys.Min)?.EndsAbove(keys.Max) == true || keys.All(key => Find(key) is not null);
+        keys.Count == 0 || FindContaining(keys.Min)?.EndsAbove(keys.Max) == true || keys.All(key => FindContaining(key) is not null);
 
-    /// <summary>The parts of a range that it contains, in their order. Not for a single key.</summary>
+    /// <summary>The intersection of the set with a range, in key order. The range must have an end (not be a single key).</summary>
     public IEnumerable<KeyRange> Within(KeyRange range)
     {
-        for (var index = Math.Max(0, CountUpTo(range.From.Span) - 1); index < merged.Count; index++)
+        for (var index = Math.Max(0, CountStartingAtOrBefore(range.From.Span) - 1); index < merged.Count; index++)
         {
-            var own = merged[index];
-            if (!range.EndsAbove(own.From.Span))
+            var stored = merged[index];
+            if (!range.EndsAbove(stored.From.Span))
             {
                 yield break;
             }
 
-            var part = new KeyRange(
-                own.From.Span.SequenceCompareTo(range.From.Span) > 0 ? own.From : range.From,
-                own.IsUnbounded || (!range.IsUnbounded && Reaches(own, range.RangeEnd)) ? range.RangeEnd : own.RangeEnd);
-            if (part.EndsAbove(part.From.Span))
+            var overlap = new KeyRange(
+                stored.From.Span.SequenceCompareTo(range.From.Span) > 0 ? stored.From : range.From,
+                stored.IsUnbounded || (!range.IsUnbounded && EndsAtOrAfter(stored, range.RangeEnd)) ? range.RangeEnd : stored.RangeEnd);
+            if (overlap.EndsAbove(overlap.From.Span))
             {
-                yield return part;
+                yield return overlap;
             }
         }
     }
 
-    private static bool Reaches(KeyRange range, ReadOnlyMemory<byte> bound) =>
+    private static bool EndsAtOrAfter(KeyRange range, ReadOnlyMemory<byte> bound) =>
         range.IsUnbounded || range.RangeEnd.Span.SequenceCompareTo(bound.Span) >= 0;
 
-    private KeyRange? Find(ReadOnlySpan<byte> key) =>
-        CountUpTo(key) is > 0 and var count && merged[count - 1].EndsAbove(key) ? merged[count - 1] : null;
+    private KeyRange? FindContaining(ReadOnlySpan<byte> key) =>
+        CountStartingAtOrBefore(key) is > 0 and var count && merged[count - 1].EndsAbove(key) ? merged[count - 1] : null;
 
-    // The ranges that start at or before a key.
-    private int CountUpTo(ReadOnlySpan<byte> key)
+    // The number of ranges that start at or before a key.
+    private int CountStartingAtOrBefore(ReadOnlySpan<byte> key)
     {
         var low = 0;
         var high = merged.Count;

@@ -5,8 +5,8 @@ using Paxos.Protocol.Store.Versions;
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// Sorts the keys of a range; those that are equal in the field stay in the order of their bytes. It is a heap, so that sorting can pause
-/// after any key, and that a range with a limit keeps no more keys than it returns.
+/// Sorts the keys of a range by the requested field; ties stay in key order. It uses a heap, so that sorting can pause after any key, and a
+/// range with a limit keeps only the top keys.
 /// </summary>
 internal sealed class RangeSorter(RangeOperation range, VersionPages pages, int capacity) : IComparer<RangeSorter.Item>
 {
@@ -14,29 +14,31 @@ internal sealed class RangeSorter(RangeOperation range, VersionPages pages, int 
     public const int KeyBytes = 32;
 
     private PriorityQueue<byte, Item>? heap;
-    private int added;
+    private int addedCount;
 
     public int Count => heap?.Count ?? 0;
 
     /// <summary>Whether a range needs no sorting.</summary>
     public static bool IsInKeyOrder(RangeOperation range) => range is { SortBy: KeyField.Key, IsDescending: false };
 
-    /// <summary>How many of <paramref name="keys"/> are kept: one more than the limit shows that there are more.</summary>
+    /// <summary>
+    /// How many of <paramref name="keys"/> the heap keeps: at most the limit plus one. The extra key shows that the result is truncated.
+    /// </summary>
     public static int CountKept(RangeOperation range, long keys) => (int)(range.Limit > 0 && range.Limit < keys ? range.Limit + 1 : keys);
 
     /// <summary>Adds a key, which must be above all earlier ones.</summary>
-    public void Add(KeyHistory history, long at, in KeyVersion version)
+    public void Add(KeyHistory history, long revision, in KeyVersion version)
     {
-        var number = range.SortBy switch
+        var sortKey = range.SortBy switch
         {
-            KeyField.Key => added,
+            KeyField.Key => addedCount,
             KeyField.Version => version.Version,
             KeyField.CreateRevision => version.CreateRevision,
             KeyField.ModRevision => version.ModRevision,
-            KeyField.Value => StartOf(version.Value.Read().Span),
+            KeyField.Value => ToSortablePrefix(version.Value.Read().Span),
             _ => 0,
         };
-        var item = new Item(number, history.FindAt(at), added++);
+        var item = new Item(sortKey, history.FindAt(revision), addedCount++);
         heap ??= new(capacity, this);
         if (range.Limit > 0 && heap.Count > range.Limit)
         {
@@ -48,15 +50,15 @@ internal sealed class RangeSorter(RangeOperation range, VersionPages pages, int 
         }
     }
 
-    /// <summary>Removes the last key of the order.</summary>
+    /// <summary>Removes and returns the version that sorts last.</summary>
     public VersionId TakeLast() => heap!.TryDequeue(out _, out var item) ? item.Id : default;
 
     /// <summary>The reverse of the range's order, because a heap gives its least item first.</summary>
     public int Compare(Item x, Item y)
     {
-        var order = range.SortBy == KeyField.Value && x.Number == y.Number
+        var order = range.SortBy == KeyField.Value && x.SortKey == y.SortKey
             ? pages.Read(x.Id).Value.Read().Span.SequenceCompareTo(pages.Read(y.Id).Value.Read().Span)
-            : x.Number.CompareTo(y.Number);
+            : x.SortKey.CompareTo(y.SortKey);
         if (order == 0)
         {
             return y.Position.CompareTo(x.Position);
@@ -65,14 +67,14 @@ internal sealed class RangeSorter(RangeOperation range, VersionPages pages, int 
         return range.IsDescending ? order : -order;
     }
 
-    // A number in the order of the first eight bytes, so that most comparisons read no value again.
-    private static long StartOf(ReadOnlySpan<byte> value)
+    // Maps a value's first eight bytes to a number that sorts the same way, so that most comparisons need not read the value again.
+    private static long ToSortablePrefix(ReadOnlySpan<byte> value)
     {
-        Span<byte> start = stackalloc byte[sizeof(long)];
-        value[..Math.Min(value.Length, start.Length)].CopyTo(start);
-        return BinaryPrimitives.ReadInt64BigEndian(start) ^ long.MinValue;
+        Span<byte> prefix = stackalloc byte[sizeof(long)];
+        value[..Math.Min(value.Length, prefix.Length)].CopyTo(prefix);
+        return BinaryPrimitives.ReadInt64BigEndian(prefix) ^ long.MinValue;
     }
 
     [System.Runtime.InteropServices.StructLayout(System.Runtime.InteropServices.LayoutKind.Sequential, Pack = 4)]
-    internal readonly record struct Item(long Number, VersionId Id, int Position);
+    internal readonly record struct Item(long SortKey, VersionId Id, int Position);
 }

@@ -23,6 +23,7 @@ internal struct StoreHash
         Add((ulong)version.Version);
         Add((ulong)version.Lease);
         Add((ulong)version.Value.Length);
+        // A cold value is only on disk. Its location record (Place) holds its length and CRC, which are combined without reading it.
         Value = version.Value.Cold is { } cold
             ? ValueChecksum.Append(Value, cold.Place)
             : ValueChecksum.Append(Value, version.Value.Read().Span);

@@ -12,9 +12,11 @@ public sealed class StoreImporter
 {
     private readonly ImportRules rules;
     private readonly KeyValueStore store = new();
+
+    // The entries of the watch change log. Order is the sub-revision: the index among the changes of one revision.
     private readonly List<(long Revision, int Order, long Id)> changes = [];
     private readonly ValueSpill? spill;
-    private KeyHistory? history;
+    private KeyHistory? currentHistory;
 
     /// <summary>Starts with an empty store.</summary>
     /// <param name="spill">Spills large values to disk; null to keep them in memory.</param>
@@ -39,10 +41,10 @@ public sealed class StoreImporter
     public void Add(PrefixQuota quota)
     {
         var table = store.KeySpace.Quotas;
-        var before = table.Quotas.Count;
+        var countBefore = table.Quotas.Count;
         ImportRules.Require(
-            (QuotaTable.Check(quota) ?? table.Set(quota, store.KeySpace.Keys)) is null && table.Quotas.Count > before,
-            $"Quota {before + 1} is invalid, a duplicate, or exceeds the maximum number of quotas.");
+            (QuotaTable.Check(quota) ?? table.Set(quota, store.KeySpace.Keys)) is null && table.Quotas.Count > countBefore,
+            $"Quota {countBefore + 1} is invalid, a duplicate, or exceeds the maximum number of quotas.");
     }
 
     /// <summary>Sets the authentication state. It must come before the roles and users.</summary>
@@ -72,6 +74,7 @@ public sealed class StoreImporter
     public void Add(User user)
     {
         var table = store.Access;
+        // Stamp is the auth revision of the user's last password change.
         ImportRules.Require(
             user.Stamp > 1 && user.Stamp <= table.State.Revision && !table.Users.ContainsKey(user.Name)
                 && user.Roles.All(role => role == AccessTable.Root || table.Roles.ContainsKey(role)),
@@ -84,17 +87,18 @@ public sealed class StoreImporter
     public void Add(KeyValue entry)
     {
         Add(entry, entry.Value);
+        // Writes large values to disk if they exceed the cache.
         spill?.Settle(store);
     }
 
     /// <summary>Adds a version whose large value is not inline, but at the given location in a value file.</summary>
-    internal void Add(KeyValue entry, ValuePlace place, bool isMissing)
+    internal void Add(KeyValue entry, ValuePlace location, bool isMissing)
     {
         ImportRules.Require(
             entry is { IsTombstone: false, Value.IsEmpty: true }
-                && place.Length is > ValuePlace.SmallBytesMax and <= StoreLimits.EntryBytesMax,
-            $"Version {entry.Version} at revision {entry.ModRevision} cannot have a value of {place.Length} bytes in a file.");
-        Add(entry, new StoredValue(new ColdValue(ValueReader.None, default, place, isMissing)));
+                && location.Length is > ValuePlace.SmallBytesMax and <= StoreLimits.EntryBytesMax,
+            $"Version {entry.Version} at revision {entry.ModRevision} cannot have a value of {location.Length} bytes in a file.");
+        Add(entry, new StoredValue(new ColdValue(ValueReader.None, default, location, isMissing)));
     }
 
     private void Add(KeyValue entry, StoredValue value)
@@ -107,13 +111,13 @@ public sealed class StoreImporter
         };
         if (!isSameKey)
         {
-            EndKey();
+            FinishCurrentKey();
         }
 
-        history = store.KeySpace.Append(history, entry.Key, version);
+        currentHistory = store.KeySpace.Append(currentHistory, entry.Key, version);
         if (version.ModRevision >= store.CompactRevision)
         {
-            changes.Add((version.ModRevision, version.Order, history.Value.Ids.Newest.Bits));
+            changes.Add((version.ModRevision, version.Order, currentHistory.Value.Ids.Newest.Bits));
         }
     }
 
@@ -121,20 +125,20 @@ public sealed class StoreImporter
     /// <exception cref="Encoding.EncodingException">A change is missing or repeated.</exception>
     public KeyValueStore Finish()
     {
-        EndKey();
+        FinishCurrentKey();
         changes.Sort();
         ImportRules.Check(changes);
         changes.ForEach(change => store.KeySpace.Changes.Add(new VersionId(change.Id)));
         return store;
     }
 
-    private void EndKey()
+    private void FinishCurrentKey()
     {
-        if (history is { } ended)
+        if (currentHistory is { } finished)
         {
-            rules.CheckNewest(ended.Newest);
-            store.KeySpace.Restore(ended);
-            history = null;
+            rules.CheckNewest(finished.Newest);
+            store.KeySpace.Restore(finished);
+            currentHistory = null;
         }
     }
 }

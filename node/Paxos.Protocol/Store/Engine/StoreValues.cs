@@ -11,6 +11,9 @@ namespace Paxos.Protocol.Store.Engine;
 public sealed class StoreValues
 {
     private readonly KeySpace keys;
+
+    // The memory of all key versions. Each large value has a slot there (unrelated to Paxos slots) with its file address and, if cached,
+    // its bytes (Array).
     private readonly VersionArena arena;
 
     internal StoreValues(KeySpace keys, VersionArena arena)
@@ -42,6 +45,7 @@ public sealed class StoreValues
 
     internal bool HasCold => CachedBytes < Bytes;
 
+    /// <summary>Whether new large values are appended to the value log.</summary>
     internal bool IsPlacing => arena.Values.Placing is not null;
 
     /// <summary>The garbage in the file that values are appended to.</summary>
@@ -65,16 +69,19 @@ public sealed class StoreValues
     internal List<(long File, long Bytes, long Live)> ListFiles() =>
         [.. Log!.Closed.Select(file => (file.Key, file.Value, arena.Values.LiveBytesIn(file.Key)))];
 
-    /// <inheritdoc cref="ValueScan"/>
+    /// <summary>
+    /// Starts an incremental scan of the large values. The filter receives each value's address, whether it is cached, and whether it is
+    /// missing.
+    /// </summary>
     internal ValueScan Scan(Func<long, bool, bool, bool> isWanted) => new(arena.Pages, isWanted);
 
-    /// <summary>A large value; null if the store has none of that name.</summary>
+    /// <summary>Finds a large value by its name (key and revision); null if there is no such value.</summary>
     internal StoredValue? Find(ValueName name) => FindId(name) is { } id ? arena.Pages.Read(id).Value : default(StoredValue?);
 
-    /// <summary>Whether no other version has replaced a value.</summary>
+    /// <summary>Whether the value belongs to its key's newest version.</summary>
     internal bool IsNewest(ValueName name) => keys.Keys.Find(name.Key.Span)?.Newest.ModRevision == name.Revision;
 
-    /// <summary>Where a value can be read from a file now; null if it cannot.</summary>
+    /// <summary>The value's location on disk; null if it is missing or not written yet.</summary>
     internal ValuePlace? FindWritten(ValueName name) =>
         FindId(name) is { } id && arena.Pages.SlotOf(id) is { IsMissing: false, Address: not 0 } slot && slot.Address < Log!.WrittenTo
             ? slot.Place
@@ -114,9 +121,9 @@ public sealed class StoreValues
 
     /// <summary>Handles a value that is unreadable on disk: rewrites it from the cache, or marks it as missing.</summary>
     /// <returns>False if it is already marked, or has moved or been compacted.</returns>
-    internal bool MarkDamaged(ValueName name, ValuePlace place)
+    internal bool MarkDamaged(ValueName name, ValuePlace location)
     {
-        if (FindWritten(name) != place)
+        if (FindWritten(name) != location)
         {
             return false;
         }
@@ -128,7 +135,7 @@ public sealed class StoreValues
         else
         {
             // Keep the address so that the file is retained: the error may be transient, and this may be the only copy.
-            arena.Set(FindId(name)!.Value, array: null, place.Address, isMissing: true);
+            arena.Set(FindId(name)!.Value, array: null, location.Address, isMissing: true);
         }
 
         return true;
@@ -143,7 +150,7 @@ public sealed class StoreValues
         }
     }
 
-    /// <inheritdoc cref="VersionArena.EvictReplaced"/>
+    /// <summary>Evicts overwritten values from the cache, except the most recent, which watches may still read.</summary>
     internal void EvictReplaced(long keptBytes) => arena.EvictReplaced(keptBytes, Log!.WrittenTo);
 
     private VersionId? FindId(ValueName name) =>

@@ -40,6 +40,7 @@ public sealed class StoreView
 
     internal ChangeLog Changes { get; }
 
+    /// <summary>The store's allocation counters when the view was taken, used to estimate the memory that the view retains.</summary>
     internal FreezeMark Mark { get; init; }
 
     /// <summary>
@@ -54,11 +55,11 @@ public sealed class StoreView
         var arena = new VersionArena();
         var tree = new KeyTreeEditor(arena);
         var log = new ChangeLog(arena.Pages);
-        foreach (var (now, before) in changes)
+        foreach (var (current, previous) in changes)
         {
-            var history = Append(before is null ? null : Append(null, before), now);
+            var history = Append(previous is null ? null : Append(null, previous), current);
             tree.Set(history);
-            if (now.ModRevision == revision)
+            if (current.ModRevision == revision)
             {
                 log.Add(history.Ids.Newest);
             }
@@ -91,14 +92,14 @@ public sealed class StoreView
     public IEnumerable<KeyValue> Export() => ListVersions(withCompacted: false).Select(version => version.Read());
 
     /// <summary>
-    /// The same as <see cref="Export"/>, but with compacted versions that the sweep has not freed yet, so that a learner that starts from
+    /// The same as <see cref="Export"/>, but with compacted versions that are not freed yet, so that a learner that starts from
     /// it holds the same versions as the others.
     /// </summary>
     public IEnumerable<KeyValue> ExportAll() => ListVersions(withCompacted: true).Select(version => version.Read());
 
     /// <summary>The newest version of each key, which may be a deletion, by key.</summary>
     public IEnumerable<ViewedVersion> ListNewest() =>
-        keys.From(ReadOnlyMemory<byte>.Empty).Select(held => new ViewedVersion(keys.Pages, held.Ids.Newest));
+        keys.From(ReadOnlyMemory<byte>.Empty).Select(history => new ViewedVersion(keys.Pages, history.Ids.Newest));
 
     /// <summary>
     /// A hash of all versions up to a revision. It is equal on all learners with the same compacted revision.
@@ -114,17 +115,20 @@ public sealed class StoreView
 
         var until = revision <= 0 ? Revision : revision;
         var hash = default(StoreHash);
-        foreach (var held in keys.From(ReadOnlyMemory<byte>.Empty))
+        foreach (var history in keys.From(ReadOnlyMemory<byte>.Empty))
         {
-            for (var index = held.CountCompacted(CompactRevision); index < held.VersionCount && held[index].ModRevision <= until; index++)
+            for (var index = history.CountCompacted(CompactRevision);
+                index < history.VersionCount && history[index].ModRevision <= until;
+                index++)
             {
-                hash.Add(held.Key.Span, held[index]);
+                hash.Add(history.Key.Span, history[index]);
             }
         }
 
         return new HashResult(Revision, until, CompactRevision, hash.Value);
     }
 
+    // The order is the sub-revision: the version's index among the changes of its revision.
     internal static KeyValue ToKeyValue(ReadOnlyMemory<byte> key, in KeyVersion version, int order = 0) =>
         new(key, version.Value.Read(), version.CreateRevision, version.ModRevision, version.Version)
         {
@@ -149,11 +153,11 @@ public sealed class StoreView
 
     internal IEnumerable<ViewedVersion> ListVersions(bool withCompacted)
     {
-        foreach (var held in keys.From(ReadOnlyMemory<byte>.Empty))
+        foreach (var history in keys.From(ReadOnlyMemory<byte>.Empty))
         {
-            for (var index = withCompacted ? 0 : held.CountCompacted(CompactRevision); index < held.VersionCount; index++)
+            for (var index = withCompacted ? 0 : history.CountCompacted(CompactRevision); index < history.VersionCount; index++)
             {
-                yield return new ViewedVersion(held.Pages, held.Ids[index]);
+                yield return new ViewedVersion(history.Pages, history.Ids[index]);
             }
         }
     }

@@ -1,8 +1,8 @@
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// Validates the structure of a transaction. No list (its Then or Else branch) may write a key twice: if one of its operations puts a key,
-/// no other may put or delete it. Only one list of a nested transaction is executed, so both may write the same keys.
+/// Validates the structure of a transaction. No branch (Then or Else; a "list" in the error texts) may write a key twice: if one of its
+/// operations puts a key, no other may put or delete it. Only one branch of a nested transaction runs, so both may write the same keys.
 /// </summary>
 /// <remarks>
 /// etcd has the same rule, but overlooks two cases: a deletion without an upper bound, and one that is nested and follows the put of a key
@@ -10,19 +10,19 @@ namespace Paxos.Protocol.Store.Engine;
 /// </remarks>
 internal static class TransactionRules
 {
-    private static readonly FailedResult Duplicate = new(
+    private static readonly FailedResult DuplicateKeyError = new(
         StoreError.DuplicateKey, "One list of a transaction must write no key twice. It does.");
 
     /// <summary>The rule that the transaction breaks, or null.</summary>
     public static FailedResult? Check(TransactionOperation transaction, OperationLimits limits) =>
         CheckForm(transaction, limits.TransactionOperationsMax, limits)
-        ?? (WritesOnce(transaction.Then) && WritesOnce(transaction.Else) ? null : Duplicate);
+        ?? (HasNoDuplicates(transaction.Then) && HasNoDuplicates(transaction.Else) ? null : DuplicateKeyError);
 
-    // Most lists have a single operation.
-    private static bool WritesOnce(IReadOnlyList<Operation> operations) =>
+    // Fast path: most branches have a single operation.
+    private static bool HasNoDuplicates(IReadOnlyList<Operation> operations) =>
         operations.Count == 0
         || (operations.Count == 1 && operations[0] is not TransactionOperation)
-        || Writes.TryFind(operations, out _);
+        || WriteSet.TryCollect(operations, out _);
 
     private static FailedResult? CheckForm(TransactionOperation transaction, int operationsMax, OperationLimits limits)
     {
@@ -70,50 +70,51 @@ internal static class TransactionRules
             ? new FailedResult(StoreError.Malformed, "A comparison must look at a field of the key. It looks at the key itself.")
             : null);
 
-    /// <summary>The keys that a list may put, ascending and each once, and the ranges that it may delete.</summary>
-    private sealed record Writes(ReadOnlyMemory<byte>[] Puts, KeyRange[] Deletions)
+    /// <summary>The keys that a branch may put, ascending and each once, and the ranges that it may delete.</summary>
+    private sealed record WriteSet(ReadOnlyMemory<byte>[] Puts, KeyRange[] Deletions)
     {
-        private static readonly Writes None = new([], []);
+        private static readonly WriteSet None = new([], []);
 
-        /// <returns>False if the list would write a key twice.</returns>
-        public static bool TryFind(IReadOnlyList<Operation> operations, out Writes writes)
+        /// <returns>False if the branch would write a key twice.</returns>
+        public static bool TryCollect(IReadOnlyList<Operation> operations, out WriteSet writes)
         {
             writes = None;
-            var all = new List<Writes>();
+            var writeSets = new List<WriteSet>();
             for (var index = 0; index < operations.Count; index++)
             {
-                var own = None;
+                var writeSet = None;
                 switch (operations[index])
                 {
                     case PutOperation put:
-                        own = new Writes([put.Key], []);
+                        writeSet = new WriteSet([put.Key], []);
                         break;
                     case DeleteRangeOperation delete:
-                        own = new Writes([], [new KeyRange(delete.Key, delete.RangeEnd)]);
+                        writeSet = new WriteSet([], [new KeyRange(delete.Key, delete.RangeEnd)]);
                         break;
                     case TransactionOperation nested:
-                        if (!TryFind(nested.Then, out var then) || !TryFind(nested.Else, out var otherwise))
+                        if (!TryCollect(nested.Then, out var then) || !TryCollect(nested.Else, out var otherwise))
                         {
                             return false;
                         }
 
-                        own = Either(then, otherwise);
+                        writeSet = UnionOfBranches(then, otherwise);
                         break;
                 }
 
-                if (own != None)
+                if (writeSet != None)
                 {
-                    all.Add(own);
+                    writeSets.Add(writeSet);
                 }
             }
 
-            writes = all.Count == 1 ? all[0] : None;
-            return all.Count < 2 || TryJoin(all, out writes);
+            writes = writeSets.Count == 1 ? writeSets[0] : None;
+            return writeSets.Count < 2 || TryMergeDisjoint(writeSets, out writes);
         }
 
-        private static bool TryJoin(List<Writes> all, out Writes writes)
+        private static bool TryMergeDisjoint(List<WriteSet> writeSets, out WriteSet writes)
         {
-            writes = new Writes(Sorted(all.SelectMany(own => own.Puts)), [.. all.SelectMany(own => own.Deletions)]);
+            writes = new WriteSet(
+                Sorted(writeSets.SelectMany(writeSet => writeSet.Puts)), [.. writeSets.SelectMany(writeSet => writeSet.Deletions)]);
             var puts = writes.Puts;
             for (var index = 1; index < puts.Length; index++)
             {
@@ -123,11 +124,12 @@ internal static class TransactionRules
                 }
             }
 
-            // A deletion may cover keys that its own operation puts, in the other list of a nested transaction, but no others.
-            return all.TrueForAll(own => Array.TrueForAll(own.Deletions, range => Covered(puts, range) == Covered(own.Puts, range)));
+            // A deletion may cover keys that its own operation puts, in the other branch of a nested transaction, but no others.
+            return writeSets.TrueForAll(
+                writeSet => Array.TrueForAll(writeSet.Deletions, range => CountInRange(puts, range) == CountInRange(writeSet.Puts, range)));
         }
 
-        private static Writes Either(Writes then, Writes otherwise)
+        private static WriteSet UnionOfBranches(WriteSet then, WriteSet otherwise)
         {
             if (otherwise == None || then == None)
             {
@@ -135,8 +137,8 @@ internal static class TransactionRules
             }
 
             var puts = Sorted(then.Puts.Concat(otherwise.Puts));
-            var once = puts.Where((key, index) => index == 0 || !key.Span.SequenceEqual(puts[index - 1].Span));
-            return new Writes([.. once], [.. then.Deletions, .. otherwise.Deletions]);
+            var distinct = puts.Where((key, index) => index == 0 || !key.Span.SequenceEqual(puts[index - 1].Span));
+            return new WriteSet([.. distinct], [.. then.Deletions, .. otherwise.Deletions]);
         }
 
         private static ReadOnlyMemory<byte>[] Sorted(IEnumerable<ReadOnlyMemory<byte>> keys)
@@ -147,15 +149,15 @@ internal static class TransactionRules
         }
 
         // The number of keys in the range.
-        private static int Covered(ReadOnlyMemory<byte>[] puts, KeyRange range)
+        private static int CountInRange(ReadOnlyMemory<byte>[] puts, KeyRange range)
         {
             if (range.IsSingle)
             {
                 return Array.BinarySearch(puts, range.From, KeyComparer.Instance) >= 0 ? 1 : 0;
             }
 
-            var until = range.IsUnbounded ? puts.Length : CountBelow(puts, range.RangeEnd);
-            return Math.Max(until - CountBelow(puts, range.From), 0);
+            var endIndex = range.IsUnbounded ? puts.Length : CountBelow(puts, range.RangeEnd);
+            return Math.Max(endIndex - CountBelow(puts, range.From), 0);
         }
 
         private static int CountBelow(ReadOnlyMemory<byte>[] puts, ReadOnlyMemory<byte> bound)

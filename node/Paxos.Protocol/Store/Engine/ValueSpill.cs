@@ -10,12 +10,12 @@ namespace Paxos.Protocol.Store.Engine;
 /// <param name="cacheBytes">The memory for large values.</param>
 public sealed class ValueSpill(ValueLog log, long cacheBytes)
 {
-    private const int StepBytes = 1 << 20;
+    private const int FlushBytes = 1 << 20;
 
     // Garbage collection runs after this many appended bytes, and tolerates the same amount of garbage.
-    private const int CollectionBytes = 256 << 20;
+    private const int GcIntervalBytes = 256 << 20;
 
-    private long collectedAt;
+    private long appendedAtLastGc;
 
     /// <summary>The files that it writes.</summary>
     public ValueLog Log => log;
@@ -25,6 +25,7 @@ public sealed class ValueSpill(ValueLog log, long cacheBytes)
     internal void Settle(KeyValueStore store)
     {
         var values = store.Values;
+        // On the first cache overflow, start "placing": appending large values to the value log. Address 0 means not yet in a file.
         if (!values.IsPlacing && values.CachedBytes > cacheBytes)
         {
             values.Attach(log);
@@ -32,23 +33,23 @@ public sealed class ValueSpill(ValueLog log, long cacheBytes)
             MoveToLog(values, address => address == 0);
         }
 
-        if (log.WaitingBytes >= StepBytes)
+        if (log.WaitingBytes >= FlushBytes)
         {
             Flush(values);
         }
 
-        if (log.AppendedBytes - collectedAt >= CollectionBytes)
+        if (log.AppendedBytes - appendedAtLastGc >= GcIntervalBytes)
         {
-            var space = new DiskSpace(log.Files.MeasureFreeBytes() ?? DiskSpace.UnlimitedBytes, 0, SnapshotBytes: 0, CollectionBytes);
-            var chosen = GarbageCollectionRule.Plan(values.ListFiles(), space, isDiskShort: false).Files;
-            MoveToLog(values, address => chosen.Contains(ValuePlace.FileOf(address)));
+            var space = new DiskSpace(log.Files.MeasureFreeBytes() ?? DiskSpace.UnlimitedBytes, 0, SnapshotBytes: 0, GcIntervalBytes);
+            var filesToCollect = GarbageCollectionRule.Plan(values.ListFiles(), space, isDiskShort: false).Files;
+            MoveToLog(values, address => filesToCollect.Contains(ValuePlace.FileOf(address)));
             foreach (var (file, _, _) in values.ListFiles().Where(file => file.Live == 0))
             {
                 log.Remove(file);
                 log.Files.Delete(file);
             }
 
-            collectedAt = log.AppendedBytes;
+            appendedAtLastGc = log.AppendedBytes;
         }
     }
 
@@ -62,11 +63,12 @@ public sealed class ValueSpill(ValueLog log, long cacheBytes)
         }
     }
 
-    private void MoveToLog(StoreValues values, Func<long, bool> isWanted)
+    private void MoveToLog(StoreValues values, Func<long, bool> shouldMove)
     {
-        for (var scan = values.Scan((address, _, _) => isWanted(address)); !scan.IsOver; Flush(values))
+        for (var scan = values.Scan((address, _, _) => shouldMove(address)); !scan.IsOver; Flush(values))
         {
-            scan.Next(StepBytes).ForEach(it => values.Place(it.Name, it.Value.Cold is null ? null : it.Value.Read().ToArray()));
+            // A cold value is not in memory, and must be read from its old file.
+            scan.Next(FlushBytes).ForEach(it => values.Place(it.Name, it.Value.Cold is null ? null : it.Value.Read().ToArray()));
         }
     }
 

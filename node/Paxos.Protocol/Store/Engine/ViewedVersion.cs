@@ -21,7 +21,7 @@ public readonly record struct ViewedVersion
     /// <summary>The length of its value.</summary>
     public int ValueLength => pages.Read(id).Value.Length;
 
-    /// <summary>The location of its value; null for a small value, which is stored inline.</summary>
+    /// <summary>The location of its value in the value files; null for a small value, which is stored inline.</summary>
     internal ValuePlace? Place => pages.Read(id).Value.IsLarge ? pages.SlotOf(id).Place : null;
 
     /// <summary>Reads the version. It may block on the disk.</summary>

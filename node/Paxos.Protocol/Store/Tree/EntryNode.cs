@@ -4,7 +4,8 @@ namespace Paxos.Protocol.Store.Tree;
 
 /// <summary>
 /// The base class of the B+tree's leaves and inner nodes: items sorted by key. Each entry also has a head: eight bytes of its key, cached
-/// to speed up searches.
+/// to speed up searches. Leaves hold only version ids; keys and values are read from <see cref="VersionPages"/>. The owner identifies the
+/// edit that may change the node in place (copy-on-write).
 /// </summary>
 internal abstract class EntryNode<TItem>(object owner) : TreeNode(owner)
     where TItem : struct
@@ -16,6 +17,8 @@ internal abstract class EntryNode<TItem>(object owner) : TreeNode(owner)
     {
         Shift(index, index + 1);
         Items[index] = item;
+
+        // Sum adds the entry to this node's LiveKeys and LiveBytes; with -1 it subtracts the entry.
         Sum(index, 1, pages);
         UpdateHead(index, pages);
     }
@@ -34,16 +37,17 @@ internal abstract class EntryNode<TItem>(object owner) : TreeNode(owner)
         Items[Count..(Count + count)].Clear();
     }
 
+    /// <summary>Moves entries from a sibling node into this one.</summary>
     public override void Take(TreeNode source, int sourceIndex, int index, int count, VersionPages pages)
     {
         var other = (EntryNode<TItem>)source;
         Shift(index, index + count);
         other.Items[sourceIndex..(sourceIndex + count)].CopyTo(Items[index..]);
-        var keys = other.LiveKeys;
-        var bytes = other.LiveBytes;
+        var sourceKeysBefore = other.LiveKeys;
+        var sourceBytesBefore = other.LiveBytes;
         other.Remove(sourceIndex, count, pages);
-        LiveKeys += keys - other.LiveKeys;
-        LiveBytes += bytes - other.LiveBytes;
+        LiveKeys += sourceKeysBefore - other.LiveKeys;
+        LiveBytes += sourceBytesBefore - other.LiveBytes;
         UpdateHeads(pages);
         other.UpdateHeads(pages);
     }

@@ -54,7 +54,7 @@ internal readonly record struct KeyHistory(VersionPages Pages, VersionIds Ids)
     /// </summary>
     public int CountCompacted(long revision)
     {
-        // Most keys of a large store have a single version, and a sweep need not read their pages.
+        // Most keys of a large store have a single version, and compaction need not read their memory pages.
         var newestBelow = VersionCount == 1 && IsLive ? -1 : IndexAt(revision);
         if (newestBelow < 0)
         {
@@ -102,31 +102,31 @@ internal readonly record struct KeyHistory(VersionPages Pages, VersionIds Ids)
 /// </remarks>
 internal readonly record struct VersionIds
 {
-    private readonly VersionId[]? many;
+    private readonly VersionId[]? sharedIds;
 
     // The bits of the only id, or the number of ids in the array.
-    private readonly long onlyOrCount;
+    private readonly long singleIdOrCount;
 
     public VersionIds(VersionId only)
     {
-        onlyOrCount = only.Bits;
+        singleIdOrCount = only.Bits;
     }
 
-    private VersionIds(VersionId[] many, int count)
+    private VersionIds(VersionId[] sharedIds, int count)
     {
-        this.many = many;
-        onlyOrCount = count;
+        this.sharedIds = sharedIds;
+        singleIdOrCount = count;
     }
 
-    public int Count => many is null ? 1 : (int)onlyOrCount;
+    public int Count => sharedIds is null ? 1 : (int)singleIdOrCount;
 
     public VersionId Newest => this[Count - 1];
 
-    public VersionId this[int index] => many is null ? new VersionId(onlyOrCount) : many[index];
+    public VersionId this[int index] => sharedIds is null ? new VersionId(singleIdOrCount) : sharedIds[index];
 
     public VersionIds Append(VersionId next)
     {
-        var grown = many ?? [Newest, default];
+        var grown = sharedIds ?? [Newest, default];
         if (grown.Length == Count)
         {
             Array.Resize(ref grown, 2 * Count);
@@ -138,5 +138,6 @@ internal readonly record struct VersionIds
     }
 
     /// <summary>The list without its oldest ids. At least one must remain.</summary>
-    public VersionIds Skip(int count) => count == Count - 1 ? new VersionIds(Newest) : new VersionIds(many![count..Count], Count - count);
+    public VersionIds Skip(int count) =>
+        count == Count - 1 ? new VersionIds(Newest) : new VersionIds(sharedIds![count..Count], Count - count);
 }

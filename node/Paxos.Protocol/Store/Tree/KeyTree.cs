@@ -114,10 +114,10 @@ internal sealed class KeyTree(TreeNode root, VersionPages pages)
         return (LeafNode)node;
     }
 
-    private long Sum(KeyRange range, long total, Func<TreeNode, int, VersionPages, long> weigh) =>
-        Math.Max(0, (range.IsUnbounded ? total : SumBelow(range.RangeEnd.Span, weigh)) - SumBelow(range.From.Span, weigh));
+    private long Sum(KeyRange range, long total, Func<TreeNode, int, VersionPages, long> weightOf) =>
+        Math.Max(0, (range.IsUnbounded ? total : SumBelow(range.RangeEnd.Span, weightOf)) - SumBelow(range.From.Span, weightOf));
 
-    private long SumBelow(ReadOnlySpan<byte> key, Func<TreeNode, int, VersionPages, long> weigh)
+    private long SumBelow(ReadOnlySpan<byte> key, Func<TreeNode, int, VersionPages, long> weightOf)
     {
         var sum = 0L;
         var node = Root;
@@ -126,7 +126,7 @@ internal sealed class KeyTree(TreeNode root, VersionPages pages)
             var child = inner.ChildIndex(key, pages);
             for (var i = 0; i < child; i++)
             {
-                sum += weigh(inner, i, pages);
+                sum += weightOf(inner, i, pages);
             }
 
             node = inner.Items[child].Node;
@@ -136,7 +136,7 @@ internal sealed class KeyTree(TreeNode root, VersionPages pages)
         var found = leaf.Search(key, pages);
         for (var i = 0; i < (found >= 0 ? found : ~found); i++)
         {
-            sum += weigh(leaf, i, pages);
+            sum += weightOf(leaf, i, pages);
         }
 
         return sum;

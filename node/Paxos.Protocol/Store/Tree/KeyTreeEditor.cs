@@ -11,6 +11,8 @@ internal sealed class KeyTreeEditor
 {
     private readonly VersionArena arena;
     private readonly VersionPages pages;
+
+    // A token that marks the nodes created since the last Freeze. Only those may be changed in place.
     private object owner = new();
     private TreeNode root;
 
@@ -37,32 +39,32 @@ internal sealed class KeyTreeEditor
         return new KeyTree(root, arena.Freeze());
     }
 
-    /// <summary>Adds a history, or replaces the one with the same key.</summary>
+    /// <summary>Adds a key's version history, or replaces the one with the same key.</summary>
     public void Set(KeyHistory history)
     {
-        var top = ToWritable(root);
-        if (Set(top, history.Key.Span, history.Ids, onRightEdge: true) is { } right)
+        var newRoot = ToWritable(root);
+        if (Set(newRoot, history.Key.Span, history.Ids, onRightEdge: true) is { } right)
         {
-            var above = new InnerNode(owner);
-            above.Insert(0, ToChild(top), pages);
-            above.Insert(1, ToChild(right), pages);
-            top = above;
+            var parent = new InnerNode(owner);
+            parent.Insert(0, ToChild(newRoot), pages);
+            parent.Insert(1, ToChild(right), pages);
+            newRoot = parent;
         }
 
-        Replace(top);
+        SetRoot(newRoot);
     }
 
     /// <summary>Removes the history of an existing key.</summary>
     public void Remove(ReadOnlySpan<byte> key)
     {
-        var top = ToWritable(root);
-        Remove(top, key);
-        while (top is InnerNode { Count: 1 } inner)
+        var newRoot = ToWritable(root);
+        Remove(newRoot, key);
+        while (newRoot is InnerNode { Count: 1 } inner)
         {
-            top = inner.Items[0].Node;
+            newRoot = inner.Items[0].Node;
         }
 
-        Replace(top);
+        SetRoot(newRoot);
     }
 
     private TreeNode? SplitIfFull(TreeNode node, int insertAt, bool onRightEdge)
@@ -72,11 +74,11 @@ internal sealed class KeyTreeEditor
             return null;
         }
 
-        // Otherwise ascending keys, such as those of appended values, would leave every node half empty.
+        // An insert after the tree's last key starts an empty node. Splitting in half for ascending keys would leave every node half empty.
         var isAppend = onRightEdge && insertAt == node.Count;
         var right = node.NewSibling();
-        var moved = isAppend ? 0 : node.Count / 2;
-        right.Take(node, node.Count - moved, 0, moved, pages);
+        var movedCount = isAppend ? 0 : node.Count / 2;
+        right.Take(node, node.Count - movedCount, 0, movedCount, pages);
         return right;
     }
 
@@ -106,11 +108,11 @@ internal sealed class KeyTreeEditor
         return node.Copy(owner);
     }
 
-    private void Replace(TreeNode top)
+    private void SetRoot(TreeNode newRoot)
     {
-        if (!ReferenceEquals(top, root))
+        if (!ReferenceEquals(newRoot, root))
         {
-            root = top;
+            root = newRoot;
             Current = new KeyTree(root, pages);
         }
     }
@@ -120,7 +122,7 @@ internal sealed class KeyTreeEditor
     {
         if (node is InnerNode inner)
         {
-            return SetBelow(inner, key, ids, onRightEdge);
+            return SetInChild(inner, key, ids, onRightEdge);
         }
 
         var leaf = (LeafNode)node;
@@ -136,7 +138,7 @@ internal sealed class KeyTreeEditor
         return right;
     }
 
-    private TreeNode? SetBelow(InnerNode node, ReadOnlySpan<byte> key, VersionIds ids, bool onRightEdge)
+    private TreeNode? SetInChild(InnerNode node, ReadOnlySpan<byte> key, VersionIds ids, bool onRightEdge)
     {
         var index = node.ChildIndex(key, pages);
         if (index == 0 && key.SequenceCompareTo(node.Items[0].Key) < 0)
@@ -145,6 +147,8 @@ internal sealed class KeyTreeEditor
         }
 
         var child = ToWritableChild(node, index);
+
+        // Subtract the child's key and byte counts from this node's totals, and add them back after the change.
         node.Sum(index, -1, pages);
         var newChild = Set(child, key, ids, onRightEdge && index == node.Count - 1);
         node.Sum(index, 1, pages);
@@ -163,7 +167,7 @@ internal sealed class KeyTreeEditor
         if (node is LeafNode leaf)
         {
             var found = leaf.Search(key, pages);
-            Invariant.Check(found >= 0, $"the index does not hold the key of {key.Length} bytes to be taken out");
+            Invariant.Check(found >= 0, $"the key to remove ({key.Length} bytes) is not in the index");
             leaf.Remove(found, 1, pages);
             return;
         }
@@ -176,12 +180,12 @@ internal sealed class KeyTreeEditor
         inner.Sum(index, 1, pages);
         if (child.Count < TreeNode.CountMin)
         {
-            Refill(inner, index);
+            Rebalance(inner, index);
         }
     }
 
     /// <summary>Fills a child that has too few entries with those of a neighbour.</summary>
-    private void Refill(InnerNode node, int index)
+    private void Rebalance(InnerNode node, int index)
     {
         if (node.Items[index].Node.Count == 0)
         {

@@ -48,7 +48,7 @@ internal abstract class TreeNode(object owner)
     /// <summary>An entry's part of <see cref="LiveBytes"/>.</summary>
     public abstract long LiveBytesAt(int index, VersionPages pages);
 
-    /// <summary>Adds an entry to the sums, or with a sign of -1 takes it off.</summary>
+    /// <summary>Adds an entry to <see cref="LiveKeys"/> and <see cref="LiveBytes"/>; a sign of -1 subtracts it.</summary>
     public void Sum(int index, int sign, VersionPages pages)
     {
         LiveKeys += sign * LiveKeysAt(index);
@@ -69,13 +69,13 @@ internal abstract class TreeNode(object owner)
         while (low <= high)
         {
             var middle = (low + high) >>> 1;
-            var order = head == heads[middle] ? key.SequenceCompareTo(KeyAt(middle, pages)) : head.CompareTo(heads[middle]);
-            if (order == 0)
+            var comparison = head == heads[middle] ? key.SequenceCompareTo(KeyAt(middle, pages)) : head.CompareTo(heads[middle]);
+            if (comparison == 0)
             {
                 return middle;
             }
 
-            (low, high) = order < 0 ? (low, middle - 1) : (middle + 1, high);
+            (low, high) = comparison < 0 ? (low, middle - 1) : (middle + 1, high);
         }
 
         return ~low;
@@ -124,12 +124,12 @@ internal abstract class TreeNode(object owner)
 
     private ulong HeadOf(ReadOnlySpan<byte> key)
     {
-        var rest = key[prefix.Length..];
-        if (!BinaryPrimitives.TryReadUInt64BigEndian(rest, out var head))
+        var suffix = key[prefix.Length..];
+        if (!BinaryPrimitives.TryReadUInt64BigEndian(suffix, out var head))
         {
-            for (var index = 0; index < rest.Length; index++)
+            for (var index = 0; index < suffix.Length; index++)
             {
-                head |= (ulong)rest[index] << (56 - (8 * index));
+                head |= (ulong)suffix[index] << (56 - (8 * index));
             }
         }
 

@@ -1,6 +1,9 @@
 namespace Paxos.Protocol.Store.Values;
 
-/// <summary>Value files that discard all writes, for a store whose large values will never be read.</summary>
+/// <summary>
+/// A no-op implementation of the files that store large values. It finds no existing files and discards all writes (an empty error string
+/// means success). It is for a store whose large values will never be read.
+/// </summary>
 public sealed class DiscardedValues : IValueFiles
 {
     /// <inheritdoc/>

@@ -1,6 +1,9 @@
 namespace Paxos.Protocol.Store.Values;
 
-/// <summary>Divides a learner's free disk space between writes and a reserve for garbage collection and snapshots.</summary>
+/// <summary>
+/// Divides a learner's free disk space between writes and a reserve for snapshots and for garbage collection, which copies the live values
+/// out of a value file (a file of large values) so that it can be deleted.
+/// </summary>
 /// <param name="FreeBytes">The free space, less the values that wait to be written.</param>
 /// <param name="CopiedBytes">What garbage collection has copied out of files that are not deleted yet.</param>
 /// <param name="SnapshotBytes">The size of a snapshot's file.</param>
@@ -34,7 +37,8 @@ internal readonly record struct DiskSpace(long FreeBytes, long CopiedBytes, long
     /// <summary>Whether garbage collection may copy the live bytes of one more file.</summary>
     public bool MayCopy(long bytes)
     {
-        // Only a snapshot releases the old file. Beyond one file, half of the space is left to writes.
+        // The old file can be deleted only after the next snapshot, so that must fit too. Copies may use the size of one file plus half of
+        // the space beyond the reserve; the other half is left for writes.
         var budget = FileBytes + (Math.Max(0, FreeBytes + CopiedBytes - ReserveBytes) / 2);
         return bytes + SnapshotBytes <= FreeBytes && (CopiedBytes == 0 || CopiedBytes + bytes <= budget);
     }

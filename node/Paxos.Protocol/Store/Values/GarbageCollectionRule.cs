@@ -17,20 +17,21 @@ internal static class GarbageCollectionRule
     /// <param name="isDiskShort">Whether disk space is low, so that less garbage is tolerated.</param>
     public static GarbageCollectionPlan Plan(IEnumerable<(long File, long Bytes, long Live)> files, DiskSpace space, bool isDiskShort)
     {
-        var used = files.Where(file => file.Live > 0).ToList();
-        var live = used.Sum(file => file.Live);
-        var garbage = used.Sum(file => file.Bytes - file.Live);
-        var allowed = isDiskShort ? Math.Clamp(space.WritableBytes, 0, live / 10) : live + space.FileBytes;
+        var filesInUse = files.Where(file => file.Live > 0).ToList();
+        var liveBytes = filesInUse.Sum(file => file.Live);
+        var garbage = filesInUse.Sum(file => file.Bytes - file.Live);
+        var garbageMax = isDiskShort ? Math.Clamp(space.WritableBytes, 0, liveBytes / 10) : liveBytes + space.FileBytes;
         var chosen = new HashSet<long>();
         var lacksSpace = false;
-        if (garbage <= allowed)
+        if (garbage <= garbageMax)
         {
             return new GarbageCollectionPlan(chosen, lacksSpace);
         }
 
-        // A pass visits the whole index, so it frees a twentieth more than it must.
-        var candidates = used.Where(file => IsWorthwhile(file.Bytes - file.Live, file.Bytes));
-        foreach (var file in candidates.OrderBy(file => (double)file.Live / file.Bytes).TakeWhile(_ => garbage > allowed - (live / 20)))
+        // A pass visits the whole index, so it frees an extra 5% of the live size to postpone the next pass.
+        var candidates = filesInUse.Where(file => IsWorthwhile(file.Bytes - file.Live, file.Bytes));
+        foreach (var file in candidates.OrderBy(file => (double)file.Live / file.Bytes)
+            .TakeWhile(_ => garbage > garbageMax - (liveBytes / 20)))
         {
             if (!space.MayCopy(file.Live))
             {

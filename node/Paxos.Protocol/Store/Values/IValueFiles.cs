@@ -1,12 +1,12 @@
 namespace Paxos.Protocol.Store.Values;
 
 /// <summary>
-/// The value files: numbered, append-only files of raw values. Every call blocks on the disk. Reads are thread-safe; other calls must come
-/// from one thread at a time.
+/// The value files: numbered, append-only files of raw values. An address encodes a file number and an offset. Every call blocks on the
+/// disk. Reads are thread-safe; other calls must come from one thread at a time.
 /// </summary>
 public interface IValueFiles
 {
-    /// <summary>The files that an earlier process has left.</summary>
+    /// <summary>The number and size of each file that existed at startup.</summary>
     public IReadOnlyList<(long File, long Bytes)> Found { get; }
 
     /// <summary>Fills <paramref name="value"/>; false if the file is gone, too short or unreadable.</summary>

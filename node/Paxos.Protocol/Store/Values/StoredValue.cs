@@ -11,7 +11,7 @@ internal readonly struct StoredValue
 
     public StoredValue(ColdValue cold) => Cold = cold;
 
-    /// <summary>Null if the bytes are in memory.</summary>
+    /// <summary>The reference to the value on disk; null if the bytes are in memory.</summary>
     public ColdValue? Cold { get; }
 
     public int Length => Cold is null ? bytes.Length : Cold.Place.Length;
@@ -20,7 +20,7 @@ internal readonly struct StoredValue
 
     public static implicit operator StoredValue(ReadOnlyMemory<byte> bytes) => new(bytes);
 
-    /// <summary>The bytes; see <see cref="ValueReader.Read"/>.</summary>
+    /// <summary>Returns the bytes. If they are not in memory, <see cref="ValueReader.Read"/> loads them.</summary>
     public ReadOnlyMemory<byte> Read() => Cold is null ? bytes : Cold.Reader.Read(Cold);
 }
 
@@ -29,7 +29,7 @@ internal readonly struct StoredValue
 /// </summary>
 public readonly record struct ValueName(ReadOnlyMemory<byte> Key, long Revision);
 
-/// <summary>A large value that is not in memory.</summary>
+/// <summary>A large value that is not in memory. <c>Place</c> is its file address, length and checksum.</summary>
 /// <param name="IsMissing">Whether it is known to be unreadable: it is damaged, or not yet fetched from another learner.</param>
 internal sealed record ColdValue(ValueReader Reader, ValueName Name, ValuePlace Place, bool IsMissing);
 

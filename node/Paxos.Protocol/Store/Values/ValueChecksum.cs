@@ -13,27 +13,27 @@ internal static class ValueChecksum
     private const uint Polynomial = 0x82F6_3B78;
     private const uint One = 1u << 31;
 
-    // What 1, 2, 4 and so on bytes of zeroes multiply a checksum by.
+    // Entry i is the factor by which appending 2^i zero bytes multiplies a checksum.
     private static readonly uint[] Shifts = CreateShifts();
 
-    /// <summary>The checksum after some more bytes.</summary>
+    /// <summary>Extends a checksum with more bytes.</summary>
     public static uint Append(uint checksum, ReadOnlySpan<byte> bytes)
     {
-        var numbers = MemoryMarshal.Cast<byte, ulong>(bytes);
-        foreach (var number in numbers)
+        var words = MemoryMarshal.Cast<byte, ulong>(bytes);
+        foreach (var word in words)
         {
-            checksum = BitOperations.Crc32C(checksum, number);
+            checksum = BitOperations.Crc32C(checksum, word);
         }
 
-        foreach (var rest in bytes[(numbers.Length * sizeof(ulong))..])
+        foreach (var tailByte in bytes[(words.Length * sizeof(ulong))..])
         {
-            checksum = BitOperations.Crc32C(checksum, rest);
+            checksum = BitOperations.Crc32C(checksum, tailByte);
         }
 
         return checksum;
     }
 
-    /// <summary>The same, for bytes of which only length and checksum are known.</summary>
+    /// <summary>Extends a checksum with a value on disk, using only that value's length and checksum.</summary>
     public static uint Append(uint checksum, ValuePlace value)
     {
         for (var bits = value.Length; bits != 0; bits &= bits - 1)
@@ -44,6 +44,7 @@ internal static class ValueChecksum
         return checksum ^ value.Checksum;
     }
 
+    // Multiplies two polynomials over GF(2), modulo the CRC polynomial.
     private static uint Multiply(uint left, uint right)
     {
         var product = 0u;

@@ -13,8 +13,8 @@ public sealed class ValueLog
     private const int RunBytesMax = 4 << 20;
 
     private readonly int fileBytes;
-    private readonly Queue<(long Address, ReadOnlyMemory<byte> Bytes)> waiting = new();
-    private readonly SortedList<long, long> sizes = [];
+    private readonly Queue<(long Address, ReadOnlyMemory<byte> Bytes)> writeQueue = new();
+    private readonly SortedList<long, long> fileSizes = [];
     private readonly List<ValuePin> pins = [];
 
     /// <summary>Creates an empty log.</summary>
@@ -29,7 +29,7 @@ public sealed class ValueLog
     /// <summary>The underlying files.</summary>
     public IValueFiles Files { get; }
 
-    /// <summary>The bytes of all its files, with what waits to be written.</summary>
+    /// <summary>The bytes of all its files, including queued values.</summary>
     public long Bytes { get; private set; }
 
     /// <summary>The bytes that wait to be written.</summary>
@@ -42,7 +42,7 @@ public sealed class ValueLog
     internal long End { get; private set; } = ValuePlace.StartOf(1);
 
     /// <summary>All values below this address can be read from their files.</summary>
-    internal long WrittenTo => waiting.TryPeek(out var first) ? first.Address : End;
+    internal long WrittenTo => writeQueue.TryPeek(out var first) ? first.Address : End;
 
     /// <summary>
     /// A counter that orders views (immutable copies of the store) and unused files: a view needs no file that became unused in an earlier
@@ -50,7 +50,7 @@ public sealed class ValueLog
     /// </summary>
     internal long Generation { get; set; }
 
-    /// <summary>The generation of the oldest pin.</summary>
+    /// <summary>The generation of the oldest active <see cref="ValuePin"/>; the maximum value if there is none.</summary>
     internal long OldestPin
     {
         get
@@ -61,20 +61,20 @@ public sealed class ValueLog
     }
 
     /// <summary>The files that nothing more is written to, with their sizes.</summary>
-    internal IEnumerable<KeyValuePair<long, long>> Closed => sizes.TakeWhile(file => file.Key < ValuePlace.FileOf(WrittenTo));
+    internal IEnumerable<KeyValuePair<long, long>> Closed => fileSizes.TakeWhile(file => file.Key < ValuePlace.FileOf(WrittenTo));
 
     /// <summary>Takes over files that were written elsewhere or earlier.</summary>
     internal void Adopt(IEnumerable<(long File, long Bytes)> files)
     {
         foreach (var (file, bytes) in files)
         {
-            Bytes += sizes.TryAdd(file, bytes) ? bytes : 0;
+            Bytes += fileSizes.TryAdd(file, bytes) ? bytes : 0;
             SkipTo(file + 1);
         }
     }
 
     /// <summary>Takes over the files of a branch that is no longer written to.</summary>
-    internal void Adopt(ValueLog branch) => Adopt(branch.sizes.Select(file => (file.Key, file.Value)));
+    internal void Adopt(ValueLog branch) => Adopt(branch.fileSizes.Select(file => (file.Key, file.Value)));
 
     /// <summary>Creates a log for another thread, with its own range of file numbers.</summary>
     internal ValueLog Branch()
@@ -91,20 +91,20 @@ public sealed class ValueLog
     /// <summary>The next value starts a new file.</summary>
     internal void CloseFile() => SkipTo(ValuePlace.FileOf(End) + 1);
 
-    /// <summary>Whether a value lies within a file.</summary>
-    internal bool Covers(ValuePlace place) => ValuePlace.OffsetOf(place.Address) + place.Length <= sizes.GetValueOrDefault(place.File);
+    /// <summary>Whether the value's file is known and long enough to contain it.</summary>
+    internal bool Covers(ValuePlace place) => ValuePlace.OffsetOf(place.Address) + place.Length <= fileSizes.GetValueOrDefault(place.File);
 
     /// <summary>Queues a value and returns its address. The bytes must not change afterwards.</summary>
     internal long Append(ReadOnlyMemory<byte> value)
     {
         var address = End;
         var file = ValuePlace.FileOf(End);
-        waiting.Enqueue((address, value));
+        writeQueue.Enqueue((address, value));
         End += value.Length;
         WaitingBytes += value.Length;
         Bytes += value.Length;
         AppendedBytes += value.Length;
-        sizes[file] = ValuePlace.OffsetOf(End);
+        fileSizes[file] = ValuePlace.OffsetOf(End);
         SkipTo(ValuePlace.OffsetOf(End) >= fileBytes ? file + 1 : file);
         return address;
     }
@@ -114,7 +114,7 @@ public sealed class ValueLog
     {
         var run = new List<ReadOnlyMemory<byte>>();
         var first = WrittenTo;
-        foreach (var (_, bytes) in waiting.TakeWhile(value => value.Address - first < RunBytesMax))
+        foreach (var (_, bytes) in writeQueue.TakeWhile(value => value.Address - first < RunBytesMax))
         {
             run.Add(bytes);
         }
@@ -127,7 +127,7 @@ public sealed class ValueLog
     {
         for (; count > 0; count--)
         {
-            WaitingBytes -= waiting.Dequeue().Bytes.Length;
+            WaitingBytes -= writeQueue.Dequeue().Bytes.Length;
         }
     }
 
@@ -149,7 +149,7 @@ public sealed class ValueLog
     }
 
     /// <summary>Forgets a closed file, which its owner deletes.</summary>
-    internal void Remove(long file) => Bytes -= sizes.Remove(file, out var bytes) ? bytes : 0;
+    internal void Remove(long file) => Bytes -= fileSizes.Remove(file, out var bytes) ? bytes : 0;
 
     /// <summary>Keeps every file that is in use now or later, until the pin is disposed.</summary>
     internal ValuePin Pin()

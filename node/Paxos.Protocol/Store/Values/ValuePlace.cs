@@ -2,7 +2,7 @@ namespace Paxos.Protocol.Store.Values;
 
 /// <summary>The location of a large value in one learner's value files. Only length and checksum are the same on all learners.</summary>
 /// <param name="Address">The file's number and the offset in it; 0 if the value is in no file.</param>
-/// <param name="Checksum">See <see cref="ValueChecksum"/>.</param>
+/// <param name="Checksum">The value's CRC-32C, which every read verifies (rule W3 in protocol.md).</param>
 public readonly record struct ValuePlace(long Address, int Length, uint Checksum)
 {
     /// <summary>A value up to this length is stored inline. The snapshot format depends on it, so it can never change.</summary>

@@ -1,13 +1,16 @@
 namespace Paxos.Protocol.Store.Values;
 
-/// <summary>Reads an uncached value from disk, or during a dry run only records that it is needed.</summary>
+/// <summary>
+/// Reads an uncached value from disk, or during a dry run only records that it is needed, so that it can be prefetched. A
+/// <see cref="ColdValue"/> is such a value, and its <c>Place</c> is its location in a file.
+/// </summary>
 internal sealed class ValueReader
 {
     // The last two values of at least this size are cached: one may span several chunks of a response, and a watch event has two values.
-    private const int RememberedBytesMin = 32 << 10;
+    private const int CachedBytesMin = 32 << 10;
 
-    private Remembered? last;
-    private Remembered? beforeLast;
+    private CachedValue? last;
+    private CachedValue? beforeLast;
     private byte[] zeroes = [];
 
     /// <summary>A reader without files, for values whose bytes are never read.</summary>
@@ -32,25 +35,25 @@ internal sealed class ValueReader
             return zeroes.AsMemory(0, value.Place.Length);
         }
 
-        if ((last?.BytesOf(value.Place) ?? beforeLast?.BytesOf(value.Place)) is { } known)
+        if ((last?.BytesOf(value.Place) ?? beforeLast?.BytesOf(value.Place)) is { } cached)
         {
-            return known;
+            return cached;
         }
 
         Reads++;
         var bytes = (Files is null || value.IsMissing ? null : value.Place.ReadFrom(Files)) ?? throw new ValueUnreadableException(value);
-        if (bytes.Length >= RememberedBytesMin)
+        if (bytes.Length >= CachedBytesMin)
         {
             beforeLast = last;
-            last = new Remembered(value.Place, bytes);
+            last = new CachedValue(value.Place, bytes);
         }
 
         return bytes;
     }
 
     // One object, so that threads which share a reader never see the location of one value with the bytes of another.
-    private sealed record Remembered(ValuePlace Place, byte[] Bytes)
+    private sealed record CachedValue(ValuePlace Place, byte[] Bytes)
     {
-        public byte[]? BytesOf(ValuePlace wanted) => wanted == Place ? Bytes : null;
+        public byte[]? BytesOf(ValuePlace location) => location == Place ? Bytes : null;
     }
 }

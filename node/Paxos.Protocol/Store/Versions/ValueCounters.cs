@@ -8,7 +8,7 @@ namespace Paxos.Protocol.Store.Versions;
 /// </summary>
 internal sealed class ValueCounters
 {
-    private readonly Dictionary<long, long> liveBytes = [];
+    private readonly Dictionary<long, long> liveBytesByFile = [];
 
     /// <summary>The log that new values are appended to; null while they are kept only in memory.</summary>
     public ValueLog? Placing { get; set; }
@@ -21,12 +21,13 @@ internal sealed class ValueCounters
 
     public long UnplacedCount { get; private set; }
 
+    /// <summary>The number of values that are damaged, or not yet fetched from another learner.</summary>
     public long MissingCount { get; private set; }
 
     /// <summary>The live bytes in a file.</summary>
-    public long LiveBytesIn(long file) => liveBytes.GetValueOrDefault(file);
+    public long LiveBytesIn(long file) => liveBytesByFile.GetValueOrDefault(file);
 
-    /// <summary>Counts a slot that was added to a page.</summary>
+    /// <summary>Counts a slot that was added to a memory page, and appends an unplaced value to the value log, if there is one.</summary>
     public void Add(ValueSlots page, ref ValueSlot slot)
     {
         if (slot.IsUnplaced && Placing is { } log)
@@ -34,26 +35,28 @@ internal sealed class ValueCounters
             slot.Address = log.Append(slot.Cached);
         }
 
+        // The reference bit of CLOCK eviction: the page's cached values survive the next round.
         page.IsRecent = true;
-        Sum(page, slot, 1);
+        AdjustTotals(page, slot, 1);
     }
 
+    /// <summary>Stops counting a value that the current store no longer has.</summary>
     public void Release(ValueSlots page, ref ValueSlot slot)
     {
-        Sum(page, slot, -1);
+        AdjustTotals(page, slot, -1);
         slot.IsReleased = true;
     }
 
     /// <summary>Updates the cached bytes, address and state of a live value.</summary>
     public void Set(ValueSlots page, ref ValueSlot slot, byte[]? array, long address, bool isMissing = false)
     {
-        Sum(page, slot, -1);
+        AdjustTotals(page, slot, -1);
         // Set the array first: a reader on another thread that sees the new address may not be able to read from it yet.
         slot.Array = array;
         slot.Address = address;
         slot.IsMissing = isMissing;
         page.IsRecent |= array is not null;
-        Sum(page, slot, 1);
+        AdjustTotals(page, slot, 1);
     }
 
     /// <summary>Drops the bytes of a value that can be read from its file.</summary>
@@ -65,7 +68,7 @@ internal sealed class ValueCounters
         slot.Array = null;
     }
 
-    private void Sum(ValueSlots page, in ValueSlot slot, int sign)
+    private void AdjustTotals(ValueSlots page, in ValueSlot slot, int sign)
     {
         var bytes = (long)sign * slot.Length;
         Count += sign;
@@ -78,9 +81,9 @@ internal sealed class ValueCounters
 
         UnplacedCount += slot.IsUnplaced ? sign : 0;
         MissingCount += slot.IsMissing ? sign : 0;
-        if (slot.Address != 0 && ValuePlace.FileOf(slot.Address) is var file && (liveBytes[file] = LiveBytesIn(file) + bytes) == 0)
+        if (slot.Address != 0 && ValuePlace.FileOf(slot.Address) is var file && (liveBytesByFile[file] = LiveBytesIn(file) + bytes) == 0)
         {
-            liveBytes.Remove(file);
+            liveBytesByFile.Remove(file);
         }
     }
 }

@@ -12,23 +12,25 @@ internal sealed class ValueScan(VersionPages pages, Func<long, bool, bool, bool>
     // Limits one step to a few tenths of a millisecond.
     private const int VisitsMax = 32_768;
 
-    private const int FoundMax = 1_024;
+    private const int MatchesMax = 1_024;
 
-    private int page;
-    private int index;
+    // Where the next step resumes.
+    private int pageNumber;
+    private int versionIndex;
 
-    public bool IsOver => page >= pages.Count;
+    /// <summary>Whether the scan has visited all pages.</summary>
+    public bool IsOver => pageNumber >= pages.Count;
 
     /// <summary>
     /// The next matching values, until they and their keys reach <paramref name="bytesMax"/>. The list may be empty before the end.
     /// </summary>
     public List<(ValueName Name, StoredValue Value)> Next(long bytesMax)
     {
-        var found = new List<(ValueName, StoredValue)>();
+        var matches = new List<(ValueName, StoredValue)>();
         for (var visits = 0; !IsOver && visits < VisitsMax; visits++)
         {
-            var slots = pages[page]?.Slots;
-            for (var position = slots?.Find(index) ?? 0; position < slots?.Count; position++, visits++)
+            var slots = pages[pageNumber]?.Slots;
+            for (var position = slots?.Find(versionIndex) ?? 0; position < slots?.Count; position++, visits++)
             {
                 var slot = slots[position];
                 if (slot.IsReleased || !isWanted(slot.Address, slot.Array is not null, slot.IsMissing))
@@ -36,19 +38,19 @@ internal sealed class ValueScan(VersionPages pages, Func<long, bool, bool, bool>
                     continue;
                 }
 
-                var version = pages.Read(new VersionId(page, slot.Index, isTombstone: false), out var key);
-                found.Add((new ValueName(key, version.ModRevision), version.Value));
-                if ((bytesMax -= key.Length + slot.Length) <= 0 || found.Count == FoundMax)
+                var version = pages.Read(new VersionId(pageNumber, slot.Index, isTombstone: false), out var key);
+                matches.Add((new ValueName(key, version.ModRevision), version.Value));
+                if ((bytesMax -= key.Length + slot.Length) <= 0 || matches.Count == MatchesMax)
                 {
-                    index = slot.Index + 1;
-                    return found;
+                    versionIndex = slot.Index + 1;
+                    return matches;
                 }
             }
 
-            page++;
-            index = 0;
+            pageNumber++;
+            versionIndex = 0;
         }
 
-        return found;
+        return matches;
     }
 }

@@ -39,7 +39,7 @@ internal sealed class ValueSlots
     /// <summary>Frees the unused capacity.</summary>
     public void Close() => Array.Resize(ref slots, Count);
 
-    /// <summary>The position of the first slot of a version at or above an index.</summary>
+    /// <summary>The position of the first slot whose version's index in the page is at least <paramref name="index"/>.</summary>
     public int Find(int index)
     {
         var low = 0;
@@ -57,10 +57,12 @@ internal sealed class ValueSlots
 /// <summary>One large value. It is cached, or in a file, or both, unless it is missing.</summary>
 internal struct ValueSlot
 {
-    /// <summary>The value alone, or the batch or chunk in which it arrived; null if it is not cached.</summary>
+    /// <summary>
+    /// The array with the value: its own, or the command batch or snapshot chunk in which it arrived; null if it is not cached.
+    /// </summary>
     public volatile byte[]? Array;
 
-    /// <summary>Its address; 0 while it has none.</summary>
+    /// <summary>Its file number and offset; 0 until it is assigned to a value file.</summary>
     public long Address;
 
     /// <summary>Where it starts in its batch or chunk.</summary>
@@ -72,7 +74,7 @@ internal struct ValueSlot
     /// <summary>The index of its version in the page.</summary>
     public ushort Index;
 
-    /// <summary>Whether only older views have its version.</summary>
+    /// <summary>Whether the current store has dropped its version, so that only older views can read it.</summary>
     public bool IsReleased;
 
     /// <inheritdoc cref="ColdValue.IsMissing"/>

@@ -16,19 +16,19 @@ internal sealed class VersionArena
 
     // Page 0 is never used, so that no id is 0.
     private readonly List<VersionPage?> pages = [null, new()];
-    private readonly Stack<int> freeNumbers = new();
+    private readonly Stack<int> freePageNumbers = new();
     private readonly ByteWriter scratch = new();
 
     // The cached values that newer versions have replaced, oldest first. An id may have been given to another version since.
     private readonly Queue<(VersionId Id, ValuePlace Place)> replaced = new();
     private long replacedBytes;
-    private int open = 1;
-    private int lastVisited;
-    private int unvisitedCount;
-    private int lastEvicted;
+    private int openPageNumber = 1;
+    private int repackCursor;
+    private int pagesLeftToRepack;
+    private int clockHand;
 
     // Shared by all views that are taken while no page is added or replaced.
-    private VersionPages? frozen;
+    private VersionPages? frozenPages;
 
     public VersionArena()
     {
@@ -53,7 +53,7 @@ internal sealed class VersionArena
     public long HeldBytes => pages.Sum(page => page?.HeldBytes ?? 0);
 
     /// <summary>The current versions, as an immutable copy.</summary>
-    public VersionPages Freeze() => frozen ??= new([.. pages], ViewReader);
+    public VersionPages Freeze() => frozenPages ??= new([.. pages], ViewReader);
 
     /// <summary>The approximate memory of the pages that only <paramref name="older"/> has, unless they are counted already.</summary>
     public long MeasureDropped(VersionPages older, HashSet<VersionPage> counted)
@@ -73,28 +73,29 @@ internal sealed class VersionArena
     {
         if (key.Length > VersionPage.RepeatedKeyBytesMax)
         {
-            key = previous is { } known ? Pages.ReadKey(known) : key.ToArray();
+            key = previous is { } previousId ? Pages.ReadKey(previousId) : key.ToArray();
         }
 
+        // If values go to value files (Placing is their log), queue the overwritten value for early eviction from the cache.
         if (Values.Placing is not null && previous is { } older && FindCached(older) is { Address: not 0 } place)
         {
             replaced.Enqueue((older, place));
             replacedBytes += place.Length;
         }
 
-        if (!pages[open]!.HasCapacityFor(key, version.Value))
+        if (!pages[openPageNumber]!.HasCapacityFor(key, version.Value))
         {
             OpenPage();
         }
 
-        var page = pages[open]!;
+        var page = pages[openPageNumber]!;
         page.Add(key, version, scratch);
         if (version.Value.IsLarge)
         {
             Values.Add(page.Slots!, ref page.Slots![page.Slots.Count - 1]);
         }
 
-        return new VersionId(open, page.Count - 1, version.IsTombstone);
+        return new VersionId(openPageNumber, page.Count - 1, version.IsTombstone);
     }
 
     /// <summary>Releases a version. The writer must not use its id again.</summary>
@@ -109,26 +110,27 @@ internal sealed class VersionArena
 
         if (page.IsUnused)
         {
-            Shrink(id.Page);
+            RepackIfSparse(id.Page);
         }
 
         return version;
     }
 
     /// <summary>
-    /// Schedules all pages for <see cref="RepackSlice"/>. Call it after a sweep, or it would copy versions that are about to be freed.
+    /// Schedules all pages for <see cref="RepackSlice"/>. Call it after compacted versions have been released, or it would copy versions
+    /// that are about to be freed.
     /// </summary>
-    public void BeginRepacking() => unvisitedCount = pages.Count;
+    public void BeginRepacking() => pagesLeftToRepack = pages.Count;
 
     /// <summary>Replaces some sparse pages by dense copies, if a pass is scheduled.</summary>
     public void RepackSlice()
     {
         var bytes = 0L;
-        for (var visited = 0; unvisitedCount > 0 && visited < VisitedPagesMax && bytes < RepackedBytesMax; visited++)
+        for (var visited = 0; pagesLeftToRepack > 0 && visited < VisitedPagesMax && bytes < RepackedBytesMax; visited++)
         {
-            unvisitedCount--;
-            lastVisited = (lastVisited == 0 ? pages.Count : lastVisited) - 1;
-            bytes += Shrink(lastVisited);
+            pagesLeftToRepack--;
+            repackCursor = (repackCursor == 0 ? pages.Count : repackCursor) - 1;
+            bytes += RepackIfSparse(repackCursor);
         }
     }
 
@@ -151,13 +153,13 @@ internal sealed class VersionArena
         var visitsMax = Math.Min(2 * pages.Count, VisitedPagesMax);
         for (var visited = 0; Values.CachedBytes > cachedBytesMax && visited < visitsMax; visited++)
         {
-            lastEvicted = (lastEvicted + 1) % pages.Count;
-            if (pages[lastEvicted] is { Slots: { CachedBytes: > 0 } slots } page)
+            clockHand = (clockHand + 1) % pages.Count;
+            if (pages[clockHand] is { Slots: { CachedBytes: > 0 } slots } page)
             {
                 if (!slots.IsRecent && Evict(slots, writtenTo))
                 {
                     page.RecountCached();
-                    Shrink(lastEvicted);
+                    RepackIfSparse(clockHand);
                 }
 
                 slots.IsRecent = false;
@@ -175,21 +177,21 @@ internal sealed class VersionArena
         }
 
         // Evict an eighth at once, because the memory of each affected page must be recounted.
-        var touched = new SortedSet<int>();
+        var affectedPages = new SortedSet<int>();
         while (8 * replacedBytes > 7 * keptBytes && replaced.TryPeek(out var first) && first.Place.Address < writtenTo)
         {
             replacedBytes -= replaced.Dequeue().Place.Length;
             if (FindCached(first.Id) == first.Place)
             {
                 Values.Evict(pages[first.Id.Page]!.Slots!, ref Pages.SlotOf(first.Id));
-                touched.Add(first.Id.Page);
+                affectedPages.Add(first.Id.Page);
             }
         }
 
-        foreach (var number in touched)
+        foreach (var number in affectedPages)
         {
             pages[number]!.RecountCached();
-            Shrink(number);
+            RepackIfSparse(number);
         }
     }
 
@@ -217,34 +219,34 @@ internal sealed class VersionArena
 
     private void OpenPage()
     {
-        var full = open;
-        if (!freeNumbers.TryPop(out open))
+        var fullPageNumber = openPageNumber;
+        if (!freePageNumbers.TryPop(out openPageNumber))
         {
-            open = pages.Count;
+            openPageNumber = pages.Count;
             pages.Add(null);
-            unvisitedCount += unvisitedCount > 0 ? 1 : 0;
+            pagesLeftToRepack += pagesLeftToRepack > 0 ? 1 : 0;
         }
 
-        pages[open] = new VersionPage();
-        frozen = null;
-        pages[full]!.Close();
-        Shrink(full);
+        pages[openPageNumber] = new VersionPage();
+        frozenPages = null;
+        pages[fullPageNumber]!.Close();
+        RepackIfSparse(fullPageNumber);
     }
 
     /// <returns>The bytes that were copied.</returns>
-    private long Shrink(int number)
+    private long RepackIfSparse(int number)
     {
-        if (number == open || pages[number] is not { IsSparse: true } page)
+        if (number == openPageNumber || pages[number] is not { IsSparse: true } page)
         {
             return 0;
         }
 
         pages[number] = page.IsUnused ? null : page.Repack(scratch);
-        frozen = null;
+        frozenPages = null;
         DroppedPages++;
         if (page.IsUnused)
         {
-            freeNumbers.Push(number);
+            freePageNumbers.Push(number);
         }
 
         return pages[number]?.HeldBytes ?? 0;

@@ -11,8 +11,8 @@ namespace Paxos.Protocol.Store.Versions;
 /// </summary>
 /// <remarks>
 /// A record is the key, the five numbers of <see cref="KeyVersion"/>, and the value. Key and value each begin with the number of their
-/// source, followed by offset and length; or with 0, followed by the bytes themselves. A large value is 1 and the position of its slot,
-/// which is its entry in <see cref="Slots"/>.
+/// source, followed by offset and length; or with 0, followed by the bytes themselves. A large value is encoded as the marker 1 and the
+/// position of its slot, which is its entry in <see cref="Slots"/>.
 /// </remarks>
 internal sealed class VersionPage
 {
@@ -26,9 +26,9 @@ internal sealed class VersionPage
     private const int BytesTarget = 128 << 10;
 
     // A page of large values may be larger. They are copied quickly, and a view copies the list of all pages.
-    private const int LargeTargetTimes = 8;
+    private const int LargeValueSizeFactor = 8;
 
-    private const int InSlot = 1;
+    private const int SlotMarker = 1;
 
     // The approximate memory of a record without key and value, and of an empty array.
     private const int OverheadBytes = 24;
@@ -40,14 +40,14 @@ internal sealed class VersionPage
     // The index that each record had before the page was repacked, ascending; null if none is missing.
     private ushort[]? indexes;
 
-    // Only the writer uses the rest.
-    private int length;
-    private int sourceCount = InSlot + 1;
-    private int lastShared;
+    // Only the writer thread uses the fields below.
+    private int recordsLength;
+    private int sourceCount = SlotMarker + 1;
+    private int lastSourceIndex;
     private long heldBytes;
     private long usedBytes;
 
-    // The arrays that only slots hold, and the last of them.
+    // The total size of the arrays that only slots reference, and the array that was counted last.
     private long slotArrayBytes;
     private byte[]? lastSlotArray;
     private bool[]? released;
@@ -78,23 +78,23 @@ internal sealed class VersionPage
     {
         var reader = Seek(index);
         key = ReadBytes(ref reader, reader.Varint());
-        var created = reader.SignedVarint();
-        var modified = reader.SignedVarint();
+        var revisionsSinceCreate = reader.SignedVarint();
+        var modRevision = reader.SignedVarint();
         var version = reader.SignedVarint();
         var lease = reader.SignedVarint();
-        var order = (int)reader.SignedVarint();
+        var subRevision = (int)reader.SignedVarint();
         var source = reader.Varint();
-        var value = source == InSlot ? ReadSlot((int)reader.Varint(), values, new(key, modified)) : ReadBytes(ref reader, source);
-        return new KeyVersion(modified - created, modified, version, value) { Lease = lease, Order = order };
+        var value = source == SlotMarker ? ReadSlot((int)reader.Varint(), values, new(key, modRevision)) : ReadBytes(ref reader, source);
+        return new KeyVersion(modRevision - revisionsSinceCreate, modRevision, version, value) { Lease = lease, Order = subRevision };
     }
 
     /// <summary>
     /// Whether a version fits into this page. Pages end at a source boundary if possible, so that only one retains each source.
     /// </summary>
     public bool HasCapacityFor(ReadOnlyMemory<byte> key, in StoredValue value) =>
-        Count < VersionId.IndexesMax && length < BytesTarget
-        && (heldBytes + (slotArrayBytes / LargeTargetTimes) < BytesTarget
-            || (FindSource(key, value) is { } source ? source == sources[lastShared] || source == lastSlotArray : !value.IsLarge));
+        Count < VersionId.IndexesMax && recordsLength < BytesTarget
+        && (heldBytes + (slotArrayBytes / LargeValueSizeFactor) < BytesTarget
+            || (FindSource(key, value) is { } source ? source == sources[lastSourceIndex] || source == lastSlotArray : !value.IsLarge));
 
     /// <summary>Adds a version at the index <see cref="Count"/>.</summary>
     /// <param name="scratch">Is overwritten.</param>
@@ -106,14 +106,14 @@ internal sealed class VersionPage
             AddSlot(CreateSlot(version.Value, source));
             source = null;
         }
-        else if (source is not null && source != sources[lastShared])
+        else if (source is not null && source != sources[lastSourceIndex])
         {
-            lastShared = AddSource(source);
+            lastSourceIndex = AddSource(source);
             heldBytes += source.Length + OverheadBytes;
             slotArrayBytes -= source == lastSlotArray ? source.Length : 0;
         }
 
-        Write(key, version, source is null ? 0 : lastShared, scratch);
+        Write(key, version, source is null ? 0 : lastSourceIndex, scratch);
     }
 
     /// <summary>Records that the current store no longer has a version. Older views can still read it.</summary>
@@ -132,10 +132,10 @@ internal sealed class VersionPage
         return version;
     }
 
-    /// <summary>Records that a slot has got an array of its own.</summary>
+    /// <summary>Adds the memory of a large value that was cached in its own array.</summary>
     public void CountCached(int bytes) => slotArrayBytes += bytes;
 
-    /// <summary>Records that slots have lost their arrays.</summary>
+    /// <summary>Recomputes the memory of cached values after some were evicted.</summary>
     public void RecountCached()
     {
         slotArrayBytes = 0;
@@ -149,7 +149,7 @@ internal sealed class VersionPage
     /// <summary>Frees the unused capacity.</summary>
     public void Close()
     {
-        Array.Resize(ref records, length);
+        Array.Resize(ref records, recordsLength);
         Array.Resize(ref offsets, Count);
         Array.Resize(ref sources, sourceCount);
         Slots?.Close();
@@ -159,16 +159,16 @@ internal sealed class VersionPage
     public VersionPage Repack(ByteWriter scratch)
     {
         var packed = new VersionPage { records = new byte[usedBytes] };
-        var kept = new List<ushort>();
+        var liveIndexes = new List<ushort>();
         for (var position = 0; position < Count; position++)
         {
             if (released is null || released.Length <= position || !released[position])
             {
-                kept.Add(indexes?[position] ?? (ushort)position);
-                var version = Read(kept[^1], ValueReader.None, out var key);
+                liveIndexes.Add(indexes?[position] ?? (ushort)position);
+                var version = Read(liveIndexes[^1], ValueReader.None, out var key);
                 if (version.Value.IsLarge)
                 {
-                    var slot = Slots![Slots.Find(kept[^1])];
+                    var slot = Slots![Slots.Find(liveIndexes[^1])];
                     packed.AddSlot(slot with { Array = slot.Array?.Length > slot.Length ? slot.Cached.ToArray() : slot.Array });
                 }
 
@@ -176,17 +176,18 @@ internal sealed class VersionPage
             }
         }
 
-        packed.indexes = kept[^1] == kept.Count - 1 ? null : [.. kept];
+        packed.indexes = liveIndexes[^1] == liveIndexes.Count - 1 ? null : [.. liveIndexes];
         packed.Slots?.CachedBytes = Slots!.CachedBytes;
         packed.Close();
         return packed;
     }
 
-    // Only a decoded message has key and value in one array, and nobody changes that.
+    // Returns the array that holds both key and value, if it is worth sharing. Such an array is always a decoded message, which is
+    // immutable.
     private static byte[]? FindSource(ReadOnlyMemory<byte> key, in StoredValue value) =>
-        value is { Cold: null, Length: >= SharedValueBytesMin } && MemoryMarshal.TryGetArray(key, out var ofKey)
-        && MemoryMarshal.TryGetArray(value.Read(), out var ofValue) && ofKey.Array == ofValue.Array
-            ? ofValue.Array
+        value is { Cold: null, Length: >= SharedValueBytesMin } && MemoryMarshal.TryGetArray(key, out var keySegment)
+        && MemoryMarshal.TryGetArray(value.Read(), out var valueSegment) && keySegment.Array == valueSegment.Array
+            ? valueSegment.Array
             : null;
 
     private static int BytesOf(ReadOnlyMemory<byte> key, in KeyVersion version) =>
@@ -216,18 +217,18 @@ internal sealed class VersionPage
             .SignedVarint(version.Lease).SignedVarint(version.Order);
         if (version.Value.IsLarge)
         {
-            scratch.Byte(InSlot).Varint((ulong)Slots!.Count - 1);
+            scratch.Byte(SlotMarker).Varint((ulong)Slots!.Count - 1);
         }
         else
         {
             WriteBytes(scratch, version.Value.Read(), source);
         }
 
-        Reserve(ref records, length + scratch.Length);
+        Reserve(ref records, recordsLength + scratch.Length);
         Reserve(ref offsets, Count + 1);
-        scratch.Written.CopyTo(records.AsSpan(length));
-        offsets[Count++] = length;
-        length += scratch.Length;
+        scratch.Written.CopyTo(records.AsSpan(recordsLength));
+        offsets[Count++] = recordsLength;
+        recordsLength += scratch.Length;
         usedBytes += BytesOf(key, version);
         heldBytes += source == 0 ? BytesOf(key, version) : OverheadBytes;
     }
@@ -253,7 +254,7 @@ internal sealed class VersionPage
 
     private void CountArray(byte[]? array)
     {
-        if (array is not null && array != lastSlotArray && array != sources[lastShared])
+        if (array is not null && array != lastSlotArray && array != sources[lastSourceIndex])
         {
             slotArrayBytes += array.Length;
             lastSlotArray = array;

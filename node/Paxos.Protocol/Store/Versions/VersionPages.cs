@@ -30,7 +30,7 @@ internal sealed class VersionPages(List<VersionPage?> pages, ValueReader values)
 /// <param name="Bits">The page, the index in it, and in the lowest bit <see cref="IsTombstone"/>; never 0.</param>
 internal readonly record struct VersionId(long Bits)
 {
-    /// <summary>The maximum number of versions in a page: those of a snapshot's chunk, if values have 256 bytes.</summary>
+    /// <summary>The maximum number of versions in a page: enough for one snapshot chunk of 256-byte values.</summary>
     public const int IndexesMax = 1 << IndexBits;
 
     private const int IndexBits = 12;
@@ -44,6 +44,6 @@ internal readonly record struct VersionId(long Bits)
 
     public int Index => (int)(Bits >> 1) & (IndexesMax - 1);
 
-    /// <summary>Whether the version is a deletion. The index counts keys by it, without reading a page.</summary>
+    /// <summary>Whether the version is a deletion. The key index uses this bit to count live keys without reading a page.</summary>
     public bool IsTombstone => (Bits & 1) == 1;
 }

@@ -10,7 +10,8 @@ public sealed class CutAnswer
     private readonly OperationResult result;
     private readonly List<Scan> scans = [];
 
-    // The writes that changed something, in their order; the first ones precede the operation that is being completed.
+    // The key ranges of the writes that changed something, in order. The first writesDone of them precede the operation that is being
+    // completed.
     private readonly List<KeyRange> writes;
     private int writesDone;
 
@@ -21,7 +22,9 @@ public sealed class CutAnswer
         this.result = result;
         Revision = revision;
         writes = [.. FindWrites(operation, result)];
-        Complete(operation, result, new Filler(scan => { scans.Add(scan); return default; }, null));
+
+        // A dry run, which only collects the scans.
+        Complete(operation, result, new ScanResolver(scan => { scans.Add(scan); return default; }, null));
     }
 
     /// <summary>The store's revision after the operation.</summary>
@@ -36,14 +39,14 @@ public sealed class CutAnswer
     /// <summary>Whether a truncated range lies between two writes to its keys, so that no revision has the state that it read.</summary>
     public bool IsUnreadable { get; private set; }
 
-    private long Before => HasWritten ? Revision - 1 : Revision;
+    private long RevisionBefore => HasWritten ? Revision - 1 : Revision;
 
     /// <summary>Whether a result lacks keys that its operation asked for.</summary>
     public static bool IsCut(Operation operation, OperationResult result) => (operation, result) switch
     {
         (RangeOperation range, RangeResult read) => read.More && (range.Limit <= 0 || read.KeyValues.Count < range.Limit),
         (DeleteRangeOperation delete, DeletedResult deleted) => delete.ReturnsPrevious && deleted.Previous.Count < deleted.Deleted,
-        (_, TransactionResult done) => done.IsTruncated,
+        (_, TransactionResult executed) => executed.IsTruncated,
         _ => false,
     };
 
@@ -55,86 +58,89 @@ public sealed class CutAnswer
     {
         var next = 0;
         writesDone = 0;
-        return Complete(operation, result, new Filler(_ => sizes[next++], marker));
+        return Complete(operation, result, new ScanResolver(_ => sizes[next++], marker));
     }
 
-    private static IEnumerable<(Operation First, OperationResult Second)> Pair(TransactionOperation operation, TransactionResult result) =>
+    private static IEnumerable<(Operation First, OperationResult Second)> ZipResults(
+        TransactionOperation operation, TransactionResult result) =>
         (result.Succeeded ? operation.Then : operation.Else).Zip(result.Results);
 
     private static IEnumerable<KeyRange> FindWrites(Operation operation, OperationResult result) => (operation, result) switch
     {
         (PutOperation put, _) => [new KeyRange(put.Key, default)],
         (DeleteRangeOperation delete, DeletedResult { Deleted: > 0 }) => [new KeyRange(delete.Key, delete.RangeEnd)],
-        (TransactionOperation nested, TransactionResult done) => Pair(nested, done).SelectMany(it => FindWrites(it.First, it.Second)),
+        (TransactionOperation nested, TransactionResult executed) =>
+            ZipResults(nested, executed).SelectMany(it => FindWrites(it.First, it.Second)),
         _ => [],
     };
 
     private static bool Overlap(KeyRange one, KeyRange other) => one.Contains(other.From.Span) || other.Contains(one.From.Span);
 
-    private OperationResult Complete(Operation inner, OperationResult part, Filler filler)
+    private OperationResult Complete(Operation inner, OperationResult innerResult, ScanResolver resolver)
     {
-        if (inner is TransactionOperation transaction && part is TransactionResult done)
+        if (inner is TransactionOperation transaction && innerResult is TransactionResult executed)
         {
-            OperationResult[] results = [.. Pair(transaction, done).Select(it => Complete(it.First, it.Second, filler))];
-            return done with { Results = results, IsTruncated = false };
+            OperationResult[] results = [.. ZipResults(transaction, executed).Select(it => Complete(it.First, it.Second, resolver))];
+            return executed with { Results = results, IsTruncated = false };
         }
 
-        var whole = (inner, part) switch
+        var completed = (inner, innerResult) switch
         {
             (PutOperation { ReturnsPrevious: true } put, WrittenResult { Previous: null } written) =>
-                written with { Previous = FillPrevious(new KeyRange(put.Key, default), Scan.KeysField, filler).FirstOrDefault() },
+                written with { Previous = FillPrevious(new KeyRange(put.Key, default), Scan.KeysField, resolver).FirstOrDefault() },
             (DeleteRangeOperation delete, DeletedResult deleted) when IsCut(delete, deleted) =>
-                deleted with { Previous = FillPrevious(new KeyRange(delete.Key, delete.RangeEnd), Scan.DeletedKeysField, filler) },
-            (RangeOperation range, RangeResult read) when IsCut(range, read) => Fill(range, read, filler),
-            _ => part,
+                deleted with { Previous = FillPrevious(new KeyRange(delete.Key, delete.RangeEnd), Scan.DeletedKeysField, resolver) },
+            (RangeOperation range, RangeResult read) when IsCut(range, read) => Fill(range, read, resolver),
+            _ => innerResult,
         };
-        writesDone += FindWrites(inner, part).Count();
-        return whole;
+        writesDone += FindWrites(inner, innerResult).Count();
+        return completed;
     }
 
-    private RangeResult Fill(RangeOperation range, RangeResult read, Filler filler)
+    private RangeResult Fill(RangeOperation range, RangeResult read, ScanResolver resolver)
     {
         var keys = new KeyRange(range.Key, range.RangeEnd);
         var seesWrites = range.Revision <= 0 && FindEarlierWrites(keys).Any();
         IsUnreadable |= seesWrites && writes.Skip(writesDone).Any(write => Overlap(write, keys));
-        var current = seesWrites ? Revision : Before;
+        var current = seesWrites ? Revision : RevisionBefore;
         var revision = range.Revision > 0 ? range.Revision : current;
-        var size = filler.Measure(new Scan(range with { Revision = revision }, Scan.KeysField));
-        return new RangeResult(read.Revision, size.Bytes > 0 ? [filler.Marker!] : [], size.More, size.Count);
+        var size = resolver.Measure(new Scan(range with { Revision = revision }, Scan.KeysField));
+        return new RangeResult(read.Revision, size.Bytes > 0 ? [resolver.Marker!] : [], size.More, size.Count);
     }
 
-    private List<KeyValue> FillPrevious(KeyRange keys, int field, Filler filler) =>
+    private List<KeyValue> FillPrevious(KeyRange keys, int field, ScanResolver resolver) =>
     [
         .. WithoutEarlierWrites(keys)
-            .Select(piece => new Scan(new RangeOperation(piece.From, piece.RangeEnd, Limit: 0, Before, MinModRevision: 0), field))
-            .Where(scan => filler.Measure(scan).Bytes > 0)
-            .Select(_ => filler.Marker!),
+            .Select(piece => new Scan(new RangeOperation(piece.From, piece.RangeEnd, Limit: 0, RevisionBefore, MinModRevision: 0), field))
+            .Where(scan => resolver.Measure(scan).Bytes > 0)
+            .Select(_ => resolver.Marker!),
     ];
 
-    // Deletions may overlap, and a key belongs to the first one.
+    // Deletions may overlap, and only the first one that covers a key returns its previous value.
     private IEnumerable<KeyRange> WithoutEarlierWrites(KeyRange keys)
     {
-        var rest = keys;
+        var remaining = keys;
         foreach (var write in FindEarlierWrites(keys).OrderBy(write => write.From, KeyComparer.Instance))
         {
-            if (KeyComparer.Instance.Compare(rest.From, write.From) < 0)
+            if (KeyComparer.Instance.Compare(remaining.From, write.From) < 0)
             {
-                yield return rest with { RangeEnd = write.From };
+                yield return remaining with { RangeEnd = write.From };
             }
 
             var end = write.IsSingle ? KeyAfter(write.From) : write.RangeEnd;
-            if (write.IsUnbounded || rest.IsSingle || !rest.EndsAbove(end.Span))
+            if (write.IsUnbounded || remaining.IsSingle || !remaining.EndsAbove(end.Span))
             {
                 yield break;
             }
 
-            rest = KeyComparer.Instance.Compare(rest.From, end) < 0 ? rest with { From = end } : rest;
+            remaining = KeyComparer.Instance.Compare(remaining.From, end) < 0 ? remaining with { From = end } : remaining;
         }
 
-        yield return rest;
+        yield return remaining;
     }
 
     private IEnumerable<KeyRange> FindEarlierWrites(KeyRange keys) => writes.Take(writesDone).Where(write => Overlap(write, keys));
 
-    private sealed record Filler(Func<Scan, ScanSize> Measure, KeyValue? Marker);
+    // Supplies the size of each scan, and the placeholder that stands for its keys in the result.
+    private sealed record ScanResolver(Func<Scan, ScanSize> Measure, KeyValue? Marker);
 }

@@ -62,7 +62,7 @@ internal static class EtcdEntries
 
     private static int FieldSize(int length) => NumberSize(length) + length;
 
-    // A tag and seven bits in each byte. A field that is 0 or empty is left out.
+    // The size of a varint field: one tag byte, plus one byte per seven bits. A field that is 0 or empty is left out.
     private static int NumberSize(long number) => number == 0 ? 0 : 2 + (BitOperations.Log2((ulong)number) / 7);
 }
 
@@ -88,7 +88,7 @@ internal ref struct SliceWriter(Span<byte> slice, int position)
         Position += bytes.Length;
     }
 
-    /// <summary>The same, but a value is not read if none of it falls into the slice.</summary>
+    /// <summary>Writes a value, without reading it from disk if none of it falls into the slice.</summary>
     public void Write(scoped in StoredValue value)
     {
         if (Position >= slice.Length || Position + value.Length <= 0)

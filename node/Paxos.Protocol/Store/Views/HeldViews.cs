@@ -4,7 +4,7 @@ using Paxos.Protocol.Store.Versions;
 namespace Paxos.Protocol.Store.Views;
 
 /// <summary>A view (an immutable copy of the store) that a learner holds to stream the response of one call.</summary>
-/// <param name="Reader">Null while no call has asked for it yet.</param>
+/// <param name="Reader">Encodes the response. Null if the view is only held in case a later call needs its revision.</param>
 internal sealed record HeldView(ulong Id, NodeId Client, StoreView View, ViewReader? Reader)
 {
     public Instant UsedAt { get; set; }
@@ -36,14 +36,14 @@ internal sealed class HeldViews(ViewLimits limits)
     public long OldestGeneration => views.Count == 0 ? long.MaxValue : views.Min(held => held.View.Generation);
 
     /// <summary>The memory that is left for sorting.</summary>
-    public long FreeSortBytes => BudgetBytes + SortSlack - sortBytes;
+    public long FreeSortBytes => BudgetBytes + ExtraSortBytes - sortBytes;
 
     // Views may also use the store's unused memory, for example after a deletion whose keys a view still retains.
     private long BudgetBytes =>
         limits.ViewBytes + Math.Max(0, limits.StoreBytes - store!.Bytes + store.Values.Bytes - store.Values.CachedBytes);
 
     // The store's accounted size per key and version is well above the real one, so one full sort, which backups need, always fits.
-    private long SortSlack => RangeSorter.KeyBytes * ((long)store!.KeyCount + store.KeySpace.Changes.Count);
+    private long ExtraSortBytes => RangeSorter.KeyBytes * ((long)store!.KeyCount + store.KeySpace.Changes.Count);
 
     /// <summary>Closes all views if a snapshot has replaced the store, because each would keep all of the old one.</summary>
     public void AttachStore(KeyValueStore current, Instant at)
@@ -79,7 +79,7 @@ internal sealed class HeldViews(ViewLimits limits)
     public StoreView? FindCovering(IReadOnlyList<Scan> scans) =>
         views.Select(held => held.View).LastOrDefault(view => scans.All(scan => view.CheckRevision(scan.Revision) is null));
 
-    /// <summary>The oldest retained state with the changes from a revision on, which has the most previous keys.</summary>
+    /// <summary>The oldest pre-compaction view in which a revision is readable. The oldest can supply the most prev_kv values.</summary>
     public StoreView? FindRetained(long revision) => views.Find(held => held.IsRetained && held.View.CheckRevision(revision) is null)?.View;
 
     public void Remove(HeldView held)
@@ -99,17 +99,18 @@ internal sealed class HeldViews(ViewLimits limits)
 
         checkedAt = now;
         RemoveAll(held => now.Since(held.UsedAt) >= (held.IsRetained ? limits.RetainedMilliseconds : ViewLimits.IdleMilliseconds));
-        var bytes = Math.Max(0, sortBytes - SortSlack);
-        var counted = new HashSet<VersionPage>();
+        var bytes = Math.Max(0, sortBytes - ExtraSortBytes);
+        var countedPages = new HashSet<VersionPage>();
 
-        // Calls in progress take priority over retained history, which may never be read.
-        var costly = views.OrderBy(held => held.IsRetained).ThenByDescending(held => held.View.Mark.Number)
+        // Calls in progress take priority over retained history, which may never be read. Then newer views (a higher Mark.Number) take
+        // priority.
+        var overBudget = views.OrderBy(held => held.IsRetained).ThenByDescending(held => held.View.Mark.Number)
             .Select(held => held.View).Distinct()
-            .SkipWhile(view => (bytes += store!.MeasureKeptAlive(view, counted)) <= BudgetBytes).ToHashSet();
-        RemoveAll(held => costly.Contains(held.View));
+            .SkipWhile(view => (bytes += store!.MeasureKeptAlive(view, countedPages)) <= BudgetBytes).ToHashSet();
+        RemoveAll(held => overBudget.Contains(held.View));
     }
 
-    /// <summary>Closes the views that keep the most value files.</summary>
+    /// <summary>Closes the oldest views, which prevent the deletion of the most value files.</summary>
     public void CloseOldest()
     {
         var oldest = OldestGeneration;

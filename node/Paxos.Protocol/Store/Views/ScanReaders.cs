@@ -35,17 +35,18 @@ internal sealed class RangeScanReader(StoreView view, RangeOperation range) : Sc
     private readonly KeyCounter counter = new(view.Keys, view.Changes);
 
     // Set for any other sort order. A cursor is then an index into this array.
-    private VersionId[]? sorted;
+    private VersionId[]? sortedIds;
 
-    public override long Bytes => range.HasCountOnly || RangeSorter.IsInKeyOrder(range) ? 0 : (long)RangeSorter.KeyBytes * SortedMax;
+    public override long Bytes => range.HasCountOnly || RangeSorter.IsInKeyOrder(range) ? 0 : (long)RangeSorter.KeyBytes * SortedKeysMax;
 
-    private int SortedMax => RangeSorter.CountKept(range, counter.CountMax(keys, range.Revision));
+    private int SortedKeysMax => RangeSorter.CountKept(range, counter.CountMax(keys, range.Revision));
 
     public override IEnumerable<ScanEntry> Walk()
     {
-        foreach (var term in counter.ListTerms(keys, range.Revision))
+        // Count the range's keys in small steps; the partial counts add up to the total.
+        foreach (var partialCount in counter.ListTerms(keys, range.Revision))
         {
-            Count += term;
+            Count += partialCount;
             yield return default;
         }
 
@@ -54,11 +55,11 @@ internal sealed class RangeScanReader(StoreView view, RangeOperation range) : Sc
             yield break;
         }
 
-        var found = 0L;
+        var foundCount = 0L;
         var entries = RangeSorter.IsInKeyOrder(range) ? WalkKeys(keys) : Sort().Concat(WalkSorted(0));
         foreach (var entry in entries)
         {
-            if (!entry.IsEmpty && ++found > range.Limit && range.Limit > 0)
+            if (!entry.IsEmpty && ++foundCount > range.Limit && range.Limit > 0)
             {
                 More = true;
                 yield break;
@@ -69,11 +70,11 @@ internal sealed class RangeScanReader(StoreView view, RangeOperation range) : Sc
     }
 
     public override IEnumerable<ScanEntry> From(long cursor) =>
-        sorted is null ? WalkKeys(keys with { From = view.Keys.Pages.ReadKey(new VersionId(cursor)) }) : WalkSorted(cursor);
+        sortedIds is null ? WalkKeys(keys with { From = view.Keys.Pages.ReadKey(new VersionId(cursor)) }) : WalkSorted(cursor);
 
-    private IEnumerable<ScanEntry> WalkKeys(KeyRange rest)
+    private IEnumerable<ScanEntry> WalkKeys(KeyRange remainingKeys)
     {
-        foreach (var history in view.Keys.Within(rest))
+        foreach (var history in view.Keys.Within(remainingKeys))
         {
             var id = history.FindAt(range.Revision);
             yield return id == default || id.IsTombstone ? default : Read(id.Bits, id);
@@ -82,9 +83,9 @@ internal sealed class RangeScanReader(StoreView view, RangeOperation range) : Sc
 
     private IEnumerable<ScanEntry> WalkSorted(long first)
     {
-        for (var index = first; index < sorted!.Length; index++)
+        for (var index = first; index < sortedIds!.Length; index++)
         {
-            yield return Read(index, sorted[index]);
+            yield return Read(index, sortedIds[index]);
         }
     }
 
@@ -101,10 +102,10 @@ internal sealed class RangeScanReader(StoreView view, RangeOperation range) : Sc
             yield return default;
         }
 
-        sorted = new VersionId[sorter.Count];
+        sortedIds = new VersionId[sorter.Count];
         while (sorter.Count > 0)
         {
-            sorted[sorter.Count - 1] = sorter.TakeLast();
+            sortedIds[sorter.Count - 1] = sorter.TakeLast();
             yield return default;
         }
     }
@@ -129,8 +130,8 @@ internal sealed class ChangeScanReader(StoreView view, ChangesOperation request)
         var end = view.Changes.IndexOf(request.From + 1);
         for (var index = (int)cursor; index < end; index++)
         {
-            var now = view.Changes.Read(index, out var key);
-            yield return filter.IsWanted(key, now) ? new ScanEntry(index, key, now, filter.FindPrevious(key, now)) : default;
+            var change = view.Changes.Read(index, out var key);
+            yield return filter.IsWanted(key, change) ? new ScanEntry(index, key, change, filter.FindPrevious(key, change)) : default;
         }
     }
 }

@@ -34,8 +34,8 @@ public sealed class UsageTally(ReadOnlyMemory<byte> prefix, int limit)
     /// <summary>Keeps the largest rows in order, plus the first and the last, which may continue on adjacent pages.</summary>
     internal static List<SurveyRow> KeepLargest(List<SurveyRow> rows, int limit)
     {
-        var kept = Enumerable.Range(0, rows.Count).OrderByDescending(index => rows[index].AllBytes).Take(limit);
-        return rows.Count <= limit ? rows : [.. kept.Union([0, rows.Count - 1]).Order().Select(index => rows[index])];
+        var largestIndexes = Enumerable.Range(0, rows.Count).OrderByDescending(index => rows[index].AllBytes).Take(limit);
+        return rows.Count <= limit ? rows : [.. largestIndexes.Union([0, rows.Count - 1]).Order().Select(index => rows[index])];
     }
 
     internal static SurveyRow Sum(SurveyRow named, List<SurveyRow> rows) => named with

@@ -21,6 +21,7 @@ internal static class VersionReader
     {
         if (request.IsCut)
         {
+            // Search only keys that the caller may read, and at most VisitsMax of them, to bound the work.
             return readable.Within(KeyRange.OfPrefix(request.Key)).SelectMany(view.Keys.Within).Take(SurveyOperation.VisitsMax)
                 .Where(history => history.IsLive && history.Key.Length > request.Key.Length).Cast<KeyHistory?>().FirstOrDefault();
         }
@@ -30,8 +31,8 @@ internal static class VersionReader
 
     private static IEnumerable<ShownVersion> ListNewestFirst(KeyHistory history, long compactRevision, VersionsOperation request)
     {
-        var oldest = history.CountCompacted(compactRevision);
-        for (var index = history.IndexAt(request.Before > 0 ? request.Before - 1 : long.MaxValue); index >= oldest; index--)
+        var oldestIndex = history.CountCompacted(compactRevision);
+        for (var index = history.IndexAt(request.Before > 0 ? request.Before - 1 : long.MaxValue); index >= oldestIndex; index--)
         {
             var version = history[index];
             if (version.ModRevision <= request.After)
@@ -39,8 +40,8 @@ internal static class VersionReader
                 yield break;
             }
 
-            var shown = version with { Value = version.Value.Read()[..Math.Min(version.Value.Length, VersionsOperation.ValueBytesMax)] };
-            yield return new(StoreView.ToKeyValue(default, shown), version.Value.Length);
+            var preview = version with { Value = version.Value.Read()[..Math.Min(version.Value.Length, VersionsOperation.ValueBytesMax)] };
+            yield return new(StoreView.ToKeyValue(default, preview), version.Value.Length);
         }
     }
 }

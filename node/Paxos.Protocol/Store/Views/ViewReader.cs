@@ -14,9 +14,9 @@ public sealed class ViewReader
     private readonly IReadOnlyList<Scan> scans;
     private readonly ScanReader[] readers;
     private readonly int sliceBytes;
-    private readonly List<SliceStart> starts = [];
+    private readonly List<SliceStart> sliceStarts = [];
     private readonly List<ScanSize> sizes = [];
-    private readonly IEnumerator<bool> measuring;
+    private readonly IEnumerator<bool> measuringPass;
 
     // For each scan, the cursor of its first entry and the offset after its last.
     private readonly List<(long First, long End)> bounds = [];
@@ -28,7 +28,7 @@ public sealed class ViewReader
         this.sliceBytes = sliceBytes;
         readers = [.. scans.Select(pair => ScanReader.Create(pair.View, pair.Scan))];
         SortBytes = readers.Sum(reader => reader.Bytes);
-        measuring = WalkAll().GetEnumerator();
+        measuringPass = MeasureStepwise().GetEnumerator();
     }
 
     /// <summary>The maximum memory that sorting needs, in bytes.</summary>
@@ -36,10 +36,10 @@ public sealed class ViewReader
 
     /// <summary>Continues measuring.</summary>
     /// <param name="steps">How many keys or changes it may visit.</param>
-    /// <returns>The size of each scan; none until all are measured.</returns>
+    /// <returns>The size of each scan; empty until all are measured.</returns>
     public IReadOnlyList<ScanSize> Measure(int steps)
     {
-        while (steps-- > 0 && measuring.MoveNext())
+        while (steps-- > 0 && measuringPass.MoveNext())
         {
         }
 
@@ -50,13 +50,13 @@ public sealed class ViewReader
     /// <param name="allocate">Gives memory of a length, with any content; null for a new array.</param>
     public ReadOnlyMemory<byte> ReadSlice(int index, Func<int, Memory<byte>>? allocate = null)
     {
-        if (sizes.Count < scans.Count || index >= starts.Count)
+        if (sizes.Count < scans.Count || index >= sliceStarts.Count)
         {
             return OperationResultCodec.Encode(new FailedResult(StoreError.Malformed, $"The view has no slice {index}."));
         }
 
         var offset = (long)index * sliceBytes;
-        var start = starts[index];
+        var start = sliceStarts[index];
         var length = (int)Math.Min(sliceBytes, bounds[^1].End - offset);
         var encoded = allocate?.Invoke(ViewFields.SliceHeadBytes + length) ?? new byte[ViewFields.SliceHeadBytes + length];
         var writer = new SliceWriter(encoded.Span[ViewFields.SliceHeadBytes..], (int)(start.Offset - offset));
@@ -65,13 +65,14 @@ public sealed class ViewReader
             Write(ref writer, scan, scan == start.Scan ? start.Cursor : bounds[scan].First, Math.Min(length, bounds[scan].End - offset));
         }
 
+        // The slice's header holds the overhang: how many bytes of its last entry follow in later slices.
         ViewFields.WriteSliceHead(encoded.Span, overhang: writer.Position - length);
         return encoded;
     }
 
-    private void Write(ref SliceWriter writer, int scan, long cursor, long until)
+    private void Write(ref SliceWriter writer, int scan, long cursor, long endPosition)
     {
-        if (writer.Position >= until)
+        if (writer.Position >= endPosition)
         {
             return;
         }
@@ -83,14 +84,14 @@ public sealed class ViewReader
             if (!entry.IsEmpty)
             {
                 EtcdEntries.Write(ref writer, field, entry, isEvent);
-                if (writer.Position >= until)
+                if (writer.Position >= endPosition)
                 {
                     return;
                 }
             }
         }
 
-        Invariant.Check(false, $"a view's scan ends {until - writer.Position} bytes before what was measured");
+        Invariant.Check(false, $"a view's scan ends {endPosition - writer.Position} bytes before what was measured");
     }
 
     // A response that is being streamed can only be aborted. So fail early if a value is known to be missing, or the first is unreadable.
@@ -98,6 +99,7 @@ public sealed class ViewReader
     {
         foreach (var value in (ReadOnlySpan<StoredValue>)[entry.Version.Value, entry.Previous.Value])
         {
+            // A cold value is not in memory. Reading it throws if it is missing or damaged.
             if (value.Cold is { } cold && (cold.IsMissing || isFirst))
             {
                 value.Read();
@@ -105,24 +107,24 @@ public sealed class ViewReader
         }
     }
 
-    private IEnumerable<bool> WalkAll()
+    private IEnumerable<bool> MeasureStepwise()
     {
         var offset = 0L;
         for (var scan = 0; scan < readers.Length; scan++)
         {
-            var begin = offset;
-            var first = 0L;
+            var scanStart = offset;
+            var firstCursor = 0L;
             var isEvent = scans[scan].Source is ChangesOperation;
             foreach (var entry in readers[scan].Walk())
             {
                 if (!entry.IsEmpty)
                 {
                     CheckReadable(entry, isFirst: offset == 0);
-                    first = offset == begin ? entry.Cursor : first;
+                    firstCursor = offset == scanStart ? entry.Cursor : firstCursor;
                     var end = offset + EtcdEntries.SizeOf(entry, isEvent);
-                    while ((long)starts.Count * sliceBytes < end)
+                    while ((long)sliceStarts.Count * sliceBytes < end)
                     {
-                        starts.Add(new SliceStart(scan, entry.Cursor, offset));
+                        sliceStarts.Add(new SliceStart(scan, entry.Cursor, offset));
                     }
 
                     offset = end;
@@ -131,8 +133,8 @@ public sealed class ViewReader
                 yield return true;
             }
 
-            bounds.Add((first, offset));
-            sizes.Add(new ScanSize(offset - begin, readers[scan].More, readers[scan].Count));
+            bounds.Add((firstCursor, offset));
+            sizes.Add(new ScanSize(offset - scanStart, readers[scan].More, readers[scan].Count));
         }
     }
 

@@ -11,11 +11,11 @@ namespace Paxos.Protocol.Store.Views;
 /// <param name="random">Generates view ids, which must be unique across learners and restarts.</param>
 public sealed class ViewTable(ViewLimits limits, Prng random)
 {
-    private static readonly FailedResult Closed = new(StoreError.ViewClosed, "The view is closed: open it again.");
+    private static readonly FailedResult ViewClosedError = new(StoreError.ViewClosed, "The view is closed: open it again.");
 
     private readonly HeldViews views = new(limits);
-    private readonly HashSet<ViewQuery> working = [];
-    private ViewQuery? hashing;
+    private readonly HashSet<ViewQuery> queriesInFlight = [];
+    private ViewQuery? hashInFlight;
 
     /// <summary>How many views are open.</summary>
     public int Count => views.Count;
@@ -39,7 +39,7 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
             return (small, null);
         }
 
-        if (working.Count >= ViewLimits.WorkMax || working.Contains(query))
+        if (queriesInFlight.Count >= ViewLimits.WorkMax || queriesInFlight.Contains(query))
         {
             return default;
         }
@@ -50,13 +50,13 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
             BoundedReadOperation read => OpenRead(store, query, read, now),
             OpenViewOperation open => OpenScans(store, query, caller, open, now),
             RetainedChangesOperation retained => ReadRetained(store, query, caller, retained.Changes),
-            ViewStep step => Step(query, step, now),
+            ViewStep step => ServeOpenView(query, step, now),
             SurveyOperation or VersionsOperation => Browse(store, query, caller, operation),
             _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
         };
         if (work is not null)
         {
-            working.Add(query);
+            queriesInFlight.Add(query);
         }
 
         return (result, work);
@@ -75,12 +75,12 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
             return (store.Current().Hash(hash.Revision), null);
         }
 
-        if (hashing is not null)
+        if (hashInFlight is not null)
         {
             return default;
         }
 
-        hashing = query;
+        hashInFlight = query;
         var view = store.Snapshot();
         return (null, ViewWork.Of(query, () => view.Hash(hash.Revision)));
     }
@@ -88,20 +88,21 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
     /// <summary>Records that work has ended.</summary>
     public void OnDone(ViewWorkDone done)
     {
-        if (views.Find(done.Query.Client, done.View) is { } broken)
+        // done.View is set only if the work failed on an unreadable value.
+        if (views.Find(done.Query.Client, done.View) is { } unreadableView)
         {
-            views.CloseAllOf(broken.View);
+            views.CloseAllOf(unreadableView.View);
         }
 
-        working.Remove(done.Query);
-        hashing = hashing == done.Query ? null : hashing;
+        queriesInFlight.Remove(done.Query);
+        hashInFlight = hashInFlight == done.Query ? null : hashInFlight;
     }
 
     private static OperationResult? TryServeInline(KeyValueStore store, Caller? caller, BoundedReadOperation bounded) =>
         OperationRules.Check(bounded) ?? store.FindRefusal(caller, bounded.Read)
         ?? (store.IsQuick(bounded.Read) ? store.TryRead(bounded.Read, bounded.BytesMax) : null);
 
-    // The view lives only as long as the work, so it is not held.
+    // Serves a survey or a key's version history. The view lives only as long as the work, so it is not registered as open.
     private static (OperationResult?, ViewWork?) Browse(KeyValueStore store, ViewQuery query, Caller? caller, ViewOperation operation)
     {
         if ((OperationRules.Check(operation) ?? store.FindRefusal(caller, operation)) is { } refusal)
@@ -117,12 +118,12 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
     }
 
     // Reduces each range to one key. That is cheap, and still evaluates the same comparisons and revision checks.
-    private static Operation WithoutKeys(Operation read) => read is TransactionOperation all
-        ? all with { Then = [.. all.Then.Select(WithoutKeys)], Else = [.. all.Else.Select(WithoutKeys)] }
+    private static Operation WithoutKeys(Operation read) => read is TransactionOperation transaction
+        ? transaction with { Then = [.. transaction.Then.Select(WithoutKeys)], Else = [.. transaction.Else.Select(WithoutKeys)] }
         : (RangeOperation)read with { RangeEnd = default, HasCountOnly = true };
 
-    private static OperationResult Cut(OperationResult result) => result is TransactionResult all
-        ? all with { Results = [.. all.Results.Select(Cut)], IsTruncated = true }
+    private static OperationResult MarkTruncated(OperationResult result) => result is TransactionResult transaction
+        ? transaction with { Results = [.. transaction.Results.Select(MarkTruncated)], IsTruncated = true }
         : (RangeResult)result with { More = true, Count = 0 };
 
     private (OperationResult?, ViewWork?) ReadRetained(KeyValueStore store, ViewQuery query, Caller? caller, ChangesOperation changes)
@@ -152,8 +153,9 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
             return (result, null);
         }
 
-        // The transaction's chosen branch may contain no range at all.
-        var outline = Cut(result);
+        // The outline is the result without its keys, and CutAnswer derives the scans that read them. The transaction's chosen branch may
+        // contain no range at all.
+        var outline = MarkTruncated(result);
         var scans = new CutAnswer(read.Read, outline, store.Revision).Scans;
         return scans.Count == 0
             ? (result, null)
@@ -169,10 +171,10 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
             return (refusal, null);
         }
 
-        var present = store.Current();
-        var unreadable = open.Scans.Select(scan => present.CheckRevision(scan.Revision)).FirstOrDefault(IsFailure);
-        var view = unreadable is null ? store.Snapshot() : views.FindCovering(open.Scans);
-        return view is null ? (unreadable, null) : Open(query, view, open, outline: null, now);
+        var current = store.Current();
+        var revisionError = open.Scans.Select(scan => current.CheckRevision(scan.Revision)).FirstOrDefault(IsFailure);
+        var view = revisionError is null ? store.Snapshot() : views.FindCovering(open.Scans);
+        return view is null ? (revisionError, null) : Open(query, view, open, outline: null, now);
 
         static bool IsFailure(FailedResult? failure) => failure is not null;
     }
@@ -191,15 +193,15 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
 
         var held = new HeldView(random.NextBits() | 1, query.Client, view, reader) { UsedAt = now };
         views.Add(held);
-        var head = new ViewResult(held.Id, view.Revision, []) { Outline = outline };
-        return (null, ViewWork.Measure(query, reader, head, ViewLimits.OpeningSteps));
+        var unmeasuredResult = new ViewResult(held.Id, view.Revision, []) { Outline = outline };
+        return (null, ViewWork.Measure(query, reader, unmeasuredResult, ViewLimits.OpeningSteps));
     }
 
-    private (OperationResult?, ViewWork?) Step(ViewQuery query, ViewStep step, Instant now)
+    private (OperationResult?, ViewWork?) ServeOpenView(ViewQuery query, ViewStep step, Instant now)
     {
         if (views.Find(query.Client, step.View) is not { } held)
         {
-            return (Closed, null);
+            return (ViewClosedError, null);
         }
 
         held.UsedAt = now;
@@ -211,7 +213,7 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
                 return (null, ViewWork.Measure(query, held.Reader!, new(held.Id, held.View.Revision, []), ViewLimits.MeasuringSteps));
             default:
                 views.Remove(held);
-                return (Closed, null);
+                return (ViewClosedError, null);
         }
     }
 }

@@ -21,7 +21,7 @@ public sealed record ViewWork : Message
     /// <summary>The query that it serves.</summary>
     public ViewQuery Query { get; }
 
-    /// <summary>The id of its view, if the learner holds that.</summary>
+    /// <summary>The id of its view; 0 if the view exists only for this job.</summary>
     internal ulong View { get; init; }
 
     /// <summary>Does the work.</summary>
@@ -38,8 +38,9 @@ public sealed record ViewWork : Message
         }
     }
 
-    internal static ViewWork Measure(ViewQuery query, ViewReader reader, ViewResult head, int steps) =>
-        new(query, _ => OperationResultCodec.Encode(head with { Sizes = reader.Measure(steps) })) { View = head.View };
+    /// <summary>A job that continues computing the response size, for at most <paramref name="steps"/> keys.</summary>
+    internal static ViewWork Measure(ViewQuery query, ViewReader reader, ViewResult result, int steps) =>
+        new(query, _ => OperationResultCodec.Encode(result with { Sizes = reader.Measure(steps) })) { View = result.View };
 
     internal static ViewWork ReadSlice(ViewQuery query, ViewReader reader, int index) =>
         new(query, allocate => reader.ReadSlice(index, allocate));
@@ -51,7 +52,7 @@ public sealed record ViewWork : Message
 /// <param name="Result">The encoded result of the query.</param>
 public sealed record ViewWorkDone(ViewQuery Query, ReadOnlyMemory<byte> Result) : Message
 {
-    /// <summary>The value that could not be read, so that there is no result; null if there is one.</summary>
+    /// <summary>The key and revision of the unreadable value that made the job fail; null on success.</summary>
     public ValueName? Unreadable { get; init; }
 
     /// <summary>The view to close because of the unreadable value.</summary>

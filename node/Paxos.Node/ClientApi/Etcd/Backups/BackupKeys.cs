@@ -14,28 +14,31 @@ namespace Paxos.Node.ClientApi.Etcd.Backups;
 /// <param name="stream">The results of <see cref="ListScans"/>.</param>
 internal sealed class BackupKeys(long revision, StreamedResponse stream)
 {
-    // In parts, because a list would need three times the memory while it grows.
-    private const int PartLength = 4_096;
+    // Entries are kept in fixed-size blocks, because a single list would need three times the memory while it grows.
+    private const int BlockLength = 4_096;
 
-    private readonly List<Entry[]> entries = [];
+    private readonly List<Entry[]> entryBlocks = [];
     private readonly HashSet<long> leases = [];
     private int count;
 
     /// <summary>The leases that keys are attached to.</summary>
     public IReadOnlySet<long> Leases => leases;
 
-    /// <summary>All keys by their revisions, and the deletions of the revision itself, which a watch from there must see.</summary>
+    /// <summary>
+    /// The two scans to stream: all keys ordered by mod revision, then the deletions at this revision, which a watch that starts there must
+    /// see.
+    /// </summary>
     public static Scan[] ListScans(long revision)
     {
-        byte[] first = [0];
+        byte[] firstKey = [0];
         return
         [
-            new(new RangeOperation(first, KeyRange.Unbounded, Limit: 0, revision, 0) { SortBy = KeyField.ModRevision }, Scan.KeysField),
-            new(new ChangesOperation(first, KeyRange.Unbounded, revision) { SkipsPuts = true }, Scan.EventsField),
+            new(new RangeOperation(firstKey, KeyRange.Unbounded, Limit: 0, revision, 0) { SortBy = KeyField.ModRevision }, Scan.KeysField),
+            new(new ChangesOperation(firstKey, KeyRange.Unbounded, revision) { SkipsPuts = true }, Scan.EventsField),
         ];
     }
 
-    /// <summary>Makes the first pass.</summary>
+    /// <summary>Makes the first pass, and returns a bucket whose values are read by the second.</summary>
     public async Task<BoltBucket> ScanAsync()
     {
         await foreach (var pair in ReadAsync())
@@ -45,7 +48,7 @@ internal sealed class BackupKeys(long revision, StreamedResponse stream)
 
         // etcdutl reads the store's revision from the last entry. If that revision changed no key, an entry with the empty key is added,
         // which no client can see.
-        ReadOnlyMemory<byte>[] placeholder = revision > 1 && (count == 0 || At(count - 1).Revision < revision)
+        ReadOnlyMemory<byte>[] placeholder = revision > 1 && (count == 0 || EntryAt(count - 1).Revision < revision)
             ? [new Protos.Etcd.KeyValue { ModRevision = revision }.ToByteArray()]
             : [];
         Array.ForEach(placeholder, Add);
@@ -53,12 +56,12 @@ internal sealed class BackupKeys(long revision, StreamedResponse stream)
         return new BoltBucket(
             EtcdSchema.KeyBucket,
             count,
-            index => EtcdSchema.EncodeRevision(At(index).Revision, order: index, At(index).IsTombstone),
-            index => At(index).Size,
+            index => EtcdSchema.EncodeRevision(EntryAt(index).Revision, order: index, EntryAt(index).IsTombstone),
+            index => EntryAt(index).Size,
             ReadAsync().Concat(placeholder.ToAsyncEnumerable()));
     }
 
-    private Entry At(int index) => entries[index / PartLength][index % PartLength];
+    private Entry EntryAt(int index) => entryBlocks[index / BlockLength][index % BlockLength];
 
     private async IAsyncEnumerable<ReadOnlyMemory<byte>> ReadAsync()
     {
@@ -76,12 +79,12 @@ internal sealed class BackupKeys(long revision, StreamedResponse stream)
     private void Add(ReadOnlyMemory<byte> encoded)
     {
         var pair = Protos.Etcd.KeyValue.Parser.ParseFrom(encoded.Span);
-        if (count % PartLength == 0)
+        if (count % BlockLength == 0)
         {
-            entries.Add(new Entry[PartLength]);
+            entryBlocks.Add(new Entry[BlockLength]);
         }
 
-        entries[^1][count++ % PartLength] = new Entry(pair.ModRevision, encoded.Length, IsTombstone: pair.Version == 0);
+        entryBlocks[^1][count++ % BlockLength] = new Entry(pair.ModRevision, encoded.Length, IsTombstone: pair.Version == 0);
         if (pair.Lease != 0)
         {
             leases.Add(pair.Lease);

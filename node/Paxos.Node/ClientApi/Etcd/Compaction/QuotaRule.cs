@@ -4,9 +4,9 @@ using Paxos.Protocol.Store.Engine;
 namespace Paxos.Node.ClientApi.Etcd.Compaction;
 
 /// <summary>
-/// Decides how much history to compact so that the store stays below its quota. The space for history is the quota minus the current
-/// keys. At three quarters full, half of the history that readers no longer need is compacted; at seven eighths, everything before the
-/// previous check.
+/// Decides how much history (old revisions) to compact so that the store stays below its quota. The space for history is the quota minus
+/// the size of the current keys. When that space is 6/8 full, half of the revisions older than <see cref="RecentAge"/> are compacted; at
+/// 7/8, everything before the previous check.
 /// </summary>
 /// <param name="quota">Bytes that the store may take; 0: unlimited.</param>
 internal sealed class QuotaRule(long quota)
@@ -28,7 +28,7 @@ internal sealed class QuotaRule(long quota)
     private TimeSpan checkedAt;
     private long checkedBytes;
 
-    /// <summary>Bytes that the store may take; 0: unlimited. It follows the learners' memory.</summary>
+    /// <summary>The store's size limit in bytes; 0: unlimited. The caller updates it when the learners' memory capacity changes.</summary>
     public long Quota { get; set; } = quota;
 
     /// <summary>Whether there is a quota.</summary>
@@ -40,7 +40,9 @@ internal sealed class QuotaRule(long quota)
     /// <summary>Whether the store is so near the quota that history should be compacted.</summary>
     public bool IsNear(long bytes) => IsEnabled && bytes > Threshold(6);
 
-    /// <summary>Whether the decision to compact depends on the size of the current keys.</summary>
+    /// <summary>
+    /// Whether the store is large enough that the caller should measure it without history and call <see cref="SetMinimum"/>.
+    /// </summary>
     public bool NeedsMinimum(long bytes) => IsEnabled && bytes > Quota / 4 * 3;
 
     /// <summary>The revision to compact now; null for none.</summary>
@@ -49,7 +51,7 @@ internal sealed class QuotaRule(long quota)
     public long? FindRevisionToCompact(TimeSpan now, StatisticsResult statistics, Func<bool> isLeading)
     {
         times.Record(now, statistics.Revision);
-        var last = lastRevision;
+        var previousRevision = lastRevision;
         lastRevision = statistics.Revision;
         minimumBytes = Math.Min(minimumBytes, statistics.Bytes);
         var bytes = statistics.Bytes;
@@ -61,7 +63,7 @@ internal sealed class QuotaRule(long quota)
         }
         else if (IsNear(bytes) && isLeading())
         {
-            target = bytes > Threshold(7) ? last : compacted + ((times.RevisionAt(now - RecentAge) - compacted + 1) / 2);
+            target = bytes > Threshold(7) ? previousRevision : compacted + ((times.RevisionAt(now - RecentAge) - compacted + 1) / 2);
         }
 
         return target > compacted && target > KeyValueStore.FirstRevision ? target : null;
@@ -82,14 +84,15 @@ internal sealed class QuotaRule(long quota)
             return IntervalMax;
         }
 
-        var next = elapsed * (Math.Max(0, Quota - bytes) / 4.0 / growth);
-        if (next > IntervalMax)
+        var delay = elapsed * (Math.Max(0, Quota - bytes) / 4.0 / growth);
+        if (delay > IntervalMax)
         {
             return IntervalMax;
         }
 
-        return next < IntervalMin ? IntervalMin : next;
+        return delay < IntervalMin ? IntervalMin : delay;
     }
 
+    // The store's size at which this many eighths of the space for history are used.
     private long Threshold(int eighths) => minimumBytes + (Math.Max(0, Quota - minimumBytes) / 8 * eighths);
 }

@@ -8,10 +8,10 @@ namespace Paxos.Node.ClientApi.Etcd.Compaction;
 /// <param name="revisions">How many revisions are kept; 0: no limit.</param>
 internal sealed class RetentionRule(TimeSpan time, int revisions)
 {
-    /// <summary>How often revisions are counted, as in etcd.</summary>
+    /// <summary>The interval between checks in revision mode, as in etcd.</summary>
     public static readonly TimeSpan CountInterval = TimeSpan.FromMinutes(5);
 
-    private readonly RevisionTimes times = new(time);
+    private readonly RevisionTimes revisionTimes = new(time);
     private TimeSpan nextCheck;
 
     /// <summary>Whether the settings limit history.</summary>
@@ -37,11 +37,13 @@ internal sealed class RetentionRule(TimeSpan time, int revisions)
         var compacted = statistics.CompactRevision;
         if (time > TimeSpan.Zero)
         {
-            nextCheck = now + times.Interval;
-            times.Record(now, statistics.Revision);
-            var isNeeded = times.RevisionAt(now - time - (3 * times.Interval)) > compacted
-                || (times.RevisionAt(now - time - times.Interval) > compacted && isLeading());
-            target = isNeeded ? times.RevisionAt(now - time) : 0;
+            nextCheck = now + revisionTimes.Interval;
+            revisionTimes.Record(now, statistics.Revision);
+
+            // The leading node compacts when history is one sampling interval overdue, and any other node after three.
+            var isNeeded = revisionTimes.RevisionAt(now - time - (3 * revisionTimes.Interval)) > compacted
+                || (revisionTimes.RevisionAt(now - time - revisionTimes.Interval) > compacted && isLeading());
+            target = isNeeded ? revisionTimes.RevisionAt(now - time) : 0;
         }
         else
         {

@@ -17,13 +17,13 @@ internal sealed class RevisionTimes
     private readonly TimeSpan span;
     private TimeSpan nextSampleAt;
 
-    /// <param name="span">How far back times are needed, apart from a few intervals.</param>
+    /// <param name="span">How far back lookups go. Samples are kept four intervals longer.</param>
     public RevisionTimes(TimeSpan span)
     {
         this.span = span;
         var tenth = span / 10;
-        var usual = TimeSpan.FromTicks(Math.Clamp(tenth.Ticks, IntervalMin.Ticks, IntervalMax.Ticks));
-        Interval = usual * SamplesMax > span ? usual : span / SamplesMax;
+        var preferred = TimeSpan.FromTicks(Math.Clamp(tenth.Ticks, IntervalMin.Ticks, IntervalMax.Ticks));
+        Interval = preferred * SamplesMax > span ? preferred : span / SamplesMax;
     }
 
     /// <summary>The time between two samples.</summary>

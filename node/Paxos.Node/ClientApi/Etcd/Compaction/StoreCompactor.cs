@@ -34,21 +34,21 @@ internal sealed partial class StoreCompactor(
 
     private const int BatchesBetweenChecks = 10;
 
-    // A store under constant writes is compacted every few seconds.
+    // Limits log messages, because a store under constant writes is compacted every few seconds.
     private static readonly TimeSpan ReportInterval = TimeSpan.FromMinutes(1);
 
     // Keeps writes that wait for capacity from triggering checks in a tight loop.
     private static readonly TimeSpan DemandIntervalMin = TimeSpan.FromMilliseconds(5);
 
-    private readonly long start = timeProvider.GetTimestamp();
+    private readonly long startedAt = timeProvider.GetTimestamp();
     private readonly RetentionRule retention = new(options.RetainedTime, options.RetainedRevisions);
     private readonly QuotaRule quota = new(options.QuotaBytes);
-    private long? warnedMemory;
-    private ulong checkedSlot = status.Last.AppliedSlot;
-    private long checkedTotal;
+    private long? lastMemoryLimit;
+    private ulong slotAtLastCheck = status.Last.AppliedSlot;
+    private long requestsAtLastCheck;
     private TimeSpan nextReport;
 
-    private TimeSpan Now => timeProvider.GetElapsedTime(start);
+    private TimeSpan Now => timeProvider.GetElapsedTime(startedAt);
 
     private bool NeedsAlarm => writes.Read(control => control.Credit.NeedsAlarm);
 
@@ -71,6 +71,8 @@ internal sealed partial class StoreCompactor(
             while (true)
             {
                 await Task.Delay(DemandIntervalMin, timeProvider, stoppingToken);
+
+                // Demand completes when writes need a size check ahead of schedule.
                 await Task.WhenAny(writes.Demand, Task.Delay(delay, timeProvider, stoppingToken));
                 stoppingToken.ThrowIfCancellationRequested();
                 delay = await CheckAsync(stoppingToken);
@@ -91,32 +93,32 @@ internal sealed partial class StoreCompactor(
     /// <returns>The time until the next check.</returns>
     private async Task<TimeSpan> CheckAsync(CancellationToken cancellationToken)
     {
-        FollowCapacity();
+        UpdateEffectiveQuota();
 
-        // The writes of other nodes use up the capacity for which this one has credit.
+        // A new applied slot also counts as activity: other nodes' writes use up the free space on which this node's credit is based.
         var slot = status.Last.AppliedSlot;
-        var followsLimit = writes.Read(control => control.FollowsLimit);
-        var isIdle = requests.Total == checkedTotal && (slot == checkedSlot || !requests.IsOpen) && !writes.Demand.IsCompleted;
-        if (isIdle && !followsLimit && !retention.IsDue(Now))
+        var isAtLimit = writes.Read(control => control.FollowsLimit);
+        var isIdle = requests.Total == requestsAtLastCheck && (slot == slotAtLastCheck || !requests.IsOpen) && !writes.Demand.IsCompleted;
+        if (isIdle && !isAtLimit && !retention.IsDue(Now))
         {
             return QuotaRule.IntervalMax;
         }
 
         try
         {
-            if (!quota.IsEnabled && !followsLimit && !retention.IsDue(Now))
+            if (!quota.IsEnabled && !isAtLimit && !retention.IsDue(Now))
             {
                 EndCheck(writes.BeginCheck(), statistics: null);
                 return QuotaRule.IntervalMax;
             }
 
             var statistics = await ReadStatisticsAsync(cancellationToken);
-            await FollowPrefixAsync(cancellationToken);
-            if (retention.FindRevisionToCompact(Now, statistics, IsLeading) is { } old)
+            await RefreshPrefixQuotasAsync(cancellationToken);
+            if (retention.FindRevisionToCompact(Now, statistics, IsLeading) is { } expiredRevision)
             {
-                await CompactAsync(old, cancellationToken);
-                LogRetention(old);
-                statistics = await SweepAsync(cancellationToken);
+                await CompactAsync(expiredRevision, cancellationToken);
+                LogRetention(expiredRevision);
+                statistics = await FreeCompactedAsync(cancellationToken);
             }
 
             statistics = await KeepBelowQuotaAsync(statistics, cancellationToken);
@@ -129,25 +131,28 @@ internal sealed partial class StoreCompactor(
         }
         finally
         {
-            checkedTotal = requests.Total;
-            checkedSlot = slot;
+            requestsAtLastCheck = requests.Total;
+            slotAtLastCheck = slot;
         }
     }
 
-    private void FollowCapacity()
+    private void UpdateEffectiveQuota()
     {
         var (capacity, size) = writes.Read(control => (control.Credit.Capacity, control.Credit.Size));
+
+        // ProjectMemory estimates the store size at which the smallest learner's memory would be full.
         var limit = new EffectiveQuota(options.QuotaBytes, capacity.ProjectMemory(size ?? default));
         quota.Quota = limit.Bytes;
-        if (capacity.Memory?.Bytes != warnedMemory && limit.Warning is { } warning)
+        if (capacity.Memory?.Bytes != lastMemoryLimit && limit.Warning is { } warning)
         {
             LogLimit(warning);
         }
 
-        warnedMemory = capacity.Memory?.Bytes;
+        lastMemoryLimit = capacity.Memory?.Bytes;
     }
 
-    private async Task FollowPrefixAsync(CancellationToken cancellationToken)
+    // After a write was refused by a prefix quota (IsFollowed), polls the usage to notice when there is space again.
+    private async Task RefreshPrefixQuotasAsync(CancellationToken cancellationToken)
     {
         if (writes.Read(control => control.Prefix.IsFollowed))
         {
@@ -160,19 +165,19 @@ internal sealed partial class StoreCompactor(
     private async Task<StatisticsResult> KeepBelowQuotaAsync(StatisticsResult statistics, CancellationToken cancellationToken)
     {
         // Learners before 0.5.0 do not report the size without history. It is then known only after a full compaction.
-        var live = options.CompactsForQuota && (quota.NeedsMinimum(statistics.Bytes) || NeedsAlarm)
+        var withoutHistory = options.CompactsForQuota && (quota.NeedsMinimum(statistics.Bytes) || NeedsAlarm)
             ? await ReadLiveStatisticsAsync(cancellationToken)
             : null;
-        if (live is not null)
+        if (withoutHistory is not null)
         {
-            quota.SetMinimum(live.Bytes);
+            quota.SetMinimum(withoutHistory.Bytes);
         }
 
         statistics = options.CompactsForQuota ? await CompactForQuotaAsync(statistics, cancellationToken) : statistics;
-        if (NeedsAlarm && live?.Bytes + writes.Read(control => control.Credit.NeededBytes) <= quota.Quota)
+        if (NeedsAlarm && withoutHistory?.Bytes + writes.Read(control => control.Credit.NeededBytes) <= quota.Quota)
         {
-            // The keys fit, so it is history that is not freed yet, or that other nodes have written meanwhile.
-            statistics = await SweepAsync(cancellationToken);
+            // The current keys fit, so the excess is history that is not freed yet, or that other nodes have written meanwhile.
+            statistics = await FreeCompactedAsync(cancellationToken);
             if (statistics.Revision > Math.Max(statistics.CompactRevision, KeyValueStore.FirstRevision))
             {
                 return statistics;
@@ -195,15 +200,15 @@ internal sealed partial class StoreCompactor(
         for (var round = 0; round < RoundsMax; round++)
         {
             // A write that does not fit counts as if it were stored.
-            var wanted = NeedsAlarm ? statistics with { Bytes = Math.Max(statistics.Bytes, quota.Quota + 1) } : statistics;
-            if (quota.FindRevisionToCompact(Now, wanted, IsLeading) is not { } target)
+            var projected = NeedsAlarm ? statistics with { Bytes = Math.Max(statistics.Bytes, quota.Quota + 1) } : statistics;
+            if (quota.FindRevisionToCompact(Now, projected, IsLeading) is not { } target)
             {
                 break;
             }
 
             await CompactAsync(target, cancellationToken);
             ReportQuotaCompaction(target, statistics.Bytes);
-            statistics = await SweepAsync(cancellationToken);
+            statistics = await FreeCompactedAsync(cancellationToken);
             if (target == statistics.Revision && quota.IsNear(statistics.Bytes))
             {
                 quota.SetMinimum(statistics.Bytes);
@@ -251,11 +256,12 @@ internal sealed partial class StoreCompactor(
 
     private void EndCheck(SizeCheck check, StatisticsResult? statistics)
     {
+        // ApartBytes is the size of the values kept in files on disk rather than in memory.
         StoreSize? size = statistics is null
             ? null
             : new(statistics.Bytes, statistics.ApartBytes, statistics.Alarms.Any(alarm => alarm.Kind == AlarmKind.StoreFull));
         writes.Update(control => control.Credit.EndCheck(check, size));
-        FollowCapacity();
+        UpdateEffectiveQuota();
     }
 
     private async Task<StatisticsResult?> ReadLiveStatisticsAsync(CancellationToken cancellationToken) => await store.TryRunAsync(
@@ -269,7 +275,7 @@ internal sealed partial class StoreCompactor(
         store.RunAsync<CompactedResult>(Credentials.Node, new CompactOperation(revision), RequestKind.Write, cancellationToken);
 
     /// <summary>Waits until there is free capacity again, or everything that was compacted is freed.</summary>
-    private async Task<StatisticsResult> SweepAsync(CancellationToken cancellationToken)
+    private async Task<StatisticsResult> FreeCompactedAsync(CancellationToken cancellationToken)
     {
         var statistics = await ReadStatisticsAsync(cancellationToken);
         var batchesMax = KeyValueStore.SweepBatchesMax(statistics.Bytes);

@@ -15,12 +15,12 @@ namespace Paxos.Node.ClientApi.Etcd.Responses;
 /// learner to the caller. A view is a read snapshot of the store that a learner holds open; a slice is one chunk read from it. A
 /// <see cref="CutAnswer"/> describes a truncated result, and the scans that read its keys from a view.
 /// </summary>
-internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBudget budget, SlowCallers callers)
+internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBudget budget, SlowCallers slowCallers)
 {
     /// <summary>How long reads avoid views after a learner turned out not to support them.</summary>
-    private static readonly TimeSpan OlderLearnerTime = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan ViewRetryDelay = TimeSpan.FromSeconds(5);
 
-    private long olderLearnerAt;
+    private long olderLearnerSeenAt;
 
     /// <summary>Serves a call.</summary>
     /// <param name="toResponse">Makes the response of a result.</param>
@@ -49,6 +49,8 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
         }
 
         var header = store.HeaderAt(StoreGateway.RevisionOf(result));
+
+        // Settle resizes the reservation to the result, and returns false if that exceeds the connection's share of memory.
         if (reservation is not null && !budget.Settle(reservation, result)
             && await TryStreamAsync(operation, result, context) is var (outline, stream))
         {
@@ -59,11 +61,12 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
             return ResponseWriter.EndCall<TResponse>(context);
         }
 
+        // IsCut: the learner truncated the result. An outline is the result without the keys that are still to be streamed.
         if (result is ViewResult || CutAnswer.IsCut(operation, result))
         {
             var opened = result as ViewResult;
-            var cut = new CutAnswer(operation, opened?.Outline ?? result, header.Revision);
-            await WriteAsync(cut, OpenAsync(cut, opened, context), context, complete => toResponse((TResult)complete, header));
+            var truncated = new CutAnswer(operation, opened?.Outline ?? result, header.Revision);
+            await WriteAsync(truncated, OpenAsync(truncated, opened, context), context, complete => toResponse((TResult)complete, header));
             return ResponseWriter.EndCall<TResponse>(context);
         }
 
@@ -98,19 +101,19 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
         var scans = new CutAnswer(range, opened?.Outline ?? result, header.Revision).Scans;
         using var stream = await views.OpenAsync(context, Credentials.Of(context), scans, opened, context.CancellationToken);
         store.CountStreamedBytes(context, range, stream.Sizes[0].Bytes);
-        var last = new RangeResponse { Header = header, More = stream.Sizes[0].More, Count = stream.Sizes[0].Count };
-        await CreateWriter(context).WriteChunksAsync(stream, last);
+        var finalChunk = new RangeResponse { Header = header, More = stream.Sizes[0].More, Count = stream.Sizes[0].Count };
+        await CreateWriter(context).WriteChunksAsync(stream, finalChunk);
     }
 
     private static RpcException Exhausted(string text) => new(new Status(StatusCode.ResourceExhausted, $"etcdserver: {text}"));
 
-    private ResponseWriter CreateWriter(ServerCallContext context) => new(context, callers, context.CancellationToken);
+    private ResponseWriter CreateWriter(ServerCallContext context) => new(context, slowCallers, context.CancellationToken);
 
-    // Not asynchronous, because every small read passes here.
+    // Not async, to keep small reads cheap. A bounded read returns a small result directly, and opens a view for a large one.
     private Task<OperationResult> RunAsync(Operation operation, RequestKind kind, RequestSummary summary, ServerCallContext context)
     {
-        var seenAt = Volatile.Read(ref olderLearnerAt);
-        var isBounded = kind != RequestKind.Write && (seenAt == 0 || callers.Clock.GetElapsedTime(seenAt) >= OlderLearnerTime);
+        var seenAt = Volatile.Read(ref olderLearnerSeenAt);
+        var isBounded = kind != RequestKind.Write && (seenAt == 0 || slowCallers.Clock.GetElapsedTime(seenAt) >= ViewRetryDelay);
         var sent =
             isBounded ? new BoundedReadOperation(operation, ResponseBudget.SmallResponseBytesMax, ResponseBudget.SliceBytes) : operation;
         return store.RunAsync<OperationResult>(sent, kind, summary, context);
@@ -119,11 +122,11 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
     private Task<OperationResult> RunAtOlderLearnerAsync(
         Operation operation, RequestKind kind, RequestSummary summary, ServerCallContext context)
     {
-        Volatile.Write(ref olderLearnerAt, callers.Clock.GetTimestamp());
+        Volatile.Write(ref olderLearnerSeenAt, slowCallers.Clock.GetTimestamp());
         return store.RunAsync<OperationResult>(operation, kind, summary, context);
     }
 
-    // Null if the keys cannot be read again, as after a compaction. Then they are sent from the result.
+    // Reopens a write's result as a stream. Null if its keys cannot be reread, as after a compaction; the buffered result is then sent.
     private async Task<(CutAnswer, StreamedResponse)?> TryStreamAsync(
         Operation operation, OperationResult result, ServerCallContext context)
     {
@@ -138,30 +141,31 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
         }
     }
 
-    private async Task<StreamedResponse> OpenAsync(CutAnswer cut, ViewResult? opened, ServerCallContext context, long countedBytes = 0)
+    private async Task<StreamedResponse> OpenAsync(
+        CutAnswer truncated, ViewResult? opened, ServerCallContext context, long countedBytes = 0)
     {
-        var stream = cut.IsUnreadable
+        var stream = truncated.IsUnreadable
             ? throw Exhausted($"in a transaction whose response exceeds {StoreLimits.WriteResponseBytesMax} bytes, "
                 + "a range must come before or after all writes to its keys")
-            : await views.OpenAsync(context, Credentials.Of(context), cut.Scans, opened, context.CancellationToken);
-        store.CountStreamedBytes(context, cut.Scans[0].Source, stream.Sizes.Sum(size => size.Bytes) - countedBytes);
+            : await views.OpenAsync(context, Credentials.Of(context), truncated.Scans, opened, context.CancellationToken);
+        store.CountStreamedBytes(context, truncated.Scans[0].Source, stream.Sizes.Sum(size => size.Bytes) - countedBytes);
         return stream;
     }
 
     private async Task WriteAsync(
-        CutAnswer cut, Task<StreamedResponse> opening, ServerCallContext context, Func<OperationResult, IMessage> toResponse)
+        CutAnswer truncated, Task<StreamedResponse> opening, ServerCallContext context, Func<OperationResult, IMessage> toResponse)
     {
         try
         {
             using var stream = await opening;
-            var response = toResponse(cut.Complete(stream.Sizes, ResponseLayout.Marker));
+            var response = toResponse(truncated.Complete(stream.Sizes, ResponseLayout.Marker));
             long[] lengths = [.. stream.Sizes.Select(size => size.Bytes).Where(bytes => bytes > 0)];
             await CreateWriter(context).WriteAsync(response, ResponseWriter.KeyMarker, stream, lengths);
         }
-        catch (RpcException failure) when (cut.HasWritten)
+        catch (RpcException failure) when (truncated.HasWritten)
         {
             throw Exhausted(
-                $"the request was executed at revision {cut.Revision}, but its response could not be read ({failure.Status.Detail})");
+                $"the request was executed at revision {truncated.Revision}, but its response could not be read ({failure.Status.Detail})");
         }
     }
 }

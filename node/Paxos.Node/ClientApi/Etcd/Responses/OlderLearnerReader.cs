@@ -30,7 +30,7 @@ internal sealed class OlderLearnerReader(EtcdStore store, ByteBudget budget, Cre
                 counts.Add(count);
             }
 
-            return new GatheredView(new LocalView(gathered, reservation), counts);
+            return new BufferedView(new LocalView(gathered, reservation), counts);
         }
         catch
         {
@@ -39,12 +39,12 @@ internal sealed class OlderLearnerReader(EtcdStore store, ByteBudget budget, Cre
         }
     }
 
-    // Reading can continue after the last key only in the order of the keys. One key more than the limit shows that there are more.
+    // Paging works only in ascending key order; for any other order all keys are read. One extra key is read to detect "more".
     private async Task<(List<Change>, long)> ReadKeysAsync(RangeOperation range, StreamingReservation reservation)
     {
-        var isInOrder = range is { SortBy: KeyField.Key, IsDescending: false };
-        var limit = isInOrder && range.Limit is > 0 and < long.MaxValue ? range.Limit + 1 : long.MaxValue;
-        var next = range with
+        var isKeyOrder = range is { SortBy: KeyField.Key, IsDescending: false };
+        var limit = isKeyOrder && range.Limit is > 0 and < long.MaxValue ? range.Limit + 1 : long.MaxValue;
+        var pageRequest = range with
         {
             SortBy = KeyField.Key,
             IsDescending = false,
@@ -54,32 +54,33 @@ internal sealed class OlderLearnerReader(EtcdStore store, ByteBudget budget, Cre
         var count = 0L;
         while (true)
         {
-            var page = await ReadAsync<RangeResult>(next with { Limit = limit - keys.Count });
+            var page = await ReadAsync<RangeResult>(pageRequest with { Limit = limit - keys.Count });
             count = Math.Max(count, page.Count);
-            Add(keys, [.. page.KeyValues.Select(pair => new Change(pair, null))], reservation);
+            ReserveAndAppend(keys, [.. page.KeyValues.Select(pair => new Change(pair, null))], reservation);
             if (!page.More || keys.Count == limit)
             {
                 return (keys, count);
             }
 
-            next = next with { Key = CutAnswer.KeyAfter(page.KeyValues[^1].Key) };
+            pageRequest = pageRequest with { Key = CutAnswer.KeyAfter(page.KeyValues[^1].Key) };
         }
     }
 
+    // Reads all changes of the single revision request.From. FromOrder and NextOrder are indexes of a change within that revision.
     private async Task<List<Change>> ReadChangesAsync(ChangesOperation request, StreamingReservation reservation)
     {
         var changes = new List<Change>();
-        for (var next = request; next.From == request.From;)
+        for (var pageRequest = request; pageRequest.From == request.From;)
         {
-            var page = await ReadAsync<ChangesResult>(next);
-            Add(changes, [.. page.Changes.Where(change => change.Current.ModRevision == request.From)], reservation);
-            next = next with { From = page.NextOrder > 0 ? page.Next : 0, FromOrder = page.NextOrder };
+            var page = await ReadAsync<ChangesResult>(pageRequest);
+            ReserveAndAppend(changes, [.. page.Changes.Where(change => change.Current.ModRevision == request.From)], reservation);
+            pageRequest = pageRequest with { From = page.NextOrder > 0 ? page.Next : 0, FromOrder = page.NextOrder };
         }
 
         return changes;
     }
 
-    private void Add(List<Change> all, Change[] page, StreamingReservation reservation)
+    private void ReserveAndAppend(List<Change> buffered, Change[] page, StreamingReservation reservation)
     {
         var bytes = page.Sum(change => change.Bytes);
         if (!budget.TryTake(bytes))
@@ -91,14 +92,14 @@ internal sealed class OlderLearnerReader(EtcdStore store, ByteBudget budget, Cre
         }
 
         reservation.Add(budget, bytes);
-        all.AddRange(page);
+        buffered.AddRange(page);
     }
 
     private Task<TResult> ReadAsync<TResult>(Operation operation)
         where TResult : OperationResult => store.RunAsync<TResult>(credentials, operation, RequestKind.LinearizableRead, cancellationToken);
 
-    // The view has only the keys that were asked for, so the counts are the learner's.
-    private sealed class GatheredView(LocalView view, List<long> counts) : ISliceSource
+    // The local view holds only the fetched keys, so each range's total key count is taken from the learner's responses.
+    private sealed class BufferedView(LocalView view, List<long> counts) : ISliceSource
     {
         public IReadOnlyList<ScanSize> Sizes { get; } = [.. view.Sizes.Zip(counts, (size, count) => size with { Count = count })];
 

@@ -27,17 +27,17 @@ internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvi
     public const int SmallResponseBytesMax = 32 << 10;
 
     // Slices that a response prefetches while memory is plentiful. The maximum fits into the HTTP/2 window between nodes.
-    private const int AheadMin = 6;
-    private const int AheadMax = 48;
+    private const int PrefetchSlicesMin = 6;
+    private const int PrefetchSlicesMax = 48;
 
     // Above this total, responses prefetch only the minimum, or their slices would overflow the learner's send queue.
     private const long DeepPrefetchBytesMax = 4 << 20;
 
-    // One slice is being written, the web server has its copy, and one is requested.
+    // The minimum for a streamed response is three slices: the one being written, the web server's copy of it, and the next one.
     private const int StreamingBytes = 3 * SliceBytes;
 
     // Copies of a buffered response: the learner's bytes, their decoded form, and the bytes that are sent.
-    private const int Copies = 3;
+    private const int BufferedCopies = 3;
 
     private readonly ResponsePool streamed = new(shares.ResponseBytes / 2, timeProvider);
     private readonly ResponsePool buffered = new(shares.ResponseBytes / 2, timeProvider);
@@ -45,24 +45,27 @@ internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvi
     /// <summary>The budget for responses from older learners, which cannot stream, so their responses are buffered here.</summary>
     public ByteBudget Gathered { get; } = new(Math.Min(shares.Limit.HeapBytes / 4, 512L << 20));
 
+    /// <summary>Whether a call is waiting for streaming memory, or was recently denied it.</summary>
     public bool IsShort => streamed.IsShort;
 
     /// <summary>The bytes that responses hold now.</summary>
     public long UsedBytes => streamed.UsedBytes + Gathered.Used + buffered.UsedBytes;
 
-    private string Shortage =>
+    private string ShortageMessage =>
         $"large responses have used up this node's {shares.ResponseBytes >> 20} MiB of response memory, or this connection's share of it; "
         + "read responses promptly, request fewer at once, or give the node more memory (--memory-mebibytes)";
 
     /// <summary>
-    /// Refuses a read so that clients retry it. The Go client maps etcd's exact text to RESOURCE_EXHAUSTED, whatever the code.
+    /// Rejects a read with UNAVAILABLE, so that clients retry it. The reason is appended because the Go client would map etcd's exact text
+    /// to RESOURCE_EXHAUSTED, whatever the code.
     /// </summary>
     public static RpcException RefuseRead(string reason) => new(
         new Status(StatusCode.Unavailable, $"{RequestBudget.TooManyRequests.Detail}: {reason}"),
         new Metadata { { GrpcHeaders.ServiceTrailer, reason } });
 
     /// <summary>The slices to prefetch so that the round trip to the learner is hidden: two per millisecond, about 160 MB/s.</summary>
-    public static int SlicesAhead(TimeSpan roundTrip) => (int)Math.Clamp(2 * roundTrip.TotalMilliseconds, AheadMin, AheadMax);
+    public static int SlicesAhead(TimeSpan roundTrip) =>
+        (int)Math.Clamp(2 * roundTrip.TotalMilliseconds, PrefetchSlicesMin, PrefetchSlicesMax);
 
     /// <summary>Waits for the memory of a streamed response.</summary>
     /// <param name="responseBytes">Null if it is not known.</param>
@@ -72,17 +75,17 @@ internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvi
     {
         using var waiting = CallTrace.Of(http)?.Measure(CallWait.Admission);
         var size = responseBytes ?? long.MaxValue;
-        var wanted =
+        var request =
             new ResponseReservation(CallerConnection.Of(http).Number, size, size <= SliceBytes ? SliceBytes + size : StreamingBytes);
-        var memory = await streamed.TakeAsync(wanted, timeout, cancellationToken) ?? throw RefuseRead(Shortage);
-        var held = new StreamingReservation { Memory = memory };
-        var ahead = streamed.UsedBytes < DeepPrefetchBytesMax ? SlicesAhead(roundTrip) : AheadMin;
-        while (held.Ahead < ahead && held.Ahead * SliceBytes < size && held.Memory.TryExtend(SliceBytes))
+        var memory = await streamed.TakeAsync(request, timeout, cancellationToken) ?? throw RefuseRead(ShortageMessage);
+        var reservation = new StreamingReservation { Memory = memory };
+        var prefetchSlices = streamed.UsedBytes < DeepPrefetchBytesMax ? SlicesAhead(roundTrip) : PrefetchSlicesMin;
+        while (reservation.Ahead < prefetchSlices && reservation.Ahead * SliceBytes < size && reservation.Memory.TryExtend(SliceBytes))
         {
-            held.Ahead++;
+            reservation.Ahead++;
         }
 
-        return held;
+        return reservation;
     }
 
     /// <summary>Reserves memory for a response that a learner returns in one piece, before the request is sent.</summary>
@@ -100,7 +103,7 @@ internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvi
         // An estimate costs a read, so it is skipped while the worst case fits.
         var http = HttpCallContext.RequestOf(context);
         var connection = CallerConnection.Of(http).Number;
-        if (buffered.TryTake(new(connection, bytesMax, Copies * bytesMax)) is { } grant)
+        if (buffered.TryTake(new(connection, bytesMax, BufferedCopies * bytesMax)) is { } grant)
         {
             return grant;
         }
@@ -109,8 +112,8 @@ internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvi
             operation, store, Credentials.Of(http), store.DeadlineOf(context), context.CancellationToken);
         var size = Math.Clamp(estimate ?? bytesMax, SmallResponseBytesMax, bytesMax);
         using var waiting = CallTrace.Of(http)?.Measure(CallWait.Admission);
-        return await buffered.TakeAsync(new(connection, size, Copies * size), store.DeadlineOf(context), context.CancellationToken)
-            ?? throw RequestBudget.Refusal(Shortage);
+        return await buffered.TakeAsync(new(connection, size, BufferedCopies * size), store.DeadlineOf(context), context.CancellationToken)
+            ?? throw RequestBudget.Refusal(ShortageMessage);
     }
 
     /// <summary>Resizes a reservation to the actual result, and marks it as waiting for the caller.</summary>
@@ -118,29 +121,29 @@ internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvi
     public bool Settle(ResponsePool.Grant grant, OperationResult result)
     {
         var size = ResponseSizes.BytesOf(result);
-        grant.Resize(size, Copies * size);
+        grant.Resize(size, BufferedCopies * size);
         grant.SetWaiting(forCaller: true);
-        return Copies * size <= buffered.ConnectionBytesMax;
+        return BufferedCopies * size <= buffered.ConnectionBytesMax;
     }
 }
 
 /// <summary>The memory that one response has reserved.</summary>
 internal sealed class StreamingReservation : IDisposable
 {
-    private readonly List<(ByteBudget Budget, long Bytes)> taken = [];
+    private readonly List<(ByteBudget Budget, long Bytes)> charges = [];
 
-    /// <summary>The slices that the response may request ahead.</summary>
+    /// <summary>The number of slices that the response may prefetch.</summary>
     public int Ahead { get; set; } = 1;
 
-    /// <summary>The grant of a streamed response.</summary>
+    /// <summary>A streamed response's allocation from the memory pool.</summary>
     public ResponsePool.Grant? Memory { get; init; }
 
-    public void Add(ByteBudget budget, long bytes) => taken.Add((budget, bytes));
+    public void Add(ByteBudget budget, long bytes) => charges.Add((budget, bytes));
 
     public void Dispose()
     {
-        taken.ForEach(part => part.Budget.Release(part.Bytes));
-        taken.Clear();
+        charges.ForEach(part => part.Budget.Release(part.Bytes));
+        charges.Clear();
         Memory?.Dispose();
     }
 }

@@ -17,7 +17,7 @@ internal sealed record ResponseLayout(IReadOnlyList<ReadOnlyMemory<byte>> Pieces
     private const int WireTypeMask = 7;
     private const int LengthDelimited = 2;
 
-    /// <summary>A key that no caller can know or have stored.</summary>
+    /// <summary>The placeholder: a random key, so that it cannot collide with stored data.</summary>
     public static KeyValue Marker { get; } = new(RandomNumberGenerator.GetBytes(24), default, 0, 0, 0);
 
     /// <param name="marker">The element that holds <see cref="Marker"/>.</param>
@@ -25,11 +25,11 @@ internal sealed record ResponseLayout(IReadOnlyList<ReadOnlyMemory<byte>> Pieces
         new([.. JsonMessages.Format(response).Split(JsonMessages.Format(marker)).Select(text => Encoding.UTF8.GetBytes(text))]);
 
     /// <param name="marker">The element that holds <see cref="Marker"/>.</param>
-    /// <param name="lengths">The bytes that each marker stands for.</param>
+    /// <param name="lengths">For each marker, the encoded length of the entries that will replace it.</param>
     public static ResponseLayout ForProtobuf(IMessage response, IMessage marker, IEnumerable<long> lengths)
     {
         var parts = new List<ReadOnlyMemory<byte>?>();
-        Expand(response.ToByteArray(), marker.ToByteArray(), new Queue<long>(lengths), parts);
+        SplitMessage(response.ToByteArray(), marker.ToByteArray(), new Queue<long>(lengths), parts);
         var pieces = new List<ReadOnlyMemory<byte>>();
         var piece = new List<ReadOnlyMemory<byte>>();
         foreach (var part in parts.Append(null))
@@ -50,21 +50,22 @@ internal sealed record ResponseLayout(IReadOnlyList<ReadOnlyMemory<byte>> Pieces
     private static byte[] Join(List<ReadOnlyMemory<byte>> parts)
     {
         var joined = new byte[parts.Sum(part => part.Length)];
-        var at = 0;
+        var offset = 0;
         foreach (var part in parts)
         {
-            part.CopyTo(joined.AsMemory(at));
-            at += part.Length;
+            part.CopyTo(joined.AsMemory(offset));
+            offset += part.Length;
         }
 
         return joined;
     }
 
-    // A null stands for a marker. A message around one gets the length that it will have. etcd's responses have no fields of fixed size.
-    private static long Expand(ReadOnlyMemory<byte> message, byte[] marker, Queue<long> lengths, List<ReadOnlyMemory<byte>?> parts)
+    // Appends the message's bytes to parts, with null for each marker, and returns its final length. The length prefixes of enclosing
+    // messages are rewritten to include the streamed entries. etcd's responses have only varint and length-delimited fields.
+    private static long SplitMessage(ReadOnlyMemory<byte> message, byte[] marker, Queue<long> lengths, List<ReadOnlyMemory<byte>?> parts)
     {
         var reader = new ByteReader(message);
-        var copied = 0;
+        var copiedUntil = 0;
         var length = 0L;
         while (reader.Remaining > 0)
         {
@@ -76,29 +77,29 @@ internal sealed record ResponseLayout(IReadOnlyList<ReadOnlyMemory<byte>> Pieces
             }
             else if (reader.Bytes() is var content && content.Span.IndexOf(marker) >= 0)
             {
-                parts.Add(message[copied..start]);
-                length += start - copied + ExpandField(tag, content, marker, lengths, parts);
-                copied = message.Length - reader.Remaining;
+                parts.Add(message[copiedUntil..start]);
+                length += start - copiedUntil + SplitField(tag, content, marker, lengths, parts);
+                copiedUntil = message.Length - reader.Remaining;
             }
         }
 
-        parts.Add(message[copied..]);
-        return length + message.Length - copied;
+        parts.Add(message[copiedUntil..]);
+        return length + message.Length - copiedUntil;
     }
 
-    private static long ExpandField(
+    private static long SplitField(
         ulong tag, ReadOnlyMemory<byte> content, byte[] marker, Queue<long> lengths, List<ReadOnlyMemory<byte>?> parts)
     {
-        var place = parts.Count;
+        var headerIndex = parts.Count;
         parts.Add(null);
         if (content.Length == marker.Length)
         {
             return lengths.Dequeue();
         }
 
-        var length = Expand(content, marker, lengths, parts);
-        var head = new ByteWriter().Varint(tag).Varint((ulong)length).Finish();
-        parts[place] = head;
-        return head.Length + length;
+        var length = SplitMessage(content, marker, lengths, parts);
+        var fieldHeader = new ByteWriter().Varint(tag).Varint((ulong)length).Finish();
+        parts[headerIndex] = fieldHeader;
+        return fieldHeader.Length + length;
     }
 }

@@ -10,7 +10,7 @@ namespace Paxos.Node.ClientApi.Etcd.Responses;
 internal static class ResponseSizes
 {
     // A range with a limit up to this counts as small. Locks and elections have a limit of 1.
-    private const int FewKeys = 8;
+    private const int SmallRangeKeysMax = 8;
 
     // Revisions, version, lease and tags.
     private const int EncodedKeyMetadataBytes = 32;
@@ -19,7 +19,7 @@ internal static class ResponseSizes
     public static bool MayBeLarge(Operation operation) => operation switch
     {
         DeleteRangeOperation delete => delete.ReturnsPrevious && !delete.RangeEnd.IsEmpty,
-        RangeOperation range => !range.RangeEnd.IsEmpty && !range.HasCountOnly && range.Limit is <= 0 or > FewKeys,
+        RangeOperation range => !range.RangeEnd.IsEmpty && !range.HasCountOnly && range.Limit is <= 0 or > SmallRangeKeysMax,
         TransactionOperation transaction => transaction.Then.Any(MayBeLarge) || transaction.Else.Any(MayBeLarge),
         _ => false,
     };
@@ -30,16 +30,18 @@ internal static class ResponseSizes
         Operation operation, StoreGateway store, Credentials caller, TimeSpan deadline, CancellationToken cancellationToken)
     {
         var reads = new TransactionOperation([], [.. ReadsOf(operation)], []);
+
+        // A bounded read returns a small result directly; for a large one the learner opens a view and reports its size.
         var bounded = new BoundedReadOperation(reads, ResponseBudget.SmallResponseBytesMax, ResponseBudget.SliceBytes);
 
         // A cancelled read would leave its view (a read snapshot on the learner) open.
         var result = await store.TryRunAsync(caller, bounded, RequestKind.SerializableRead, deadline, CancellationToken.None);
-        if (result is ViewResult opened)
+        if (result is ViewResult openedView)
         {
-            new LearnerView(store, caller, opened).Dispose();
+            new LearnerView(store, caller, openedView).Dispose();
         }
 
-        // Each range may see the transaction's own puts.
+        // Each range may also return the transaction's own puts, so their size (WriteGrowth.Known) is added once per range.
         cancellationToken.ThrowIfCancellationRequested();
         return (reads.Then.Count * WriteGrowth.Known(operation)) + result switch
         {
@@ -49,7 +51,7 @@ internal static class ResponseSizes
         };
     }
 
-    /// <summary>Null while the view is not measured.</summary>
+    /// <summary>The size of a view's entries; null until the learner has computed it.</summary>
     public static long? BytesOf(ViewResult? view) => view is { Sizes.Count: > 0 } ? view.Sizes.Sum(size => size.Bytes) : null;
 
     public static long BytesOf(OperationResult result) => result switch
@@ -61,7 +63,7 @@ internal static class ResponseSizes
         _ => 0,
     };
 
-    /// <summary>The result as if it were cut before its first key. It shares no buffer with the original.</summary>
+    /// <summary>The result with its keys removed and marked as truncated. It shares no buffer with the original.</summary>
     public static OperationResult WithoutKeys(OperationResult result) => result switch
     {
         RangeResult { KeyValues.Count: > 0 } range => range with { KeyValues = [], More = true },

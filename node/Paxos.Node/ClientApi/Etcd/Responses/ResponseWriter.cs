@@ -13,30 +13,30 @@ namespace Paxos.Node.ClientApi.Etcd.Responses;
 /// Writes a call's large responses to the web server's pipe as fast as the caller reads them. gRPC's own writer needs the whole message in
 /// memory. The entries of each range scan arrive from a learner in chunks called slices.
 /// </summary>
-internal sealed class ResponseWriter(ServerCallContext context, SlowCallers callers, CancellationToken cancellationToken)
+internal sealed class ResponseWriter(ServerCallContext context, SlowCallers slowCallers, CancellationToken cancellationToken)
 {
-    // Field 1, with a length.
+    // The protobuf tag of field 1, length-delimited.
     private const byte RangeResponseTag = 0x0A;
 
     private readonly HttpContext http = context.GetHttpContext();
-    private readonly SendDeadline deadline = new(context.GetHttpContext(), callers);
-    private int unflushed;
+    private readonly SendDeadline deadline = new(context.GetHttpContext(), slowCallers);
+    private int unflushedBytes;
 
-    /// <summary>The element that stands for the keys of a scan in a response.</summary>
+    /// <summary>A placeholder key-value that marks where a scan's streamed keys go in a response.</summary>
     public static KeyValue KeyMarker { get; } = EtcdResponses.ToKeyValue(ResponseLayout.Marker);
 
     /// <summary>Whether a call is served in gRPC, and not in JSON.</summary>
     public static bool IsGrpc(HttpContext http) =>
         http.Response.ContentType?.StartsWith(GrpcHeaders.ContentType, StringComparison.Ordinal) != false;
 
-    /// <summary>The length for the prefix of a message.</summary>
+    /// <summary>Returns the length as the 32-bit value for a gRPC message prefix.</summary>
     /// <exception cref="RpcException">The length exceeds gRPC's limit.</exception>
     public static uint CheckLength(long length) => length <= uint.MaxValue ? (uint)length : throw new RpcException(new Status(
         StatusCode.ResourceExhausted,
         $"etcdserver: a gRPC message is limited to {uint.MaxValue} bytes. This response has {length}: set a limit, or use RangeStream"));
 
     /// <summary>Ends a unary call whose response is written.</summary>
-    /// <returns>Null, which the node's own handlers understand.</returns>
+    /// <returns>Null, which this node's own HTTP handlers treat as "already written".</returns>
     /// <exception cref="RpcException">With the status OK: gRPC's handler has no other way to end without a message.</exception>
     public static TResponse EndCall<TResponse>(ServerCallContext context)
         where TResponse : class => context is HttpCallContext ? null! : throw new RpcException(Status.DefaultSuccess);
@@ -57,7 +57,7 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers call
     }
 
     /// <summary>Writes a response, replacing each marker with the streamed entries of one scan.</summary>
-    /// <param name="lengths">The bytes that each marker stands for.</param>
+    /// <param name="lengths">For each marker, the encoded length of the entries that replace it.</param>
     /// <exception cref="RpcException">The response is too long, its entries cannot be read, or the caller is too slow.</exception>
     public async Task WriteAsync(IMessage response, IMessage marker, StreamedResponse? stream, IReadOnlyList<long> lengths)
     {
@@ -79,22 +79,22 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers call
     }
 
     /// <summary>Writes streamed keys as chunks of <c>RangeStream</c>: one for the keys that begin in each slice.</summary>
-    /// <param name="last">What the last chunk has beside its keys.</param>
+    /// <param name="last">The fields that only the last chunk carries: header, count and "more".</param>
     public async Task WriteChunksAsync(StreamedResponse stream, RangeResponse last)
     {
-        var left = stream.Sizes[0].Bytes;
+        var remainingBytes = stream.Sizes[0].Bytes;
         do
         {
-            var length = left > 0 ? await stream.PeekEntriesAsync() : 0;
-            left -= length;
-            var rest = left == 0 ? last.ToByteArray() : [];
-            var head = new ByteWriter().Byte(RangeResponseTag).Varint((ulong)(length + rest.Length)).Finish();
-            await BeginMessageAsync(head.Length + length + rest.Length);
-            await WriteAsync(head);
+            var length = remainingBytes > 0 ? await stream.PeekEntriesAsync() : 0;
+            remainingBytes -= length;
+            var finalFields = remainingBytes == 0 ? last.ToByteArray() : [];
+            var fieldHeader = new ByteWriter().Byte(RangeResponseTag).Varint((ulong)(length + finalFields.Length)).Finish();
+            await BeginMessageAsync(fieldHeader.Length + length + finalFields.Length);
+            await WriteAsync(fieldHeader);
             await CopyAsync(stream, length);
-            await WriteAsync(rest);
+            await WriteAsync(finalFields);
         }
-        while (left > 0);
+        while (remainingBytes > 0);
         await FlushAsync();
     }
 
@@ -102,6 +102,7 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers call
     {
         while (!bytes.IsEmpty)
         {
+            // LargeBytes caps the size of each buffer requested from the pipe.
             var count = Math.Min(bytes.Length, GrowingWriter.LargeBytes);
             bytes[..count].CopyTo(writer.GetSpan(count));
             writer.Advance(count);
@@ -111,15 +112,15 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers call
 
     private async Task BeginMessageAsync(long length)
     {
-        var announced = CheckLength(length);
+        var messageLength = CheckLength(length);
         if (!http.Response.HasStarted)
         {
             http.Response.ContentType = GrpcHeaders.ContentType;
             await http.Response.StartAsync();
         }
 
-        GrpcHeaders.WritePrefix(http.Response.BodyWriter, announced);
-        unflushed += GrpcHeaders.PrefixBytes;
+        GrpcHeaders.WritePrefix(http.Response.BodyWriter, messageLength);
+        unflushedBytes += GrpcHeaders.PrefixBytes;
     }
 
     private async Task CopyAsync(StreamedResponse stream, long length)
@@ -154,8 +155,8 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers call
             var count = Math.Min(bytes.Length, ResponseBudget.SliceBytes);
             Copy(bytes.Span[..count], http.Response.BodyWriter);
             bytes = bytes[count..];
-            unflushed += count;
-            if (unflushed >= ResponseBudget.SliceBytes / 2)
+            unflushedBytes += count;
+            if (unflushedBytes >= ResponseBudget.SliceBytes / 2)
             {
                 await FlushAsync();
             }
@@ -164,10 +165,10 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers call
 
     private async ValueTask FlushAsync()
     {
-        if (unflushed > 0)
+        if (unflushedBytes > 0)
         {
-            await deadline.WaitAsync(http.Response.BodyWriter.FlushAsync(cancellationToken).AsTask(), unflushed);
-            unflushed = 0;
+            await deadline.WaitAsync(http.Response.BodyWriter.FlushAsync(cancellationToken).AsTask(), unflushedBytes);
+            unflushedBytes = 0;
             cancellationToken.ThrowIfCancellationRequested();
         }
     }

@@ -17,19 +17,19 @@ internal sealed class SendDeadline(HttpContext http, SlowCallers callers)
     /// <summary>The lowest read rate that never times out.</summary>
     public const int BytesPerSecondMin = 64 << 10;
 
-    private TimeSpan left = StallTimeout;
+    private TimeSpan remainingTime = StallTimeout;
 
     /// <summary>Waits until the caller has read what was written.</summary>
     /// <exception cref="RpcException">The caller is too slow, and its call was reset.</exception>
     public async ValueTask WaitAsync(Task write, long bytes)
     {
-        left += TimeSpan.FromSeconds((double)bytes / BytesPerSecondMin);
+        remainingTime += TimeSpan.FromSeconds((double)bytes / BytesPerSecondMin);
         if (!write.IsCompleted)
         {
             using var sending = CallTrace.Of(http)?.Measure(CallWait.Send);
             var start = callers.Clock.GetTimestamp();
-            await write.WaitAsync(left, callers.Clock).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            left -= callers.Clock.GetElapsedTime(start);
+            await write.WaitAsync(remainingTime, callers.Clock).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            remainingTime -= callers.Clock.GetElapsedTime(start);
             if (!write.IsCompleted)
             {
                 var failure = callers.End(
@@ -40,7 +40,7 @@ internal sealed class SendDeadline(HttpContext http, SlowCallers callers)
         }
 
         await write;
-        left = TimeSpan.FromTicks(Math.Clamp(left.Ticks, 0, StallTimeout.Ticks));
+        remainingTime = TimeSpan.FromTicks(Math.Clamp(remainingTime.Ticks, 0, StallTimeout.Ticks));
     }
 }
 
@@ -58,7 +58,7 @@ internal sealed partial class SlowCallers(TimeProvider timeProvider, LogThrottle
     {
         if (http.Features.Get<IHttpResetFeature>() is { } stream)
         {
-            stream.Reset(OnlyReads(http) ? RefusedStream : ExcessiveLoad);
+            stream.Reset(IsReadOnlyCall(http) ? RefusedStream : ExcessiveLoad);
         }
         else
         {
@@ -75,11 +75,11 @@ internal sealed partial class SlowCallers(TimeProvider timeProvider, LogThrottle
         }
 
         Reset(http);
-        var code = OnlyReads(http) ? StatusCode.Unavailable : StatusCode.ResourceExhausted;
+        var code = IsReadOnlyCall(http) ? StatusCode.Unavailable : StatusCode.ResourceExhausted;
         return new RpcException(new Status(code, $"etcdserver: the call was cancelled because {reason}"));
     }
 
-    private static bool OnlyReads(HttpContext http) =>
+    private static bool IsReadOnlyCall(HttpContext http) =>
         Path.GetFileName(http.Request.Path.Value)?.ToUpperInvariant() is "WATCH" or "RANGE" or "RANGESTREAM" or "SNAPSHOT";
 
     [LoggerMessage(

@@ -9,7 +9,9 @@ using Paxos.Protocol.Store.Views;
 
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 
-/// <summary>An open view (a frozen revision of the store) whose size is known and which is read in slices.</summary>
+/// <summary>
+/// An open view (a frozen revision of the store) whose size is known and which is read in numbered chunks, called slices.
+/// </summary>
 internal interface ISliceSource : IDisposable
 {
     public IReadOnlyList<ScanSize> Sizes { get; }
@@ -20,9 +22,9 @@ internal interface ISliceSource : IDisposable
 }
 
 /// <summary>A view that a learner holds.</summary>
-internal sealed class LearnerView(StoreGateway store, Credentials credentials, ViewResult opened) : ISliceSource
+internal sealed class LearnerView(StoreGateway store, Credentials credentials, ViewResult openedView) : ISliceSource
 {
-    public IReadOnlyList<ScanSize> Sizes { get; private set; } = opened.Sizes;
+    public IReadOnlyList<ScanSize> Sizes { get; private set; } = openedView.Sizes;
 
     /// <summary>Has the learner compute the view's size; returns false if the view is gone.</summary>
     /// <exception cref="RpcException">No learner responded.</exception>
@@ -30,7 +32,7 @@ internal sealed class LearnerView(StoreGateway store, Credentials credentials, V
     {
         while (Sizes.Count == 0)
         {
-            if (await StepAsync(new MeasureViewOperation(opened.View), cancellationToken) is not ViewResult measured)
+            if (await RunOnLearnerAsync(new MeasureViewOperation(openedView.View), cancellationToken) is not ViewResult measured)
             {
                 return false;
             }
@@ -42,14 +44,14 @@ internal sealed class LearnerView(StoreGateway store, Credentials credentials, V
     }
 
     public Task<OperationResult> ReadAsync(int index, CancellationToken cancellationToken) =>
-        StepAsync(new ReadSliceOperation(opened.View, index), cancellationToken);
+        RunOnLearnerAsync(new ReadSliceOperation(openedView.View, index), cancellationToken);
 
-    // The call does not wait for this, and a view that is not closed expires.
-    public void Dispose() => _ = ((Task)StepAsync(new CloseViewOperation(opened.View), CancellationToken.None))
+    // Fire and forget: if the request is lost, the learner expires the view by itself.
+    public void Dispose() => _ = ((Task)RunOnLearnerAsync(new CloseViewOperation(openedView.View), CancellationToken.None))
         .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-    private Task<OperationResult> StepAsync(ViewStep step, CancellationToken cancellationToken) =>
-        store.TryRunAsync(credentials, step, RequestKind.SerializableRead, StoreGateway.DeadlineMaximum, cancellationToken);
+    private Task<OperationResult> RunOnLearnerAsync(ViewStep operation, CancellationToken cancellationToken) =>
+        store.TryRunAsync(credentials, operation, RequestKind.SerializableRead, StoreGateway.DeadlineMaximum, cancellationToken);
 }
 
 /// <summary>A view in this process's memory.</summary>

@@ -17,13 +17,13 @@ internal sealed class StreamedResponse(
     ISliceSource source, StreamingReservation reservation, Func<Task<ISliceSource>> reopen, CancellationToken cancellationToken)
     : IDisposable
 {
-    private readonly Queue<Task<OperationResult>> requested = new();
-    private readonly long length = source.Sizes.Sum(size => size.Bytes);
+    private readonly Queue<Task<OperationResult>> pendingSlices = new();
+    private readonly long totalBytes = source.Sizes.Sum(size => size.Bytes);
     private ISliceSource source = source;
-    private ReadOnlyMemory<byte> current;
-    private ReadOnlyMemory<byte> rest;
-    private int overhang;
-    private int next;
+    private ReadOnlyMemory<byte> currentSlice;
+    private ReadOnlyMemory<byte> unread;
+    private int overhangBytes;
+    private int nextSliceIndex;
 
     public IReadOnlyList<ScanSize> Sizes { get; } = source.Sizes;
 
@@ -35,8 +35,8 @@ internal sealed class StreamedResponse(
     public async ValueTask<ReadOnlyMemory<byte>> ReadAsync(long bytesMax)
     {
         await FillAsync();
-        var taken = rest[..(int)Math.Min(bytesMax, rest.Length)];
-        rest = rest[taken.Length..];
+        var taken = unread[..(int)Math.Min(bytesMax, unread.Length)];
+        unread = unread[taken.Length..];
         return taken;
     }
 
@@ -45,10 +45,13 @@ internal sealed class StreamedResponse(
     public async ValueTask<int> PeekEntriesAsync()
     {
         await FillAsync();
-        return rest.Length + overhang;
+        return unread.Length + overhangBytes;
     }
 
-    /// <summary>The messages in the next <paramref name="bytes"/>, which end with an entry. Each is valid until the next one.</summary>
+    /// <summary>
+    /// Yields the entries in the next <paramref name="bytes"/> bytes, which must end at an entry boundary. Each entry's buffer is valid
+    /// until the next one is read.
+    /// </summary>
     /// <exception cref="RpcException">They cannot be read.</exception>
     public async IAsyncEnumerable<ReadOnlyMemory<byte>> ReadEntriesAsync(long bytes)
     {
@@ -76,15 +79,15 @@ internal sealed class StreamedResponse(
     /// <summary>Starts again at the first byte.</summary>
     public void Rewind()
     {
-        DropRequested();
-        ReturnCurrent();
-        next = 0;
+        DropPendingSlices();
+        ReleaseCurrentSlice();
+        nextSliceIndex = 0;
     }
 
     public void Dispose()
     {
-        DropRequested();
-        ReturnCurrent();
+        DropPendingSlices();
+        ReleaseCurrentSlice();
         source.Dispose();
         reservation.Dispose();
     }
@@ -100,28 +103,30 @@ internal sealed class StreamedResponse(
 
     private async ValueTask FillAsync()
     {
-        for (var attempt = 1; rest.IsEmpty; attempt++)
+        for (var attempt = 1; unread.IsEmpty; attempt++)
         {
-            using var inCluster = Trace?.Measure(CallWait.Cluster);
+            using var clusterWait = Trace?.Measure(CallWait.Cluster);
             reservation.Memory?.SetWaiting(forCaller: false);
-            ReturnCurrent();
-            RequestAhead();
-            if (await requested.Dequeue() is SliceResult slice)
+            ReleaseCurrentSlice();
+            Prefetch();
+            if (await pendingSlices.Dequeue() is SliceResult slice)
             {
-                current = slice.Bytes;
-                rest = slice.Bytes;
-                overhang = slice.Overhang;
-                next++;
+                currentSlice = slice.Bytes;
+                unread = slice.Bytes;
+
+                // The overhang is how far the slice's last entry extends into the following slices.
+                overhangBytes = slice.Overhang;
+                nextSliceIndex++;
                 reservation.Memory?.SetWaiting(forCaller: true);
-                RequestAhead();
+                Prefetch();
                 return;
             }
 
-            DropRequested();
+            DropPendingSlices();
             source.Dispose();
             source = attempt < ViewOpener.AttemptsMax ? await reopen() : throw ViewOpener.KeepsClosing();
 
-            // Events lose their previous keys when their own revision becomes the compacted one.
+            // The reopened view must hold the same bytes. It differs if a compaction at the events' revision removed their prev_kv.
             if (!source.Sizes.SequenceEqual(Sizes))
             {
                 throw new RpcException(EtcdStatus.Compacted);
@@ -129,24 +134,25 @@ internal sealed class StreamedResponse(
         }
     }
 
-    private void RequestAhead()
+    private void Prefetch()
     {
-        while (requested.Count < reservation.Ahead && (long)(next + requested.Count) * ResponseBudget.SliceBytes < length)
+        while (pendingSlices.Count < reservation.Ahead
+            && (long)(nextSliceIndex + pendingSlices.Count) * ResponseBudget.SliceBytes < totalBytes)
         {
-            requested.Enqueue(source.ReadAsync(next + requested.Count, cancellationToken));
+            pendingSlices.Enqueue(source.ReadAsync(nextSliceIndex + pendingSlices.Count, cancellationToken));
         }
     }
 
-    private void ReturnCurrent()
+    private void ReleaseCurrentSlice()
     {
-        SliceBuffers.Return(current);
-        current = default;
-        rest = default;
+        SliceBuffers.Return(currentSlice);
+        currentSlice = default;
+        unread = default;
     }
 
-    private void DropRequested()
+    private void DropPendingSlices()
     {
-        while (requested.TryDequeue(out var unwanted))
+        while (pendingSlices.TryDequeue(out var unwanted))
         {
             _ = ((Task)unwanted).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }

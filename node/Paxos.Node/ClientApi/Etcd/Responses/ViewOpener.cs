@@ -19,11 +19,12 @@ internal sealed class ViewOpener(EtcdStore store, ResponseBudget budget, INodeSt
     /// <summary>Whether a call is waiting for streaming memory, or was recently denied it.</summary>
     public bool IsMemoryShort => budget.IsShort;
 
+    /// <summary>The error for a call whose view was lost <see cref="AttemptsMax"/> times.</summary>
     public static RpcException KeepsClosing() => ResponseBudget.RefuseRead(
         $"the learner closed this response's read view {AttemptsMax} times because its memory is low: try again later, "
         + "or raise its memory");
 
-    /// <summary>Reserves memory, and computes the size of the scans.</summary>
+    /// <summary>Reserves memory, opens a view of the scans (range or event reads), and has the learner compute their size.</summary>
     /// <param name="opened">The view, if a learner has opened it already.</param>
     /// <exception cref="RpcException">There is no memory, or the scans cannot be read.</exception>
     public async Task<StreamedResponse> OpenAsync(
@@ -33,26 +34,26 @@ internal sealed class ViewOpener(EtcdStore store, ResponseBudget budget, INodeSt
         ViewResult? opened,
         CancellationToken cancellationToken)
     {
-        var first = opened is null ? null : new LearnerView(store, credentials, opened);
+        var viewToDispose = opened is null ? null : new LearnerView(store, credentials, opened);
         StreamingReservation? reservation = null;
         try
         {
             var roundTrip = meters.RoundTripTo(status.Last.Client?.Learner ?? string.Empty);
             reservation = await budget.ReserveStreamedAsync(
                 context.GetHttpContext(), ResponseSizes.BytesOf(opened), roundTrip, store.DeadlineOf(context), cancellationToken);
-            var view = first;
-            first = null;
-            var source = await MeasureAsync(credentials, scans, view, cancellationToken);
+            var view = viewToDispose;
+            viewToDispose = null;
+            var source = await OpenAndMeasureAsync(credentials, scans, view, cancellationToken);
             reservation.Memory!.SetWaiting(forCaller: true);
             return new StreamedResponse(
-                source, reservation, () => MeasureAsync(credentials, scans, view: null, cancellationToken), cancellationToken)
+                source, reservation, () => OpenAndMeasureAsync(credentials, scans, view: null, cancellationToken), cancellationToken)
             {
                 Trace = credentials.Trace,
             };
         }
         catch
         {
-            first?.Dispose();
+            viewToDispose?.Dispose();
             reservation?.Dispose();
             throw;
         }
@@ -71,14 +72,17 @@ internal sealed class ViewOpener(EtcdStore store, ResponseBudget budget, INodeSt
         }
     }
 
-    private async Task<ISliceSource> MeasureAsync(
+    private async Task<ISliceSource> OpenAndMeasureAsync(
         Credentials credentials, IReadOnlyList<Scan> scans, LearnerView? view, CancellationToken cancellationToken)
     {
         for (var attempt = 0; attempt < AttemptsMax; attempt++, view = null)
         {
             if (view is null)
             {
-                var opened = await RequestAsync(credentials, new OpenViewOperation(scans, ResponseBudget.SliceBytes), cancellationToken);
+                var opened =
+                    await RequestViewAsync(credentials, new OpenViewOperation(scans, ResponseBudget.SliceBytes), cancellationToken);
+
+                // A learner that predates views rejects the operation as malformed.
                 if (opened is FailedResult { Error: StoreError.Malformed })
                 {
                     return await new OlderLearnerReader(store, budget.Gathered, credentials, cancellationToken).GatherAsync(scans);
@@ -96,8 +100,9 @@ internal sealed class ViewOpener(EtcdStore store, ResponseBudget budget, INodeSt
         throw KeepsClosing();
     }
 
-    // Scans name their revisions, so any learner that has them will do. One that is behind first needs a read index.
-    private async Task<OperationResult> RequestAsync(Credentials credentials, OpenViewOperation open, CancellationToken cancellationToken)
+    // Scans read at fixed revisions, so a serializable read suffices. If the learner lags behind them, retry as a linearizable read.
+    private async Task<OperationResult> RequestViewAsync(
+        Credentials credentials, OpenViewOperation open, CancellationToken cancellationToken)
     {
         var result = await RunAsync(RequestKind.SerializableRead);
         return result is FailedResult { Error: StoreError.FutureRevision } ? await RunAsync(RequestKind.LinearizableRead) : result;

@@ -17,29 +17,32 @@ internal sealed class AuthService(
     EtcdStore store, LeaderRequirement leaders, PasswordHasher hasher, LoginCheck logins, CallAudit audit, NodeOptions options)
     : Auth.AuthBase
 {
-    private static readonly KeyGrant Everything = new(KeyAccess.ReadWrite, new KeyRange(default, KeyRange.Unbounded));
+    private static readonly KeyGrant AllKeysGrant = new(KeyAccess.ReadWrite, new KeyRange(default, KeyRange.Unbounded));
 
-    /// <summary>Longer than an election. After it one learner's state suffices for a login, so that root can rescue the cluster.</summary>
+    /// <summary>
+    /// Longer than an election. After this long without a leader, logins use a serializable read, so that root can still log in for
+    /// disaster recovery.
+    /// </summary>
     private static readonly TimeSpan LeaderTimeout = TimeSpan.FromSeconds(2);
 
     public override async Task<AuthStatusResponse> AuthStatus(AuthStatusRequest request, ServerCallContext context)
     {
-        var now = await ReadSecretsAsync(string.Empty, RequestKind.LinearizableRead, context);
-        return new() { Header = store.HeaderAt(now.Revision), Enabled = now.State.IsEnabled, AuthRevision = (ulong)now.State.Revision };
+        var auth = await ReadSecretsAsync(string.Empty, RequestKind.LinearizableRead, context);
+        return new() { Header = store.HeaderAt(auth.Revision), Enabled = auth.State.IsEnabled, AuthRevision = (ulong)auth.State.Revision };
     }
 
     public override async Task<AuthenticateResponse> Authenticate(AuthenticateRequest request, ServerCallContext context)
     {
         // A token issued from stale state is harmless: a learner that has applied a password change rejects it.
         var kind = leaders.WithoutLeader < LeaderTimeout ? RequestKind.LinearizableRead : RequestKind.SerializableRead;
-        var now = await ReadSecretsAsync(request.Name.Length <= AccessTable.NameBytesMax ? request.Name : string.Empty, kind, context);
-        if (!now.State.IsEnabled)
+        var auth = await ReadSecretsAsync(request.Name.Length <= AccessTable.NameBytesMax ? request.Name : string.Empty, kind, context);
+        if (!auth.State.IsEnabled)
         {
             throw new RpcException(EtcdStatus.AuthNotEnabled);
         }
 
         var credentials = Credentials.Of(context);
-        var user = now.Users is [var found] ? found : null;
+        var user = auth.Users is [var found] ? found : null;
         try
         {
             if (!await logins.IsCorrectAsync(request.Name, request.Password, user?.PasswordHash ?? default, credentials.Address))
@@ -49,13 +52,13 @@ internal sealed class AuthService(
         }
         catch (RpcException refusal)
         {
-            // An unknown name may be a password in the wrong field.
+            // An unknown name is not logged, because it may be a password typed into the wrong field.
             audit.RecordRefusal(credentials, refusal.Status, user: user?.Name ?? "an unknown user");
             throw;
         }
 
-        var token = new TokenSigner(now.State).Sign(user!, now.ClusterTime + (long)options.AuthTokenTimeToLive.TotalMilliseconds);
-        return new() { Header = store.HeaderAt(now.Revision), Token = token };
+        var token = new TokenSigner(auth.State).Sign(user!, auth.ClusterTime + (long)options.AuthTokenTimeToLive.TotalMilliseconds);
+        return new() { Header = store.HeaderAt(auth.Revision), Token = token };
     }
 
     public override async Task<AuthEnableResponse> AuthEnable(AuthEnableRequest request, ServerCallContext context)
@@ -91,7 +94,7 @@ internal sealed class AuthService(
     public override async Task<AuthUserChangePasswordResponse> UserChangePassword(
         AuthUserChangePasswordRequest request, ServerCallContext context)
     {
-        // As in etcd, nobody can log in after a change to no password.
+        // As in etcd, an empty password disables password login: it is replaced by a random one.
         var password = request is { Password: "", HashedPassword: "" } ? RandomNumberGenerator.GetHexString(64) : request.Password;
         var operation = new ChangePasswordOperation(request.Name, await hasher.HashAsync(password, request.HashedPassword));
         return new() { Header = await ChangeAsync(operation, $"change the password of {request.Name}", context) };
@@ -115,7 +118,7 @@ internal sealed class AuthService(
     public override async Task<AuthRoleGetResponse> RoleGet(AuthRoleGetRequest request, ServerCallContext context)
     {
         var result = await RunAsync(new GetRoleOperation(request.Role), context);
-        var grants = request.Role == AccessTable.Root ? [Everything] : result.Roles[0].Grants;
+        var grants = request.Role == AccessTable.Root ? [AllKeysGrant] : result.Roles[0].Grants;
         return new() { Header = store.HeaderAt(result.Revision), Perm = { grants.Select(ToWire) } };
     }
 
@@ -131,11 +134,11 @@ internal sealed class AuthService(
     public override async Task<AuthRoleGrantPermissionResponse> RoleGrantPermission(
         AuthRoleGrantPermissionRequest request, ServerCallContext context)
     {
-        var given = request.Perm ?? throw new RpcException(EtcdStatus.PermissionNotGiven);
-        var grant = Enum.IsDefined((KeyAccess)given.PermType)
-            ? new KeyGrant((KeyAccess)given.PermType, new KeyRange(given.Key.Memory, given.RangeEnd.Memory))
+        var permission = request.Perm ?? throw new RpcException(EtcdStatus.PermissionNotGiven);
+        var grant = Enum.IsDefined((KeyAccess)permission.PermType)
+            ? new KeyGrant((KeyAccess)permission.PermType, new KeyRange(permission.Key.Memory, permission.RangeEnd.Memory))
             : throw new RpcException(new Status(
-                StatusCode.InvalidArgument, $"etcdserver: a permission's type must be 0 to 2. It is {(int)given.PermType}."));
+                StatusCode.InvalidArgument, $"etcdserver: a permission's type must be 0 to 2. It is {(int)permission.PermType}."));
         var operation = new GrantPermissionOperation(request.Name, grant);
         return new() { Header = await ChangeAsync(operation, $"grant {grant.Access} to role {request.Name}", context) };
     }
@@ -157,11 +160,11 @@ internal sealed class AuthService(
     private async Task<AccessResult> ReadSecretsAsync(string name, RequestKind kind, ServerCallContext context)
     {
         leaders.Check(context);
-        using var inCluster = CallTrace.Of(HttpCallContext.RequestOf(context))?.Measure(CallWait.Cluster);
+        using var clusterWait = CallTrace.Of(HttpCallContext.RequestOf(context))?.Measure(CallWait.Cluster);
         return await store.ReadSecretsAsync(name, kind, store.DeadlineOf(context), context.CancellationToken);
     }
 
-    private async Task<ResponseHeader> ChangeAsync(AccessOperation operation, string what, ServerCallContext context)
+    private async Task<ResponseHeader> ChangeAsync(AccessOperation operation, string description, ServerCallContext context)
     {
         // Resolved first, because the change may invalidate the caller's own token.
         var credentials = Credentials.Of(context);
@@ -178,12 +181,13 @@ internal sealed class AuthService(
         }
         finally
         {
-            audit.Record(credentials, $"{what}: {outcome}", operation, user);
+            audit.Record(credentials, $"{description}: {outcome}", operation, user);
         }
     }
 
-    // Older versions cannot read these operations, so nothing but the first user or role may bring one into the log (rule U3 in
-    // protocol.md).
+    // Older versions cannot decode auth operations, so none may enter the Paxos log until the first user or role is added (rule U3 in
+    // protocol.md). While auth has never been used (IsInitial), the operation is first tried on an empty local store, and is proposed only
+    // if it changes that store.
     private async Task<AccessResult> RunAsync(AccessOperation operation, ServerCallContext context)
     {
         if (await ReadSecretsAsync(string.Empty, RequestKind.LinearizableRead, context) is { State.IsInitial: true } initial)

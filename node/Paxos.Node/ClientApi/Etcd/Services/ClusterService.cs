@@ -11,8 +11,9 @@ using Paxos.Protocol.Store;
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
 /// <summary>
-/// etcd's Cluster service, which adds and removes acceptors. An added member stays "expected" until an acceptor with an empty disk
-/// responds at its address, so one that never starts counts in no quorum.
+/// etcd's Cluster service, which adds and removes acceptors. An added member is only "expected" (added but not yet joined) until an
+/// acceptor with an empty disk responds at its address, so one that never starts counts in no quorum. In an <c>AcceptorsState</c>,
+/// <c>Names</c> lists the voting acceptors.
 /// </summary>
 internal sealed class ClusterService(EtcdStore store, MemberChanges changes, MemberAttributes attributes, NodeOptions options)
     : Cluster.ClusterBase
@@ -23,7 +24,7 @@ internal sealed class ClusterService(EtcdStore store, MemberChanges changes, Mem
     {
         if (request.Linearizable)
         {
-            // This read fails at a node that is cut off from the others and may have an old list.
+            // The result is unused: the read only makes the call fail on a partitioned node, whose member list may be stale.
             var read = new StatisticsOperation();
             await (options.ListsMembersToAnybody
                 ? store.RunAsync<StatisticsResult>(Credentials.Node, read, RequestKind.LinearizableRead, context.CancellationToken)
@@ -53,15 +54,15 @@ internal sealed class ClusterService(EtcdStore store, MemberChanges changes, Mem
             state =>
             {
                 var expected = FindExpected(state, request.ID);
-                var removed = expected?.Name ?? name;
-                if (state.Names is [var last] && last == removed)
+                var nameToRemove = expected?.Name ?? name;
+                if (state.Names is [var onlyVoter] && onlyVoter == nameToRemove)
                 {
                     throw new RpcException(EtcdStatus.NotEnoughStartedMembers);
                 }
 
-                if (state.Names.Contains(removed))
+                if (state.Names.Contains(nameToRemove))
                 {
-                    return changes.ChangeAsync(state, state.Names.Except([removed]), context);
+                    return changes.ChangeAsync(state, state.Names.Except([nameToRemove]), context);
                 }
 
                 if (expected is not null)
@@ -82,7 +83,7 @@ internal sealed class ClusterService(EtcdStore store, MemberChanges changes, Mem
         await FindAsync(request.ID, context);
         await CheckUrlsAsync(request.ID, request.PeerURLs, context);
 
-        // Gossip finds the address of a member that votes, so there is nothing to change for one.
+        // Only an expected member's URLs are stored. A voting member's address is discovered by gossip, so it needs no update.
         await RunAsync(
             state => FindExpected(state, request.ID) is { } expected
                 && !state.Names.Contains(expected.Name) && !expected.PeerUrls.Equals(request.PeerURLs)
@@ -114,7 +115,7 @@ internal sealed class ClusterService(EtcdStore store, MemberChanges changes, Mem
     private static ExpectedMemberEntry? FindExpected(AcceptorsState state, ulong id) =>
         state.Expected.Members.FirstOrDefault(member => member.Id == id);
 
-    private static bool Overlap(IEnumerable<string> urls, IEnumerable<string> others) =>
+    private static bool ShareAddress(IEnumerable<string> urls, IEnumerable<string> others) =>
         urls.Select(AddressOf).Intersect(others.Select(AddressOf), StringComparer.OrdinalIgnoreCase).Any();
 
     private static string AddressOf(string url) => url.Split("://")[^1].TrimEnd('/');
@@ -125,7 +126,7 @@ internal sealed class ClusterService(EtcdStore store, MemberChanges changes, Mem
     private Task SetExpectedAsync(AcceptorsState state, ExpectedMemberEntry entry, ServerCallContext context)
     {
         var others = state.Expected.Members.Where(member => member.Id != entry.Id).ToArray();
-        return others.Any(other => !state.Names.Contains(other.Name) && Overlap(other.PeerUrls, entry.PeerUrls))
+        return others.Any(other => !state.Names.Contains(other.Name) && ShareAddress(other.PeerUrls, entry.PeerUrls))
             ? throw new RpcException(EtcdStatus.PeerUrlsExist)
             : changes.ExpectAsync(state, [.. others, entry], context);
     }
@@ -144,7 +145,7 @@ internal sealed class ClusterService(EtcdStore store, MemberChanges changes, Mem
         }
 
         await RefreshAsync(context);
-        if ((await ListAsync()).Any(member => member.ID != id && Overlap(member.PeerURLs, urls)))
+        if ((await ListAsync()).Any(member => member.ID != id && ShareAddress(member.PeerURLs, urls)))
         {
             throw new RpcException(EtcdStatus.PeerUrlsExist);
         }
@@ -158,7 +159,7 @@ internal sealed class ClusterService(EtcdStore store, MemberChanges changes, Mem
         }
         catch (RpcException failure) when (AcceptorsMapping.FindRule(failure) == ChangeRule.AllUpgraded)
         {
-            // Under a leader of an older version the members have never changed.
+            // The leader's version predates membership changes, so there is nothing to refresh.
         }
     }
 
@@ -168,11 +169,11 @@ internal sealed class ClusterService(EtcdStore store, MemberChanges changes, Mem
         {
             await changes.RunAsync(step, context);
         }
-        catch (RpcException failure) when (EtcdStatus.FromRule(AcceptorsMapping.FindRule(failure)) is { } known)
+        catch (RpcException failure) when (EtcdStatus.FromRule(AcceptorsMapping.FindRule(failure)) is { } etcdStatus)
         {
-            // etcd's clients recognise errors by their text, so the leader's sentence goes into a trailer.
+            // etcd's clients recognise errors by their text, so the leader's detailed reason goes into a trailer.
             failure.Trailers.Add(GrpcHeaders.RefusalTrailer, failure.Status.Detail);
-            throw new RpcException(known, failure.Trailers);
+            throw new RpcException(etcdStatus, failure.Trailers);
         }
     }
 }

@@ -8,23 +8,26 @@ using Entry = Paxos.Protocol.Store.KeyValue;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
-/// <summary>etcd's Election service: the first caller of a queue leads, and the value of its key is what it proclaims.</summary>
+/// <summary>
+/// etcd's Election service. Candidates queue up as keys under the election's name; the owner of the oldest key is the leader, and that
+/// key's value is the proclaimed value.
+/// </summary>
 internal sealed class ElectionService(EtcdStore store, WatchRegistry watches, LeaderRequirement leaders) : Election.ElectionBase
 {
     public override Task<CampaignResponse> Campaign(CampaignRequest request, ServerCallContext context) =>
-        leaders.RunAsync(context, ended => EtcdErrors.MapToUnknownAsync(async () =>
+        leaders.RunAsync(context, cancellation => EtcdErrors.MapToUnknownAsync(async () =>
         {
             var queue = QueueOf(context);
-            var lease = await queue.GetOrGrantLeaseAsync(request.Lease, ended);
-            var (revision, own) = await queue.JoinAndWaitAsync(request.Name, lease, request.Value, ended);
-            return own is null ? throw EtcdErrors.Unknown("election: session is expired") : new CampaignResponse
+            var lease = await queue.GetOrGrantLeaseAsync(request.Lease, cancellation);
+            var (revision, ownKey) = await queue.JoinAndWaitAsync(request.Name, lease, request.Value, cancellation);
+            return ownKey is null ? throw EtcdErrors.Unknown("election: session is expired") : new CampaignResponse
             {
                 Header = store.HeaderAt(revision),
                 Leader = new LeaderKey
                 {
                     Name = request.Name,
-                    Key = UnsafeByteOperations.UnsafeWrap(own.Key),
-                    Rev = own.CreateRevision,
+                    Key = UnsafeByteOperations.UnsafeWrap(ownKey.Key),
+                    Rev = ownKey.CreateRevision,
                     Lease = lease,
                 },
             };
@@ -50,18 +53,18 @@ internal sealed class ElectionService(EtcdStore store, WatchRegistry watches, Le
     public override Task<LeaderResponse> Leader(LeaderRequest request, ServerCallContext context) =>
         EtcdErrors.MapToUnknownAsync(async () =>
         {
-            var (revision, first) = await QueueOf(context).FirstAsync(request.Name, context.CancellationToken);
-            return first is not null ? ToWire(first, revision) : throw EtcdErrors.Unknown("election: no leader");
+            var (revision, leaderKey) = await QueueOf(context).FirstAsync(request.Name, context.CancellationToken);
+            return leaderKey is not null ? ToWire(leaderKey, revision) : throw EtcdErrors.Unknown("election: no leader");
         });
 
     public override Task Observe(
         LeaderRequest request, IServerStreamWriter<LeaderResponse> responseStream, ServerCallContext context) =>
-        leaders.RunAsync(context, ended => EtcdErrors.MapToUnknownAsync<bool>(async () =>
+        leaders.RunAsync(context, cancellation => EtcdErrors.MapToUnknownAsync<bool>(async () =>
         {
             var queue = QueueOf(context);
             while (true)
             {
-                await ObserveLeaderAsync(queue, request.Name, responseStream, ended);
+                await ObserveLeaderAsync(queue, request.Name, responseStream, cancellation);
             }
         }));
 
@@ -73,31 +76,31 @@ internal sealed class ElectionService(EtcdStore store, WatchRegistry watches, Le
     private async Task ObserveLeaderAsync(
         WaiterQueue queue, ByteString name, IServerStreamWriter<LeaderResponse> responseStream, CancellationToken cancellationToken)
     {
-        var (revision, first) = await queue.FirstAsync(name, cancellationToken);
-        if (first is null)
+        var (revision, leaderKey) = await queue.FirstAsync(name, cancellationToken);
+        if (leaderKey is null)
         {
             await queue.WatchAsync(WaiterQueue.RangeOf(name), revision + 1, cancellationToken)
                 .AnyAsync(key => !key.IsTombstone, cancellationToken);
             return;
         }
 
-        await responseStream.WriteAsync(ToWire(first, revision), cancellationToken);
-        var unfinished = Task.CompletedTask;
-        var changes = queue.WatchAsync(new KeyRange(first.Key, default), revision + 1, cancellationToken);
+        await responseStream.WriteAsync(ToWire(leaderKey, revision), cancellationToken);
+        var blockedWrite = Task.CompletedTask;
+        var changes = queue.WatchAsync(new KeyRange(leaderKey.Key, default), revision + 1, cancellationToken);
         await foreach (var key in changes.TakeWhile(key => !key.IsTombstone))
         {
             var write = responseStream.WriteAsync(ToWire(key, key.ModRevision), cancellationToken);
             if (await Task.WhenAny(write, queue.Evicted) != write)
             {
-                // The caller is not reading. Drop its queued values, and continue with the current one.
-                unfinished = write;
+                // The watch was evicted because the caller is not reading. Skip the queued values; the next round sends the latest.
+                blockedWrite = write;
                 break;
             }
 
             await write;
         }
 
-        await unfinished;
+        await blockedWrite;
     }
 
     // A caller whose lease has expired must get an error, because another caller may have led since.

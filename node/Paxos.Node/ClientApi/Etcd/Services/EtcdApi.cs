@@ -16,7 +16,7 @@ namespace Paxos.Node.ClientApi.Etcd.Services;
 internal static class EtcdApi
 {
     /// <summary>With this many pending writes, the node counts as busy and may throttle password hashing.</summary>
-    private const int BusyWrites = 8;
+    private const int BusyWritesThreshold = 8;
 
     /// <summary>Registers the services as singletons, because gRPC would create one per call.</summary>
     public static IServiceCollection AddEtcd(this IServiceCollection services, NodeOptions options)
@@ -84,7 +84,7 @@ internal static class EtcdApi
         {
             var requests = provider.GetRequiredService<ClientRequests>();
             return new PasswordHasher(
-                options.BcryptCost, () => requests.PendingWrites >= BusyWrites, provider.GetRequiredService<TimeProvider>());
+                options.BcryptCost, () => requests.PendingWrites >= BusyWritesThreshold, provider.GetRequiredService<TimeProvider>());
         });
     }
 }

@@ -35,10 +35,11 @@ internal sealed class LeaseService(EtcdStore store, LeaderRequirement leaders, C
         IServerStreamWriter<LeaseKeepAliveResponse> responseStream,
         ServerCallContext context)
     {
-        // A caller reads only after a renewal. If the stream ends between two, .NET's client takes that for its own cancellation.
+        // At shutdown a gRPC stream stays open until its connection closes. Clients read only after sending a renewal, and the .NET client
+        // would mistake a stream that closed between two renewals for its own cancellation.
         return leaders.RunAsync(
             context,
-            ended => RenewAllAsync(context, requestStream, responseStream, ended),
+            cancellation => RenewAllAsync(context, requestStream, responseStream, cancellation),
             endsWithConnection: context is not HttpCallContext { IsJson: true });
     }
 
@@ -65,37 +66,39 @@ internal sealed class LeaseService(EtcdStore store, LeaderRequirement leaders, C
         return response;
     }
 
-    // The renewals before the last request, or before an invalid one, are all served. Responses keep their order.
+    // Pipelines renewals and responds in request order. Pending renewals are still served after the request stream ends or fails.
     private async Task RenewAllAsync(
         ServerCallContext context,
         IAsyncStreamReader<LeaseKeepAliveRequest> requests,
         IServerStreamWriter<LeaseKeepAliveResponse> responses,
-        CancellationToken ended)
+        CancellationToken cancellation)
     {
         var credentials = Credentials.Of(context);
         using var window = new RenewalWindow(limits, HttpCallContext.RequestOf(context).Features.Get<CallerAccount>());
-        using var reading = CancellationTokenSource.CreateLinkedTokenSource(ended);
+        using var readCancellation = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         var renewals = new Queue<Task<LeaseKeepAliveResponse>>();
-        var next = requests.MoveNext(reading.Token);
+        var nextRequest = requests.MoveNext(readCancellation.Token);
         try
         {
-            while (!ended.IsCancellationRequested)
+            while (!cancellation.IsCancellationRequested)
             {
-                if (renewals.TryPeek(out var oldest) && !next.IsCompleted)
+                if (renewals.TryPeek(out var oldest) && !nextRequest.IsCompleted)
                 {
                     // A renewal that arrives meanwhile must not wait for the commit of an earlier one.
-                    await Task.WhenAny(oldest, next);
+                    await Task.WhenAny(oldest, nextRequest);
                 }
 
+                // Send the oldest response if it is ready, if no further request follows, or if too many renewals are in flight.
                 if (oldest is not null
-                    && (oldest.IsCompleted || !next.IsCompletedSuccessfully || !await next || !window.TryAdmit(renewals.Count)))
+                    && (oldest.IsCompleted || !nextRequest.IsCompletedSuccessfully || !await nextRequest
+                        || !window.TryAdmit(renewals.Count)))
                 {
-                    await responses.WriteAsync(await renewals.Dequeue(), ended);
+                    await responses.WriteAsync(await renewals.Dequeue(), cancellation);
                 }
-                else if (await next)
+                else if (await nextRequest)
                 {
-                    renewals.Enqueue(RenewAsync(credentials, requests.Current.ID, ended));
-                    next = requests.MoveNext(reading.Token);
+                    renewals.Enqueue(RenewAsync(credentials, requests.Current.ID, cancellation));
+                    nextRequest = requests.MoveNext(readCancellation.Token);
                 }
                 else
                 {
@@ -106,8 +109,8 @@ internal sealed class LeaseService(EtcdStore store, LeaderRequirement leaders, C
         finally
         {
             // The web server gives the call's pipe to another call afterwards, so nothing may read from it any more.
-            await reading.CancelAsync();
-            await ((Task)next).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await readCancellation.CancelAsync();
+            await ((Task)nextRequest).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 

@@ -8,17 +8,17 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
-/// <summary>etcd's Lock service: the first caller of a queue holds the lock.</summary>
+/// <summary>etcd's Lock service. Callers queue up as keys under the lock's name, and the owner of the oldest key holds the lock.</summary>
 internal sealed class LockService(EtcdStore store, WatchRegistry watches, LeaderRequirement leaders) : Protos.Etcd.Lock.LockBase
 {
     public override Task<LockResponse> Lock(LockRequest request, ServerCallContext context) =>
-        leaders.RunAsync(context, ended => EtcdErrors.MapToUnknownAsync(async () =>
+        leaders.RunAsync(context, cancellation => EtcdErrors.MapToUnknownAsync(async () =>
         {
             var queue = new WaiterQueue(store, watches, Credentials.Of(context));
-            var lease = await queue.GetOrGrantLeaseAsync(request.Lease, ended);
-            var (revision, own) = await queue.JoinAndWaitAsync(request.Name, lease, value: null, ended);
-            return own is not null
-                ? new LockResponse { Header = store.HeaderAt(revision), Key = UnsafeByteOperations.UnsafeWrap(own.Key) }
+            var lease = await queue.GetOrGrantLeaseAsync(request.Lease, cancellation);
+            var (revision, ownKey) = await queue.JoinAndWaitAsync(request.Name, lease, value: null, cancellation);
+            return ownKey is not null
+                ? new LockResponse { Header = store.HeaderAt(revision), Key = UnsafeByteOperations.UnsafeWrap(ownKey.Key) }
                 : throw EtcdErrors.Unknown("mutex: session is expired");
         }));
 

@@ -18,7 +18,7 @@ namespace Paxos.Node.ClientApi.Etcd.Services;
 internal sealed class MaintenanceService(
     EtcdStore store,
     ViewOpener views,
-    SlowCallers callers,
+    SlowCallers slowCallers,
     INodeStatusSource status,
     AdminRelay relay,
     CallAudit audit,
@@ -31,11 +31,14 @@ internal sealed class MaintenanceService(
     {
         var statistics = await ReadStatisticsAsync(RequestKind.SerializableRead, context);
         var cluster = store.Cluster;
-        var current = status.Current;
-        var limit = new EffectiveQuota(options.QuotaBytes, current.StoreMemory);
-        if (limit.IsMemory)
+        var nodeStatus = status.Current;
+        var quota = new EffectiveQuota(options.QuotaBytes, nodeStatus.StoreMemory);
+
+        // If the learners' memory limits the store before the configured quota does, response trailers report the configured quota and the
+        // size up to which values are kept in memory.
+        if (quota.IsMemory)
         {
-            new MemoryBound(limit.QuotaBytes, ValuePlace.SmallBytesMax).AddTo(context.ResponseTrailers);
+            new MemoryBound(quota.QuotaBytes, ValuePlace.SmallBytesMax).AddTo(context.ResponseTrailers);
         }
 
         var response = new StatusResponse
@@ -47,12 +50,12 @@ internal sealed class MaintenanceService(
             // etcdctl divides by this value.
             DbSize = Math.Max(1, statistics.Bytes),
             DbSizeInUse = Math.Max(1, statistics.Bytes),
-            DbSizeQuota = limit.Bytes,
+            DbSizeQuota = quota.Bytes,
             Leader = cluster.Leader,
             RaftTerm = cluster.Term,
-            RaftIndex = current.ChosenSlot,
-            RaftAppliedIndex = current.AppliedSlot,
-            IsLearner = current.AwaitsPromotion,
+            RaftIndex = nodeStatus.ChosenSlot,
+            RaftAppliedIndex = nodeStatus.AppliedSlot,
+            IsLearner = nodeStatus.AwaitsPromotion,
             DowngradeInfo = new DowngradeInfo(),
         };
         if (cluster.Leader == 0)
@@ -119,7 +122,7 @@ internal sealed class MaintenanceService(
 
     public override Task Snapshot(
         SnapshotRequest request, IServerStreamWriter<SnapshotResponse> responseStream, ServerCallContext context) =>
-        new SnapshotSender(store, views, callers, context).SendAsync(responseStream);
+        new SnapshotSender(store, views, slowCallers, context).SendAsync(responseStream);
 
     public override async Task<MoveLeaderResponse> MoveLeader(MoveLeaderRequest request, ServerCallContext context)
     {
@@ -171,7 +174,7 @@ internal sealed class MaintenanceService(
     private Task<StatisticsResult> ReadStatisticsAsync(RequestKind kind, ServerCallContext context) =>
         store.RunAsync<StatisticsResult>(new StatisticsOperation(), kind, "statistics", context);
 
-    // JSON leaves out a field that is 0, so an empty store would seem to have no hash.
+    // A hash of 0 is reported as 1: JSON omits zero fields, so an empty store would seem to have no hash.
     private async Task<HashResult> ReadHashAsync(long revision, ServerCallContext context)
     {
         var result = await store.RunAsync<HashResult>(new HashOperation(revision), RequestKind.SerializableRead, "hash", context);

@@ -20,36 +20,36 @@ internal sealed class MemberAttributes(AdminRelay relay, AddressBook addresses, 
     private const int CacheFileBytesMax = 1 << 20;
 
     /// <summary>Some clients list the members every few seconds, and the attributes change only with a restart.</summary>
-    private static readonly TimeSpan AgeMax = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan CacheAgeMax = TimeSpan.FromSeconds(5);
 
-    /// <summary>A member that hangs must not hold up the list. The network time is added.</summary>
+    /// <summary>Per query, so that a hung member does not block the list. The network latency to the member is added.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromMilliseconds(500);
 
-    private readonly ConcurrentDictionary<string, KnownMember> known = new(Load(options.Data), StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, KnownMember> cache = new(Load(options.Data), StringComparer.Ordinal);
 
     // Members are assumed to have similar flags, so a node without a member name or advertised URLs does not query the others.
     private bool QueriesMembers => options is not { MemberName: null, AdvertiseClientUrls: [] };
 
     public async Task<IReadOnlyList<Member>> DescribeAsync(IReadOnlyList<Member> members)
     {
-        foreach (var gone in known.Keys.Except(members.Select(member => member.Name)))
+        foreach (var removedName in cache.Keys.Except(members.Select(member => member.Name)))
         {
-            known.TryRemove(gone, out _);
+            cache.TryRemove(removedName, out _);
         }
 
         return await Task.WhenAll(members.Select(DescribeAsync));
     }
 
-    /// <summary>What is known, as the content of the file.</summary>
+    /// <summary>The cache as JSON, to be saved in <see cref="FileName"/>.</summary>
     public string Serialize() =>
-        JsonSerializer.Serialize(new SortedDictionary<string, KnownMember>(known, StringComparer.Ordinal), NodeJson.Default.KnownMembers);
+        JsonSerializer.Serialize(new SortedDictionary<string, KnownMember>(cache, StringComparer.Ordinal), NodeJson.Default.KnownMembers);
 
-    // The file only completes the list, so a damaged one is ignored.
-    private static IEnumerable<KeyValuePair<string, KnownMember>> Load(string? data)
+    // The file is only a cache, so a damaged one is ignored.
+    private static IEnumerable<KeyValuePair<string, KnownMember>> Load(string? folder)
     {
         try
         {
-            return data is not null && new FileInfo($"{data}/{FileName}") is { Exists: true, Length: <= CacheFileBytesMax } file
+            return folder is not null && new FileInfo($"{folder}/{FileName}") is { Exists: true, Length: <= CacheFileBytesMax } file
                 ? JsonSerializer.Deserialize(File.ReadAllText(file.FullName), NodeJson.Default.KnownMembers)
                     ?.Where(entry => entry.Value is { Name: not null, PeerUrls: not null, ClientUrls: not null }) ?? []
                 : [];
@@ -62,31 +62,31 @@ internal sealed class MemberAttributes(AdminRelay relay, AddressBook addresses, 
 
     private async Task<Member> DescribeAsync(Member member)
     {
-        var last = known.GetValueOrDefault(member.Name);
-        var isDue = last?.ReadAt is not { } readAt || timeProvider.GetElapsedTime(readAt) >= AgeMax;
-        var reported = QueriesMembers && isDue ? await TryReadAsync(member.Name) : null;
-        var keepsUrls = reported is null && (QueriesMembers || member.PeerURLs.Count == 0);
-        var knownPeerUrls = last?.PeerUrls is [_, ..] peers ? peers : FindPeerUrls(member.Name);
-        var now = new KnownMember(
-            reported?.MemberName ?? last?.Name ?? options.MemberNames.GetValueOrDefault(member.Name, member.Name),
+        var cached = cache.GetValueOrDefault(member.Name);
+        var isStale = cached?.ReadAt is not { } readAt || timeProvider.GetElapsedTime(readAt) >= CacheAgeMax;
+        var reported = QueriesMembers && isStale ? await TryReadAsync(member.Name) : null;
+        var usesCachedUrls = reported is null && (QueriesMembers || member.PeerURLs.Count == 0);
+        var knownPeerUrls = cached?.PeerUrls is [_, ..] peers ? peers : FindPeerUrls(member.Name);
+        var updated = new KnownMember(
+            reported?.MemberName ?? cached?.Name ?? options.MemberNames.GetValueOrDefault(member.Name, member.Name),
             member.PeerURLs.Count > 0 ? [.. member.PeerURLs] : knownPeerUrls,
-            (keepsUrls ? last?.ClientUrls : reported?.ClientUrls) is [_, ..] urls ? urls : [.. member.ClientURLs])
+            (usesCachedUrls ? cached?.ClientUrls : reported?.ClientUrls) is [_, ..] urls ? urls : [.. member.ClientURLs])
         {
-            ReadAt = reported is null ? last?.ReadAt : timeProvider.GetTimestamp(),
+            ReadAt = reported is null ? cached?.ReadAt : timeProvider.GetTimestamp(),
         };
 
         // A member that has not started has no name yet.
         if (member.Name.Length > 0)
         {
-            known[member.Name] = now;
+            cache[member.Name] = updated;
         }
 
         return new Member
         {
             ID = member.ID,
-            Name = now.Name,
-            PeerURLs = { now.PeerUrls.Select(url => options.HasPeerSockets ? $"unix://{url.Split("://")[^1]}" : url) },
-            ClientURLs = { now.ClientUrls },
+            Name = updated.Name,
+            PeerURLs = { updated.PeerUrls.Select(url => options.HasPeerSockets ? $"unix://{url.Split("://")[^1]}" : url) },
+            ClientURLs = { updated.ClientUrls },
             IsLearner = member.IsLearner,
         };
     }
@@ -96,10 +96,10 @@ internal sealed class MemberAttributes(AdminRelay relay, AddressBook addresses, 
 
     private async Task<AdvertisedMember?> TryReadAsync(string name)
     {
-        using var limit = new CancellationTokenSource(Timeout + relay.NetworkTimeTo(name), timeProvider);
+        using var timeout = new CancellationTokenSource(Timeout + relay.NetworkTimeTo(name), timeProvider);
         try
         {
-            return NodeJson.ReadMember(await relay.ReadStatusAsync(name, limit.Token));
+            return NodeJson.ReadMember(await relay.ReadStatusAsync(name, timeout.Token));
         }
         catch (RpcException)
         {

@@ -17,19 +17,19 @@ internal sealed class MemberChanges(
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
     /// <summary>etcd's request timeout, extended on a slow cluster.</summary>
-    private TimeSpan Timeout => StoreGateway.DeadlineMaximum + Allowance;
+    private TimeSpan Timeout => StoreGateway.DeadlineMaximum + LatencyAllowance;
 
     /// <summary>
     /// How long a call waits for a change to be complete, not only started, because callers stop a removed member at once. Below
     /// etcdctl's 5 s, unless the cluster is slow.
     /// </summary>
-    private TimeSpan CompletionTimeout => TimeSpan.FromSeconds(3) + Allowance;
+    private TimeSpan CompletionTimeout => TimeSpan.FromSeconds(3) + LatencyAllowance;
 
-    // A change takes several commits and an election.
-    private TimeSpan Allowance => 4 * requests.Allowance;
+    // requests.Allowance is one request's extra time on a slow cluster. A change takes several commits and an election.
+    private TimeSpan LatencyAllowance => 4 * requests.Allowance;
 
-    /// <summary>Waits until this node's status has what the leader knows of the members.</summary>
-    public Task RefreshAsync(ServerCallContext context) => RepeatAsync((state, _) => Task.FromResult(IsKnownHere(state)), context);
+    /// <summary>Waits until this node's status has caught up with the leader's membership.</summary>
+    public Task RefreshAsync(ServerCallContext context) => RepeatAsync((state, _) => Task.FromResult(IsLocalStatusCurrent(state)), context);
 
     /// <summary>
     /// Repeats a step until nothing is left to do, the new configuration (epoch) is active, and this node's status shows it.
@@ -44,18 +44,21 @@ internal sealed class MemberChanges(
                 return false;
             }
 
-            return IsKnownHere(state) && state.Phase >= (elapsed < CompletionTimeout ? AcceptorsPhase.Complete : AcceptorsPhase.Started);
+            return IsLocalStatusCurrent(state)
+                && state.Phase >= (elapsed < CompletionTimeout ? AcceptorsPhase.Complete : AcceptorsPhase.Started);
         },
         context);
 
+    /// <summary>Replaces the list of expected members: those that were added but have not joined yet.</summary>
     public Task ExpectAsync(AcceptorsState state, IEnumerable<ExpectedMemberEntry> members, ServerCallContext context) =>
         acceptors.SetExpectedMembers(new ExpectedMemberList { Version = state.Expected.Version + 1, Members = { members } }, context);
 
+    /// <summary>Replaces the set of voting acceptors.</summary>
     public Task ChangeAsync(AcceptorsState state, IEnumerable<string> names, ServerCallContext context) =>
         acceptors.ChangeAcceptors(new ChangeAcceptorsRequest { FromEpoch = state.Epoch, Names = { names } }, context);
 
-    private bool IsKnownHere(AcceptorsState state) =>
-        status.Current is var own && own.Epoch >= state.Epoch && own.Expected.Version >= state.Expected.Version;
+    private bool IsLocalStatusCurrent(AcceptorsState state) =>
+        status.Current is var local && local.Epoch >= state.Epoch && local.Expected.Version >= state.Expected.Version;
 
     private async Task RepeatAsync(Func<AcceptorsState, TimeSpan, Task<bool>> attempt, ServerCallContext context)
     {
@@ -72,7 +75,7 @@ internal sealed class MemberChanges(
             catch (RpcException failure) when (failure.StatusCode == StatusCode.Unavailable
                 || (AcceptorsMapping.FindRule(failure) is ChangeRule.OneAtATime or ChangeRule.NewestEpoch && elapsed < CompletionTimeout))
             {
-                // The next attempt rereads the state.
+                // The leader is unavailable, or another change is running or came first. The next attempt rereads the state.
             }
 
             await Task.Delay(PollInterval, timeProvider, context.CancellationToken);

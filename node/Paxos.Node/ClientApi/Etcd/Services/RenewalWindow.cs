@@ -9,17 +9,20 @@ namespace Paxos.Node.ClientApi.Etcd.Services;
 /// </summary>
 internal sealed class RenewalWindow(CallerLimits limits, CallerAccount? account) : IDisposable
 {
-    private const int Step = 100;
+    private const int SizeIncrement = 100;
     private const int SizeMax = 1_000;
 
-    private int size = Step;
+    private int size = SizeIncrement;
 
-    /// <summary>Whether one more renewal may start. Each step of growth is charged like another stream, until this one ends.</summary>
+    /// <summary>
+    /// Whether one more renewal may start. Each increment of the window costs the caller's memory budget as much as one more stream, and is
+    /// released on disposal.
+    /// </summary>
     public bool TryAdmit(int inFlight)
     {
         if (inFlight == size && size < SizeMax && limits.TryCharge(account, CallerLimits.StreamBytes))
         {
-            size += Step;
+            size += SizeIncrement;
         }
 
         return inFlight < size;
@@ -27,9 +30,9 @@ internal sealed class RenewalWindow(CallerLimits limits, CallerAccount? account)
 
     public void Dispose()
     {
-        if (size > Step)
+        if (size > SizeIncrement)
         {
-            limits.Release(account, ((size / Step) - 1) * CallerLimits.StreamBytes);
+            limits.Release(account, ((size / SizeIncrement) - 1) * CallerLimits.StreamBytes);
         }
     }
 }

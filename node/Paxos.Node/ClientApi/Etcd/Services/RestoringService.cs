@@ -8,18 +8,20 @@ using Paxos.Protocol.Store.Engine;
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
 /// <summary>
-/// The service Restoring of snapshot.proto: what restoring a snapshot needs beside etcd's own calls. It advances the store's revision.
+/// The Restoring gRPC service (snapshot.proto), used when a snapshot is restored through the API. Its only call, Advance, raises the
+/// store's revision to a given number, which etcd's API cannot do.
 /// </summary>
 internal sealed class RestoringService(EtcdStore store) : Restoring.RestoringBase
 {
     public override async Task<AdvanceResponse> Advance(AdvanceRequest request, ServerCallContext context)
     {
-        // First checks that every learner supports the operation: one that did not would differ from the others for ever.
+        // A dry run on every learner comes first: a learner too old for the operation would diverge permanently from the others.
         var advance = new AdvanceOperation(request.Revision);
-        var check = await store.TryRunAsync(
+        var dryRun = await store.TryRunAsync(
             Credentials.Of(context), advance, RequestKind.EveryLearner, EtcdStatus.Conventions.DefaultDeadline, context.CancellationToken);
-        if (check is FailedResult failed)
+        if (dryRun is FailedResult failed)
         {
+            // Auth errors pass through. Otherwise, if the operation is valid by this version's rules, the learner must be older.
             throw new RpcException(CallerStatus.Find(failed) ?? (OperationRules.Check(advance) is null
                 ? new Status(
                     StatusCode.FailedPrecondition,

@@ -15,12 +15,12 @@ using Paxos.Protocol.Store.Engine;
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
 /// <summary>Sends the whole store at one revision as etcd does: a bbolt file in parts, then its SHA-256.</summary>
-internal sealed class SnapshotSender(EtcdStore store, ViewOpener views, SlowCallers callers, ServerCallContext context)
+internal sealed class SnapshotSender(EtcdStore store, ViewOpener views, SlowCallers slowCallers, ServerCallContext context)
 {
-    /// <summary>Leases that are read at once: each read goes through the log, which other clients use, too.</summary>
-    private const int LeasesAtOnce = 64;
+    /// <summary>Limited, because each lease read goes through the Paxos log and competes with clients' writes.</summary>
+    private const int ConcurrentLeaseReads = 64;
 
-    private const int AccessAttemptsMax = 10;
+    private const int AuthReadAttemptsMax = 10;
 
     private readonly Credentials credentials = Credentials.Of(context);
 
@@ -35,12 +35,12 @@ internal sealed class SnapshotSender(EtcdStore store, ViewOpener views, SlowCall
         // The leases are read after the revision is fixed: if a key's lease is not among them, it has expired since.
         var leases = await ReadLeasesAsync(cancellationToken);
 
-        // So are the users: keys that were written after authentication was enabled are never saved without their users.
-        var access = await ReadAccessAsync(cancellationToken);
+        // Users are also read afterwards, so keys written after authentication was enabled are never saved without the users.
+        var access = await ReadUsersAndRolesAsync(cancellationToken);
         var quotas = await store.ReadQuotasAsync(credentials, cancellationToken);
         var keys = new BackupKeys(revision, stream);
         var file = BackupFile.LayOut(revision, await keys.ScanAsync(), keys.Leases, leases, access, [.. quotas.Select(use => use.Quota)]);
-        var deadline = new SendDeadline(context.GetHttpContext(), callers);
+        var deadline = new SendDeadline(context.GetHttpContext(), slowCallers);
         var head = new SnapshotHead { ClusterId = store.Cluster.Id };
         await SendFileAsync(file, head, part => deadline.WaitAsync(target.WriteAsync(part, cancellationToken), BackupFile.PartBytes));
     }
@@ -58,7 +58,7 @@ internal sealed class SnapshotSender(EtcdStore store, ViewOpener views, SlowCall
         }
     }
 
-    // A compaction may pass the revision before its view is open. Nothing is sent yet, so a newer revision does as well.
+    // The revision may be compacted before its view is open. Nothing has been sent yet, so a newer revision can be used instead.
     private async Task<(long Revision, StreamedResponse Stream)> OpenAsync(CancellationToken cancellationToken)
     {
         for (var attempt = 1; ; attempt++)
@@ -71,7 +71,7 @@ internal sealed class SnapshotSender(EtcdStore store, ViewOpener views, SlowCall
             }
             catch (RpcException failure) when (failure.Status.Equals(EtcdStatus.Compacted) && attempt < ViewOpener.AttemptsMax)
             {
-                // The next attempt follows.
+                // Retry at the current revision.
             }
         }
     }
@@ -80,17 +80,18 @@ internal sealed class SnapshotSender(EtcdStore store, ViewOpener views, SlowCall
         where TResult : OperationResult =>
         store.RunAsync<TResult>(credentials, operation, RequestKind.LinearizableRead, cancellationToken);
 
-    private async Task<BackupAccess> ReadAccessAsync(CancellationToken cancellationToken)
+    private async Task<BackupAccess> ReadUsersAndRolesAsync(CancellationToken cancellationToken)
     {
-        // Older learners have no users, and do not know the export.
-        var now = await store.ReadSecretsAsync(string.Empty, RequestKind.LinearizableRead, StoreGateway.DeadlineMaximum, cancellationToken);
-        if (now.State.IsInitial)
+        // Skip the export if auth was never used (IsInitial), because a learner that predates auth would reject it.
+        var auth =
+            await store.ReadSecretsAsync(string.Empty, RequestKind.LinearizableRead, StoreGateway.DeadlineMaximum, cancellationToken);
+        if (auth.State.IsInitial)
         {
-            return new BackupAccess(now.State, [], []);
+            return new BackupAccess(auth.State, [], []);
         }
 
-        // Users have no history, so a change between two pages means reading all of them again.
-        for (var attempt = 0; attempt < AccessAttemptsMax; attempt++)
+        // Users cannot be read at a past revision, so the export restarts if they change between two pages.
+        for (var attempt = 0; attempt < AuthReadAttemptsMax; attempt++)
         {
             var page = await ReadAsync<AccessResult>(new ExportAccessOperation(Skip: 0), cancellationToken);
             var state = page.State;
@@ -110,23 +111,23 @@ internal sealed class SnapshotSender(EtcdStore store, ViewOpener views, SlowCall
         }
 
         throw new RpcException(new Status(
-            StatusCode.Aborted, $"users or roles changed during each of {AccessAttemptsMax} attempts to read them: save again later"));
+            StatusCode.Aborted, $"users or roles changed during each of {AuthReadAttemptsMax} attempts to read them: save again later"));
     }
 
     private async Task<Dictionary<long, long>> ReadLeasesAsync(CancellationToken cancellationToken)
     {
         var granted = await ReadAsync<LeasesResult>(new LeasesOperation(), cancellationToken);
-        var seconds = new Dictionary<long, long>();
-        foreach (var chunk in granted.Leases.Chunk(LeasesAtOnce))
+        var ttlByLease = new Dictionary<long, long>();
+        foreach (var chunk in granted.Leases.Chunk(ConcurrentLeaseReads))
         {
             var results = await Task.WhenAll(chunk.Select(lease => store.RunAsync<TimeToLiveResult>(
                 credentials, new TimeToLiveOperation(lease, HasKeys: false), RequestKind.Write, cancellationToken)));
             foreach (var lease in results.Where(lease => lease.RemainingSeconds >= 0))
             {
-                seconds.Add(lease.Lease, lease.GrantedSeconds);
+                ttlByLease.Add(lease.Lease, lease.GrantedSeconds);
             }
         }
 
-        return seconds;
+        return ttlByLease;
     }
 }

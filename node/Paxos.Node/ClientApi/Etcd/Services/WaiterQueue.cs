@@ -15,13 +15,13 @@ namespace Paxos.Node.ClientApi.Etcd.Services;
 /// The wait queues behind locks and elections, compatible with those of etcd's concurrency package. Each caller has a key under the
 /// queue's name, attached to its lease, and the caller with the oldest key is first.
 /// </summary>
-/// <param name="credentials">Of the one call that this object serves.</param>
+/// <param name="credentials">The caller's credentials. An instance serves a single call.</param>
 internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches, Credentials credentials)
 {
     /// <summary>The time to live of a lease that is granted for a caller without one. Nothing renews it.</summary>
     public const long LeaseSeconds = 60;
 
-    // How long a failure may be delayed so that the caller's key is deleted first. If the store does not respond, the lease deletes it.
+    // How long a failing call waits for its key to be deleted. If the store does not respond, the key expires with its lease.
     private static readonly TimeSpan LeaveTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>Completes if the last watch is evicted because its caller stopped reading events.</summary>
@@ -34,7 +34,7 @@ internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches, Creden
     /// <summary>All keys of the queue <paramref name="name"/>.</summary>
     public static KeyRange RangeOf(ByteString name) => KeyRange.OfPrefix((byte[])[.. name.Span, (byte)'/']);
 
-    /// <summary>The caller's lease, or a new one where that is 0.</summary>
+    /// <summary>Returns <paramref name="lease"/>, or grants a new lease if it is 0.</summary>
     public async Task<long> GetOrGrantLeaseAsync(long lease, CancellationToken cancellationToken) => lease != 0
         ? lease
         : (await store.RunAsync<LeaseResult>(
@@ -48,49 +48,50 @@ internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches, Creden
     {
         var key = KeyOf(name, lease);
         var (revision, existing) = await JoinAsync(key, value ?? ByteString.Empty, lease, cancellationToken);
-        var joinedAt = existing?.CreateRevision ?? revision;
+        var joinRevision = existing?.CreateRevision ?? revision;
         try
         {
             if (existing is not null && value is not null && !existing.Value.Span.SequenceEqual(value.Span))
             {
                 var update = new PutOperation(key.Memory, value.Memory) { Lease = lease };
-                await RunIfPresentAsync(key, joinedAt, update, cancellationToken);
+                await RunIfPresentAsync(key, joinRevision, update, cancellationToken);
             }
 
-            await WaitUntilFirstAsync(name, joinedAt, cancellationToken);
+            await WaitUntilFirstAsync(name, joinRevision, cancellationToken);
 
-            // There is no key before the caller's, but that may have been deleted, too.
+            // No older key remains, but the caller's own key may have been deleted meanwhile, so read it again.
             var current = await store.RunAsync<RangeResult>(
                 credentials,
                 new RangeOperation(key.Memory, default, Limit: 0, Revision: 0, MinModRevision: 0),
                 RequestKind.LinearizableRead,
                 cancellationToken);
-            return (revision, current.KeyValues.FirstOrDefault(own => own.CreateRevision == joinedAt));
+            return (revision, current.KeyValues.FirstOrDefault(own => own.CreateRevision == joinRevision));
         }
         catch (Exception failure) when (existing is null && failure is OperationCanceledException or RpcException)
         {
-            // The next callers must not wait for one that has gone. The key of an earlier call stays, because that may still be waiting.
-            await Task.WhenAny(LeaveAsync(key, joinedAt), Task.Delay(LeaveTimeout, CancellationToken.None));
+            // Delete the key, so that it does not block later waiters. A key created by an earlier call stays: that call may still be
+            // waiting.
+            await Task.WhenAny(LeaveAsync(key, joinRevision), Task.Delay(LeaveTimeout, CancellationToken.None));
             throw;
         }
     }
 
-    /// <summary>Runs an operation if a key still is the one that joined at a revision.</summary>
+    /// <summary>Runs an operation only if the key still exists with the given create revision.</summary>
     public Task<TransactionResult> RunIfPresentAsync(
-        ByteString key, long joinedAt, Operation operation, CancellationToken cancellationToken) =>
+        ByteString key, long joinRevision, Operation operation, CancellationToken cancellationToken) =>
         store.RunAsync<TransactionResult>(
             credentials,
-            new TransactionOperation([HasCreateRevision(key, joinedAt)], [operation], []),
+            new TransactionOperation([HasCreateRevision(key, joinRevision)], [operation], []),
             RequestKind.Write,
             cancellationToken);
 
     /// <summary>The store's revision, and the first key of a queue; null when the queue is empty.</summary>
     public Task<(long Revision, Entry? First)> FirstAsync(ByteString name, CancellationToken cancellationToken) =>
-        FindAsync(name, isNewest: false, createdUntil: 0, cancellationToken);
+        FindAsync(name, newestFirst: false, maxCreateRevision: 0, cancellationToken);
 
     /// <summary>
-    /// The keys after each of their changes. The sequence ends if the next ones are compacted, forbidden or very many; the caller must
-    /// then read the keys again.
+    /// Watches a range and yields each changed key. The sequence ends on compaction, on denied permission, or at a revision too large to
+    /// buffer; the caller must then read the keys again.
     /// </summary>
     public async IAsyncEnumerable<Entry> WatchAsync(KeyRange keys, long from, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
@@ -102,6 +103,8 @@ internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches, Creden
             foreach (var change in replies.SelectMany(reply => reply.Batches).SelectMany(batch => batch.Changes))
             {
                 yield return change.Current;
+
+                // Reports progress, so that the watch is not evicted as stalled.
                 stream.OnBytesTaken();
             }
 
@@ -129,27 +132,27 @@ internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches, Creden
         return (result.Revision, result.Succeeded ? null : ((RangeResult)result.Results[0]).KeyValues[0]);
     }
 
-    private async Task WaitUntilFirstAsync(ByteString name, long joinedAt, CancellationToken cancellationToken)
+    private async Task WaitUntilFirstAsync(ByteString name, long joinRevision, CancellationToken cancellationToken)
     {
         while (true)
         {
             // Each caller watches only the key just before its own, so that a deleted key wakes one caller and not all.
-            var (revision, previous) = await FindAsync(name, isNewest: true, joinedAt - 1, cancellationToken);
-            if (previous is null)
+            var (revision, predecessor) = await FindAsync(name, newestFirst: true, joinRevision - 1, cancellationToken);
+            if (predecessor is null)
             {
                 return;
             }
 
-            await WatchAsync(new KeyRange(previous.Key, default), revision + 1, cancellationToken)
+            await WatchAsync(new KeyRange(predecessor.Key, default), revision + 1, cancellationToken)
                 .AnyAsync(key => key.IsTombstone, cancellationToken);
         }
     }
 
-    private async Task LeaveAsync(ByteString key, long joinedAt)
+    private async Task LeaveAsync(ByteString key, long joinRevision)
     {
         try
         {
-            await RunIfPresentAsync(key, joinedAt, new DeleteRangeOperation(key.Memory, default), CancellationToken.None);
+            await RunIfPresentAsync(key, joinRevision, new DeleteRangeOperation(key.Memory, default), CancellationToken.None);
         }
         catch (RpcException)
         {
@@ -158,14 +161,14 @@ internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches, Creden
     }
 
     private async Task<(long Revision, Entry? Found)> FindAsync(
-        ByteString name, bool isNewest, long createdUntil, CancellationToken cancellationToken)
+        ByteString name, bool newestFirst, long maxCreateRevision, CancellationToken cancellationToken)
     {
         var range = RangeOf(name);
         var operation = new RangeOperation(range.From, range.RangeEnd, Limit: 1, Revision: 0, MinModRevision: 0)
         {
-            MaxCreateRevision = createdUntil,
+            MaxCreateRevision = maxCreateRevision,
             SortBy = KeyField.CreateRevision,
-            IsDescending = isNewest,
+            IsDescending = newestFirst,
         };
         var result = await store.RunAsync<RangeResult>(credentials, operation, RequestKind.LinearizableRead, cancellationToken);
         return (result.Revision, result.KeyValues.Count > 0 ? result.KeyValues[0] : null);

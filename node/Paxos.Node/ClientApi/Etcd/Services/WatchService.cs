@@ -17,29 +17,30 @@ internal sealed class WatchService(
     ViewOpener views,
     SlowCallers slowCallers,
     CallerLimits limits,
-    PieceBudget pieces) : Watch.WatchBase
+    PieceBudget chunkBudget) : Watch.WatchBase
 {
-    // Cancelling a write breaks the stream, and its caller would not get the status that says why it ends.
-    private static readonly TimeSpan LastWriteTime = TimeSpan.FromMilliseconds(500);
+    // Time for a write in flight to finish. Cancelling it would reset the stream, and the caller would not get the final status.
+    private static readonly TimeSpan WriteGracePeriod = TimeSpan.FromMilliseconds(500);
 
     // Responses are written to the web server's pipe, because gRPC's own writer wants a whole message in memory.
     public override Task Watch(
         IAsyncStreamReader<WatchRequest> requestStream, IServerStreamWriter<WatchResponse> responseStream, ServerCallContext context) =>
-        leaders.RunAsync(context, async ended =>
+        leaders.RunAsync(context, async cancellation =>
         {
             var http = context.GetHttpContext();
             var credentials = Credentials.Of(http);
-            using var ending = CancellationTokenSource.CreateLinkedTokenSource(ended);
-            using var breaking = CancellationTokenSource.CreateLinkedTokenSource(context.CancellationToken);
-            await using var onEnding = ending.Token.Register(() => breaking.CancelAfter(LastWriteTime));
-            using var stream = new WatchStream(watches, credentials, ending.Token);
-            using var writer = new PieceWriter(http.Response.BodyWriter, stream, pieces, breaking.Token);
-            var sending = new WatchSender(stream, writer, context, store, views).SendAsync(ending.Token);
+            using var stopStream = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+            using var abortWrites = CancellationTokenSource.CreateLinkedTokenSource(context.CancellationToken);
+            await using var onStop = stopStream.Token.Register(() => abortWrites.CancelAfter(WriteGracePeriod));
+            using var stream = new WatchStream(watches, credentials, stopStream.Token);
+            using var writer = new PieceWriter(http.Response.BodyWriter, stream, chunkBudget, abortWrites.Token);
+            var sending = new WatchSender(stream, writer, context, store, views).SendAsync(stopStream.Token);
             var receiving = new WatchReceiver(stream, credentials, limits, http.Features.Get<CallerAccount>())
-                .ReceiveAsync(requestStream, ending.Token);
+                .ReceiveAsync(requestStream, stopStream.Token);
             try
             {
-                // The caller gets changes also after its last request. A failure of either direction ends the stream.
+                // Events continue after the caller closes its side. A failure in either direction, or eviction of a slow caller, ends the
+                // stream.
                 await await Task.WhenAny(receiving, sending, stream.Evicted);
                 await await Task.WhenAny(sending, stream.Evicted);
                 if (stream.Evicted.IsCompleted)
@@ -51,7 +52,7 @@ internal sealed class WatchService(
             finally
             {
                 // The web server gives the call's pipes to another call afterwards, so nothing may use them any more.
-                await ending.CancelAsync();
+                await stopStream.CancelAsync();
                 await Task.WhenAll(sending, receiving).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
         });

@@ -23,8 +23,8 @@ internal sealed record EncodedEvents(Segment[] Segments)
     public static EncodedEvents Of(EventBatch batch, bool isJson)
     {
         // No lock: at worst, two streams encode the same events.
-        var forms = (EncodedEvents?[])(batch.Encoded ??= new EncodedEvents?[2]);
-        return forms[isJson ? 1 : 0] ??= Of(batch.Changes, isJson);
+        var cacheByFormat = (EncodedEvents?[])(batch.Encoded ??= new EncodedEvents?[2]);
+        return cacheByFormat[isJson ? 1 : 0] ??= Of(batch.Changes, isJson);
     }
 
     public static EncodedEvents Of(IReadOnlyList<Change> changes, bool isJson)
@@ -50,49 +50,49 @@ internal sealed record EncodedEvents(Segment[] Segments)
 /// <summary>Collects the segments of encoded events. It must not be used across an await.</summary>
 internal sealed class SegmentBuilder(bool isJson)
 {
-    private const int SpareBytesMax = 512 << 10;
+    private const int CachedBufferBytesMax = 512 << 10;
 
     [ThreadStatic]
-    private static ArrayBufferWriter<byte>? spare;
+    private static ArrayBufferWriter<byte>? cachedBuffer;
 
-    private readonly ArrayBufferWriter<byte> text = Interlocked.Exchange(ref spare, null) ?? new();
-    private readonly List<(int At, ReadOnlyMemory<byte> Bytes)> references = [];
+    private readonly ArrayBufferWriter<byte> buffer = Interlocked.Exchange(ref cachedBuffer, null) ?? new();
+    private readonly List<(int Offset, ReadOnlyMemory<byte> Bytes)> references = [];
 
-    public void Write(ReadOnlySpan<byte> bytes) => text.Write(bytes);
+    public void Write(ReadOnlySpan<byte> bytes) => buffer.Write(bytes);
 
-    /// <summary>Writes a key or a value.</summary>
+    /// <summary>Writes a key or a value: a short one is copied, and a long one becomes a segment that references it.</summary>
     public void WriteData(ReadOnlyMemory<byte> bytes)
     {
         if (bytes.Length > EventBatch.CopiedBytesMax)
         {
-            references.Add((text.WrittenCount, bytes));
+            references.Add((buffer.WrittenCount, bytes));
         }
         else if (isJson)
         {
-            Base64.EncodeToUtf8(bytes.Span, text.GetSpan(Base64.GetMaxEncodedToUtf8Length(bytes.Length)), out _, out var written);
-            text.Advance(written);
+            Base64.EncodeToUtf8(bytes.Span, buffer.GetSpan(Base64.GetMaxEncodedToUtf8Length(bytes.Length)), out _, out var written);
+            buffer.Advance(written);
         }
         else
         {
-            text.Write(bytes.Span);
+            buffer.Write(bytes.Span);
         }
     }
 
     public Segment[] Finish()
     {
-        var all = text.WrittenSpan.ToArray();
+        var copied = buffer.WrittenSpan.ToArray();
         var segments = new Segment[(2 * references.Count) + 1];
-        var from = 0;
+        var start = 0;
         for (var index = 0; index < references.Count; index++)
         {
-            segments[2 * index] = new(all.AsMemory(from..references[index].At));
+            segments[2 * index] = new(copied.AsMemory(start..references[index].Offset));
             segments[(2 * index) + 1] = new(references[index].Bytes, isJson);
-            from = references[index].At;
+            start = references[index].Offset;
         }
 
-        segments[^1] = new(all.AsMemory(from));
-        text.ResetWrittenCount();
-        spare = text.Capacity <= SpareBytesMax ? text : null;
+        segments[^1] = new(copied.AsMemory(start));
+        buffer.ResetWrittenCount();
+        cachedBuffer = buffer.Capacity <= CachedBufferBytesMax ? buffer : null;
         return segments;
     }
 }

@@ -5,57 +5,57 @@ using System.Runtime.CompilerServices;
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 
 /// <summary>
-/// Writes a response in pieces, each after the previous one was flushed. So the web server buffers only one small piece per stream, which
-/// is charged to the stream, and large pieces only within the <see cref="PieceBudget"/>.
+/// Writes a watch response in pieces (chunks), each after the previous one was flushed. So the web server buffers only one small piece per
+/// stream, which the stream's memory charge covers. A large piece needs a permit from the node's <see cref="PieceBudget"/>.
 /// </summary>
-internal sealed class PieceWriter(PipeWriter body, WatchStream stream, PieceBudget budget, CancellationToken ended) : IDisposable
+internal sealed class PieceWriter(PipeWriter body, WatchStream stream, PieceBudget budget, CancellationToken cancellation) : IDisposable
 {
     // Both leave space for the framing in buffers whose sizes are powers of two.
-    private const int SmallBytes = 8_000;
-    private const int LargeBytes = 65_000;
+    private const int SmallPieceBytes = 8_000;
+    private const int LargePieceBytes = 65_000;
 
     // The size of an HTTP/2 frame and of a TLS record.
     private const int BlockBytes = 16 << 10;
     private const int Base64Quantum = 4;
 
-    private int unflushed;
-    private bool isLarge;
+    private int unflushedBytes;
+    private bool holdsLargePermit;
 
     // Each call to the web server's writer takes locks, so many small segments share one block of its memory.
     private Memory<byte> block;
-    private int filled;
+    private int blockBytesUsed;
 
-    private int Free => (isLarge ? LargeBytes : SmallBytes) - unflushed;
+    private int FreeBytes => (holdsLargePermit ? LargePieceBytes : SmallPieceBytes) - unflushedBytes;
 
     /// <summary>Appends a few bytes, which the caller fills at once.</summary>
     public Span<byte> Append(int bytes)
     {
-        var target = GetSpan(least: bytes, wanted: bytes)[..bytes];
-        filled += bytes;
-        unflushed += bytes;
+        var target = GetSpan(minimum: bytes, sizeHint: bytes)[..bytes];
+        blockBytesUsed += bytes;
+        unflushedBytes += bytes;
         return target;
     }
 
     /// <summary>Passes the written bytes to the web server, which sends them with the next flush or at the end of the call.</summary>
     public void Commit()
     {
-        if (filled > 0)
+        if (blockBytesUsed > 0)
         {
-            body.Advance(filled);
+            body.Advance(blockBytesUsed);
         }
 
         block = default;
-        filled = 0;
+        blockBytesUsed = 0;
     }
 
     public ValueTask WriteAsync(Segment segment)
     {
-        if (segment.Length + Base64Quantum > Free)
+        if (segment.Length + Base64Quantum > FreeBytes)
         {
-            return WriteRestAsync(segment);
+            return WriteInPiecesAsync(segment);
         }
 
-        Fill(segment);
+        FillPiece(segment);
         return ValueTask.CompletedTask;
     }
 
@@ -63,50 +63,54 @@ internal sealed class PieceWriter(PipeWriter body, WatchStream stream, PieceBudg
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder))]
     public async ValueTask FlushAsync()
     {
-        if (unflushed > 0)
+        if (unflushedBytes > 0)
         {
             Commit();
-            await body.FlushAsync(ended);
-            unflushed = 0;
+            await body.FlushAsync(cancellation);
+            unflushedBytes = 0;
         }
 
         Dispose();
     }
 
+    /// <summary>Returns the permit for a large piece, if one is held. The writer stays usable.</summary>
     public void Dispose()
     {
-        if (isLarge)
+        if (holdsLargePermit)
         {
-            isLarge = false;
+            holdsLargePermit = false;
             budget.ReleaseLarge();
         }
     }
 
-    private async ValueTask WriteRestAsync(Segment rest)
+    private async ValueTask WriteInPiecesAsync(Segment rest)
     {
         while (true)
         {
-            isLarge = isLarge || await budget.AcquireAsync();
-            rest = Fill(rest);
-            if (rest.Bytes.IsEmpty && Free > 0)
+            holdsLargePermit = holdsLargePermit || await budget.AcquireAsync();
+            rest = FillPiece(rest);
+            if (rest.Bytes.IsEmpty && FreeBytes > 0)
             {
                 return;
             }
 
             await FlushAsync();
-            ended.ThrowIfCancellationRequested();
+            cancellation.ThrowIfCancellationRequested();
+
+            // Reports progress, so that the stream is not evicted as stalled.
             stream.OnBytesTaken();
         }
     }
 
     /// <returns>What does not fit into the piece.</returns>
-    private Segment Fill(Segment segment)
+    private Segment FillPiece(Segment segment)
     {
         var bytes = segment.Bytes;
-        while (!bytes.IsEmpty && Free >= Base64Quantum)
+        while (!bytes.IsEmpty && FreeBytes >= Base64Quantum)
         {
-            var target = GetSpan(least: Base64Quantum, wanted: Math.Min(bytes.Length, Free) >= BlockBytes ? BlockBytes : Base64Quantum);
-            target = target[..Math.Min(target.Length, Free)];
+            var target =
+                GetSpan(minimum: Base64Quantum, sizeHint: Math.Min(bytes.Length, FreeBytes) >= BlockBytes ? BlockBytes : Base64Quantum);
+            target = target[..Math.Min(target.Length, FreeBytes)];
             var read = Math.Min(bytes.Length, target.Length);
             var written = read;
             if (segment.NeedsBase64)
@@ -118,22 +122,22 @@ internal sealed class PieceWriter(PipeWriter body, WatchStream stream, PieceBudg
                 bytes.Span[..read].CopyTo(target);
             }
 
-            filled += written;
-            unflushed += written;
+            blockBytesUsed += written;
+            unflushedBytes += written;
             bytes = bytes[read..];
         }
 
         return segment with { Bytes = bytes };
     }
 
-    private Span<byte> GetSpan(int least, int wanted)
+    private Span<byte> GetSpan(int minimum, int sizeHint)
     {
-        if (block.Length - filled < least)
+        if (block.Length - blockBytesUsed < minimum)
         {
             Commit();
-            block = body.GetMemory(wanted);
+            block = body.GetMemory(sizeHint);
         }
 
-        return block.Span[filled..];
+        return block.Span[blockBytesUsed..];
     }
 }

@@ -6,30 +6,30 @@ namespace Paxos.Node.ClientApi.Etcd.Watching;
 /// <summary>Splits large responses into fragments, for watches created with etcd's <c>fragment</c> option.</summary>
 internal static class WatchFragments
 {
-    /// <summary>Bytes of a part, unless it is a single event. As in etcd, this is the limit for requests.</summary>
+    /// <summary>The maximum size of a fragment, unless it is a single event. As in etcd, it equals the request size limit.</summary>
     public const int BytesMax = NodePorts.RequestBytesMax;
 
     // An upper bound on the size of a response without its events.
-    private const int HeadBytes = 128;
+    private const int EnvelopeBytes = 128;
 
-    /// <summary>The events of each part, in order.</summary>
+    /// <summary>The events of each fragment, in order.</summary>
     public static List<List<Change>> Split(IEnumerable<Change> changes)
     {
-        List<List<Change>> parts = [[]];
-        var bytes = HeadBytes;
+        List<List<Change>> fragments = [[]];
+        var bytes = EnvelopeBytes;
         foreach (var change in changes)
         {
             var size = ProtobufEvents.SizeOf(change);
-            if (parts[^1].Count > 0 && bytes + size >= BytesMax)
+            if (fragments[^1].Count > 0 && bytes + size >= BytesMax)
             {
-                parts.Add([]);
-                bytes = HeadBytes;
+                fragments.Add([]);
+                bytes = EnvelopeBytes;
             }
 
-            parts[^1].Add(change);
+            fragments[^1].Add(change);
             bytes += size;
         }
 
-        return parts;
+        return fragments;
     }
 }

@@ -21,7 +21,7 @@ internal sealed class WatchFraming(HttpContext http, PieceWriter writer)
     /// <summary>Whether a response is partly written, in which case no error status can be sent.</summary>
     public bool IsInResponse { get; private set; }
 
-    /// <summary>The bytes between two parts of a response's events.</summary>
+    /// <summary>The length of the separator between two batches of events in a response.</summary>
     public int SeparatorBytes => IsJson ? Comma.Length : 0;
 
     /// <param name="head">The response without events.</param>
@@ -47,9 +47,9 @@ internal sealed class WatchFraming(HttpContext http, PieceWriter writer)
         }
 
         IsInResponse = true;
-        var start = Encoding.UTF8.GetBytes($"{{\"result\":{JsonMessages.Format(head)[..^1]}{(eventBytes > 0 ? ",\"events\":[" : "")}");
-        var length = start.Length + eventBytes + EndOf(eventBytes > 0).Length;
-        await writer.WriteAsync(new(isChunked ? [.. ChunkedBody.FormatChunkStart(length), .. start] : start));
+        var jsonPrefix = Encoding.UTF8.GetBytes($"{{\"result\":{JsonMessages.Format(head)[..^1]}{(eventBytes > 0 ? ",\"events\":[" : "")}");
+        var length = jsonPrefix.Length + eventBytes + JsonSuffix(eventBytes > 0).Length;
+        await writer.WriteAsync(new(isChunked ? [.. ChunkedBody.FormatChunkStart(length), .. jsonPrefix] : jsonPrefix));
     }
 
     public async ValueTask WriteAsync(EncodedEvents events)
@@ -68,7 +68,7 @@ internal sealed class WatchFraming(HttpContext http, PieceWriter writer)
 
     public async ValueTask EndAsync()
     {
-        await writer.WriteAsync(IsJson ? new(EndOf(hasEvents)) : default);
+        await writer.WriteAsync(IsJson ? new(JsonSuffix(hasEvents)) : default);
         if (isChunked)
         {
             await writer.WriteAsync(new(ChunkedBody.ChunkEnd));
@@ -78,5 +78,5 @@ internal sealed class WatchFraming(HttpContext http, PieceWriter writer)
         IsInResponse = false;
     }
 
-    private static ReadOnlyMemory<byte> EndOf(bool hasEvents) => hasEvents ? EndOfEvents : EndOfEvents[1..];
+    private static ReadOnlyMemory<byte> JsonSuffix(bool hasEvents) => hasEvents ? EndOfEvents : EndOfEvents[1..];
 }

@@ -15,9 +15,9 @@ internal sealed class WatchReceiver(WatchStream stream, Credentials credentials,
     private static readonly ReadOnlyMemory<byte> SmallestKey = new byte[1];
 
     /// <summary>Reads until the caller has sent its last request, or the stream ends.</summary>
-    public async Task ReceiveAsync(IAsyncStreamReader<WatchRequest> requests, CancellationToken ended)
+    public async Task ReceiveAsync(IAsyncStreamReader<WatchRequest> requests, CancellationToken cancellation)
     {
-        while (!ended.IsCancellationRequested && await requests.MoveNext(ended))
+        while (!cancellation.IsCancellationRequested && await requests.MoveNext(cancellation))
         {
             if (ToCommand(requests.Current) is { } command)
             {
@@ -49,6 +49,8 @@ internal sealed class WatchReceiver(WatchStream stream, Credentials credentials,
     private WatchCommand ToCommand(WatchCreateRequest request)
     {
         var bytes = CallerLimits.WatchBytes + request.Key.Length + request.RangeEnd.Length;
+
+        // Charge returns null on success, or the reason why the memory budget rejects the watch.
         if ((Validate(request) ?? limits.Charge(account, bytes, "watches")) is { } refusal)
         {
             return new RejectWatch(refusal);

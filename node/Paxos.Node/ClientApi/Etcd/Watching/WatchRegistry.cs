@@ -26,12 +26,12 @@ internal sealed class WatchRegistry : IWatchHost, IDisposable
     private readonly EtcdStore store;
     private readonly LeaderRequirement leaders;
     private readonly ViewOpener views;
-    private readonly CallerLimits callers;
+    private readonly CallerLimits callerLimits;
     private readonly NodeFailure failure;
     private readonly TimeProvider timeProvider;
     private readonly ITimer timer;
     private readonly long startedAt;
-    private Instant? timerAt;
+    private Instant? timerDueAt;
 
     // The current step's side effects. They run outside the lock, because the senders that they wake need it at once.
     private List<WatchQuery>? queries;
@@ -41,7 +41,7 @@ internal sealed class WatchRegistry : IWatchHost, IDisposable
         EtcdStore store,
         LeaderRequirement leaders,
         ViewOpener views,
-        CallerLimits callers,
+        CallerLimits callerLimits,
         NodeFailure failure,
         MemoryShares shares,
         NodeOptions options,
@@ -50,7 +50,7 @@ internal sealed class WatchRegistry : IWatchHost, IDisposable
         this.store = store;
         this.leaders = leaders;
         this.views = views;
-        this.callers = callers;
+        this.callerLimits = callerLimits;
         this.failure = failure;
         this.timeProvider = timeProvider;
         var limits = new WatchLimits(shares.WatchBytes, (long)options.WatchProgressNotifyInterval.TotalMilliseconds);
@@ -68,11 +68,11 @@ internal sealed class WatchRegistry : IWatchHost, IDisposable
 
     bool IWatchHost.IsStreamingMemoryShort => views.IsMemoryShort;
 
-    /// <summary>Runs one step of the hub.</summary>
+    /// <summary>Calls the hub under the lock, then delivers the signals and starts the queries that the call produced.</summary>
     public TResult Run<TState, TResult>(TState state, Func<WatchHub, TState, Instant, TResult> step)
     {
         TResult result;
-        (List<WatchQuery>? Queries, List<(WatchStream Stream, SessionSignal Signal)>? Signals) caused;
+        (List<WatchQuery>? Queries, List<(WatchStream Stream, SessionSignal Signal)>? Signals) effects;
         lock (gate)
         {
             var now = new Instant((long)timeProvider.GetElapsedTime(startedAt).TotalMilliseconds);
@@ -88,17 +88,17 @@ internal sealed class WatchRegistry : IWatchHost, IDisposable
             }
 
             SetTimer(now);
-            caused = (queries, signals);
+            effects = (queries, signals);
             queries = null;
             signals = null;
         }
 
-        caused.Signals?.ForEach(static each => each.Stream.OnSignal(each.Signal));
-        caused.Queries?.ForEach(query => _ = AskAsync(query));
+        effects.Signals?.ForEach(static each => each.Stream.OnSignal(each.Signal));
+        effects.Queries?.ForEach(query => _ = RunQueryAsync(query));
         return result;
     }
 
-    /// <summary>The same for a step without a result.</summary>
+    /// <summary>Calls the hub under the lock, for a step without a result.</summary>
     public void Run(Action<WatchHub, Instant> step) => Run(step, static (hub, step, now) =>
     {
         step(hub, now);
@@ -117,38 +117,38 @@ internal sealed class WatchRegistry : IWatchHost, IDisposable
     void IWatchHost.OnEnded(CreateWatch watch)
     {
         var owner = (WatchOwner)watch.Caller;
-        callers.Release(owner.Account, owner.Bytes);
+        callerLimits.Release(owner.Account, owner.Bytes);
     }
 
     private void Tick() => Run((hub, now) =>
     {
-        timerAt = null;
+        timerDueAt = null;
         hub.Tick(now);
     });
 
     private void SetTimer(Instant now)
     {
-        if (hub.NextTick is { } next && (timerAt is not { } set || !next.HasReached(set)))
+        if (hub.NextTick is { } next && (timerDueAt is not { } scheduled || !next.HasReached(scheduled)))
         {
-            timerAt = next;
+            timerDueAt = next;
             timer.Change(TimeSpan.FromMilliseconds(Math.Clamp(next.Since(now), 1, int.MaxValue)), Timeout.InfiniteTimeSpan);
         }
     }
 
-    private async Task AskAsync(WatchQuery query)
+    private async Task RunQueryAsync(WatchQuery query)
     {
         var credentials = (query.Caller as WatchOwner)?.Credentials ?? Credentials.Node;
         var timeout = TimeSpan.FromMilliseconds(query.TimeoutMilliseconds);
-        var asking = store.TryRunAsync(credentials, query.Operation, query.Kind, timeout, CancellationToken.None);
+        var queryTask = store.TryRunAsync(credentials, query.Operation, query.Kind, timeout, CancellationToken.None);
 
         // A local learner may respond synchronously, and each response starts the next query: without yielding, the stack would grow.
-        await ((Task)asking).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
-        if (asking.Exception?.InnerException is { } bug and not (RpcException or ObjectDisposedException))
+        await ((Task)queryTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
+        if (queryTask.Exception?.InnerException is { } bug and not (RpcException or ObjectDisposedException))
         {
             failure.ExitForBug(bug);
         }
 
-        var result = asking.IsCompletedSuccessfully ? await asking : null;
+        var result = queryTask.IsCompletedSuccessfully ? await queryTask : null;
         Run((hub, now) => hub.OnResult(query, result, now));
     }
 }

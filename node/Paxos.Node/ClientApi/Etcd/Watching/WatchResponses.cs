@@ -14,7 +14,8 @@ internal static class WatchResponses
     {
         { Kind: WatchReplyKind.Unavailable } => EtcdStatus.Timeout,
 
-        // The watch predates authentication. Go's client abandons a cancelled watch, but resumes a broken stream after a login.
+        // The watch was created before authentication was enabled. Go's client abandons a cancelled watch, but logs in and resumes after a
+        // broken stream.
         { Kind: WatchReplyKind.Denied, Refusal.Error: StoreError.NoCaller or StoreError.InvalidToken } => EtcdStatus.LoginNeeded,
         _ => null,
     };

@@ -14,7 +14,7 @@ internal sealed class WatchSender(WatchStream stream, PieceWriter writer, Server
     private readonly WatchFraming framing = new(context.GetHttpContext(), writer);
 
     /// <summary>Sends until the stream ends. Responses that are ready together are flushed together.</summary>
-    public async Task SendAsync(CancellationToken ended)
+    public async Task SendAsync(CancellationToken cancellation)
     {
         try
         {
@@ -22,7 +22,7 @@ internal sealed class WatchSender(WatchStream stream, PieceWriter writer, Server
             {
                 for (var index = 0; index < replies.Count; index++)
                 {
-                    await SendAsync(replies[index], ended);
+                    await SendAsync(replies[index], cancellation);
                 }
 
                 await writer.FlushAsync();
@@ -35,7 +35,7 @@ internal sealed class WatchSender(WatchStream stream, PieceWriter writer, Server
         }
     }
 
-    private async ValueTask SendAsync(WatchReply reply, CancellationToken ended)
+    private async ValueTask SendAsync(WatchReply reply, CancellationToken cancellation)
     {
         if (WatchResponses.FindFailure(reply) is { } failure)
         {
@@ -52,7 +52,7 @@ internal sealed class WatchSender(WatchStream stream, PieceWriter writer, Server
 
         if (reply.Kind == WatchReplyKind.LargeRevision)
         {
-            reply.HasFailed = !await TryStreamAsync(reply, head, ended);
+            reply.HasFailed = !await TryStreamAsync(reply, head, cancellation);
         }
         else if (length >= WatchFragments.BytesMax && reply.Request.AllowsFragments)
         {
@@ -76,22 +76,24 @@ internal sealed class WatchSender(WatchStream stream, PieceWriter writer, Server
         foreach (var part in parts)
         {
             head.Fragment = part != parts[^1];
-            await SendEachAsync(head, part.ToAsyncEnumerable);
+            await EncodeAndSendAsync(head, part.ToAsyncEnumerable);
         }
     }
 
-    // These events are not shared, so each is encoded only when it is sent. A first pass computes the response's length.
-    private async Task SendEachAsync(WatchResponse head, Func<IAsyncEnumerable<Change>> read)
+    // No other stream shares these events, so their encoding is not cached. A first pass computes the response's length.
+    private async Task EncodeAndSendAsync(WatchResponse head, Func<IAsyncEnumerable<Change>> readChanges)
     {
         long length = -framing.SeparatorBytes;
-        await foreach (var change in read())
+        await foreach (var change in readChanges())
         {
             length += framing.SeparatorBytes + EncodedEvents.Of([change], framing.IsJson).Length;
+
+            // Reports progress, so that the stream is not evicted as stalled.
             stream.OnBytesTaken();
         }
 
         await framing.BeginAsync(head, length);
-        await foreach (var change in read())
+        await foreach (var change in readChanges())
         {
             await framing.WriteAsync(EncodedEvents.Of([change], framing.IsJson));
         }
@@ -100,36 +102,37 @@ internal sealed class WatchSender(WatchStream stream, PieceWriter writer, Server
     }
 
     /// <returns>False if nothing was sent, because the revision cannot be read now. The watch's next read reports why.</returns>
-    private async Task<bool> TryStreamAsync(WatchReply reply, WatchResponse head, CancellationToken ended)
+    private async Task<bool> TryStreamAsync(WatchReply reply, WatchResponse head, CancellationToken cancellation)
     {
         var credentials = ((WatchOwner)reply.Request.Caller).Credentials;
-        var hasBegun = false;
+        var isViewOpen = false;
         try
         {
-            using var source = await views.OpenAsync(context, credentials, [new(reply.Source, Scan.EventsField)], opened: null, ended);
-            hasBegun = true;
-            for (var left = source.Sizes[0].Bytes; left > 0;)
+            using var source =
+                await views.OpenAsync(context, credentials, [new(reply.Source, Scan.EventsField)], opened: null, cancellation);
+            isViewOpen = true;
+            for (var remainingBytes = source.Sizes[0].Bytes; remainingBytes > 0;)
             {
-                var length = reply.Request.AllowsFragments ? await source.PeekEntriesAsync() : left;
-                left -= length;
-                head.Fragment = left > 0;
-                await (framing.IsJson ? ConvertAsync(head, source, length) : CopyAsync(head, source, length));
+                var length = reply.Request.AllowsFragments ? await source.PeekEntriesAsync() : remainingBytes;
+                remainingBytes -= length;
+                head.Fragment = remainingBytes > 0;
+                await (framing.IsJson ? SendAsJsonAsync(head, source, length) : SendAsProtobufAsync(head, source, length));
             }
         }
-        catch (RpcException) when (!hasBegun)
+        catch (RpcException) when (!isViewOpen)
         {
             return false;
         }
-        catch (RpcException lost) when (lost.StatusCode == StatusCode.OutOfRange)
+        catch (RpcException compacted) when (compacted.StatusCode == StatusCode.OutOfRange)
         {
-            // Closes the stream so that the client resumes its watches. This one then gets the compaction error.
+            // Closes the stream so that the client resumes its watches. The affected watch then gets the compaction error.
             throw new RpcException(new Status(StatusCode.Unavailable, "etcdserver: a revision was compacted while it was being sent"));
         }
 
         return true;
     }
 
-    private async Task CopyAsync(WatchResponse head, StreamedResponse source, long length)
+    private async Task SendAsProtobufAsync(WatchResponse head, StreamedResponse source, long length)
     {
         await framing.BeginAsync(head, length);
         while (length > 0)
@@ -142,16 +145,16 @@ internal sealed class WatchSender(WatchStream stream, PieceWriter writer, Server
         await framing.EndAsync();
     }
 
-    private async Task ConvertAsync(WatchResponse head, StreamedResponse source, long length)
+    private async Task SendAsJsonAsync(WatchResponse head, StreamedResponse source, long length)
     {
         if (length < source.Sizes[0].Bytes)
         {
             var fragment = await Read().ToListAsync();
-            await SendEachAsync(head, fragment.ToAsyncEnumerable);
+            await EncodeAndSendAsync(head, fragment.ToAsyncEnumerable);
             return;
         }
 
-        await SendEachAsync(head, () =>
+        await EncodeAndSendAsync(head, () =>
         {
             source.Rewind();
             return Read();

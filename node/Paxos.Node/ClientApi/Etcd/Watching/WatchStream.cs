@@ -15,7 +15,7 @@ internal sealed class WatchStream : IDisposable
     private readonly WatchSession session;
     private readonly CancellationTokenRegistration onEnded;
     private readonly Channel<bool> hasReplies = Channel.CreateBounded<bool>(1);
-    private readonly Channel<bool> takesCommands = Channel.CreateBounded<bool>(1);
+    private readonly Channel<bool> acceptsCommands = Channel.CreateBounded<bool>(1);
     private readonly TaskCompletionSource evicted = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly CancellationToken ended;
 
@@ -24,6 +24,8 @@ internal sealed class WatchStream : IDisposable
     {
         this.registry = registry;
         this.ended = ended;
+
+        // Run calls the hub, the state machine that serves all of the node's watches, under its lock.
         session = registry.Run(credentials.Connection?.Number ?? 0, (hub, connection, _) => hub.Open(this, connection));
         onEnded = ended.Register(() =>
         {
@@ -38,14 +40,16 @@ internal sealed class WatchStream : IDisposable
     /// <summary>Submits a command, and waits until another one may follow or the stream has ended.</summary>
     public async ValueTask SubmitAsync(WatchCommand command)
     {
-        if (!registry.Run((session, command), static (hub, it, now) => hub.Submit(it.session, it.command, now))
+        if (!registry.Run((session, command), static (hub, state, now) => hub.Submit(state.session, state.command, now))
             && !ended.IsCancellationRequested)
         {
-            await takesCommands.Reader.ReadAsync(CancellationToken.None);
+            await acceptsCommands.Reader.ReadAsync(CancellationToken.None);
         }
     }
 
-    /// <summary>Frees the replies of the last call, and waits for the next ones; none when the stream has ended.</summary>
+    /// <summary>
+    /// Frees the replies that the previous call returned, and waits for more. Returns an empty list once the stream has ended.
+    /// </summary>
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
     public async ValueTask<IReadOnlyList<WatchReply>> TakeAsync()
     {
@@ -62,7 +66,7 @@ internal sealed class WatchStream : IDisposable
         return [];
     }
 
-    /// <inheritdoc cref="WatchHub.OnBytesTaken"/>
+    /// <summary>Reports that the caller is still reading, so that the stream is not evicted as stalled.</summary>
     public void OnBytesTaken() => registry.Run(session, static (_, session, _) =>
     {
         WatchHub.OnBytesTaken(session);
@@ -72,7 +76,7 @@ internal sealed class WatchStream : IDisposable
     public void OnSignal(SessionSignal signal) => _ = signal switch
     {
         SessionSignal.HasReplies => hasReplies.Writer.TryWrite(true),
-        SessionSignal.TakesCommands => takesCommands.Writer.TryWrite(true),
+        SessionSignal.TakesCommands => acceptsCommands.Writer.TryWrite(true),
         _ => evicted.TrySetResult(),
     };
 
