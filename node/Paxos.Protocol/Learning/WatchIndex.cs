@@ -67,8 +67,14 @@ internal sealed class WatchIndex(int countMax)
         var range = new KeyRange(watch.Operation.Key, watch.Operation.RangeEnd);
         if (TryFind(range, out var group) && group.Watches.Remove(id) && group.Watches.Count == 0)
         {
-            byKey.Remove(range.From);
-            byRange.Remove(range);
+            if (range.IsSingle)
+            {
+                byKey.Remove(range.From);
+            }
+            else
+            {
+                byRange.Remove(range);
+            }
         }
     }
 
