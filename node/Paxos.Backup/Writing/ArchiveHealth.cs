@@ -92,19 +92,19 @@ public sealed record ArchiveHealth(
 
     private static (VerificationState, string) EvaluateVerification(
         ArchiveRecord record, TimeSpan timelineAge, DateTimeOffset now) => record switch
-    {
-        { Tail.IsDamaged: true } =>
-            (VerificationState.Damaged, "The newest state needs an object that is missing or damaged. "
-                + "The uploader is making a new backup."),
-        { Unfinished: { } it } when it.Kind == CheckKind.Failed || now - it.Date > VerificationTimeout =>
-            (VerificationState.Failed, $"The verification of {Moment.Format(it.Date)} did not complete. Its output has the reason."),
-        { Verified: { } it } when now - it.Date > VerificationAgeMax =>
-            (VerificationState.Overdue, $"The last verification was at {Moment.Format(it.Date)}. Run 'paxosctl backup verify'."),
-        { Verified: { IsGood: true } it } => (VerificationState.Good, $"The archive was verified at {Moment.Format(it.Date)}."),
-        { Verified: { } it } => (VerificationState.Good, $"The verification of {Moment.Format(it.Date)} found damage that the newest "
-            + "backup does not need. 'paxosctl backup list' shows which times can be restored."),
-        _ when timelineAge > VerificationAgeMax =>
-            (VerificationState.Overdue, "The archive is over a month old, and was never verified. Run 'paxosctl backup verify'."),
-        _ => (VerificationState.None, "The archive has not been verified yet."),
-    };
+        {
+            { Tail.IsDamaged: true } =>
+                (VerificationState.Damaged, "The newest state needs an object that is missing or damaged. "
+                    + "The uploader is making a new backup."),
+            { Unfinished: { } it } when it.Kind == CheckKind.Failed || now - it.Date > VerificationTimeout =>
+                (VerificationState.Failed, $"The verification of {Moment.Format(it.Date)} did not complete. Its output has the reason."),
+            { Verified: { } it } when now - it.Date > VerificationAgeMax =>
+                (VerificationState.Overdue, $"The last verification was at {Moment.Format(it.Date)}. Run 'paxosctl backup verify'."),
+            { Verified: { IsGood: true } it } => (VerificationState.Good, $"The archive was verified at {Moment.Format(it.Date)}."),
+            { Verified: { } it } => (VerificationState.Good, $"The verification of {Moment.Format(it.Date)} found damage that the newest "
+                + "backup does not need. 'paxosctl backup list' shows which times can be restored."),
+            _ when timelineAge > VerificationAgeMax =>
+                (VerificationState.Overdue, "The archive is over a month old, and was never verified. Run 'paxosctl backup verify'."),
+            _ => (VerificationState.None, "The archive has not been verified yet."),
+        };
 }

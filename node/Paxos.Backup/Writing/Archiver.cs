@@ -12,45 +12,40 @@ namespace Paxos.Backup.Writing;
 /// </summary>
 public sealed class Archiver : IDisposable
 {
-    // Error texts are truncated, because they are replicated through the log and so end up in the archive.
+    // A server's error text is replicated through the log, and so ends up in the archive.
     private const int FailureLengthMax = 1_000;
 
-    // Short, so that nearly every version of the record reaches the disk: after a restart of all learners, unsaved version numbers would be
-    // reused.
+    // Short, so that nearly every version is saved: after a restart of all learners, unsaved version numbers would be reused.
     private static readonly TimeSpan SaveInterval = TimeSpan.FromSeconds(1);
 
     private readonly ArchiveContext context;
-
-    // Replicates the record through the Paxos log, with compare-and-set.
     private readonly RecordRegister register;
-    private readonly LogUpload logUpload;
+    private readonly LogUpload log;
     private readonly BaseBackups backups;
     private readonly Standby standby;
     private readonly long startedAt;
 
     // When slots were applied, by the monotonic clock, so that the lag does not depend on the wall clock.
-    private readonly SlotDates applyTimes = new();
+    private readonly SlotDates arrivals = new();
     private volatile LearnerPosition? position;
     private volatile bool isReinitializing;
     private Uploader? uploader;
-    private ArchiveRecord? committed;
-    private ArchiveRecord persisted;
-    private long? persistedAt;
+    private ArchiveRecord? logged;
+    private ArchiveRecord saved;
+    private long? savedAt;
     private Origin? restoredFrom;
 
     public Archiver(ArchiverHost host, ArchiveOptions options)
     {
         register = new RecordRegister(XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(host.Url)), host.Random.NextBits(), host.Time);
         register.Apply(host.Disk.LoadRecord(), Slot.None);
-        persisted = register.Current;
-
-        // A barrier is a no-op note, to which the other learners respond with their copies of the record.
+        saved = register.Current;
         register.SendBarrier();
         startedAt = host.Time.GetTimestamp();
-        context = new ArchiveContext(host, options, register) { Record = persisted };
-        logUpload = new LogUpload(context);
+        context = new ArchiveContext(host, options, register) { Record = saved };
+        log = new LogUpload(context);
         backups = new BaseBackups(context);
-        standby = new Standby(context, logUpload, backups);
+        standby = new Standby(context, log, backups);
     }
 
     public ArchiveProgress Progress => context.Progress;
@@ -58,7 +53,7 @@ public sealed class Archiver : IDisposable
     /// <summary>Null while the learner has no state that it may serve.</summary>
     public LearnerPosition? Position => position;
 
-    /// <summary>The last archived slot. The learner keeps its log after it, so that it can take over as the uploader.</summary>
+    /// <summary>The learner keeps its log after this slot, so that it can take over.</summary>
     public Slot ArchivedTo => Progress.Record.Tail.End;
 
     /// <summary>Whether a <see cref="Reinitialize"/> request is pending, which may clear the current failure.</summary>
@@ -69,37 +64,37 @@ public sealed class Archiver : IDisposable
     /// <summary>Called on the learner's thread after each of its ticks.</summary>
     /// <param name="applied">The notes that it has applied since the last call.</param>
     /// <returns>The notes to propose.</returns>
-    public IReadOnlyList<ArchiveNote> Tick(LearnerPosition? latest, IReadOnlyList<ArchiveNote> applied)
+    public IReadOnlyList<ArchiveNote> Tick(LearnerPosition? now, IReadOnlyList<ArchiveNote> applied)
     {
         foreach (var note in applied)
         {
-            register.Apply(note.Payload, latest?.AppliedTo ?? Slot.None);
+            register.Apply(note.Payload, now?.AppliedTo ?? Slot.None);
         }
 
-        if (latest is not null)
+        if (now is not null)
         {
-            context.ApplyDates.Add(latest.AppliedTo, latest.ClusterTime, context.Time.GetUtcNow());
+            context.ApplyDates.Add(now.AppliedTo, now.ClusterTime, context.Time.GetUtcNow());
         }
 
-        if (latest is { StoreBytes: > 0 })
+        if (now is { StoreBytes: > 0 })
         {
-            applyTimes.Add(latest.ChangedAt, latest.ClusterTime, Uptime);
+            arrivals.Add(now.ChangedAt, now.ClusterTime, Uptime);
         }
 
-        position = latest;
-        return latest is null ? [] : register.TakeDue();
+        position = now;
+        return now is null ? [] : register.TakeDue();
     }
 
     /// <summary>Evaluates the health of archiving. Any thread may call it.</summary>
     public ArchiveHealth EvaluateHealth()
     {
         var progress = Progress;
-        var lag = Uptime - applyTimes.Find(progress.Record.Tail.End.Next) ?? TimeSpan.Zero;
+        var lag = Uptime - arrivals.Find(progress.Record.Tail.End.Next) ?? TimeSpan.Zero;
         return ArchiveHealth.Evaluate(progress, position, lag, context.Options, context.Time.GetUtcNow());
     }
 
     /// <summary>Requests a base backup that includes a slot. Any thread may call it.</summary>
-    public void RequestBase(Slot minimumSlot) => backups.Request(minimumSlot);
+    public void RequestBase(Slot least) => backups.Request(least);
 
     /// <summary>
     /// Lets the uploader reuse an archive folder that was emptied permanently, by rewriting the marker file that shows it is mounted.
@@ -108,10 +103,10 @@ public sealed class Archiver : IDisposable
     public void Reinitialize() => isReinitializing = true;
 
     /// <summary>Does a few calls to the archive, on the archiver's thread.</summary>
-    /// <param name="isShuttingDown">Whether the learner is shutting down. Then only the log is uploaded, immediately.</param>
+    /// <param name="isLast">Whether the learner is shutting down. Then only the log is uploaded, immediately.</param>
     /// <returns>Whether it made progress, and more may be due.</returns>
     /// <exception cref="BackupException">A request to the archive failed. The next step reopens the archive.</exception>
-    public bool Step(bool isShuttingDown = false)
+    public bool Step(bool isLast = false)
     {
         if (position is not { } current)
         {
@@ -119,7 +114,7 @@ public sealed class Archiver : IDisposable
         }
 
         context.Position = current;
-        AdoptCommittedRecord();
+        FollowLog();
         if (current.StoreBytes > 0 && current.Snapshot == Slot.None && context.Tail.End == Slot.None)
         {
             // An early snapshot lets the archive start at the first write, however long it takes to elect an uploader.
@@ -129,7 +124,7 @@ public sealed class Archiver : IDisposable
         try
         {
             WriteMarkerIfRequested();
-            var isBusy = uploader?.Step(isShuttingDown) ?? standby.Step(isShuttingDown);
+            var isBusy = uploader?.Step(isLast) ?? standby.Step(isLast);
             context.Progress = !isBusy && uploader is { IsSettled: true } ? Progress with { Failure = null } : Progress;
             return isBusy;
         }
@@ -140,8 +135,8 @@ public sealed class Archiver : IDisposable
         }
         finally
         {
-            ProposeRecordChanges();
-            PersistRecord(isShuttingDown);
+            Publish();
+            Save(isLast);
         }
     }
 
@@ -151,30 +146,28 @@ public sealed class Archiver : IDisposable
         context.Dispose();
     }
 
-    private void AdoptCommittedRecord()
+    private void FollowLog()
     {
         var record = register.Current;
-        var isUploader = record.Uploader == context.Position.Name;
-        if (!ReferenceEquals(record, committed) && !(uploader is not null && record.Author == register.Author))
+        var isNamed = record.Uploader == context.Position.Name;
+        if (!ReferenceEquals(record, logged) && !(uploader is not null && record.Author == register.Author))
         {
             backups.Abandon();
-            uploader = isUploader ? new Uploader(context, logUpload, backups) : null;
+            uploader = isNamed ? new Uploader(context, log, backups) : null;
             standby.Follow(record);
-
-            // The record is known to be current only after an uploader has confirmed it against the archive.
-            var isKnown = !isUploader && register.IsConfirmed;
-            context.Progress = Progress with { Record = record, IsUploader = isUploader, IsKnown = isKnown, Bases = [], Checks = [] };
+            var isKnown = !isNamed && register.IsConfirmed;
+            context.Progress = Progress with { Record = record, IsUploader = isNamed, IsKnown = isKnown, Bases = [], Checks = [] };
         }
 
-        committed = record;
-        restoredFrom ??= context.Position.RestoredFrom ?? persisted.RestoredFrom;
+        logged = record;
+        restoredFrom ??= context.Position.RestoredFrom ?? saved.RestoredFrom;
         context.Record = context.Record with { RestoredFrom = context.Record.RestoredFrom ?? restoredFrom };
-        if (!isUploader && !Progress.IsKnown && register.IsConfirmed)
+        if (!isNamed && !Progress.IsKnown && register.IsConfirmed)
         {
             context.Progress = Progress with { IsKnown = true };
         }
 
-        applyTimes.ForgetBefore(context.Tail.End);
+        arrivals.ForgetBefore(context.Tail.End);
         context.ApplyDates.ForgetBefore(Slot.Min(context.Tail.End, context.Position.Snapshot));
     }
 
@@ -190,8 +183,6 @@ public sealed class Archiver : IDisposable
         if (context.Record is { IsEstablished: true, Marker: { } marker } && context.History.FindMarker() is null)
         {
             context.History.WriteMarker(marker);
-
-            // Makes the uploader check the archive's content again.
             uploader?.OnFailure();
         }
     }
@@ -205,41 +196,40 @@ public sealed class Archiver : IDisposable
         context.Progress = Progress with { Failure = new(shortened, Progress.Failure?.Since ?? context.Time.GetUtcNow()) };
     }
 
-    private void ProposeRecordChanges()
+    private void Publish()
     {
-        var record = committed!;
+        var record = logged!;
         register.Confirm(uploader is { IsConfirmed: true } && Progress.IsKnown && context.Record.Timeline == record.Timeline);
         if (uploader is not null)
         {
-            // Failure is an error of the archive. Obstacle is a local problem, for which another learner should take over.
-            var updated = context.Record with
+            var own = context.Record with
             {
                 Version = record.Version,
                 Author = record.Author,
                 Failure = Progress.Failure?.ToString() ?? string.Empty,
                 Obstacle = uploader.Obstacle,
             };
-            context.Progress = Progress with { Record = updated, BasePercent = backups.Percent };
-            if (uploader.IsConfirmed && updated != record)
+            context.Progress = Progress with { Record = own, BasePercent = backups.Percent };
+            if (uploader.IsConfirmed && own != record)
             {
-                register.Propose(updated);
+                register.Propose(own);
             }
         }
         else if (record is { Version: > 0, RestoredFrom: null } && restoredFrom is { } origin)
         {
-            // Only this learner may know the restore source: the uploader fetched the restored state from another learner.
+            // The uploader has fetched the restored state from another learner, and does not know where it is from.
             register.Propose(record with { RestoredFrom = origin });
         }
     }
 
-    private void PersistRecord(bool isShuttingDown)
+    private void Save(bool isLast)
     {
-        var record = committed! with { RestoredFrom = committed.RestoredFrom ?? restoredFrom };
-        var isUrgent = isShuttingDown || record.Timeline != persisted.Timeline || record.IsEstablished != persisted.IsEstablished;
-        if (record != persisted && (isUrgent || context.Time.HasPassed(persistedAt, SaveInterval)))
+        var record = logged! with { RestoredFrom = logged.RestoredFrom ?? restoredFrom };
+        var isUrgent = isLast || record.Timeline != saved.Timeline || record.IsEstablished != saved.IsEstablished;
+        if (record != saved && (isUrgent || context.Time.HasPassed(savedAt, SaveInterval)))
         {
-            persistedAt = context.Time.GetTimestamp();
-            persisted = context.Disk.SaveRecord(register.Encode(record)) ? record : persisted;
+            savedAt = context.Time.GetTimestamp();
+            saved = context.Disk.SaveRecord(register.Encode(record)) ? record : saved;
         }
     }
 }

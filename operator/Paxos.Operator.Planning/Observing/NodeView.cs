@@ -6,7 +6,7 @@ namespace Paxos.Operator.Planning.Observing;
 
 /// <summary>The operator's combined information about one cluster node: its identity, pod, claim (PVC) and self-reported status.</summary>
 public sealed class NodeView(
-    PodIdentity identity, string desiredHash, V1Pod? pod, V1PersistentVolumeClaim? claim, NodeReport? report, bool needsRestart)
+    PodIdentity identity, string desiredTemplate, V1Pod? pod, V1PersistentVolumeClaim? claim, NodeReport? report, bool needsRestart)
 {
     private const string ActiveDisk = "Active";
     private const string BlankDisk = "Blank";
@@ -77,7 +77,7 @@ public sealed class NodeView(
     /// <summary>Whether it is an acceptor that runs and does not report a blank disk.</summary>
     public bool MayVote => Identity.IsAcceptor && IsRunning && (Report?.Acceptor?.DiskState != BlankDisk || IsVotingForLeader);
 
-    public bool HasDesiredTemplate { get; } = pod?.GetAnnotation(ObjectMetadata.TemplateHash) == desiredHash;
+    public bool HasDesiredTemplate { get; } = pod?.GetAnnotation(ObjectMetadata.TemplateHash) == desiredTemplate;
 
     /// <summary>Whether its disk has grown and the file system can grow only with a new pod.</summary>
     public bool NeedsResize => Claim?.Status?.Conditions?.Any(condition => condition is { Type: "FileSystemResizePending", Status: "True" }

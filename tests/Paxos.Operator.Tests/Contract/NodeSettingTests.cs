@@ -123,7 +123,8 @@ public sealed class NodeSettingTests
         Assert.Equal(
             ["name", "role", "acceptors", "peers", "data", "listen-address", "advertise-address", "web-port", "client-ports",
                 "advertise-client-urls", "peer-port", "grpc-keepalive-interval", "grpc-keepalive-timeout", "cluster-id", "join-only",
-                "trim-with-fewer-copies", "preferred-leaders", "memory-mebibytes", "value-cache-mebibytes", "warning-unary-request-duration",
+                "trim-with-fewer-copies", "preferred-leaders", "memory-mebibytes", "value-cache-mebibytes",
+                "warning-unary-request-duration",
                 .. ArchiveSettings.All.Select(setting => setting.Name),
                 "cert-file", "key-file", "trusted-ca-file", "client-cert-auth", "client-cert-optional", "client-cert-allowed-hostname",
                 "client-crl-file", "peer-cert-file", "peer-key-file", "peer-trusted-ca-file", "peer-crl-file", "cluster-name",
