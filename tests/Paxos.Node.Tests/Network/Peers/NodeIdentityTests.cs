@@ -72,7 +72,7 @@ public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
         frame.ClusterId = Convert.ToUInt64((await cluster.LookAsync(acceptor)).ClusterId, 16);
         await CallAsync(channel, Peer.Descriptor.Methods[0], frame.ToByteArray());
 
-        await cluster.UntilLoggedAsync(acceptor, "dropped Accept of client2/Client");
+        await cluster.UntilLoggedAsync(acceptor, "dropped Accept from client2/Client");
         await cluster.Clients[0].AppendAsync("the cluster goes on");
     }
 
