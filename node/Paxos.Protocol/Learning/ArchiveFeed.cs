@@ -3,8 +3,9 @@ using Paxos.Protocol.Log;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>
-/// Collects what continuous archiving needs to know about applied batches. Snapshots do not include it. An archive note is a log entry by
-/// which the learners' archivers share their progress.
+/// Tells a learner's archiver, which uploads the log to backup storage (like PostgreSQL's WAL archiving), how far there is something to
+/// upload and which archive notes were applied. This information is kept only in memory. An archive note is a log entry by which the
+/// learners' archivers share their progress.
 /// </summary>
 public sealed class ArchiveFeed
 {

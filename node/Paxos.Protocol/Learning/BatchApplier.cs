@@ -6,7 +6,15 @@ using Paxos.Protocol.Snapshots;
 
 namespace Paxos.Protocol.Learning;
 
-/// <summary>Applies the batches that are decided, in slot order, and passes their results to the parts that wait for them.</summary>
+/// <summary>
+/// A learner's apply loop: takes the chosen (committed) batches from its receive buffer, <c>window</c>, applies them in slot (log index)
+/// order, and passes the results to the subscribed client nodes and to the waiting watches.
+/// </summary>
+/// <remarks>
+/// The leader sends batches before they are chosen, and later its commit index with a hash of all batches chosen since it took over. Before
+/// it applies them, the learner computes the same hash: the running hash of its log, minus that at the takeover slot (the "base"). If the
+/// two differ, it discards the buffered batches and fetches them again.
+/// </remarks>
 internal sealed class BatchApplier(
     BaseNode node,
     AppliedState state,
@@ -41,6 +49,7 @@ internal sealed class BatchApplier(
         window.RemoveTo(state.AppliedTo);
     }
 
+    /// <summary>Replaces the applied state with that of a snapshot.</summary>
     public void Restore(RestoredState restored)
     {
         state.Restore(restored);

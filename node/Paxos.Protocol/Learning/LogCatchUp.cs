@@ -8,6 +8,12 @@ namespace Paxos.Protocol.Learning;
 /// Fetches the slots that this learner is missing, one request at a time: from another learner, from one acceptor, or from all acceptors.
 /// It keeps a source while that makes progress, and otherwise tries the next.
 /// </summary>
+/// <remarks>
+/// Another learner returns batches that it has applied, so they are certainly chosen (committed). An acceptor returns only its votes, which
+/// may have lost. One vote is enough if it is for a proposal of the current leader, in a slot that this leader reports as chosen. Older
+/// slots, up to <c>window.Base</c>, need the votes of a quorum, of which the highest ballot wins. Fetched batches go into <c>window</c>,
+/// the buffer of batches that are not applied yet.
+/// </remarks>
 internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow window, BatchApplier applier, SnapshotWriter snapshots)
 {
     // Sources are tried in this order: each other learner, one acceptor, all acceptors at once. This counts the last two.

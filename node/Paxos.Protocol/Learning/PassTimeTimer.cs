@@ -6,8 +6,9 @@ namespace Paxos.Protocol.Learning;
 
 /// <summary>
 /// Keeps cluster time (the replicated clock) advancing in an idle cluster, so that leases expire. Time advances only with batches, so a
-/// learner requests an empty batch when a lease is due by its own clock. It also does so periodically, because a new leader continues from
-/// the last batch (rule C3 in protocol.md). Only the leader's timestamp on the batch decides expiry (rule M3).
+/// learner requests an empty batch, by sending the leader a <c>PassTime</c> command, when a lease is due by its own clock. It also does so
+/// periodically, because a new leader resumes the clock from the last batch's timestamp, and the time since that batch would prolong every
+/// lease (rule C3 in protocol.md). Only the leader's timestamp on the batch decides expiry (rule M3).
 /// </summary>
 internal sealed class PassTimeTimer(BaseNode node, AppliedState state, SnapshotWriter snapshots)
 {

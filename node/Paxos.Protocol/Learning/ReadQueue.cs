@@ -9,8 +9,12 @@ namespace Paxos.Protocol.Learning;
 
 /// <summary>
 /// Queues reads until they may be served. A linearizable read waits for a read index that was requested after its arrival, and then until
-/// that slot is applied.
+/// that slot is applied. As in etcd, the read index is the leader's commit index, confirmed by a quorum.
 /// </summary>
+/// <remarks>
+/// Reads are numbered in order of arrival. A read index releases the reads up to the last one that had arrived when it was requested. Later
+/// reads wait for the next read index.
+/// </remarks>
 internal sealed class ReadQueue(BaseNode node, AppliedState state, QueryResponder responder)
 {
     private readonly ReadIndexAttempts attempts = new(node);

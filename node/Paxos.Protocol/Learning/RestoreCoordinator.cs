@@ -7,10 +7,11 @@ using Paxos.Protocol.Store.Engine;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>
-/// Restores a new cluster's blank store from a backup. A learner with a restore source loads the state and proposes a
-/// <see cref="BeginFrom"/> command that identifies it. The first such command in the log wins (rule O1 in protocol.md). A learner passes
-/// that slot only with exactly that state, or with a later snapshot (rule O2). In type names, "origin" is the restore source; a "spill"
-/// writes large values to disk during the load.
+/// Restores a new cluster's blank (never written) store from a backup. A learner with a restore source loads the state and proposes a <see
+/// cref="BeginFrom"/> command that identifies it. The first such command in the log wins (rule O1 in protocol.md). A learner applies that
+/// command only once it has loaded exactly the state that the command names. If it cannot load that state, it skips the command by fetching
+/// a later snapshot from another learner (rule O2). In type names, "origin" is the restore source; a "spill" writes large values to disk
+/// during the load.
 /// </summary>
 internal sealed class RestoreCoordinator(BaseNode node, AppliedState state, SnapshotWriter snapshots, ValueStorage values)
 {

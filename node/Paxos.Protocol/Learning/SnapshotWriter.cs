@@ -12,6 +12,11 @@ namespace Paxos.Protocol.Learning;
 /// host (the I/O layer) writes one file at a time, and a snapshot counts only once it is sealed (complete and durable). "Values apart"
 /// means key-value separation: large values stay in value files, which the snapshot references.
 /// </summary>
+/// <remarks>
+/// A local snapshot has four steps. <c>CountSlot</c> or <c>Tick</c> starts it from an immutable copy of the state. Each <c>Tick</c> encodes
+/// a part, and passes full chunks to the host. <c>SealIfReady</c> has the file synced and renamed, once the value files are durable.
+/// <c>OnWritten</c> makes it the newest snapshot, and trims (deletes) this learner's log up to the previous one.
+/// </remarks>
 internal sealed class SnapshotWriter(BaseNode node, AppliedState state, DivergenceCheck divergence, ValueStorage values)
 {
     private readonly SnapshotSchedule schedule = new(node.Options.SnapshotSlots, node.Options.SnapshotBytes);
@@ -69,7 +74,8 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
 
     private bool IsBusy => attempt.Encoder is not null || attempt.Finished is not null || sealing is not null || IsFetching;
 
-    // A change of the acceptors is complete only when snapshots hold the slot in which its epoch started (rule E5 in protocol.md).
+    // A change of the acceptors is complete only when snapshots hold the slot in which its epoch (the new set of acceptors) started (rule
+    // E5 in protocol.md).
     private Slot EpochStartedIn => state.Machine.Reconfiguration.StartedIn;
 
     /// <summary>Counts the slot that was just applied, and starts a snapshot if one is due. All learners choose the same slots.</summary>

@@ -9,6 +9,12 @@ namespace Paxos.Protocol.Learning;
 /// Tracks the client nodes that subscribed to this learner, and sends them the responses to their commands. Subscriptions are limited in
 /// number, and expire unless they are renewed.
 /// </summary>
+/// <remarks>
+/// A client node (the role that serves etcd's API) sends its writes to the leader, but gets their results from the learner that applies
+/// them. Its subscription lists its sessions. A session numbers the writes and caches their responses in the replicated state, so a client
+/// node that moves to another learner can get the responses that it missed. An incarnation is one run of a client node's process; the
+/// generation rises each time that it chooses a learner.
+/// </remarks>
 internal sealed class Subscriptions(BaseNode node, AppliedState state)
 {
     // Further client nodes are not registered until a subscription expires.

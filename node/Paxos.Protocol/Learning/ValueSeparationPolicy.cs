@@ -10,6 +10,11 @@ namespace Paxos.Protocol.Learning;
 /// Decides when to propose key-value separation ("values apart": large values move to value files), and when those files need an extra
 /// snapshot: to free disk space, or to record the addresses of repaired values.
 /// </summary>
+/// <remarks>
+/// A snapshot stores only the file address of each large value, so a value file cannot be deleted while a retained snapshot refers to it.
+/// Regular snapshots are triggered by writes. Without the extra ones, a learner that is idle or has a full disk would never free those
+/// files.
+/// </remarks>
 internal sealed class ValueSeparationPolicy(BaseNode node, AppliedState state, ValueStorage values, SnapshotWriter snapshots)
 {
     // Only a snapshot saves the addresses of fetched values. So an idle learner takes one after it has appended this many times the bytes
@@ -23,6 +28,8 @@ internal sealed class ValueSeparationPolicy(BaseNode node, AppliedState state, V
 
     // The peak size of the store without its separated values, which is the part that snapshots contain.
     private long indexBytesPeak;
+
+    // How many more snapshots to take until none of the retained ones dates from before the store shrank.
     private int snapshotsToReplace;
 
     /// <summary>Whether all known nodes support the <see cref="KeepValuesApart"/> command.</summary>

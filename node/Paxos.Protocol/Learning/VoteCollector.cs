@@ -4,12 +4,17 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>
-/// Finds the chosen batches in the votes of a phase-1 quorum: in a slot known to be chosen, it is the vote of the highest ballot, if no
-/// acceptor of the quorum reports the slot as damaged or trimmed (rule L5 in protocol.md). Votes alone never show that a slot is chosen.
+/// Recovers log entries from the acceptors, for a learner that knows that some slots are chosen (committed) but lacks their batches. In
+/// each slot, the chosen batch is the one with the highest ballot among the votes of a phase-1 (election) quorum. An acceptor whose vote in
+/// that slot is damaged or trimmed (deleted) does not count towards the quorum (rule L5 in protocol.md). This shows which batch was chosen,
+/// not whether one was.
 /// </summary>
 /// <param name="nonce">Identifies the request; responses must repeat it.</param>
 /// <param name="slots">Slots that a leader reported as chosen.</param>
-/// <param name="known">The two newest acceptor sets. The highest promised epoch in the responses decides which need a quorum.</param>
+/// <param name="known">
+/// The two newest acceptor sets. Each is numbered by an epoch. The highest epoch that a responding acceptor has promised decides which of
+/// the sets must supply a quorum; those sets are the "electorate".
+/// </param>
 /// <param name="applied">The state of acceptor changes that the learner has applied before these slots.</param>
 internal sealed class VoteCollector(ulong nonce, SlotRange slots, Configurations known, ReconfigurationState applied)
 {

@@ -11,6 +11,11 @@ namespace Paxos.Protocol.Learning;
 /// Serves watch queries as long polls: responds at once if there are changes, otherwise at the next change, or with an empty result at the
 /// deadline.
 /// </summary>
+/// <remarks>
+/// The etcd watch streams end at the client nodes, which poll this learner for the events. So a "watch" here is one such poll: it gets a
+/// single response and is then removed. A "change" is a watch event. <c>gate</c> delays a response until the large values in its events are
+/// loaded from disk.
+/// </remarks>
 internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate gate)
 {
     private readonly WatchIndex watches = new(node.Options.WatchesMax);

@@ -1,7 +1,9 @@
 namespace Paxos.Protocol.Log;
 
-// These commands change nothing in the replicated state. They are encoded as commands of sessions that cannot exist, which every version
-// skips. So they need no new format, and a cluster can go back to a version before 0.6.0.
+// Log commands for the archive (the continuous backup of the log, as in PostgreSQL's WAL archiving). They change nothing in the replicated
+// state. An ordinary command names the client session that sent it, and every version skips a command whose session does not exist. These
+// are encoded as ordinary commands with session ids that cannot exist. So they need no new format, and a cluster can go back to a version
+// before 0.6.0.
 
 /// <summary>
 /// The wall-clock time at which the leader proposed a batch. It is the batch's first command, and only the archive reads it.

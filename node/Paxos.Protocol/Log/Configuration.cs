@@ -135,14 +135,16 @@ public sealed class Configuration : IEquatable<Configuration>
     {
         if (acceptors.Count is 0 or > AcceptorsMax)
         {
-            throw new EncodingException($"A configuration has 1 to {AcceptorsMax} acceptors. It has {acceptors.Count}.");
+            throw new EncodingException($"A configuration must have 1 to {AcceptorsMax} acceptors. This one has {acceptors.Count}.");
         }
 
         for (var index = 1; index < acceptors.Count; index++)
         {
             if (string.CompareOrdinal(acceptors[index - 1].Name, acceptors[index].Name) >= 0)
             {
-                throw new EncodingException($"Acceptor names must be different and ordered. '{acceptors[index].Name}' is not.");
+                throw new EncodingException(
+                    "The acceptor names of a configuration must be unique and sorted, "
+                    + $"but '{acceptors[index].Name}' follows '{acceptors[index - 1].Name}'.");
             }
         }
 

@@ -7,7 +7,11 @@ namespace Paxos.Protocol.Log;
 /// protocol.md), so any node's report of them can be trusted. Older ones are never needed: a change is decided only when the previous one
 /// is complete (rule E5).
 /// </summary>
-/// <param name="Previous">That of the epoch before <paramref name="Newest"/>; null in epoch 0.</param>
+/// <remarks>
+/// During a change of the acceptors, an election (phase 1) needs a quorum of both the old and the new set, much as in Raft's joint
+/// consensus. Acceptors are identified by the ids of their disks, so one that has lost its data never counts as the same voter.
+/// </remarks>
+/// <param name="Previous">The configuration of the epoch before <paramref name="Newest"/>; null in epoch 0.</param>
 public sealed record Configurations(Configuration Newest, Configuration? Previous = null)
 {
     /// <summary>The newest epoch that is known to be decided.</summary>
@@ -23,7 +27,9 @@ public sealed record Configurations(Configuration Newest, Configuration? Previou
     public static Configurations Checked(Configuration? newest, Configuration? previous) =>
         newest is not null && newest.Epoch == (previous?.Epoch + 1UL ?? 0) && newest.ClusterId == (previous ?? newest).ClusterId
             ? new Configurations(newest, previous)
-            : throw new EncodingException($"The configuration '{newest}' must follow '{previous}' in the same cluster.");
+            : throw new EncodingException(
+                $"The newest set of acceptors, '{newest}', and the previous one, '{previous}', "
+                + "must have the same cluster id and consecutive epochs (version numbers).");
 
     /// <summary>The configuration of an epoch; null if it is neither of the two.</summary>
     public Configuration? Find(uint epoch)

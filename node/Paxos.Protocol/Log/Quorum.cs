@@ -18,13 +18,15 @@ public static class Quorum
         if (phase1Quorum < 1 || phase1Quorum > acceptors || phase2Quorum < 1 || phase2Quorum > acceptors)
         {
             throw new EncodingException(
-                $"A quorum has 1 to {acceptors} acceptors. Phase 1 has {phase1Quorum}, phase 2 has {phase2Quorum}.");
+                $"Quorum sizes must be 1 to {acceptors}, the number of acceptors. "
+                + $"They are {phase1Quorum} for elections (phase 1) and {phase2Quorum} for commits (phase 2).");
         }
 
         if (phase1Quorum + phase2Quorum <= acceptors)
         {
             throw new EncodingException(
-                $"Quorum sizes must add up to more than {acceptors}. They are {phase1Quorum} and {phase2Quorum}.");
+                $"The quorum sizes for elections ({phase1Quorum}) and commits ({phase2Quorum}) must add up to more than "
+                + $"the {acceptors} acceptors, so that the quorums overlap.");
         }
 
         if (phase1Quorum < Majority(acceptors))

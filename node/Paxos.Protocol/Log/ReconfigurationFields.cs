@@ -16,7 +16,8 @@ internal static class ReconfigurationFields
 
     public static ChangeAcceptors Change(this ref ByteReader reader) => reader.Configurations() is { Previous: { } from, Newest: var to }
         ? new ChangeAcceptors(from, to)
-        : throw new EncodingException("A change of the acceptors must not lead to epoch 0.");
+        : throw new EncodingException(
+            "Invalid membership change in the log: the new set of acceptors has epoch (version) 0, which only the initial set has.");
 
     /// <summary>Writes the "expected" members: those added through etcd's member API, which may not have joined yet.</summary>
     public static ByteWriter Expected(this ByteWriter writer, ExpectMembers expected) => writer.Varint(expected.Version).List(

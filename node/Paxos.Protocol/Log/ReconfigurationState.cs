@@ -1,6 +1,14 @@
 namespace Paxos.Protocol.Log;
 
-/// <summary>The part of the replicated state that is about acceptors. It is a function of the log, as the store is.</summary>
+/// <summary>
+/// The cluster's membership: which acceptors (voting members) it has, and how far their latest change has come. Like the store, it is
+/// replicated state that every learner computes by applying the log.
+/// </summary>
+/// <remarks>
+/// A change takes two log entries. <c>ChangeAcceptors</c> "decides" the next set of acceptors, which gets the next epoch number. The leader
+/// then wins an election among both sets, proposes again what the old set may have committed, and appends <c>EpochStarted</c>. Once that is
+/// applied, the epoch has "started", and elections no longer need the old set.
+/// </remarks>
 /// <param name="Configurations">The two newest configurations; null until the first change.</param>
 /// <param name="StartedIn">
 /// The slot in which the newest epoch (version of the acceptor set) started; <see cref="Slot.None"/> until it has, and in epoch 0.
@@ -53,7 +61,7 @@ public abstract record ReconfigurationCommand : Command;
 
 /// <summary>Decides the acceptors of the next epoch, unless an earlier command has (rule E1).</summary>
 /// <param name="From">The configuration that it starts from, in full, because a new learner may know only later ones.</param>
-/// <param name="To">That of the next epoch.</param>
+/// <param name="To">The configuration of the next epoch.</param>
 public sealed record ChangeAcceptors(Configuration From, Configuration To) : ReconfigurationCommand;
 
 /// <summary>A leader's first new command in an epoch: all that earlier epochs can have chosen lies before it (rule E4).</summary>

@@ -3,6 +3,10 @@ using Paxos.Protocol.Snapshots;
 
 namespace Paxos.Protocol.Messages;
 
+// Events that the Paxos roles report for log messages and metrics. In Raft's terms, a slot is a log index, a ballot is a term, phase 1 is
+// the election, "chosen" means committed, a vote is a log entry that an acceptor has stored, and to trim is to truncate the log after a
+// snapshot. Formation is the bootstrap of a new cluster, and a blank acceptor is one whose disk belongs to no cluster yet.
+
 /// <summary>Cluster formation waits for these acceptors.</summary>
 public sealed record FormingWaits(string Names) : Event;
 

@@ -4,9 +4,10 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Protocol.Nodes;
 
 /// <summary>
-/// The base class of the roles that discover the cluster instead of forming it. Such a role requests the identities of the initial
-/// acceptors, and adopts the cluster in which a majority of them is active. They may have been replaced since, so a majority of the
-/// configuration that one of them reports is also enough.
+/// The base class of proposer, learner and client, which discover and join ("adopt") the cluster that the acceptors have bootstrapped. Such
+/// a role requests the identities of the initial acceptors, and adopts the cluster in which a majority of them is active (has finished
+/// bootstrapping). An identity consists of the acceptor's disk id, its state, and the set of acceptors that it knows. The initial acceptors
+/// may have been replaced since, so a majority of a set that one of them reports is also enough.
 /// </summary>
 public abstract class AdoptingNode(Role role, NodeContext context, Prng random, bool carriesGossip)
     : BaseNode(role, context, random, carriesGossip)

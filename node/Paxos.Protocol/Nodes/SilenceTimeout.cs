@@ -1,9 +1,9 @@
 namespace Paxos.Protocol.Nodes;
 
 /// <summary>
-/// An adaptive timeout for a node that sends regularly (rule Q2 in protocol.md): the configured time, or twice the longest recent silence
-/// from which a node recovered. So elections back off while processes stall repeatedly, and return to normal within a minute of the last
-/// stall.
+/// How long a peer that sends regularly may be silent before it counts as lost; a leader uses it for its acceptors, for example. It adapts
+/// to slow machines (rule Q2 in protocol.md): it is the configured time or, if that is more, twice the longest recent gap between a live
+/// peer's messages. So elections back off while processes stall repeatedly, and return to normal within a minute of the last stall.
 /// </summary>
 internal sealed class SilenceTimeout(BaseNode node, long configuredMilliseconds)
 {

@@ -3,8 +3,9 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Placing;
 
 /// <summary>
-/// Applies exponential backoff to automatic leadership transfers, because each one delays writes. Round-trip times can mislead: the
-/// successor may be unable to lead, and on saturated links any leader seems far away.
+/// A leader automatically hands over to a proposer that is preferred, or that has a much shorter round trip to the acceptors. This class
+/// applies exponential backoff to those transfers, because each one delays writes. Round-trip times can mislead: the successor may be
+/// unable to lead, and on saturated links any leader seems far away.
 /// </summary>
 internal sealed class FlapDamping(BaseNode node)
 {

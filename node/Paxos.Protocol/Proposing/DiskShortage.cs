@@ -6,12 +6,15 @@ namespace Paxos.Protocol.Proposing;
 
 /// <summary>
 /// Detects that writes are about to stop because acceptors' disks are full. The leader may then trim the log although fewer learners than
-/// usual hold a snapshot (<see cref="ProtocolOptions.TrimsWithFewerCopiesWhenFull"/>). Gossip may be wrong, so it only triggers that mode,
-/// and is never used as evidence that a snapshot exists (rule T1 in protocol.md).
+/// usual hold a snapshot (<see cref="ProtocolOptions.TrimsWithFewerCopiesWhenFull"/>). Disk states come from gossip, which may be wrong. So
+/// gossip only triggers that mode, and is never used as evidence that a snapshot exists (rule T1 in protocol.md).
 /// </summary>
 public static class DiskShortage
 {
-    /// <summary>Whether a member's conditions say that its acceptor's disk is full, or will be in less than two minutes.</summary>
+    /// <summary>
+    /// Whether a member's conditions say that its acceptor's disk is full, or will be in less than two minutes. The conditions are the
+    /// comma-separated status text that the member gossips, such as <c>NoSpace</c> or <c>DiskFullIn 40 s</c>.
+    /// </summary>
     public static bool IsNearlyFull(string conditions) => conditions.Split(", ").Any(condition =>
         condition.Split(' ') is ["NoSpace"] or ["DiskFullIn", _, "s"] or ["DiskFullIn", "1", "min"]);
 

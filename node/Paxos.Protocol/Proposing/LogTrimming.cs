@@ -5,7 +5,9 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Proposing;
 
 /// <summary>
-/// Polls learners for their snapshots, and instructs acceptors to delete the votes that those cover (rules T1 and T2 in protocol.md).
+/// The leader's side of log truncation ("trimming"). Acceptors store the log, as votes, but only learners have snapshots. So the leader
+/// polls the learners, and instructs the acceptors to delete the slots that enough durable snapshots ("copies") cover (rules T1 and T2 in
+/// protocol.md).
 /// </summary>
 /// <param name="own">The acceptor set of the leader's ballot.</param>
 internal sealed class LogTrimming(BaseNode node, Ballot ballot, Configuration own, LearnerContacts learners)

@@ -8,6 +8,11 @@ namespace Paxos.Protocol.Proposing;
 /// Decides when the leader proposes its next batch. A batch costs every node far more CPU time than a command in it, so where commits are
 /// fast, few large batches are best. Where a commit mostly waits for links and disks, more and smaller ones keep commands from queueing.
 /// </summary>
+/// <remarks>
+/// The target number of batches in flight, <c>Depth</c>, follows from the measured commit latency. A batch is due when the queue holds at
+/// least 1/Depth as many commands as are in flight or, at a depth above 1, when 1/Depth of the minimum commit latency has passed since the
+/// last proposal.
+/// </remarks>
 internal sealed class Pipeline(BaseNode node, Phase2 phase2)
 {
     // Batches that follow each other more closely than this cost more CPU time than they save waiting.

@@ -4,13 +4,14 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Protocol.Proposing;
 
 /// <summary>
-/// Reads that wait for the leader to be confirmed (Ongaro's thesis, section 6.4, with an acceptor quorum in place of followers). A read
-/// captures its index when it arrives. It is released when a phase-2 quorum of acceptors has acknowledged a frame that was sent after the
-/// capture, because then no higher ballot had finished phase 1 before it (rule R1 in protocol.md).
+/// The leader's side of ReadIndex: linearizable reads wait here until a quorum has confirmed that it still leads (Ongaro's thesis, section
+/// 6.4, with an acceptor quorum in place of followers). A read captures (records) the commit index when it arrives. It is released when a
+/// phase-2 quorum of acceptors has acknowledged a frame (a numbered Accept or Confirm message) that was sent after the capture, because
+/// then no newer leader had been elected before the read arrived (rule R1 in protocol.md).
 /// </summary>
 /// <param name="quorum">How many must confirm.</param>
 /// <param name="countMax">The maximum number of waiting reads. Further ones are dropped, and their learners retry.</param>
-/// <param name="recoveredTo">The last slot that phase 1 found.</param>
+/// <param name="recoveredTo">The last slot that this leader inherited from earlier leaders in its election (phase 1).</param>
 internal sealed class ReadIndexes(int acceptors, int quorum, int countMax, Slot recoveredTo)
 {
     private readonly Queue<WaitingRead> waiting = new();

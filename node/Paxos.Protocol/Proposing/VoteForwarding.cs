@@ -7,8 +7,13 @@ namespace Paxos.Protocol.Proposing;
 
 /// <summary>
 /// Forwards the durable votes of the acceptor in the leader's process to the learners that share a process with another acceptor. Among
-/// three acceptors those two votes are a quorum, so such a learner applies a write one round trip sooner (rule L6 in protocol.md).
+/// three acceptors, the forwarded vote and that of the learner's local acceptor are a quorum. So such a learner knows that a write is
+/// chosen (committed) without waiting for the leader's commit index, and applies it one round trip sooner (rule L6 in protocol.md).
 /// </summary>
+/// <remarks>
+/// A learner can therefore be ahead of the leader's commit index. The read index for linearizable reads must include the forwarded slots,
+/// or a read at another learner could miss an acknowledged write.
+/// </remarks>
 internal sealed class VoteForwarding(BaseNode node, Ballot ballot, Configuration configuration, Phase2 phase2, AcceptorContacts acceptors)
 {
     private readonly ConfiguredAcceptor? localAcceptor =

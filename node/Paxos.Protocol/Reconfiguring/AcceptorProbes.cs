@@ -6,8 +6,9 @@ using Paxos.Protocol.Timing;
 namespace Paxos.Protocol.Reconfiguring;
 
 /// <summary>
-/// Polls acceptors for the identity of their disks, on behalf of the leader. Members that acknowledge heartbeats are not polled, so a
-/// healthy cluster has no extra traffic. Gossip only selects whom to poll (rule G1 in protocol.md).
+/// Polls acceptors for the identity of their disks, on behalf of the leader. Membership changes depend on the results: which members can
+/// vote, and which acceptors run with an empty data folder, because they are new or have lost their disk. Members that acknowledge
+/// heartbeats are not polled, so a healthy cluster has no extra traffic. Gossip only selects whom to poll (rule G1 in protocol.md).
 /// </summary>
 /// <param name="own">The acceptor set of the leader's ballot.</param>
 internal sealed class AcceptorProbes(BaseNode node, Ballot ballot, Configuration own)

@@ -45,8 +45,8 @@ internal sealed class ChangeGuards(BaseNode node, Configuration current, Accepto
     {
         if (replaced.FirstOrDefault(name => current.Find(name) is null || !names.Contains(name)) is { } nonMember)
         {
-            return new(ChangeRule.ValidNames, $"{nonMember} cannot be replaced, because it is not a remaining member. The acceptors are "
-                + $"{Join(current.Acceptors)}: name one of them, or add {nonMember}.");
+            return new(ChangeRule.ValidNames, $"{nonMember} cannot be replaced, because it is not a member, or this change "
+                + $"removes it. The acceptors are {Join(current.Acceptors)}: name one that stays, or add {nonMember} instead.");
         }
 
         var staying = current.Acceptors.Where(member => names.Contains(member.Name) && !replaced.Contains(member.Name)).ToArray();
@@ -77,7 +77,8 @@ internal sealed class ChangeGuards(BaseNode node, Configuration current, Accepto
     {
         if (current.Find(name) is { } member && probes.CanVote(member.Disk))
         {
-            return $"{name} still votes with its disk {member.Disk}. To replace the disk: stop it, and start it with an empty data folder.";
+            return $"{name} still votes with its disk {member.Disk}. "
+                + $"To replace the disk, stop {name} and start it with an empty data folder.";
         }
 
         if (probes.Find(name) is not { } identity)
@@ -99,7 +100,8 @@ internal sealed class ChangeGuards(BaseNode node, Configuration current, Accepto
     private ChangeRefusal? CheckQuorum(int count, ConfiguredAcceptor[] staying)
     {
         var offline = staying.Where(member => !probes.CanVote(member.Disk)).ToArray();
-        var remedy = $"Bring {Join(offline)} back first, or take {(offline.Length == 1 ? "it" : "them")} out in the same change.";
+        var remedy = $"Bring {Join(offline)} back first, or remove {(offline.Length == 1 ? "it" : "them")} "
+            + "from the acceptors in the same change.";
         if (count - offline.Length < Quorum.Majority(count))
         {
             return new(ChangeRule.KeepsQuorum, $"This change would lose the quorum: {Quorum.Majority(count)} of the {count} acceptors "

@@ -201,8 +201,9 @@ internal sealed class Reconfiguration
     }
 
     private ChangeRefusal? CheckEpoch(uint epoch) => node.Configuration is { } newest && newest.Epoch != epoch
-        ? new(ChangeRule.NewestEpoch, $"This change starts from epoch {epoch}, and the newest is epoch {newest.Epoch} with "
-            + $"{ChangeGuards.Join(newest.Acceptors)}. Check whether it is still wanted, and try again.")
+        ? new(ChangeRule.NewestEpoch, $"This change is based on epoch (version) {epoch} of the set of acceptors, "
+            + $"but the newest is epoch {newest.Epoch} with {ChangeGuards.Join(newest.Acceptors)}. "
+            + "Check whether the change is still wanted, and try again.")
         : null;
 
     private ChangeRefusal? CheckComplete()
@@ -211,7 +212,7 @@ internal sealed class Reconfiguration
         return Phase == ChangePhase.Complete ? null : new(
             ChangeRule.OneAtATime,
             $"One change runs at a time, and the change to {ChangeGuards.Join(running.Acceptors)} is not known to be complete: "
-                + $"{DescribeWait()}. Try again when paxosctl acceptors says complete.");
+                + $"{DescribeWait()}. Try again when 'paxosctl acceptors' says complete.");
     }
 
     private void ProposeChange(IReadOnlyList<string> names, IReadOnlyList<string> replaced, string reason)

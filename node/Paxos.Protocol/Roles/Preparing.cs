@@ -6,9 +6,11 @@ using Paxos.Protocol.Proposing;
 namespace Paxos.Protocol.Roles;
 
 /// <summary>
-/// Phase 1, once for all slots: collects promises at its ballot until a phase-1 quorum covers every slot that may have a vote. It repeats
-/// its request to each acceptor that has not responded. A leader that switches to the next epoch (configuration of acceptors) also enters
-/// this state, and keeps its queued commands and reads in <c>kept</c>.
+/// The proposer's state during an election (Paxos phase 1; a candidate in Raft). It asks the acceptors to promise its ballot (term). Each
+/// promise lists the acceptor's votes, the log entries that earlier leaders may have committed. The proposer becomes the leader once a
+/// quorum has reported on every slot that is not known to be committed. It repeats its request to each acceptor that has not responded. A
+/// leader that switches to the next epoch (configuration of acceptors) also enters this state, and keeps its queued commands and reads in
+/// <c>kept</c>.
 /// </summary>
 internal sealed class Preparing : ProposerState
 {

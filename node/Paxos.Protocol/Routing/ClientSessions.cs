@@ -40,7 +40,9 @@ internal sealed class ClientSession(SessionId id, Instant now, bool isUrgent)
 }
 
 /// <summary>
-/// A client node's sessions (Ongaro's thesis, section 6.3). It opens one when all others are full, and keeps idle ones alive.
+/// A client node's sessions (Ongaro's thesis, section 6.3). Each write carries a session id and a sequence number, by which learners
+/// execute a retried write only once. A session allows a limited number of unanswered writes, its window. This class opens another session
+/// when all windows are full, and keeps idle sessions from expiring.
 /// </summary>
 internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
 {

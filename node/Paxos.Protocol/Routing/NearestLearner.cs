@@ -7,6 +7,11 @@ namespace Paxos.Protocol.Routing;
 /// Finds ready learners whose round-trip time has been much lower than that of a client node's current learner for some seconds. For the
 /// current learner, its minimum over several minutes is used, because the client node's own load inflates its recent round trips.
 /// </summary>
+/// <remarks>
+/// A client node sends its reads and watches to one learner, and uses this class to move to a nearer one, such as one in its own zone. Each
+/// periodic check raises the score of every learner that is much nearer, and lowers that of the others. A move is suggested only when a
+/// score reaches <c>ScoreToSwitch</c>, so jitter causes none.
+/// </remarks>
 internal sealed class NearestLearner(NodeContext context)
 {
     private const long CheckMilliseconds = 250;

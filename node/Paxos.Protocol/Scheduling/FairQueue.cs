@@ -6,9 +6,11 @@ namespace Paxos.Protocol.Scheduling;
 public readonly record struct FlowId(string Owner, ulong Number);
 
 /// <summary>
-/// Weighted fair queueing: owners get equal shares of bytes, and an owner's flows equal parts of its share. The first item of each flow has
-/// the virtual time at which it would be finished if all were served at once, and the earliest leaves first. So a small item of a newcomer
-/// passes large ones, whereas in a round robin it would wait for one of each flow. The caller bounds the queue.
+/// Weighted fair queueing: owners get equal shares of bytes, and an owner's flows equal parts of its share. It keeps one busy sender from
+/// starving the others, for example in the leader's command queue. The first item of each flow gets a virtual finish time: its start time,
+/// plus its size multiplied by the number of its owner's flows. Virtual time counts the bytes served per share, not seconds. The item with
+/// the earliest finish time is dequeued first. So a small item of a new flow overtakes large items, whereas in a round robin it would wait
+/// for one item of each flow. The caller bounds the queue.
 /// </summary>
 public sealed class FairQueue<T>
 {

@@ -83,7 +83,9 @@ public sealed class SessionTable
         {
             if (Classify(session, cached.Sequence, entry.AckedBelow, out _) is not CommandAdmission.Execute)
             {
-                throw new EncodingException($"Session {entry.Id} has sequence {cached.Sequence} twice or out of its window.");
+                throw new EncodingException(
+                    $"Invalid snapshot: client session {entry.Id} stores the response to its request {cached.Sequence} twice, "
+                    + $"or that request is not among the {WindowMax} that the session may store, starting at {entry.AckedBelow}.");
             }
 
             session.Record(cached.Sequence, cached.Response.ToArray());

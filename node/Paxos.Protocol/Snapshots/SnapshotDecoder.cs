@@ -82,7 +82,7 @@ internal sealed class SnapshotDecoder
         {
             throw new EncodingException(
                 $"The snapshot {manifest} ends after {NextIndex} of {manifest.Chunks.Count} chunks, "
-                + $"{items.PendingBytes} bytes into an item.");
+                + $"with {items.PendingBytes} bytes of an unfinished record. It is incomplete and cannot be loaded.");
         }
 
         var machine = new StateMachine(sessionTimeToLiveMilliseconds, importer!.Finish(), sessions) { Reconfiguration = reconfiguration };
@@ -109,7 +109,8 @@ internal sealed class SnapshotDecoder
             case SnapshotItemKind.Session:
                 Require(
                     leaseCount + versionCount == 0,
-                    $"Invalid snapshot: a session follows {leaseCount} leases and {versionCount} versions of keys.");
+                    $"Invalid snapshot: sessions must precede leases and keys, but one follows {leaseCount} leases and "
+                    + $"{versionCount} key versions.");
                 ReadSession(ref reader);
                 break;
             case SnapshotItemKind.Response:
@@ -143,7 +144,7 @@ internal sealed class SnapshotDecoder
                 CheckEndMarker(reader.Varint(), reader.Varint(), reader.Varint());
                 break;
             default:
-                throw new EncodingException($"An item of a snapshot must be of kind 1 to 11. It is {(byte)kind}.");
+                throw new EncodingException($"Invalid snapshot: unknown record type {(byte)kind}. The known types are 1 to 11.");
         }
 
         reader.ExpectEnd();
@@ -156,7 +157,9 @@ internal sealed class SnapshotDecoder
         Require(
             configuration.ClusterId == manifest.ClusterId && configuration.Epoch == manifest.Epoch && slot == manifest.Slot
                 && hash == manifest.ChainHash && reconfiguration.Epoch == manifest.Epoch,
-            $"The snapshot {manifest} contradicts its manifest: it has {configuration} at slot {slot} with the chain hash {hash}.");
+            $"The snapshot {manifest} contradicts its manifest: its header has the acceptors {configuration} at slot {slot} "
+            + $"with the log hash {hash}, but the manifest has cluster {manifest.ClusterId:x16}, epoch {manifest.Epoch}, "
+            + $"slot {manifest.Slot} and the log hash {manifest.ChainHash}.");
     }
 
     private void ReadVersion(SnapshotItemKind kind, ref ByteReader reader)
@@ -166,7 +169,8 @@ internal sealed class SnapshotDecoder
         versionCount++;
         Require(
             manifest.LeavesValuesApart ? version.Value.Length <= ValuePlace.SmallBytesMax : kind == SnapshotItemKind.KeyVersion,
-            $"The value of revision {version.ModRevision} is not stored as the format of the snapshot {manifest} requires.");
+            $"Invalid snapshot: the value of revision {version.ModRevision} is stored inline where the format of "
+            + $"the snapshot {manifest} requires a reference to a separate file, or the reverse.");
         if (kind == SnapshotItemKind.KeyVersion)
         {
             importer!.Add(version);
@@ -186,7 +190,7 @@ internal sealed class SnapshotDecoder
         responsesLeft = reader.Varint();
         Require(
             responsesLeft <= SessionTable.WindowMax,
-            $"Session {id} of a snapshot has {responsesLeft} responses; at most {SessionTable.WindowMax} fit.");
+            $"Invalid snapshot: client session {id} declares {responsesLeft} cached responses, but the limit is {SessionTable.WindowMax}.");
         responses.Clear();
         AddSessionIfComplete();
     }

@@ -7,8 +7,9 @@ namespace Paxos.Protocol.Snapshots;
 
 /// <summary>
 /// Converts a snapshot that only refers to its large values, which are in value files, into a self-contained one, as backups need. It holds
-/// only a few chunks in memory. A first pass computes the manifest; then chunks can be read, fastest in ascending order. Every call may
-/// throw <see cref="EncodingException"/>.
+/// only a few chunks in memory. First call <c>HashNext</c> until <c>Manifest</c> (the list of the new chunks' hashes) is set. Then
+/// <c>ReadChunk</c> generates the chunks again. That is fastest in ascending order, because any other order restarts the conversion. Every
+/// call may throw <see cref="EncodingException"/>.
 /// </summary>
 /// <param name="index">The manifest of the snapshot without values.</param>
 /// <param name="readChunk">Reads a chunk of the snapshot without values.</param>
@@ -52,6 +53,8 @@ public sealed class SnapshotExpander(
         return chunk;
     }
 
+    // Splits the source into its items (records), puts each large value into its item, and cuts the output into new chunks. The output
+    // before the chunk numbered first is discarded.
     private IEnumerable<SnapshotChunk> ListChunks(int first)
     {
         var items = new SnapshotItems();
@@ -114,7 +117,7 @@ public sealed class SnapshotExpander(
 
 /// <summary>A separated value of a snapshot is damaged or missing in its value file.</summary>
 public sealed class DamagedValueException(ValueName name, ValuePlace place)
-    : EncodingException($"The value of revision {name.Revision} is damaged or missing.")
+    : EncodingException($"The value of revision {name.Revision} is damaged or missing in the learner's value files.")
 {
     /// <summary>The value's key and revision.</summary>
     public ValueName Name => name;

@@ -53,7 +53,7 @@ internal sealed class SnapshotItems
     private static int CountMissingBytes(ReadOnlySpan<byte> start, int bufferedBytes)
     {
         var size = BinaryPrimitives.TryReadUInt32LittleEndian(start, out var declared) ? declared : 0;
-        Require(size <= ItemBytesMax, $"An item of a snapshot has at most {ItemBytesMax} bytes. One has a length of {size}.");
+        Require(size <= ItemBytesMax, $"Invalid snapshot: a record declares {size} bytes, but the limit is {ItemBytesMax}.");
         return sizeof(uint) + (int)size - bufferedBytes;
     }
 }

@@ -207,7 +207,7 @@ public sealed class SnapshotManifest
         {
             throw new EncodingException(
                 $"A snapshot of {length} bytes cannot have {count} chunks of {chunkBytes} bytes; "
-                + $"it has 1 to {ChunksMax} of at most {ChunkBytesMax}.");
+                + $"its manifest is invalid. It must list 1 to {ChunksMax} chunks of at most {ChunkBytesMax} bytes that total its size.");
         }
 
         var chunks = new SnapshotHash[count];

@@ -6,11 +6,16 @@ namespace Paxos.Protocol.Snapshots;
 /// Decides after which slots learners make snapshots. It depends on the log and the state alone, so that all learners choose the same
 /// slots. Then any of them can provide the chunks of a snapshot, and their states can be compared.
 /// </summary>
+/// <remarks>
+/// Each applied slot (log entry) adds to a byte counter, <c>Growth</c>, and a snapshot is due whenever that crosses a multiple of the
+/// interval. The interval is <c>bytesMax</c> for a small store: one of up to twice that size. It grows with a larger store, whose snapshots
+/// cost more.
+/// </remarks>
 /// <param name="slotsMax">The maximum number of slots between two snapshots of a small store.</param>
 /// <param name="bytesMax">The maximum growth of the log or store, in bytes, between two snapshots of a small store.</param>
 internal sealed class SnapshotSchedule(int slotsMax, long bytesMax)
 {
-    // The bytes that a value in a value file counts for.
+    // A large value that is stored outside snapshots, in a value file, counts as this many bytes of the store's size.
     private const int SeparatedValueWeight = 320;
 
     // Each slot counts as at least this many bytes, which folds the slot limit into the byte limit. With two separate limits, one snapshot

@@ -4,9 +4,14 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Learning.Values;
 
 /// <summary>
-/// Tracks the large values that one snapshot references in value files instead of storing them inline, and pins those files until it is
-/// disposed. A value's "place" is its location in the files.
+/// Tracks the large values that one snapshot references in value files instead of storing them inline, and pins those files (keeps them
+/// from being deleted) until it is disposed. A value's "place" is its location in the files.
 /// </summary>
+/// <remarks>
+/// Value files hold a learner's large values, as blob files do in RocksDB. Together they form the value log, and an address is a position
+/// in that log. For each snapshot that is written, <c>Freeze</c> (a local snapshot) or <c>Locate</c> (one fetched from another learner)
+/// finds out whether values are missing here, <c>Finish</c> records the addresses, and <c>MakeDurable</c> has the files synced.
+/// </remarks>
 internal sealed class SnapshotValues(AppliedState state, ValueStorage values) : IDisposable
 {
     private readonly ValuePin pin = values.Log.Pin();

@@ -6,10 +6,16 @@ using Paxos.Protocol.Store.Versions;
 namespace Paxos.Protocol.Learning.Values;
 
 /// <summary>
-/// Garbage-collects value files in small steps. It appends the live values of the files that <see cref="GarbageCollectionRule"/> selects to
-/// the value log, along with values that have no file yet. The replicated state does not change. To "place" a value is to append it to that
-/// log; a "cold" value is not cached and must be read first.
+/// Garbage-collects value files in small steps. These append-only files hold a learner's large values, and together form the value log. It
+/// appends the live values of the files that <see cref="GarbageCollectionRule"/> selects to the value log, along with values that have no
+/// file yet. The replicated state does not change. To "place" a value is to append it to that log; a "cold" value is not cached and must be
+/// read first.
 /// </summary>
+/// <remarks>
+/// <c>Plan</c> selects the files and starts a pass, which is one scan over the store's values. Each <c>Step</c> copies a few values out of
+/// those files. <c>ValueRetention</c> deletes the emptied files later. In a list of files, <c>File</c> is the file's number, and
+/// <c>Live</c> the bytes in it that the store still references.
+/// </remarks>
 internal sealed class ValueGarbageCollector(BaseNode node, AppliedState state, ValueWriter writer, ValueReads reads)
 {
     private const int StepBytes = 1 << 20;

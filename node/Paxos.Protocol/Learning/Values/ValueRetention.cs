@@ -9,6 +9,11 @@ namespace Paxos.Protocol.Learning.Values;
 /// Deletes a value file (a file of large values) once nothing references it: not the store, a snapshot on this disk, or an open view, which
 /// is a point-in-time read (rule W2 in protocol.md).
 /// </summary>
+/// <remarks>
+/// Views do not list their files. Instead, each view, and each pin that another reader holds on the files, records the generation in which
+/// it was opened; the generation is a counter that every <c>DeleteUnused</c> call raises. A file that the store no longer uses is kept
+/// until all views and pins of that generation or an earlier one are closed.
+/// </remarks>
 internal sealed class ValueRetention(BaseNode node, ValueLog log)
 {
     // The files of each snapshot that is or may soon be on this disk, oldest first.

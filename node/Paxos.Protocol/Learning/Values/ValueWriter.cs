@@ -5,8 +5,8 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Learning.Values;
 
 /// <summary>
-/// Writes queued large values to value files through the host (the I/O layer), one contiguous run at a time, and syncs them when a snapshot
-/// requires it.
+/// Writes queued large values to value files through the host (the I/O layer), one run (a sequence of values with adjacent addresses) at a
+/// time, and syncs them when a snapshot requires it.
 /// </summary>
 internal sealed class ValueWriter(BaseNode node, ValueLog log)
 {
@@ -43,6 +43,7 @@ internal sealed class ValueWriter(BaseNode node, ValueLog log)
         return durableAddress >= endAddress;
     }
 
+    /// <summary>Starts the next write and the requested sync, if they are due. At most one of each is in progress.</summary>
     public void Flush(bool isTick)
     {
         var isWriteDue = isTick || syncTargetAddress > log.WrittenTo
