@@ -5,7 +5,9 @@ using Paxos.Cli.Security;
 
 namespace Paxos.Cli.CommandLine;
 
-/// <summary>The address of a client node's port for requests.</summary>
+/// <summary>
+/// The address of a client node (a server with the client role, which serves the gRPC API), and how paxosctl connects to it.
+/// </summary>
 /// <param name="Host">A host name or an address; an IPv6 address has no brackets.</param>
 internal readonly record struct Endpoint(string Host, int Port)
 {

@@ -7,7 +7,13 @@ using Paxos.Cli.Streams;
 
 namespace Paxos.Cli.Commands;
 
-/// <summary>Everything that one run of a command uses.</summary>
+/// <summary>
+/// What one run of a paxosctl command works with: its standard streams, its output format, and a connection to the client nodes (the
+/// servers that accept API requests).
+/// </summary>
+/// <remarks>
+/// Each call states its <c>Effect</c>: <c>None</c> if it is safe to repeat, <c>Changes</c> if it must not be executed twice.
+/// </remarks>
 /// <param name="endpoints">The client nodes, in the order in which they are tried.</param>
 /// <param name="timeout">The value of <c>--timeout</c>; null if it is not given.</param>
 /// <param name="advice">The error message for when no default endpoint can be reached; null if the user chose the endpoints.</param>

@@ -26,7 +26,7 @@ internal sealed record CallFailure(string Reason, int ExitCode, bool MayHaveHapp
         ("unknown service", "The endpoint is not a Paxos node: etcd supports only etcdctl's commands, such as get and put."),
         ("user name is empty", "The cluster has users: give --user NAME, or a user's certificate with --cert and --key."),
         ("etcdserver: permission denied", "'paxosctl user get NAME --detail' shows what a user may do."),
-        ("root user does not exist", "Add it first: 'paxosctl user add root'."),
+        ("root user does not exist", "Create the user root first: 'paxosctl user add root'."),
         ("Bad gRPC response", "Is it a client port (6001, 6002)?"),
     ];
 

@@ -12,8 +12,9 @@ using Paxos.Node.Protos.Etcd;
 namespace Paxos.Cli.Connections;
 
 /// <summary>
-/// A channel to one client node. It knows whether the node ever responded on a connection: before that no request can have been executed,
-/// whatever the error is.
+/// paxosctl's gRPC channel to one endpoint, with clients for etcd's services and for this store's own. It makes the TCP, TLS and HTTP/2
+/// handshakes itself, to know whether the server has ever responded. Until then no request can have been executed, so even a write is safe
+/// to retry elsewhere.
 /// </summary>
 internal sealed class EndpointChannel : IDisposable
 {
@@ -89,10 +90,12 @@ internal sealed class EndpointChannel : IDisposable
 
     public ClientNode.ClientNodeClient Node { get; }
 
+    /// <summary>Reads and changes the cluster's voting members.</summary>
     public Acceptors.AcceptorsClient Acceptors { get; }
 
     public EtcdServices Etcd { get; }
 
+    /// <summary>The calls of <c>paxosctl rescue</c>: disaster recovery after the quorum is lost.</summary>
     public Rescue.RescueClient Rescue { get; }
 
     public Backups.BackupsClient Backups { get; }

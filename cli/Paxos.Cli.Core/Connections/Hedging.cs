@@ -20,6 +20,8 @@ internal static class Hedging
             for (var index = 0; ; index++)
             {
                 running.Add(attempts[index].RunAsync(cancelAttempts.Token));
+                // The next attempt starts when the delay ends or a running attempt fails. After the last one has started, the inner loop
+                // waits until one succeeds or all have failed.
                 var isLastAttempt = index == attempts.Count - 1;
                 Task[] nextDelay = isLastAttempt ? [] : [attempts[index].DelayNextAsync(cancelAttempts.Token)];
                 do

@@ -114,6 +114,8 @@ internal sealed class StoreConnection(IReadOnlyList<Endpoint> endpoints, TimeSpa
         }
     }
 
+    // A hedged read: queries the endpoints that have not failed yet, adding the next whenever one is slow or fails. The first response
+    // wins, even a rejection. Failures are recorded by endpoint index; the effect only selects how they are reported.
     private async Task<(int Endpoint, TResult Result)> QueryFirstAsync<TResult>(
         Func<EndpointChannel, CallOptions, Task<TResult>> query,
         Effect effect,

@@ -3,7 +3,10 @@ using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Output;
 
-/// <summary>Formats cluster members as table rows, as in <c>paxosctl nodes</c>.</summary>
+/// <summary>
+/// Formats cluster members as table rows, as in <c>paxosctl nodes</c>. A learner is a node that applies the log and stores the keys; a slot
+/// is a log index.
+/// </summary>
 internal static class NodesTable
 {
     /// <summary>

@@ -9,12 +9,13 @@ using Paxos.Node.Protos;
 namespace Paxos.Cli.Reconfiguring;
 
 /// <summary>
-/// Reads and changes the set of acceptors, retrying across leader elections and lost responses. A retry always names the original epoch, so
-/// a change cannot happen twice.
+/// Reads and changes the set of acceptors (the voting members) for paxosctl, retrying across leader elections and lost responses. A retry
+/// names the epoch that the change started from, so a change cannot happen twice.
 /// </summary>
 /// <remarks>
-/// An epoch numbers one configuration of the acceptors. A change creates the next epoch, and is complete once no disk of the previous one
-/// is needed.
+/// An epoch numbers one configuration of the acceptors. A change creates the next epoch, which passes through the phases decided
+/// (committed), switched (its acceptors vote), started (they elect a leader without the former ones) and complete (no former acceptor's
+/// data is needed). Recovering means that a new leader does not know the phase yet.
 /// </remarks>
 internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnvironment environment)
 {
@@ -45,7 +46,7 @@ internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnv
         var state = await PollAsync(state => state.Phase == AcceptorsPhase.Complete, timeout, cancellationToken);
         return state.Phase == AcceptorsPhase.Complete ? state : throw CommandFailure.Unreachable(
             $"A change of the acceptors is not complete after {DurationText.FormatAge(timeout)}: {state.WaitsFor}. "
-            + "Repair that and run the same command again.");
+            + "Fix what the change is waiting for, and run the same command again.");
     }
 
     /// <summary>Waits until the committed (decided) change to an epoch has reached a phase.</summary>
@@ -73,7 +74,8 @@ internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnv
         }
 
         throw CommandFailure.Unreachable($"Epoch {epoch} is decided, and not known to be {phase.ToWord()}{waitError} The cluster continues "
-            + "the change by itself; keep all disks until 'paxosctl acceptors' says complete.");
+            + "the change by itself; the new membership is committed. Keep every acceptor's data "
+            + "until 'paxosctl acceptors' says complete.");
     }
 
     /// <summary>Returns when the change is decided, or a dry run has passed.</summary>
@@ -125,8 +127,8 @@ internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnv
                 var matchesRequest = state.HasNames(request.Names)
                     && request.Replace.All(name => state.DiskOf(name)?.DiskId != before.DiskOf(name)?.DiskId);
                 return matchesRequest && !request.DryRun ? state : throw CommandFailure.Rejected(
-                    $"Another change was decided meanwhile: epoch {state.Epoch} has {string.Join(", ", state.Names)}. "
-                    + "Check whether this one is still wanted, and run it again.");
+                    $"Another change was decided meanwhile: in epoch {state.Epoch} the acceptors are {string.Join(", ", state.Names)}. "
+                    + "If you still want your change, run the command again.");
             }
 
             if (!IsRetryable(result, request) || clock.Elapsed >= timeout)
@@ -138,8 +140,9 @@ internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnv
         }
     }
 
-    // The first two checks fail while another change is in progress. The next four can fail just because the leader has not heard from all
-    // acceptors yet: they were just started, or a lost response means that the leader may be new.
+    // The rule is the safety check that made the leader reject the change. OneAtATime and NewestEpoch fail while another change is in
+    // progress. The other four can fail just because the leader has not heard from all acceptors yet: they were just started, or a lost
+    // response means that the leader may be new.
     private bool IsRetryable(CallResult result, ChangeAcceptorsRequest request) => result.Rule switch
     {
         "OneAtATime" or "NewestEpoch" => !request.DryRun,

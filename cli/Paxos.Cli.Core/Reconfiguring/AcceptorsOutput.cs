@@ -9,6 +9,10 @@ namespace Paxos.Cli.Reconfiguring;
 /// Prints the acceptors, and the results and warnings of a membership change. An epoch numbers one configuration of the acceptors; 0 is the
 /// initial one. An expected member was announced by <c>member add</c>, and has not joined yet.
 /// </summary>
+/// <remarks>
+/// Acceptors are the voting members. A disk is an acceptor's data folder, which has an ID of its own, so a name may appear with an old and
+/// a new disk. The phase is the progress of the latest change; once it is complete, the old disks may be deleted.
+/// </remarks>
 internal static class AcceptorsOutput
 {
     public const string FirstChangeIsFinal =
@@ -84,8 +88,8 @@ internal static class AcceptorsOutput
 
         if (before.Names.Except(after.Names).ToArray() is [_, ..] removed)
         {
-            output.WriteLine($"Where a node's --acceptors names {string.Join(" or ", removed)}, set it to the current acceptors before "
-                + "that node's next start. No node needs a restart for it.");
+            output.WriteLine($"Where a node's --acceptors names {string.Join(" or ", removed)}, change that option to the current "
+                + "acceptors before the node's next start. Running nodes need no restart.");
         }
     }
 

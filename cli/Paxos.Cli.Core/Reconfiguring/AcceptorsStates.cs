@@ -3,9 +3,13 @@ using Paxos.Node.Protos;
 namespace Paxos.Cli.Reconfiguring;
 
 /// <summary>
-/// Queries on the acceptor membership that the leader reports. Each membership change creates the next epoch (configuration number) and
-/// passes through ordered phases. A disk's standing is its membership status, such as member or joining.
+/// Queries on the leader's report of the acceptors (the voting members). Each membership change creates the next epoch (configuration
+/// number), and passes through the phases Proposed, Decided, Switched, Started and Complete, in this order.
 /// </summary>
+/// <remarks>
+/// A disk is an acceptor's data folder, which has an ID of its own: during a replacement, one name has two. A disk's standing is its
+/// membership status, such as member or joining.
+/// </remarks>
 internal static class AcceptorsStates
 {
     /// <summary>The named acceptor's disk in the newest epoch. While a replacement is only proposed, this is still the old disk.</summary>

@@ -39,6 +39,7 @@ internal static class ChangeRequests
     public static ChangeAcceptorsRequest Set(AcceptorsState state, IEnumerable<string> names) =>
         new() { FromEpoch = state.Epoch, Names = { names } };
 
+    /// <summary>Keeps the same acceptors (voting members), but readmits the named ones with blank disks (empty data folders).</summary>
     public static ChangeAcceptorsRequest Replace(AcceptorsState state, IEnumerable<string> names) =>
         new() { FromEpoch = state.Epoch, Names = { state.Names }, Replace = { names } };
 
@@ -59,7 +60,7 @@ internal static class ChangeRequests
         if (names.Count == state.Names.Count)
         {
             throw CommandFailure.Rejected($"A cluster needs an acceptor, and without {string.Join(", ", names)} it has none. "
-                + "Keep one, or move to others with 'paxosctl acceptors set'.");
+                + "Keep at least one, or name a new set of acceptors with 'paxosctl acceptors set'.");
         }
 
         return Set(state, state.Names.Except(names));

@@ -5,7 +5,7 @@ using Paxos.Operator.Api.Certificates;
 
 namespace Paxos.Cli.Tls;
 
-/// <summary>The files of a certificate and its key.</summary>
+/// <summary>The files of one certificate and its private key, in the folder that <c>paxosctl tls</c> maintains.</summary>
 /// <param name="Stem">Their path without the extension.</param>
 internal sealed record PairFiles(string Stem, AuthorityFiles Authority)
 {

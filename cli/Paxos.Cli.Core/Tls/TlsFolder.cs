@@ -15,7 +15,11 @@ internal sealed record TlsRequest(
 }
 
 /// <summary>A folder with a cluster's two CAs, the certificates that they issued, and the password of the web UI.</summary>
-/// <remarks>Every change can be repeated after an interruption.</remarks>
+/// <remarks>
+/// <c>paxosctl tls</c> and <c>paxosctl local up --tls</c> maintain it. The nodes' CA signs the certificates for peer ports: one for each
+/// node, and the operator certificate for administrative calls. The clients' CA signs those of users, and the one that client and web ports
+/// present. Every change can be repeated after an interruption.
+/// </remarks>
 internal sealed class TlsFolder
 {
     public const string RootUser = "root";

@@ -13,6 +13,10 @@ using Paxos.Node.Protos;
 namespace Paxos.Cli.Archives;
 
 /// <summary>The options that locate and open a backup archive. Their names and environment variables match the node's settings.</summary>
+/// <remarks>
+/// An archive is a folder or S3 prefix to which the learners (the nodes that store the keys) upload base backups and the log, like
+/// PostgreSQL's WAL archive. It holds one history for each cluster ID and timeline (branch of that cluster's log).
+/// </remarks>
 internal sealed class ArchiveArguments
 {
     private readonly Option<string?> url = new("--archive")
@@ -86,7 +90,8 @@ internal sealed class ArchiveArguments
         try
         {
             return await FindAsync(parsed, context, cancellationToken)
-                ?? throw CommandFailure.Rejected("The cluster reports no archive: its learners have none, or this user is not root.");
+                ?? throw CommandFailure.Rejected("The cluster reports no archive: either none is configured, "
+                    + "or you are not logged in as root.");
         }
         catch (CommandFailure failure) when (failure.ExitCode != PaxosctlExitCode.Usage)
         {

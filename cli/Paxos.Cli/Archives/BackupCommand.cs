@@ -13,6 +13,10 @@ using Paxos.Node.Protos;
 namespace Paxos.Cli.Archives;
 
 /// <summary><c>backup now|list|verify</c>, and the commands of <see cref="RestoreCommands"/>. Only <c>now</c> needs a cluster.</summary>
+/// <remarks>
+/// The archive is a folder or S3 prefix with base backups and the log between them, as in PostgreSQL's point-in-time recovery. A learner (a
+/// node that stores the keys) uploads them. A slot is a log index, and a timeline is one branch of a cluster's history.
+/// </remarks>
 internal static class BackupCommand
 {
     public static Command Create(CommandBinder binder) => new("backup", "Manages backups in the archive, and point-in-time recovery.")

@@ -18,7 +18,11 @@ namespace Paxos.Cli.Archives;
 /// <c>history</c>: lists the changes of keys. Dates and users come from the archived log; changes that are not archived come from the
 /// store.
 /// </summary>
-/// <remarks>The archive has one or more timelines, as in PostgreSQL. A chain is a gapless run of base backups and log in one.</remarks>
+/// <remarks>
+/// First the archived log is replayed onto a base backup, and each change of a selected key is recorded. Then a watch from the store's
+/// oldest revision adds the changes that the archive lacks. The archive has one or more timelines (branches of history), as in PostgreSQL.
+/// A chain is a gapless run of base backups and log within a timeline, and a slot is a log index.
+/// </remarks>
 internal sealed class HistoryCommand(KeySelection keys, int limit)
 {
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromMilliseconds(100);

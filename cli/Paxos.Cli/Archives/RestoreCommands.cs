@@ -14,6 +14,11 @@ using Paxos.Operator.Api.Yaml;
 namespace Paxos.Cli.Archives;
 
 /// <summary><c>backup restore</c> and <c>backup export</c>. Both rebuild the state locally, and neither touches a cluster.</summary>
+/// <remarks>
+/// Both load a base backup from the archive, and replay the archived log up to the recovery point; a slot is a log index. <c>export</c>
+/// writes the result as an etcd snapshot file. <c>restore</c> only prints the settings with which the learners of a new cluster (the nodes
+/// that store the keys) repeat the same restore when they start.
+/// </remarks>
 internal static class RestoreCommands
 {
     public static Command CreateRestore(CommandBinder binder)

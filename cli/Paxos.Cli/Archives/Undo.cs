@@ -13,6 +13,11 @@ internal sealed record UndoPlan(long Recreated, long Change, long Deleted, long 
 }
 
 /// <summary>Reverts keys to an earlier state with ordinary writes. All writes are planned and checked before the first is made.</summary>
+/// <remarks>
+/// <c>paxosctl undo</c> runs three stages. <c>PlanAsync</c> compares two states, and buffers one step (a conditional put or delete) for
+/// each key that differs. <c>FindBlockerAsync</c> checks the steps against quotas, permissions and request limits. <c>WriteAsync</c>
+/// applies them in several transactions, so an undo is not atomic.
+/// </remarks>
 /// <param name="dropsLeases">Whether a key whose lease has expired is written without one.</param>
 internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposable
 {

@@ -13,6 +13,10 @@ namespace Paxos.Cli.Archives;
 /// Sends the requests of <c>paxosctl undo</c>, which reverts keys to earlier values. The cluster's transaction limits are unknown, so a
 /// rejected transaction is split in half.
 /// </summary>
+/// <remarks>
+/// A step reverts one key. It is a nested transaction that writes only if the key's mod revision is still the one seen when the undo was
+/// planned, and otherwise reads the key.
+/// </remarks>
 /// <param name="dropsLeases">Whether a key whose lease has expired is written without one.</param>
 internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
 {
@@ -74,6 +78,10 @@ internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
             code is StatusCode.InvalidArgument or StatusCode.PermissionDenied or StatusCode.ResourceExhausted or StatusCode.DataLoss;
     }
 
+    /// <summary>
+    /// Applies the steps in one transaction. If it is too large, or a lease has expired (NotFound), each half is retried. A single step
+    /// whose lease has expired is skipped, or written without the lease.
+    /// </summary>
     public async Task WriteAsync(UndoStep[] steps, CancellationToken cancellationToken)
     {
         var request = new TxnRequest { Success = { steps.Select(step => step.ToOperation()) } };
@@ -171,7 +179,7 @@ internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
     private void Skip(UndoStep step, string reason)
     {
         Skipped++;
-        context.WriteWarning($"{PrintableText.FromBytes(step.Key.Span)} {reason} since the plan, and is left as it is.");
+        context.WriteWarning($"{PrintableText.FromBytes(step.Key.Span)} {reason} since the plan was made, so undo skips this key.");
     }
 
     // Each step compares the key's mod revision first, so a retry at another endpoint is harmless.

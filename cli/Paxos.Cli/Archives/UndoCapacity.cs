@@ -56,7 +56,7 @@ internal sealed class UndoCapacity(ListQuotasResponse limits)
             if (needed > bound.LimitBytes)
             {
                 return $"The store would take {ByteSize.Format(needed)}{(bound.HasCompactedBytes ? "" : " with its history")}, and "
-                    + $"{bound.Description}. Or undo fewer keys.";
+                    + $"{bound.Description}. Alternatively, undo fewer keys.";
             }
         }
 

@@ -13,6 +13,11 @@ using Paxos.Protocol.Store.Engine;
 namespace Paxos.Cli.Archives;
 
 /// <summary><c>undo</c>: reverts keys to an earlier state with ordinary writes, while the store stays online.</summary>
+/// <remarks>
+/// The earlier state is read from the store if it still has that revision, and otherwise rebuilt from the backup archive. The plan is the
+/// difference between that state and the baseline: the current revision, or <c>--seen-revision</c>. Without <c>--yes</c> the command only
+/// prints the plan, and the options that apply exactly that plan.
+/// </remarks>
 internal static class UndoCommand
 {
     /// <summary>The longest expected archiving lag. Even an idle cluster archives a log entry within this time.</summary>
@@ -28,7 +33,7 @@ internal static class UndoCommand
         var toRevision = TypedOptions.Number(
             "--to-revision", "The revision to revert to, instead of a point in time.", 0, long.MaxValue, 0);
         var seenRevision = TypedOptions.Number(
-            "--seen-revision", "The revision that the dry run printed; keys changed since then are skipped.", 0, long.MaxValue, 0);
+            "--seen-revision", "Skips keys changed after this revision, which a run without --yes prints.", 0, long.MaxValue, 0);
         var withoutLeases = new Option<bool>("--without-leases")
         {
             Description = "Also restores keys whose lease has expired, without a lease.",
@@ -132,11 +137,11 @@ internal static class UndoCommand
             if (time.GetUtcNow() - point.At > ArchiveDelayMax)
             {
                 var end = Moment.Format(plan.History.LastWrite!.Value);
-                throw CommandFailure.Rejected($"The archive ends at {end}, before that point in time. "
-                    + "Give an earlier one, or --to-revision.");
+                throw CommandFailure.Rejected($"The archive ends at {end}, before the time given with --to. "
+                    + "Give an earlier time, or use --to-revision.");
             }
 
-            waiting.Show("Waiting until the archive reaches that point in time.");
+            waiting.Show("Waiting until the archive reaches the time given with --to.");
             await Task.Delay(CommandContext.PauseAfterFailure, time, cancellationToken);
         }
 

@@ -24,7 +24,7 @@ internal static class BenchCommand
         var etcd = new Option<string?>("--etcd")
         {
             HelpName = "HOST:PORT,…",
-            Description = "Measures these endpoints instead, by etcd's API: put, get, txn and watch, each with 1, 64 and 256 workers.",
+            Description = "Benchmarks these endpoints through etcd's API: put, get, txn and watch, each with 1, 64 and 256 workers.",
         };
         var command = new Command(
             "bench", "Measures throughput and latency under load. The keys that it writes under bench/ are deleted afterwards.")

@@ -8,7 +8,9 @@ using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Bench;
 
-/// <summary>One benchmark, from the check of the endpoints to the deletion of its keys.</summary>
+/// <summary>
+/// One run of <c>paxosctl bench</c>: finds the endpoints that respond, writes the keys that reads need, measures, and deletes the keys.
+/// </summary>
 internal sealed class BenchRun(CommandContext context, BenchOptions options)
 {
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(1);

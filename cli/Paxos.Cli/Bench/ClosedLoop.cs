@@ -4,7 +4,9 @@ using Grpc.Core;
 
 namespace Paxos.Cli.Bench;
 
-/// <summary>Runs operations one after another and counts them.</summary>
+/// <summary>
+/// The loop of a benchmark worker: starts each operation when the previous one has ended, and records latencies and failures.
+/// </summary>
 internal static class ClosedLoop
 {
     // A cluster without a leader rejects requests at once. Without a pause the loop would only measure itself.

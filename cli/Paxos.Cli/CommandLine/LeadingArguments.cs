@@ -67,7 +67,7 @@ internal sealed class LeadingArguments(RootCommand root, GlobalOptions globals)
         var endpoint = Endpoint.Parse(rest[0], rest[1]);
         if (arguments.Take(wordIndex).Any(argument => argument.Split('=')[0] == globals.Endpoints.Name))
         {
-            throw CommandFailure.Usage($"Endpoints are given twice: as --endpoints and as '{rest[0]} {rest[1]}'.");
+            throw CommandFailure.Usage($"Endpoints are given twice: as --endpoints and as '{rest[0]} {rest[1]}'. Omit one.");
         }
 
         var leadingOptions = arguments.Take(wordIndex).Append(globals.Endpoints.Name).Append(endpoint.ToString());

@@ -8,7 +8,7 @@ using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Commands;
 
-/// <summary><c>cas VALUE --key K --expected REVISION</c>.</summary>
+/// <summary><c>cas VALUE --key K --expected REVISION</c>: writes a key only if it has the expected mod revision.</summary>
 internal static class CompareAndSetCommand
 {
     public static Command Create(CommandBinder binder)

@@ -16,6 +16,10 @@ internal interface ILocalDiscovery
 }
 
 /// <summary>Decides which cluster a command line means, and how to connect to it.</summary>
+/// <remarks>
+/// Endpoints from the command line or the environment come first. Next is the connection saved by <c>kubectl paxos connect</c>, unless a
+/// local cluster (<c>paxosctl local up</c>) is running. Last are a local cluster's ports on localhost.
+/// </remarks>
 internal sealed class EndpointResolver(CommandEnvironment environment, GlobalOptions globals, ILocalDiscovery local)
 {
     private const string EtcdctlVariable = "ETCDCTL_ENDPOINTS";
@@ -113,7 +117,7 @@ internal sealed class EndpointResolver(CommandEnvironment environment, GlobalOpt
     {
         var start = File.Exists("run.sh") ? "./run.sh" : "'paxosctl local up'";
         var variableHint = EtcdctlEndpoints is { } value
-            ? $"; {EtcdctlVariable} is for etcdctl alone, so if it is meant: --endpoints {value}"
+            ? $"; {EtcdctlVariable} is ignored by paxosctl; to use its value, pass --endpoints {value}"
             : $" or {GlobalOptions.EndpointsVariable}";
         return $"No node responds at {string.Join(" or ", Endpoint.Defaults)}. Start a cluster on this machine with {start}, or name the "
             + $"client nodes of another one with --endpoints HOST:PORT,…{variableHint}.";

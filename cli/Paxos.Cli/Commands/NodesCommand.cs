@@ -105,7 +105,8 @@ internal static class NodesCommand
         ["roundTripMs"] = node.RoundTripMilliseconds > 0 ? node.RoundTripMilliseconds : null,
     };
 
-    // The timings come last in both the normal and the wide table, because scripts address the earlier columns by position.
+    // SYNC is the node's disk sync latency, and RTT its round trip to the leader. They come last in both the normal and the wide table,
+    // because scripts address the earlier columns by position.
     private static string[] Row(NodeRecord node, bool wide) =>
         [.. NodesTable.Row(node), .. wide ? WideRow(node) : [], Timing(node.SyncMilliseconds), Timing(node.RoundTripMilliseconds)];
 

@@ -9,7 +9,10 @@ using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Commands;
 
-/// <summary><c>read [--key K [--prefix]] [--limit N] [--from REVISION] [--consistency …]</c>.</summary>
+/// <summary>
+/// <c>read</c>: prints one key, a prefix or all keys, ordered by mod revision. Unlike <c>get</c>, it uses this store's own API
+/// (client.proto) instead of etcd's.
+/// </summary>
 internal static class ReadCommand
 {
     public static Command Create(CommandBinder binder)

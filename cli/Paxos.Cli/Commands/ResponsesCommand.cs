@@ -7,7 +7,10 @@ using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Commands;
 
-/// <summary><c>responses</c>: lists a client node's recent responses.</summary>
+/// <summary>
+/// <c>responses</c>: lists the requests that one client node (a server that accepts API requests) has recently answered, with the outcome
+/// and latency of each.
+/// </summary>
 internal static class ResponsesCommand
 {
     public static Command Create(CommandBinder binder) => binder.Bind(

@@ -9,12 +9,16 @@ using Paxos.Node.Protos;
 namespace Paxos.Cli.Commands;
 
 /// <summary><c>status</c>: shows one client node and the cluster's health.</summary>
+/// <remarks>
+/// A client node is a server that accepts API requests. It sends writes to the leader, and reads from a learner (a node that applies the
+/// log and stores the keys). The ballot corresponds to Raft's term.
+/// </remarks>
 internal static class StatusCommand
 {
     public static Command Create(CommandBinder binder) => binder.Bind(
         new Command(
             "status",
-            "Shows this client node: leader, its learner, sessions, pending requests; and whether the cluster is available. "
+            "Shows whether the cluster is available, and the responding node's leader, learner, sessions and pending requests. "
             + "Exits with 1 if the node cannot serve requests."),
         async (_, context, cancellationToken) =>
         {

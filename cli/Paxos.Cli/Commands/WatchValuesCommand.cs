@@ -7,7 +7,10 @@ using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Commands;
 
-/// <summary><c>watch-values [--from REVISION] [--interval DURATION]</c>.</summary>
+/// <summary>
+/// <c>watch-values</c>: prints new values of all keys by polling for higher mod revisions. Unlike <c>watch</c> it opens no watch stream, so
+/// it misses deletions, and values that are overwritten between two polls.
+/// </summary>
 internal static class WatchValuesCommand
 {
     private static readonly TimeSpan DefaultInterval = TimeSpan.FromMilliseconds(250);

@@ -6,7 +6,10 @@ using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Commands;
 
-/// <summary><c>write VALUE [--key K]</c>.</summary>
+/// <summary>
+/// <c>write VALUE [--key K]</c>: stores a value through this store's own API (client.proto) instead of etcd's. Without a key, the store
+/// names one after the write's revision.
+/// </summary>
 internal static class WriteCommand
 {
     public static Command Create(CommandBinder binder)

@@ -11,7 +11,10 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl;
 
-/// <summary><c>member add|remove|update|promote</c>.</summary>
+/// <summary>
+/// <c>member add|remove|update|promote</c>, as in etcdctl. The members that they change are the acceptors, this store's voting nodes.
+/// <c>--learner</c> has etcd's meaning, a member that does not vote yet, and is unrelated to the Paxos role of that name.
+/// </summary>
 internal static class MemberChangeCommands
 {
     public static Command Add(CommandBinder binder)

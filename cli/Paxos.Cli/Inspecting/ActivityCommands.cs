@@ -51,7 +51,7 @@ internal static class ActivityCommands
         var since = CreateSince();
         var follow = new Option<bool>("--follow", "-f") { Description = "Prints new lines until Ctrl-C." };
         var tail = TypedOptions.OptionalNumber("--tail", $"The newest lines. [default: 200, or {LinesMax} with --since]", 1, LinesMax);
-        var level = TypedOptions.Choice<Level>("--level", [], "The lowest level.");
+        var level = TypedOptions.Choice<Level>("--level", [], "The lowest log level to show.");
         var command = new Command("logs", "Prints the logs that the nodes keep in memory, merged by time.")
         {
             nodes, follow, since, tail, level,
@@ -81,7 +81,7 @@ internal static class ActivityCommands
     }
 
     private static Option<TimeSpan?> CreateSince() =>
-        TypedOptions.Duration("--since", "Shows only entries of this last period, such as 10m.");
+        TypedOptions.Duration("--since", "Shows only entries newer than this duration, such as 10m.");
 
     private static long StartOf(TimeSpan? since, CommandContext context) =>
         (context.Environment.Time.GetUtcNow() - since)?.ToUnixTimeMilliseconds() ?? 0;

@@ -89,7 +89,7 @@ internal static class QuotaCommand
             context.WriteWarning($"warning: {PrintableText.FromText(warning)}");
         }
 
-        return response.Done ? response.UsedBytes : throw CommandFailure.Rejected("Nothing was changed. Add --yes to change it anyway.");
+        return response.Done ? response.UsedBytes : throw CommandFailure.Rejected("Nothing was changed. Add --yes to ignore the warnings.");
     }
 
     // A managed quota was set by the operator from the PaxosCluster resource, rather than manually.

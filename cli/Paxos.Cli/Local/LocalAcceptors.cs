@@ -8,8 +8,14 @@ using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Local;
 
-/// <summary>The steps of <c>local up</c> that need the leader: replacing blank or removed acceptors, and changing their number.</summary>
-/// <remarks>An acceptor is blank if it started with an empty data folder. It cannot vote until a membership change admits it.</remarks>
+/// <summary>
+/// The membership steps of <c>paxosctl local up</c>, once the node processes run: readmitting acceptors (voting members) that have lost
+/// their data, and changing their number.
+/// </summary>
+/// <remarks>
+/// An acceptor's disk is its data folder, and is blank if it was empty at the start. A blank acceptor cannot vote until a membership change
+/// admits it, and a removed one must be wiped first. Neither is ready, so both are among the start report's failures.
+/// </remarks>
 /// <param name="timeout">The longest time for each step.</param>
 internal sealed class LocalAcceptors(
     IReadOnlyList<LocalNode> layout, LocalDirectory directory, LocalCluster cluster, CommandEnvironment environment, TimeSpan timeout)

@@ -21,13 +21,15 @@ internal sealed class LocalArchive
 
     private readonly Option<string?> archive = new("--archive")
     {
-        Description = "The archive for backups and the log. Remembered until --archive none, or --fresh without --restore-from.",
+        Description = "Where to archive backups and the log. Later starts keep archiving until you pass --archive none, "
+            + "or --fresh without --restore-from.",
         HelpName = "URL",
     };
 
     private readonly Option<string?> restoreFrom = new("--restore-from", "--begin-from")
     {
-        Description = "The archive or snapshot file to restore a new cluster from; the next five options select a recovery point.",
+        Description = "The archive or snapshot file to restore a new cluster from; --at, --revision or --backup selects "
+            + "the recovery point.",
         HelpName = "SOURCE",
     };
 

@@ -6,7 +6,12 @@ using Paxos.Cli.Security;
 
 namespace Paxos.Cli.Local;
 
-/// <summary><c>local up|down|status</c>, which <c>run.sh</c> calls.</summary>
+/// <summary><c>local up|down|status</c>: runs a cluster as background processes on this machine. <c>run.sh</c> calls it.</summary>
+/// <remarks>
+/// A layout lists the nodes with their ports and roles: proposer (may lead), acceptor (votes and stores the log), learner (stores the keys)
+/// and client (serves the API). <c>up</c> checks folder and ports, writes the TLS and backup settings, starts the stopped nodes, waits
+/// until they are ready, and then changes or repairs the set of acceptors.
+/// </remarks>
 internal static class LocalCommand
 {
     private static readonly TimeSpan UpTimeout = TimeSpan.FromSeconds(60);
@@ -188,7 +193,8 @@ internal static class LocalCommand
         // Skip the wait if some acceptors are not members: the cluster may then never report that it tolerates a failure.
         if (report.NonMembers == 0 && !await GossipWait.UntilClientsKnowAsync(directory.Endpoints, cancellationToken))
         {
-            context.Printer.PrintMessage($"Gossip has not converged yet, so '{ShellCommands.Program} status' may lag behind.");
+            context.Printer.PrintMessage("Not every node knows yet that the others are ready, so "
+                + $"'{ShellCommands.Program} status' may lag behind.");
         }
 
         if (location.Path != DefaultDirectory.InWorkingFolder)

@@ -202,7 +202,8 @@ internal sealed class LocalDirectory(string root, IReadOnlyList<LocalNode> layou
         if (!File.Exists(ClusterFile) && HasData)
         {
             throw CommandFailure.Rejected(
-                $"'{root}' has no cluster.yaml that paxosctl wrote, so its data is not deleted.");
+                $"'{root}' has no cluster.yaml that paxosctl wrote, so its data is not deleted. Delete the data yourself, "
+                + "or name another folder with --directory.");
         }
 
         foreach (var folder in folders)

@@ -1,6 +1,9 @@
 namespace Paxos.Cli.Local;
 
-/// <summary>The nodes of a local cluster.</summary>
+/// <summary>
+/// The names, roles and ports of the nodes that <c>paxosctl local up</c> starts. One of the proposers leads, acceptors vote and store the
+/// log, learners apply it and store the keys, and client nodes serve the API.
+/// </summary>
 internal static class LocalLayout
 {
     public const int AcceptorsMin = 3;

@@ -3,7 +3,10 @@ using Paxos.Cli.Failures;
 
 namespace Paxos.Cli.Local;
 
-/// <summary>The result of starting a local cluster. A blank disk is an acceptor's empty data folder, which cannot vote yet.</summary>
+/// <summary>
+/// The result of <c>paxosctl local up</c>, and its error message if nodes are not ready. Acceptors are the voting members. One with a blank
+/// disk (an empty data folder) cannot vote until the cluster admits it.
+/// </summary>
 /// <param name="Nodes">The size of the cluster.</param>
 /// <param name="Started">The number of nodes that this start launched.</param>
 /// <param name="Failures">The nodes that are not ready. All others keep running.</param>
@@ -51,7 +54,9 @@ internal sealed record StartReport(int Nodes, int Started, IReadOnlyList<StartFa
 /// <param name="ExitCode">One of <see cref="PaxosctlExitCode"/>.</param>
 internal sealed record StartFailure(LocalNode Node, string Reason, int ExitCode, bool IsExplainedByLog)
 {
-    // These conditions from the node's readiness endpoint last until a user or the leader acts.
+    // These conditions from the node's readiness endpoint last until a user or the leader acts. Blank: its data folder is empty. Removed:
+    // it is no longer a member. Quarantined: its data cannot be trusted. NameConflict: another node has its name. Diverged: its state
+    // differs from another replica's at the same log index.
     private static readonly string[] PermanentConditions = ["Blank:", "Removed:", "Quarantined:", "NameConflict:", "Diverged:"];
 
     public bool IsBlank => HasCondition("Blank");

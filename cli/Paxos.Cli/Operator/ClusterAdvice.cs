@@ -4,9 +4,13 @@ using Paxos.Operator.Planning.Reporting;
 
 namespace Paxos.Cli.Operator;
 
+/// <summary>One piece of advice, and the code of the problem that it addresses, such as a condition's reason.</summary>
 internal sealed record NextStep(string Reason, string Text);
 
-/// <summary>Lists what a user can do next, the most urgent first: about the operator, then about conditions that need an action.</summary>
+/// <summary>
+/// Builds the next steps that <c>kubectl paxos status</c> prints, the most urgent first: for an operator that is missing or lags, for the
+/// PaxosCluster's conditions that need a user's action, and for a request of the operator that Kubernetes rejected.
+/// </summary>
 internal static class ClusterAdvice
 {
     private const string Warning = "Warning";

@@ -57,7 +57,7 @@ internal static class ClusterStatusCommand
     {
         if (!findings.HasStatus || findings.IsOutdated || findings.Operator.Runs == false)
         {
-            throw CommandFailure.Rejected("The status is not current. Check that the operator runs.");
+            throw CommandFailure.Rejected("The PaxosCluster's status is missing or may be stale. Check that the operator runs.");
         }
 
         if (findings.Problems is [var first, ..])

@@ -80,8 +80,8 @@ internal sealed class ReportArchive : IAsyncDisposable
             {
                 ["neverRead"] = NeverRead,
                 ["takenOut"] = $"Replaced by {Redaction.Placeholder}: "
-                    + "values of fields, environment variables and annotations whose name looks like a credential; in all texts "
-                    + "and logs passwords in addresses, tokens, private keys, and values after words "
+                    + "values of fields, environment variables and annotations whose name looks like a credential. Also replaced, "
+                    + "in all texts and logs: passwords in URLs, tokens, private keys, and values after words "
                     + "such as password or token. Left out: managedFields and the annotation last-applied-configuration.",
                 ["note"] = "Credentials in other forms are not detected. Review the archive before you share it.",
             },

@@ -63,7 +63,8 @@ internal static class CheckCommand
             var result = await arguments.MeasureAsync(parsed, context, printer, WriteAsync, cancellationToken);
             if (!Evaluate(printer, result, model.WritesPerSecond))
             {
-                throw CommandFailure.Rejected($"The cluster has failed the check at {model.WritesPerSecond} writes a second.");
+                throw CommandFailure.Rejected($"The cluster has failed the check at {model.WritesPerSecond} writes a second. "
+                    + "The results above show which criterion it missed.");
             }
 
             Task<CheckResult> WriteAsync(ByteString prefix, IReadOnlyList<Endpoint> endpoints) =>

@@ -13,7 +13,7 @@ internal static class DefragCommand
     public static Command Create(CommandBinder binder)
     {
         var cluster = new Option<bool>("--cluster") { Description = "Defragments all members of the cluster." };
-        var command = new EtcdctlCommand("defrag", "Defragments each endpoint. Only etcd needs it; here compaction frees the space.")
+        var command = new EtcdctlCommand("defrag", "Defragments each endpoint. Only etcd needs it; Paxos frees space by compaction.")
         {
             cluster,
         };

@@ -14,7 +14,8 @@ internal static class EndpointCommand
             "--rev", "Hashes the history up to this revision; 0: all of it.", 0, long.MaxValue, fallback: 0);
         var status = new EtcdctlCommand(
             "status",
-            "Shows version, size and progress of each endpoint. IS LEADER is for etcd's clients; 'paxosctl status' names the leader.");
+            "Shows version, size and progress of each endpoint. IS LEADER exists for compatibility with etcd; "
+            + "'paxosctl status' names the actual leader.");
         var health = new EtcdctlCommand("health", "Checks each endpoint with a linearizable read.");
         var hash = new EtcdctlCommand("hashkv", "Shows the hash of what each endpoint has stored.") { revision };
         return new Command("endpoint", "Shows the status, health or hash of each endpoint.")

@@ -31,7 +31,8 @@ internal sealed class Mirror(
     /// <summary>The number of puts and deletions so far.</summary>
     public long Written => Interlocked.Read(ref written);
 
-    private string ResumeHint => nextRevision == 0 ? "The copy is incomplete; start again." : $"Continue with --rev {nextRevision}.";
+    private string ResumeHint =>
+        nextRevision == 0 ? "The initial copy is incomplete; run make-mirror again." : $"Continue with --rev {nextRevision}.";
 
     /// <param name="revision">The first revision to mirror; 0 or 1: all keys are copied first.</param>
     /// <exception cref="CommandFailure">A request was refused, a write got no response, or needed revisions are compacted.</exception>
@@ -79,7 +80,7 @@ internal sealed class Mirror(
             await WriteAsync(page.Kvs.Select(pair => new Event { Kv = pair }), cancellationToken);
             if (!page.More)
             {
-                source.WriteWarning($"Copied revision {revision} (keys: {Written}). Following its changes.");
+                source.WriteWarning($"Copied revision {revision} (keys: {Written}). Now mirroring later changes.");
                 return revision + 1;
             }
 
@@ -108,7 +109,8 @@ internal sealed class Mirror(
             var key = ByteString.CopyFrom([.. destinationPrefix.Span, .. change.Kv.Key.Span[prefix.Length..]]);
             if (key.IsEmpty)
             {
-                source.WriteWarning($"Skipped {GoText.Quote(prefix.Span)}: without the prefix its key would be empty.");
+                source.WriteWarning($"Skipped {GoText.Quote(prefix.Span)}: this key equals --prefix, so removing the prefix "
+                    + "would leave an empty key.");
                 continue;
             }
 

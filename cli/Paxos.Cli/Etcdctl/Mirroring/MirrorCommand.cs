@@ -40,7 +40,7 @@ internal static class MirrorCommand
                 && endpoints.Any(one => context.Endpoints.Any(one.HasAddressOf)))
             {
                 throw EtcdctlFailure.BadArguments(
-                    $"'{parsed.GetValue(destination)}' is the source, too, so each copy would be copied again. "
+                    $"'{parsed.GetValue(destination)}' is also the source cluster, so each mirrored key would be copied again. "
                     + "Name another cluster, or a --dest-prefix outside of --prefix.");
             }
 

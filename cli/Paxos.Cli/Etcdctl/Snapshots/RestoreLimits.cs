@@ -10,7 +10,11 @@ using Paxos.Node.Protos.Etcd;
 namespace Paxos.Cli.Etcdctl.Snapshots;
 
 /// <summary>Finds out whether a snapshot fits into a cluster, whose limits may be lower than those of the one that was saved.</summary>
-/// <remarks>With key-value separation, learners keep large values on disk, so only keys and small values count against memory.</remarks>
+/// <remarks>
+/// <c>snapshot restore</c> checks this before its first write: the total size against quota and memory, and the longest key and largest
+/// entry against the request limit. Learners (the nodes that store the keys) may keep large values on disk, so only keys and small values
+/// count against memory.
+/// </remarks>
 internal static class RestoreLimits
 {
     private const int ShownKeyBytes = 80;
@@ -47,8 +51,7 @@ internal static class RestoreLimits
     /// <summary>Describes the limit that entries of these sizes would exceed; null if they exceed none.</summary>
     /// <param name="size">
     /// The limit in the cluster's status; 0 if it reports none. If <paramref name="memoryLimit"/> is set, this is the memory capacity, and
-    /// the
-    /// storage quota is in that parameter.
+    /// the storage quota is that parameter's <c>QuotaBytes</c>.
     /// </param>
     public static string? FindExcess(IEnumerable<(int KeyBytes, long Bytes)> entries, long size, MemoryBound? memoryLimit)
     {

@@ -8,7 +8,10 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl.Snapshots;
 
-/// <summary>The keys of a snapshot that is being restored. Keys that other clients have written are never overwritten.</summary>
+/// <summary>
+/// Writes a snapshot's keys into a running cluster, for <c>snapshot restore</c>. Each put requires that its key does not exist, so keys
+/// that other clients have written are not overwritten.
+/// </summary>
 internal sealed class RestoredKeys(CommandContext context)
 {
     // Both are below the default limits of one request: 128 operations and 1.5 MiB.
@@ -84,8 +87,8 @@ internal sealed class RestoredKeys(CommandContext context)
     private static EtcdctlFailure NotEmpty(long count, bool continues) => new(
         EtcdctlExitCode.Error,
         $"A snapshot is restored into an empty cluster only. This one has {count} keys. Nothing was written. " + (continues
-            ? "They are not from this snapshot: restore into another cluster, or delete them first."
-            : "If they are from a restore of this file that was interrupted, add --continue."));
+            ? "They are not from this snapshot: restore into another cluster, or delete the existing keys first."
+            : "If the existing keys are from an interrupted restore of this file, add --continue."));
 
     private static async Task<TxnResponse?> SendUnlessTooLargeAsync(TxnRequest transaction, EndpointChannel channel, CallOptions options)
     {

@@ -49,8 +49,8 @@ internal sealed class RestoredUsers(BackupIndex index, CommandContext context, C
         {
             throw new EtcdctlFailure(
                 failure is CommandFailure refusal ? EtcdctlFailure.FromCommandFailure(refusal).ExitCode : EtcdctlExitCode.Error,
-                $"The snapshot's {itemName} cannot be restored: {failure.Message.TrimEnd('.')}. No key was written. Correct that and run "
-                + "it again, or add --without-users.");
+                $"The snapshot's {itemName} cannot be restored: {failure.Message.TrimEnd('.')}. No key was written. Fix the cause and "
+                + "restore again, or add --without-users.");
         }
     }
 

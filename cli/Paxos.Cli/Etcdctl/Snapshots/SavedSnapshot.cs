@@ -9,7 +9,10 @@ using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Etcdctl.Snapshots;
 
-/// <summary>Checks and reads a snapshot file.</summary>
+/// <summary>
+/// Verifies a snapshot file, and builds an index of its keys, leases and users. The file is a bbolt database as in etcd, or has this
+/// store's format from before 0.3.0. It may end with a trailer: the SHA-256 hash of its content.
+/// </summary>
 internal static class SavedSnapshot
 {
     /// <summary>The maximum for a snapshot's revision and for <c>--bump-revision</c>, so that a store accepts their sum.</summary>

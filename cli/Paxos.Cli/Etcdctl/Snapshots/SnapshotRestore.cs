@@ -11,9 +11,13 @@ using Paxos.Node.Protos;
 namespace Paxos.Cli.Etcdctl.Snapshots;
 
 /// <summary>
-/// <c>snapshot restore</c> writes users, leases and keys into a running, empty cluster. etcd's command creates a data folder instead,
-/// which does not suit a cluster of several roles.
+/// <c>snapshot restore</c> writes a snapshot into a running, empty cluster through its API. etcd's command creates a data folder instead,
+/// which does not suit this store, where the log and the keys may be on different nodes.
 /// </summary>
+/// <remarks>
+/// The steps: verify and index the file, check that the cluster is empty and large enough, add roles and users, raise the revision, enable
+/// authentication if the snapshot has it, then write leases, keys and prefix quotas.
+/// </remarks>
 internal static class SnapshotRestore
 {
     // The default of --bump-revision, from etcd's recovery guide: more revisions than even a busy store writes after a snapshot.
@@ -30,7 +34,7 @@ internal static class SnapshotRestore
         };
         var marksCompacted = new Option<bool>("--mark-compacted")
         {
-            Description = "Accepted as in etcdutl; earlier revisions are always marked as compacted.",
+            Description = "Only for compatibility with etcdutl: earlier revisions are always marked as compacted.",
             DefaultValueFactory = _ => true,
         };
         var skipsHash = new Option<bool>("--skip-hash-check")
@@ -38,7 +42,7 @@ internal static class SnapshotRestore
             Description = "Accepts a file without a valid hash, such as etcd's member/snap/db.",
         };
         var continues = new Option<bool>("--continue") { Description = "Resumes an interrupted restore of this file." };
-        var skipsUsers = new Option<bool>("--without-users") { Description = "Leaves out users and roles, and enables no authentication." };
+        var skipsUsers = new Option<bool>("--without-users") { Description = "Skips users and roles, and does not enable authentication." };
         var command = new EtcdctlCommand(
             "restore", "Restores a snapshot into a running, empty cluster. Watches on earlier revisions get a compaction error.")
         {
@@ -189,7 +193,7 @@ internal static class SnapshotRestore
             cancellationToken);
         await context.Environment.Error.WriteLineAsync(revision > 0
             ? $"Revisions continue from {revision}."
-            : "This cluster's version cannot continue from another revision: revisions start over. "
-                + "Restart whatever watched the old cluster.");
+            : "This cluster's version does not support --bump-revision, so revisions start over. "
+                + "Restart every client that watched the old cluster.");
     }
 }

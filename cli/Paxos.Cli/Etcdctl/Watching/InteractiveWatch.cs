@@ -126,7 +126,7 @@ internal sealed class InteractiveWatch(CommandContext context, EtcdctlPrinter pr
         var sent = await Task.WhenAll(watches.Select(watch => watch.RequestProgressAsync(cancellationToken)));
         if (sent.Contains(false))
         {
-            context.WriteWarning("A watch has no connection at the moment. Ask for its progress again.");
+            context.WriteWarning("A watch has no connection at the moment, and missed the progress request. Enter 'progress' again.");
         }
     }
 }
