@@ -1,6 +1,10 @@
 namespace Paxos.Protocol.Store;
 
-/// <summary>The limits on a learner's views: the immutable copies of the store from which large responses are streamed.</summary>
+/// <summary>
+/// The limits on views: the immutable copies of the store from which a learner (a replica) streams large responses to a client node (which
+/// serves etcd's API). Small reads run in the learner's event loop, which also applies writes. Larger ones get a view, and take turns on
+/// one worker thread. A step is one key or change visited.
+/// </summary>
 /// <param name="ViewBytes">The memory for data that only views retain, and for sorting.</param>
 /// <param name="StoreBytes">The memory for the store. Views may also use what it leaves free.</param>
 public sealed record ViewLimits(long ViewBytes, long StoreBytes)

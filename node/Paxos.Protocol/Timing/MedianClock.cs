@@ -14,7 +14,8 @@ public sealed class MedianClock
 
     private readonly SortedDictionary<string, (long Offset, Instant At)> samples = new(StringComparer.Ordinal);
 
-    // The median of all clocks equals this process's clock, clamped to these offsets.
+    // The two offsets around the middle of the other nodes' sorted offsets. Clamping the local clock's offset between them gives the median
+    // of all clocks, without sorting on each read. They are recomputed at Until; null with too few samples.
     private (long Low, long High, Instant Until)? bounds;
 
     /// <summary>Records another node's wall clock, which it read during a round trip that ends now.</summary>

@@ -9,6 +9,12 @@ namespace Paxos.Protocol.Watching;
 /// can take over: those that start in the past, whose events did not fit into memory, or that hit a very large revision. Identical reads
 /// are shared, and connections are queued fairly.
 /// </summary>
+/// <remarks>
+/// Watches with the same range, options and position (next revision) form a group, which waits in a queue. <c>Advance</c> reads one page of
+/// changes per group. Each watch then joins the feed if it has caught up, and is queued again otherwise. A watch is parked, outside the
+/// queues, while the buffered replies of its stream or connection are at their memory limit. That memory is tracked in accounts: a stream's
+/// <c>Account</c> has its connection's as <c>Parent</c>.
+/// </remarks>
 internal sealed class CatchUp(WatchHub hub)
 {
     private static readonly Comparer<GroupKey> Order = Comparer<GroupKey>.Create(static (one, other) =>

@@ -2,7 +2,14 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Protocol.Watching;
 
-/// <summary>The events of one or more complete revisions. Watches with equal options share a batch, so its memory counts once.</summary>
+/// <summary>
+/// The watch events of one or more complete revisions, buffered until they are sent. Watches with equal ranges and options share a batch,
+/// so its memory counts once.
+/// </summary>
+/// <remarks>
+/// Keys and values at first point into the response in which a learner (a replica of the store) sent them, and keep that whole buffer
+/// alive. A large batch stays that way, and is charged for the buffer. A small one is copied out by <c>Detach</c>.
+/// </remarks>
 public sealed class EventBatch
 {
     /// <summary>

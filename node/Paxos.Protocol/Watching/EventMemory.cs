@@ -6,6 +6,11 @@ namespace Paxos.Protocol.Watching;
 /// Limits the memory of buffered watch events (rule X4 in protocol.md). A stream, its connection and the node each have a limit, which one
 /// batch may exceed. A refused watch loses no events: it lags, and reads them again later.
 /// </summary>
+/// <remarks>
+/// Usage is tracked in a tree of accounts: <c>Total</c> for the node, one per connection below it, and one per stream below those. A batch
+/// is a list of events that several streams may share. Each stream also has a few guaranteed kilobytes, which it may use even when the
+/// limits are reached, so that slow callers cannot hold up the small events of others.
+/// </remarks>
 internal sealed class EventMemory(WatchLimits limits)
 {
     private readonly Dictionary<ulong, (EventAccount Account, int Streams)> connections = [];

@@ -3,7 +3,9 @@ using Paxos.Protocol.Store;
 namespace Paxos.Protocol.Watching;
 
 /// <summary>
-/// Filters the changes that one read returned for each watch on a key range. Most watches get the same events, and share a batch.
+/// Selects each watch's events from the changes that one read returned for a key range. It applies the watch's filters and prev_kv option,
+/// and skips revisions below its position (the first revision that it has not received). Watches that agree in these share one batch of
+/// events. <c>buffer</c> accounts for the memory of the response that the changes point into.
 /// </summary>
 /// <param name="changes">The changes within the range.</param>
 internal sealed class EventSelector(IReadOnlyList<Change> changes, ResultBuffer buffer)

@@ -4,6 +4,11 @@ namespace Paxos.Protocol.Watching;
 /// Sends a stream's progress notifications (rule X2 in protocol.md). A client resumes after the reported revision, so that must be neither
 /// below a watch's start or last event, nor above what any of the stream's watches has received.
 /// </summary>
+/// <remarks>
+/// As in etcd there are two kinds: the answer to a progress request, which covers the whole stream (session), and periodic notifications
+/// for idle watches with <c>progress_notify</c>. Both start from the store's current revision, wait until the watches have received all
+/// events up to it, and are then queued behind those events.
+/// </remarks>
 internal sealed class ProgressReporter(WatchHub hub, WatchSession session)
 {
     // The revisions that a requested report and the periodic notifications must reach; 0 while none is due.

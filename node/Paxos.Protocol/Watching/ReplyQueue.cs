@@ -1,6 +1,14 @@
 namespace Paxos.Protocol.Watching;
 
-/// <summary>Buffers the replies of one watch stream until its caller has read them.</summary>
+/// <summary>
+/// Buffers the replies of one watch stream (session) until its caller has read them, and charges their memory to the stream's account.
+/// </summary>
+/// <remarks>
+/// The host (the server code that writes to the stream) gets replies from <c>Take</c>, which moves them from <c>waiting</c> to
+/// <c>sending</c>; <c>OnSent</c> frees them. If there were none, the next <c>Add</c> wakes the host. While a watch's last reply with events
+/// (<c>OpenReply</c>) is still waiting, further events are merged into it. <c>completeTo</c> is the revision up to which the watch then has
+/// all its events.
+/// </remarks>
 internal sealed class ReplyQueue(WatchHub hub, WatchSession session)
 {
     // The memory of a reply, and of each reference to events.

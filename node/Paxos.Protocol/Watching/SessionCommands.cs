@@ -6,6 +6,11 @@ namespace Paxos.Protocol.Watching;
 /// Runs the commands of one watch stream (create, cancel, progress) in order. The store's revision is read after they have arrived, so a
 /// watch starts after every write that was acknowledged before it was requested.
 /// </summary>
+/// <remarks>
+/// It works in rounds: read the revision once for all queued commands, check the permissions of the new watches among them, and run them.
+/// Commands that arrive meanwhile wait for the next round. A session is the stream's state, the hub holds all watches of this node, and the
+/// host is the server code that submits commands and sends replies.
+/// </remarks>
 internal sealed class SessionCommands(WatchHub hub, WatchSession session)
 {
     private readonly Queue<Pending> queue = new();

@@ -8,6 +8,12 @@ namespace Paxos.Protocol.Watching;
 /// range that covers them. A new watch outside that range starts another poll, while the earlier poll keeps serving the watches that it
 /// covers. So new watches cannot delay existing ones.
 /// </summary>
+/// <remarks>
+/// As in etcd, a synced watch is one that has caught up with the store. A position is the first revision not yet received. The feed polls a
+/// learner (a replica of the store) from its position, queues the events on each watch's stream, and moves on to the result's <c>Next</c>
+/// revision. A watch whose events do not fit into memory is handed to <c>CatchUp</c>, which reads for it separately until it can rejoin. A
+/// reporter is a stream that waits for the feed to reach a revision, to send a progress notification.
+/// </remarks>
 internal sealed class SharedFeed(WatchHub hub)
 {
     // A response costs far more than an extra event in it. So after a large fan-out the feed pauses, to batch more changes.

@@ -4,10 +4,14 @@ using Paxos.Protocol.Store;
 namespace Paxos.Protocol.Watching;
 
 /// <summary>
-/// All watches of a client node, as a state machine without clock, thread or lock. Each watch behaves as if it were the only one (rule X1
-/// in protocol.md). The host encodes and sends the replies, on any thread. A session is one watch stream. The feed reads changes once for
-/// all synced watches, and catch-up reads serve the lagging ones.
+/// Implements etcd's Watch service on a client node, which has no store and reads changes from a learner (a replica). Each watch gets every
+/// event once, in order and in whole revisions, whatever other watches do (rule X1 in protocol.md).
 /// </summary>
+/// <remarks>
+/// It is a state machine without clock, thread or lock, driven by its host, the server code around it. The host opens a session for each
+/// watch stream, submits its commands, runs the hub's queries, and takes the replies, which it may encode and send on any thread.
+/// <c>Feed</c> reads changes once for all synced (caught-up) watches, and <c>CatchUp</c> reads for the lagging ones.
+/// </remarks>
 public sealed class WatchHub
 {
     private readonly LinkedList<WatchSession> sessions = [];

@@ -25,7 +25,8 @@ internal static class KubeconfigConnection
         var details = kubeconfig.Contexts.FirstOrDefault(one => one.Name == name)?.ContextDetails
             ?? throw new KubeConfigException($"There is no context '{name}'.");
         var cluster = kubeconfig.Clusters.FirstOrDefault(one => one.Name == details.Cluster)?.ClusterEndpoint
-            ?? throw new KubeConfigException($"The context '{name}' names the cluster '{details.Cluster}', which is not defined.");
+            ?? throw new KubeConfigException(
+                $"The context '{name}' names the cluster '{details.Cluster}', which is not defined in the kubeconfig.");
         try
         {
             var connection = CreateForServer(name, details, cluster);
@@ -34,7 +35,8 @@ internal static class KubeconfigConnection
             if (new Uri(connection.Host).Scheme == Uri.UriSchemeHttps && !string.IsNullOrEmpty(details.User))
             {
                 var user = kubeconfig.Users.FirstOrDefault(one => one.Name == details.User)
-                    ?? throw new KubeConfigException($"The context '{name}' names the user '{details.User}', which is not defined.");
+                    ?? throw new KubeConfigException(
+                        $"The context '{name}' names the user '{details.User}', which is not defined in the kubeconfig.");
                 SetCredentials(connection, user.Name, user.UserCredentials ?? new UserCredentials(), cluster);
             }
 

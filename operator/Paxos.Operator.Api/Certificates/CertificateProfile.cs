@@ -10,7 +10,10 @@ public enum CertificateUsages
     Both = Server | Client,
 }
 
-/// <summary>The names and usages of a certificate.</summary>
+/// <summary>
+/// The names and usages of a certificate, with a factory method for each kind that a cluster needs. A cluster has two CAs, like etcd's peer
+/// and client CAs: the nodes' CA for traffic between nodes, and the applications' CA for clients and the ports that they use.
+/// </summary>
 public sealed record CertificateProfile(string CommonName, CertificateUsages Usages)
 {
     public const string OperatorRole = "operator";

@@ -58,11 +58,11 @@ public static class ClusterDefinition
             Column("Acceptors", ".status.acceptors.summary", "string", "Ready and desired acceptors."),
             Column("Learners", ".status.learners.summary", "string", "Ready and desired learners."),
             Column("Version", ".status.version.current", "string", "The version that all nodes run."),
-            Column("Phase", ".status.phase", "string", "A summary for people. Programs should read the conditions."),
+            Column("Phase", ".status.phase", "string", "The cluster's state in one word. Programs should read status.conditions."),
             Column("Age", ".metadata.creationTimestamp", "date", "The time since the resource was created."),
             Column("Backup", ".status.backup.lastBackup", "date", "The age of the newest base backup."),
             Column("Epoch", ".status.epoch", "integer",
-                "The acceptor configuration's epoch, which increases with each membership change.", isWide: true),
+                "The version number of the set of acceptors, which increases with each membership change.", isWide: true),
             Column("Message", $"{ReadyCondition}.message", "string", "Why the cluster is not ready.", isWide: true),
             Column("Service", ".status.service", "string", "Whether the cluster serves requests, as reported by its nodes.", isWide: true)),
         ["subresources"] = new JsonObject

@@ -49,6 +49,9 @@ internal static class LayoutCelRules
     /// <summary>The CEL expression for the number of nodes that have a role.</summary>
     public static string CountOf(string role) => $"({IsCombined} ? self.acceptors.replicas : self.{role}s.replicas)";
 
+    /// <summary>
+    /// The CEL expression that a field still has its default. The API server fills in defaults, so that is how an omitted field looks.
+    /// </summary>
     private static string HasDefault((string Path, FieldSchema Field) leaf) => leaf.Field.Default switch
     {
         null => $"!has(self.{leaf.Path})",

@@ -2,7 +2,10 @@ using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Api.Nodes;
 
-/// <summary>Computes how large a store fits a memory limit. A test compares this with the node's own formula.</summary>
+/// <summary>
+/// Computes how large a store fits the memory limit of a learner (a node that holds the store in memory), to warn of a limit that is too
+/// low for the quota. It repeats the node's own formula, and a test compares the two.
+/// </summary>
 public static class NodeMemory
 {
     /// <summary>The text in a termination message that identifies an out-of-memory exit.</summary>
@@ -16,6 +19,8 @@ public static class NodeMemory
     /// <param name="spec">Adds the memory for the Combined layout's other roles and for backups; null if neither applies.</param>
     public static long StoreMebibytesWithin(long limitBytes, ClusterSpec? spec = null)
     {
+        // The heap is the limit less native memory. Buffers, queues and cached log entries take shares of it, and the store may fill half
+        // of what remains.
         var heap = Math.Max(limitBytes / 2, limitBytes - (48 * Mebibyte) - (limitBytes / 16));
         var bufferBudget = Math.Clamp(heap / 48, 8 * Mebibyte, 256 * Mebibyte);
         var logBytes = Math.Clamp(heap / 48, 4 * Mebibyte, 32 * Mebibyte);

@@ -5,7 +5,11 @@ using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Api.Nodes;
 
-/// <summary>The roles and names of a cluster's nodes.</summary>
+/// <summary>
+/// The roles and names of a cluster's nodes. Proposers order writes (one is the leader), acceptors vote on them, learners apply them to the
+/// store and serve reads, and client nodes serve etcd's API. In the Separate layout each node has one role. In the Combined layout each has
+/// all four, like an etcd member, and is named as an acceptor.
+/// </summary>
 public static class NodeNames
 {
     public const string Proposer = "proposer";

@@ -10,16 +10,37 @@ namespace Paxos.Operator.Api.Nodes;
 /// </summary>
 public static class NodeVersion
 {
+    /// <summary>The listen address <c>::</c> also works on hosts without IPv6.</summary>
     public static readonly string AnyAddress = FeatureVersions.AnyAddress.ToString();
+
+    /// <summary>Membership changes of the acceptors (voting members).</summary>
     public static readonly string Reconfiguration = FeatureVersions.Reconfiguration.ToString();
+
+    /// <summary>TLS, users and roles.</summary>
     public static readonly string Security = FeatureVersions.Users.ToString();
+
+    /// <summary>Writes are refused before the store outgrows the memory limit.</summary>
     public static readonly string MemoryBudget = FeatureVersions.MemoryBudget.ToString();
+
+    /// <summary>MemberList without authentication.</summary>
     public static readonly string AnonymousMemberList = FeatureVersions.AnonymousMemberList.ToString();
+
+    /// <summary>Continuous backups, and restoring from them.</summary>
     public static readonly string Archive = FeatureVersions.Archive.ToString();
+
+    /// <summary>The backup fields timeline (a branch of the archived history), allowEmpty, caSecret and addressing.</summary>
     public static readonly string Timelines = FeatureVersions.Timelines.ToString();
+
+    /// <summary>Quotas for key prefixes.</summary>
     public static readonly string Quotas = FeatureVersions.Quotas.ToString();
+
+    /// <summary>All roles in each node.</summary>
     public static readonly string CombinedLayout = FeatureVersions.CombinedLayout.ToString();
+
+    /// <summary>Nodes report the size and free space of their volume.</summary>
     public static readonly string DiskUsage = FeatureVersions.DiskUsage.ToString();
+
+    /// <summary>The field <c>spec.preferredLeaders</c>.</summary>
     public static readonly string PreferredLeaders = FeatureVersions.PreferredLeaders.ToString();
 
     /// <summary>Whether nodes of this version can change their acceptors.</summary>

@@ -1,11 +1,17 @@
 namespace Paxos.Operator.Api.Nodes;
 
-/// <summary>A ready learner's copy of the store. Acceptors trim old slots, so these copies are the only complete ones.</summary>
+/// <summary>
+/// How far a ready learner (a replica of the store) has the data on its disk. It is checked before another learner is removed: the
+/// acceptors (voting members) delete, or trim, old log entries, after which only learners have that data. A slot is a log index.
+/// </summary>
 /// <param name="SnapshotSlot">The last slot in its newest durable snapshot.</param>
 /// <param name="AppliedTo">The last slot in the log that follows the snapshot.</param>
 public readonly record struct StoreCopy(long SnapshotSlot, long AppliedTo)
 {
-    /// <summary>A learner does not sync its log, and Linux writes dirty pages back within 35 seconds.</summary>
+    /// <summary>
+    /// The time after which a learner's log counts as durable. A learner does not fsync its log, but Linux writes dirty pages back within
+    /// 35 seconds.
+    /// </summary>
     public static readonly TimeSpan WritebackTime = TimeSpan.FromMinutes(1);
 
     /// <summary>

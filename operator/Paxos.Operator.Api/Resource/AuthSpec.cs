@@ -2,6 +2,7 @@ using Paxos.Operator.Api.Schema;
 
 namespace Paxos.Operator.Api.Resource;
 
+/// <summary>The <c>spec.auth</c> section of a PaxosCluster: etcd's authentication, with the users and roles to create.</summary>
 public sealed record AuthSpec
 {
     /// <summary>The name of the built-in superuser and its role. Neither may be declared in the spec.</summary>
@@ -85,7 +86,9 @@ public sealed record AuthUser
     [Field("Whether the user gets a client certificate, which needs no password.")]
     public bool Certificate { get; init; }
 
-    [Field("Absent deletes the user and its Secret; merely removing the entry from the list deletes nothing. Defaults to Present.")]
+    [Field(
+        "Whether the user should exist. Set it to Absent to delete the user and its Secret; merely removing the entry from the list "
+        + "deletes nothing. Defaults to Present.")]
     public UserPresence? Ensure { get; init; }
 
     /// <summary>Whether the user logs in with a given or a generated password.</summary>

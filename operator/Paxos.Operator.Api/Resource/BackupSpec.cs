@@ -2,6 +2,10 @@ using Paxos.Operator.Api.Schema;
 
 namespace Paxos.Operator.Api.Resource;
 
+/// <summary>
+/// The <c>spec.backup</c> section of a PaxosCluster. As with PostgreSQL's WAL archiving, the learners (the nodes that hold the store)
+/// upload base backups and the log of writes to an archive, which allows point-in-time recovery.
+/// </summary>
 public sealed record BackupSpec
 {
     public const string Never = "never";
@@ -35,7 +39,8 @@ public sealed record BackupSpec
     public int IntervalSeconds { get; init; } = 10;
 
     [Field(
-        "A Secret with the archive's encryption keys, one per line; on Kubernetes in the entry named keys. Keep a copy elsewhere.",
+        "A Secret with the backup archive's encryption keys, one per line. On Kubernetes they are read from its entry 'keys'. Keep a "
+        + "copy elsewhere: a restore needs them.",
         Pattern = TextPatterns.ObjectPattern,
         PatternText = TextPatterns.ObjectText)]
     public string? EncryptionSecret { get; init; }
@@ -84,7 +89,8 @@ public sealed record S3Spec
     public string? CredentialsSecret { get; init; }
 
     [Field(
-        "A Secret with the server's private CA as PEM; in Kubernetes in the entry ca.crt. Requires version 0.6.0 or later.",
+        "A Secret with the PEM certificate of the private CA that signed the S3 server's certificate. On Kubernetes it is read from the "
+        + "key ca.crt. Requires version 0.6.0 or later.",
         Pattern = TextPatterns.ObjectPattern,
         PatternText = TextPatterns.ObjectText)]
     public string? CaSecret { get; init; }
@@ -107,6 +113,7 @@ public sealed record VolumeSpec
     public string ClaimName { get; init; } = "";
 }
 
+/// <summary>The <c>spec.bootstrap</c> section of a PaxosCluster: restores a new cluster from a backup archive.</summary>
 public sealed record BootstrapSpec
 {
     [Field("The archive to restore from, and the recovery target. Restores the latest state unless at, revision or name is set.")]
@@ -134,7 +141,8 @@ public sealed record FromBackupSpec
     public string? ClusterId { get; init; }
 
     [Field(
-        "The timeline to restore, if that cluster has several. Requires version 0.6.0 or later.",
+        "The ID of the timeline (a branch of history, as in PostgreSQL) to restore, if the archive has several for the backed-up "
+        + "cluster. Requires version 0.6.0 or later.",
         Pattern = "^[0-9a-f]{8}$",
         PatternText = "8 hexadecimal digits, in quotes")]
     public string? Timeline { get; init; }

@@ -5,10 +5,14 @@ namespace Paxos.Operator.Api.Resource;
 /// <summary>The status of a cluster's backup archive. While no learner responds, the times keep their last reported values.</summary>
 public sealed record BackupStatus
 {
-    [Field("The start of the newest continuous window for point-in-time recovery. Requires version 0.6.0 or later.")]
+    [Field(
+        "The earliest time from which point-in-time recovery is possible without a gap up to restorableTo. Requires version 0.6.0 or "
+        + "later.")]
     public DateTimeOffset? RestorableFrom { get; init; }
 
-    [Field("The end of the recovery window. It lags the archive by up to two minutes. Requires version 0.6.0 or later.")]
+    [Field(
+        "The latest time that can be restored. This field may be up to two minutes behind the backup archive. Requires version 0.6.0 or "
+        + "later.")]
     public DateTimeOffset? RestorableTo { get; init; }
 
     [Field("The time of the newest base backup.")]
@@ -44,9 +48,9 @@ public sealed record RestoreStatus
     [Field("The id of the cluster whose data was restored. Requires version 0.6.0 or later.")]
     public string? ClusterId { get; init; }
 
-    [Field("The last revision of that cluster that was restored. Requires version 0.6.0 or later.")]
+    [Field("The last revision that was restored from the backed-up cluster. Requires version 0.6.0 or later.")]
     public long? Revision { get; init; }
 
-    [Field("When the operator saw the final phase.")]
+    [Field("When the operator saw the restore end, as Restored, Empty or Ignored.")]
     public DateTimeOffset? FinishedAt { get; init; }
 }

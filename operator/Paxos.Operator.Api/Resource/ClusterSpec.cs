@@ -3,6 +3,10 @@ using Paxos.Operator.Api.Schema;
 
 namespace Paxos.Operator.Api.Resource;
 
+/// <summary>
+/// The <c>spec</c> of a PaxosCluster, for Kubernetes and Docker Swarm. A node is one process of the cluster, and a host is the machine that
+/// it runs on. The <c>Field</c> attributes supply the CRD's descriptions and limits.
+/// </summary>
 public sealed record ClusterSpec
 {
     [Field(
@@ -20,7 +24,9 @@ public sealed record ClusterSpec
         + "the members of etcd; spec.acceptors describes them. It cannot be changed later. Combined requires version 0.5.0 or later.")]
     public NodeLayout? Layout { get; init; }
 
-    [Field("The nodes that vote and keep the votes on disk. A majority of them must run. In the Combined layout they have all roles.")]
+    [Field(
+        "The voting members, which store each write on disk before it commits. A majority of them must run. In the Combined layout they "
+        + "have all roles.")]
     public AcceptorsSpec Acceptors { get; init; } = new();
 
     [Field("The nodes that order writes. One is the leader, and the others are standbys.")]
@@ -114,7 +120,8 @@ public enum NodeLayout
 public sealed record ImageSpec
 {
     [Field(
-        "The image without its tag, such as registry.example.com/paxos-node. There is no default: no public registry has one.",
+        "The image without its tag, such as registry.example.com/paxos-node. There is no default, because the image is not published in "
+        + "a public registry.",
         Pattern = "^[a-z0-9]([-._a-z0-9]*[a-z0-9])?(:[0-9]{1,5}/[a-z0-9]([-._a-z0-9]*[a-z0-9])?)?(/[a-z0-9]([-._a-z0-9]*[a-z0-9])?)*$",
         PatternText = "an image without a tag, such as paxos-node or registry.example.com:5000/paxos-node",
         LengthMax = 200)]
@@ -169,8 +176,8 @@ public sealed record PlacementSpec
     public IReadOnlyDictionary<string, string> NodeSelector { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 
     [Field(
-        "One host for each acceptor, in order. Volumes stay on their host, so on Kubernetes changing an entry moves the acceptor to a new "
-            + "volume.",
+        "Pins the acceptors to hosts: the first entry is the host of acceptor1, and so on. Volumes stay on their host, so on Kubernetes "
+        + "changing an entry gives that acceptor a new volume on the new host.",
         Pattern = TextPatterns.HostPattern,
         PatternText = TextPatterns.HostText,
         LengthMax = TextPatterns.HostLengthMax,
@@ -178,7 +185,7 @@ public sealed record PlacementSpec
     public IReadOnlyList<string> AcceptorNodes { get; init; } = [];
 
     [Field(
-        "One host for each learner. On Swarm they are assigned in order.",
+        "The hosts that the learners run on, one entry per learner. On Swarm the first is the host of learner1, and so on.",
         Pattern = TextPatterns.HostPattern,
         PatternText = TextPatterns.HostText,
         LengthMax = TextPatterns.HostLengthMax,

@@ -16,7 +16,7 @@ public sealed record ClusterStatus
     [Field("The operator installation that manages this cluster. Other installations do not change it.")]
     public string? KeptBy { get; init; }
 
-    [Field("A one-word summary for people. Programs should read the conditions.")]
+    [Field("The cluster's state in one word, for display. Programs should read status.conditions.")]
     public string? Phase { get; init; }
 
     [Field("The cluster ID, 16 hexadecimal digits. It is set once, when the cluster forms.")]
@@ -35,7 +35,7 @@ public sealed record ClusterStatus
         + "cluster.")]
     public bool? Initialized { get; init; }
 
-    [Field("The acceptor configuration's epoch, which increases with each membership change.")]
+    [Field("The version number of the set of acceptors (voting members). It increases with each membership change.")]
     public long? Epoch { get; init; }
 
     [Field("The leading proposer. Absent while none is known.")]
@@ -68,9 +68,11 @@ public sealed record ClusterStatus
     [Field("The endpoints for applications.")]
     public EndpointsStatus? Endpoints { get; init; }
 
-    [Field("The conditions. Always present: Ready, QuorumAvailable and Degraded; CertificatesValid with TLS; "
-        + "BackupHealthy and BackupVerified with an archive; "
-        + "BackupNotRestored, BootstrapIgnored, Reconciling, Stalled, Paused and Advice only while true.", Key = "type", ItemsMax = 16)]
+    [Field(
+        "The cluster's conditions. Ready, QuorumAvailable and Degraded are always present. TLS adds CertificatesValid, and a backup "
+        + "archive adds BackupHealthy and BackupVerified. BackupNotRestored, BootstrapIgnored, Reconciling, Stalled, Paused and Advice (a "
+        + "warning) appear only while true.",
+        Key = "type", ItemsMax = 16)]
     public IReadOnlyList<StatusCondition> Conditions { get; init; } = [];
 }
 
@@ -79,7 +81,9 @@ public sealed record LeaderStatus
     [Field("The node's name.")]
     public string Name { get; init; } = "";
 
-    [Field("The leader's ballot (comparable to a Raft term): epoch, round and owner.")]
+    [Field(
+        "The leader's ballot (comparable to a Raft term). It consists of the membership version (epoch), the election round and the "
+        + "proposer that owns it.")]
     public string Ballot { get; init; } = "";
 }
 
@@ -115,7 +119,10 @@ public sealed record AcceptorsStatus : RoleStatus
     [Field("The number of voting acceptors: their pod is running and their disk belongs to this cluster.")]
     public int Voting { get; init; }
 
-    [Field("The size of the largest acceptor claim. spec.acceptors.storage.size can be lowered to this value.", LengthMax = 32)]
+    [Field(
+        "The size of the acceptors' largest PersistentVolumeClaim. If spec.acceptors.storage.size is higher, as after a refused "
+        + "expansion, it can be lowered to this value.",
+        LengthMax = 32)]
     public string? Claimed { get; init; }
 
     [Field("How many hosts can fail without losing the quorum.")]
@@ -124,14 +131,19 @@ public sealed record AcceptorsStatus : RoleStatus
     [Field("The acceptor membership change that is pending or in progress, if any.")]
     public AcceptorChangeStatus? Change { get; init; }
 
-    [Field("Unused claims of removed acceptors, which you can delete. At most 32 are listed.", ItemsMax = 32)]
+    [Field(
+        "Unused PersistentVolumeClaims of removed acceptors, which you can delete. At most 32 are listed.",
+        ItemsMax = 32)]
     public IReadOnlyList<string>? RetiredClaims { get; init; }
 }
 
 /// <summary>The progress of a membership change.</summary>
 public sealed record AcceptorChangeStatus
 {
-    [Field("The change's phase: Preparing until it is sent to the leader; then Proposed, Decided, Switched, Started and Complete.")]
+    [Field(
+        "The membership change's phase, in order: Preparing (not yet sent to the leader), Proposed, Decided (committed to the log), "
+        + "Switched (the new acceptors vote), Started (elections no longer need the old acceptors) and Complete (their disks are no "
+        + "longer needed).")]
     public string Phase { get; init; } = "";
 
     [Field("The acceptors after the change.", ItemsMax = 64)]
@@ -143,13 +155,18 @@ public sealed record AcceptorChangeStatus
 
 public sealed record LearnersStatus : RoleStatus
 {
-    [Field("How many log slots the slowest ready learner lags behind; absent while unknown.")]
+    [Field("How many log entries the slowest ready learner lags behind; absent while unknown.")]
     public long? LagMax { get; init; }
 
-    [Field("The size of the largest learner claim. spec.learners.storage.size can be lowered to this value.", LengthMax = 32)]
+    [Field(
+        "The size of the learners' largest PersistentVolumeClaim. If spec.learners.storage.size is higher, as after a refused "
+        + "expansion, it can be lowered to this value.",
+        LengthMax = 32)]
     public string? Claimed { get; init; }
 
-    [Field("Unused claims of removed learners, which you can delete. At most 32 are listed.", ItemsMax = 32)]
+    [Field(
+        "Unused PersistentVolumeClaims of removed learners, which you can delete. At most 32 are listed.",
+        ItemsMax = 32)]
     public IReadOnlyList<string>? RetiredClaims { get; init; }
 
     [Field("The label selector of the learner pods, for the scale subresource.")]
@@ -196,10 +213,12 @@ public sealed record MemberStatus
     [Field("The node's version; absent while it does not respond.")]
     public string? Version { get; init; }
 
-    [Field("How many committed log slots the node has not applied yet. Learners only.")]
+    [Field("How many committed log entries the node has not applied yet. Learners only.")]
     public long? Lag { get; init; }
 
-    [Field("When the acceptor's host first appeared lost. spec.acceptors.onDataLoss.nodeLossDelay starts then.")]
+    [Field(
+        "When the acceptor's host first appeared to be lost. The wait before the acceptor is replaced "
+        + "(spec.acceptors.onDataLoss.nodeLossDelay) counts from this time.")]
     public DateTimeOffset? SilentSince { get; init; }
 
     [Field("When the node became unready or stopped responding to the operator, although its pod is Ready.")]

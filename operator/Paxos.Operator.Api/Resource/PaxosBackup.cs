@@ -19,15 +19,17 @@ public sealed record PaxosBackup(string Name, PaxosBackupSpec Spec, PaxosBackupS
 public sealed record PaxosBackupSpec
 {
     [Field(
-        "The PaxosCluster in the same namespace.",
+        "The name of the PaxosCluster to back up. It must be in the same namespace.",
         Pattern = TextPatterns.LabelPattern,
         PatternText = TextPatterns.LabelText,
         LengthMax = ClusterMetadata.NameLengthMax)]
     [Required]
     public string Cluster { get; init; } = "";
 
-    [Field("Deleting this resource keeps the backup until the cluster's spec.backup.keep has passed, because point-in-time recovery needs "
-        + "it.", Values = ["Retain"])]
+    [Field(
+        "What happens to the backup when this resource is deleted. With Retain, the only choice, it stays in the archive for the "
+        + "cluster's retention period (spec.backup.keep), because point-in-time recovery needs it.",
+        Values = ["Retain"])]
     public string DeletionPolicy { get; init; } = "Retain";
 }
 
@@ -52,7 +54,7 @@ public sealed record PaxosBackupStatus
     [Field("The ID of the cluster that was backed up.")]
     public string? ClusterId { get; init; }
 
-    [Field("The last log slot in the backup. While it is running, the lowest slot that it must include.")]
+    [Field("The index (slot) of the last log entry in the backup. While the backup is running, the index that it must at least reach.")]
     public long? Slot { get; init; }
 
     [Field("The store's revision.")]

@@ -9,7 +9,7 @@ namespace Paxos.Operator.Api.Resource;
 public record PodTemplateSpec
 {
     [Field(
-        "Labels of every pod; in Swarm of every service and container.",
+        "Labels to add to every pod. On Swarm they are added to every service and container.",
         Pattern = TextPatterns.ValuePattern,
         PatternText = TextPatterns.ValueText,
         ItemsMax = 32)]

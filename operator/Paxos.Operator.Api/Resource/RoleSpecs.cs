@@ -4,7 +4,10 @@ using Paxos.Operator.Api.Schema;
 
 namespace Paxos.Operator.Api.Resource;
 
-/// <summary>The fields that all roles have.</summary>
+/// <summary>
+/// The fields that the four role sections of a PaxosCluster share: <c>spec.proposers</c> (which order writes), <c>spec.acceptors</c> (which
+/// vote on them), <c>spec.learners</c> (which hold the store) and <c>spec.clients</c> (which serve etcd's API).
+/// </summary>
 public abstract record RoleSpec
 {
     [Field("CPU and memory for each node of this role.")]
@@ -42,7 +45,9 @@ public sealed record AcceptorsSpec : RoleSpec
 
 public sealed record DataLossSpec
 {
-    [Field("Replace creates a new volume after a lost claim, a quarantined disk or a lost host. Wait only reports the loss.")]
+    [Field(
+        "What the operator does when an acceptor's PersistentVolumeClaim or host is lost, or its disk is quarantined (damaged or rolled "
+        + "back). Replace gives the acceptor a new volume. Wait only reports the loss.")]
     public DataLossPolicy Policy { get; init; } = DataLossPolicy.Replace;
 
     [Field(
@@ -79,7 +84,8 @@ public sealed record LearnersSpec : RoleSpec
 public sealed record ServiceAccountSpec
 {
     [Field(
-        "An existing ServiceAccount. If unset, the operator creates CLUSTER-learner.",
+        "The name of an existing ServiceAccount for the learners. If unset, the operator creates CLUSTER-learner, where CLUSTER is the "
+        + "cluster's name.",
         Pattern = TextPatterns.ObjectPattern,
         PatternText = TextPatterns.ObjectText,
         LengthMax = 253)]
@@ -168,7 +174,9 @@ public abstract record StorageSpec
         Unit = "bytes")]
     public Quantity? MaxSize { get; init; }
 
-    [Field("What happens to the claims when the resource is deleted. A recreated resource reuses retained claims.")]
+    [Field(
+        "Whether the PersistentVolumeClaims are retained or deleted when the PaxosCluster is deleted. A PaxosCluster that is recreated "
+        + "under the same name reuses retained claims.")]
     public ReclaimPolicy ReclaimPolicy { get; init; } = ReclaimPolicy.Retain;
 }
 
@@ -219,6 +227,8 @@ public sealed record ResourceLimits
     public Quantity? Cpu { get; init; }
 
     [Field(
-        "The memory limit, which the node adapts to. A learner can hold keys and small values up to about a third of it.", Unit = "bytes")]
+        "The memory limit, by which the node sizes its buffers and caches. A learner can hold keys and small values (at most 256 bytes "
+        + "each) up to about a third of this limit.",
+        Unit = "bytes")]
     public Quantity? Memory { get; init; }
 }

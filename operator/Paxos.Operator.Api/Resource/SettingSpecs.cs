@@ -81,8 +81,8 @@ public sealed record ConsensusSpec
     public int? TrimCopies { get; init; }
 
     [Field(
-        "How long an acceptor must be unreachable before one with the same name and an empty disk replaces it; 0 for never. Defaults to "
-            + "30. Replacements by the operator do not wait.",
+        "How long an acceptor must be unreachable before a node with its name and an empty disk may take over its membership; 0 for "
+        + "never. Defaults to 30. This delay does not apply when the operator replaces an acceptor.",
         Unit = "seconds",
         Minimum = 0,
         Maximum = 86_400)]
@@ -90,7 +90,8 @@ public sealed record ConsensusSpec
     public int? ReplaceAfterSeconds { get; init; }
 
     [Field(
-        "How often an idle watch that asks for progress notifications gets one. Defaults to 10m. 5s suits Kubernetes.",
+        "How often an idle watch that asks for progress notifications gets one. Defaults to 10m. Use 5s if the cluster is the store of "
+        + "a Kubernetes API server.",
         Pattern = "^([1-9][0-9]{2,4}ms|[1-9][0-9]{0,3}s|[1-9][0-9]{0,2}m|([1-9]|1[0-9]|2[0-4])h)$",
         PatternText = "a duration from 100ms to 24h in one unit, such as 500ms, 5s or 10m",
         LengthMax = 7)]
@@ -131,7 +132,10 @@ public sealed record GossipSpec
     [NodeSetting("gossip-indirect-probes")]
     public int IndirectProbes { get; init; } = 2;
 
-    [Field("Scales how many probe intervals a suspected node has to respond before it is declared dead.", Minimum = 1, Maximum = 20)]
+    [Field(
+        "A multiplier for the time that a node which missed its gossip probes has to respond before it is declared dead. Higher values "
+        + "tolerate longer pauses but detect failures later.",
+        Minimum = 1, Maximum = 20)]
     [NodeSetting("gossip-suspicion-multiplier")]
     public int SuspicionMultiplier { get; init; } = 4;
 }

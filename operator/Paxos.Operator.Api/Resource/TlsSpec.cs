@@ -12,7 +12,7 @@ public sealed record TlsSpec
     [Field("Whether applications must use TLS. Optional also accepts plaintext on the same port, while applications migrate.")]
     public ClientTls Clients { get; init; } = ClientTls.Required;
 
-    [Field("The issuer of cert-manager. Only with the source CertManager.")]
+    [Field("The cert-manager issuer that signs the certificates. Set it only if spec.tls.source is CertManager.")]
     public IssuerReference? IssuerRef { get; init; }
 
     [Field(

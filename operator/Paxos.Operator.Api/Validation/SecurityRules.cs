@@ -50,8 +50,9 @@ internal static class SecurityRules
         if (tls.IsEnabled && !NodeVersion.IsAtLeast(cluster, NodeVersion.Security))
         {
             findings.AddError("tls-version", Source,
-                $"{Source} must be None unless spec.version is {NodeVersion.Security} or later: older nodes have no TLS. They are "
-                    + $"{tls.Source} and {cluster.Spec.Version}; both can change at once.", "spec.version");
+                $"{Source} must be None unless spec.version is {NodeVersion.Security} or later: older nodes have no TLS. "
+                    + $"The source is {tls.Source}, and the version is {cluster.Spec.Version}. You can upgrade and enable TLS in one edit.",
+                "spec.version");
         }
 
         CheckField("spec.tls.issuerRef", tls.IssuerRef?.Name, TlsSource.CertManager);
@@ -88,13 +89,14 @@ internal static class SecurityRules
         if (role.Permissions.FirstOrDefault(permission => (permission.Key is null) == (permission.Prefix is null)) is { } wrong)
         {
             findings.AddError("auth-lists", Roles,
-                $"A permission in {Roles} must have either prefix or key. One of '{role.Name}' has "
-                    + $"{(wrong.Key is null ? "neither; prefix: \"\" is every key" : "both")}.");
+                $"Each permission of a role in {Roles} must have either prefix or key. One of '{role.Name}' has "
+                    + $"{(wrong.Key is null ? "neither. To match every key, set prefix: \"\"" : "both")}.");
         }
         else if (role.Permissions.CountBy(permission => (permission.Key, permission.Prefix)).Any(count => count.Value > 1))
         {
             findings.AddError("auth-lists", Roles,
-                $"A role in {Roles} must have each prefix and key once. '{role.Name}' repeats one; access: ReadWrite allows both.");
+                $"A role in {Roles} must list each prefix or key only once. The role '{role.Name}' repeats one. "
+                    + "To allow both reading and writing, use a single permission with access: ReadWrite.");
         }
     }
 
@@ -103,7 +105,7 @@ internal static class SecurityRules
         foreach (var role in user.Roles.Except([AuthSpec.Root, .. auth.Roles.Select(role => role.Name)]))
         {
             findings.AddError(
-                "auth-lists", Users, $"A role in {Users} must be root or be listed in {Roles}. '{user.Name}' has '{role}'.", Roles);
+                "auth-lists", Users, $"A role in {Users} must be root or be listed in {Roles}. User '{user.Name}' has '{role}'.", Roles);
         }
 
         if (user.Certificate && !ObjectName.IsMatch(user.Name))

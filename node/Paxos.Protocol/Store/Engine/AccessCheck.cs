@@ -1,8 +1,9 @@
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// Decides whether a caller may run an operation, in the state that it would run in (rules U1 and U2 in protocol.md). An operation that is
-/// not named here needs the role root.
+/// Checks a caller's permissions for an operation. It uses the users and roles of the very state in which the operation runs, so no read or
+/// write passes on a permission that was revoked before it (rules U1 and U2 in protocol.md). An operation that is not named here needs the
+/// role root.
 /// </summary>
 internal sealed class AccessCheck(AccessTable table, LeaseTable leases)
 {

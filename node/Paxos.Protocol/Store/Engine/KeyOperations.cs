@@ -5,8 +5,9 @@ using Paxos.Protocol.Store.Tree;
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// Puts, deletions, ranges, and transactions of them. An operation that the store's state does not allow is rejected before anything is
-/// changed, so that none is executed in part.
+/// Executes etcd's Put, DeleteRange, Range and Txn on the store, in two passes. <c>Validate</c> changes nothing: it evaluates the
+/// comparisons, and checks the keys, leases and revisions of the chosen branches. If that and the quota check pass, <c>Execute</c> runs the
+/// same branches. So no operation is executed in part.
 /// </summary>
 internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
 {

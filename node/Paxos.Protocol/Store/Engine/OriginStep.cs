@@ -1,9 +1,14 @@
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// Turns a state loaded from a restore source (the origin, such as a backup) into the initial state of a new cluster, identically on every
-/// learner. Cluster time is the replicated clock by which leases expire.
+/// Turns a store that was loaded from a restore source (the origin, such as a backup) into the initial state of a new cluster, identically
+/// on every learner (a node that holds a replica of the store).
 /// </summary>
+/// <remarks>
+/// Leases expire by cluster time, a replicated clock, and the new cluster's clock is unrelated to the old one's. So there are two steps.
+/// <c>Prepare</c> runs after loading, and replaces each lease's expiry time (<c>EndsAt</c>) by its remaining milliseconds. <c>Begin</c>
+/// runs when the restore command is applied from the log, and turns those into expiry times on the new clock.
+/// </remarks>
 public static class OriginStep
 {
     // Leases cannot be renewed until a learner's first snapshot is durable, so they are extended by one second per 10 MB.

@@ -3,8 +3,9 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// Predicts which values operations will read, by a dry run that changes nothing. A value that it misses is read on demand, so no result
-/// depends on the prediction (rule W4 in protocol.md).
+/// Finds the large values that upcoming operations will need from disk, so that they can be loaded in advance and the store's thread does
+/// not block. It does so by a dry run that changes nothing. A value that it misses is read on demand, so no result depends on the
+/// prediction (rule W4 in protocol.md).
 /// </summary>
 /// <param name="uncached">
 /// The output. During the dry run, reading an uncached (cold) value appends it to this list instead of going to disk. That is why the
@@ -39,6 +40,7 @@ internal sealed class PrefetchPlanner(KeySpace keys, List<ColdValue> uncached)
 
                 break;
             case CompareAndSetOperation compare when keys.Keys.Find(compare.Key.Span)?.Newest is { } newest:
+                // Only a failed compare-and-set returns the current value.
                 _ = newest.ModRevision == compare.ExpectedModRevision ? default : newest.Value.Read();
                 break;
             case BoundedReadOperation bounded:

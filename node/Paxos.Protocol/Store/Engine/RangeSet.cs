@@ -1,6 +1,6 @@
 namespace Paxos.Protocol.Store.Engine;
 
-/// <summary>The union of some ranges of keys.</summary>
+/// <summary>The union of some key ranges, such as all those that a user's roles may read. It is immutable.</summary>
 internal sealed class RangeSet
 {
     // Sorted, and neither overlapping nor adjacent, so that whatever the union contains lies within one of them.

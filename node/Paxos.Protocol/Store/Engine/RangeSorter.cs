@@ -13,6 +13,7 @@ internal sealed class RangeSorter(RangeOperation range, VersionPages pages, int 
     /// <summary>The bytes needed per key: its heap entry, and then its id in the result.</summary>
     public const int KeyBytes = 32;
 
+    // Only the priorities (Item) carry data. The byte is a dummy element.
     private PriorityQueue<byte, Item>? heap;
     private int addedCount;
 
@@ -75,6 +76,7 @@ internal sealed class RangeSorter(RangeOperation range, VersionPages pages, int 
         return BinaryPrimitives.ReadInt64BigEndian(prefix) ^ long.MinValue;
     }
 
+    /// <summary>A heap entry. <c>Position</c> is the key's rank in key order, which breaks ties.</summary>
     [System.Runtime.InteropServices.StructLayout(System.Runtime.InteropServices.LayoutKind.Sequential, Pack = 4)]
     internal readonly record struct Item(long SortKey, VersionId Id, int Position);
 }

@@ -4,10 +4,15 @@ using Paxos.Protocol.Store.Versions;
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// Tracks where a store's large values are: in memory, in value files, or missing. This is local state, not replicated. Use it only on the
-/// store's thread. Calls about a value that the store no longer has are ignored. To place a value is to append it to the value log, which
-/// gives it a file address. A cold value is one that is not in memory.
+/// Manages a store's large values (over 256 bytes), which can be kept in append-only value files, apart from their keys, so that the store
+/// may exceed the memory. The node uses it to write, cache, evict and repair them. This is local state, not replicated. Use it only on the
+/// store's thread. Calls about a value that the store no longer has are ignored.
 /// </summary>
+/// <remarks>
+/// A value starts out only in memory (unplaced). Placing it appends it to the value log, the sequence of value files, and gives it a file
+/// address. Once written, it may be evicted from memory, and is then called cold. It is missing if this node has no readable copy, and must
+/// fetch it from another replica (learner).
+/// </remarks>
 public sealed class StoreValues
 {
     private readonly KeySpace keys;

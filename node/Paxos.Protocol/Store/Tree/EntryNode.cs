@@ -3,10 +3,14 @@ using Paxos.Protocol.Store.Versions;
 namespace Paxos.Protocol.Store.Tree;
 
 /// <summary>
-/// The base class of the B+tree's leaves and inner nodes: items sorted by key. Each entry also has a head: eight bytes of its key, cached
-/// to speed up searches. Leaves hold only version ids; keys and values are read from <see cref="VersionPages"/>. The owner identifies the
-/// edit that may change the node in place (copy-on-write).
+/// The base class of the leaves and inner nodes of the store's key index, a copy-on-write B+tree: an array of items, sorted by key.
 /// </summary>
+/// <remarks>
+/// Leaves hold only the ids of key versions, so methods take the <see cref="VersionPages"/> from which keys and values are read. Each
+/// change must also update two things in <c>TreeNode</c>: the subtree's totals of live (not deleted) keys and bytes, and the heads, which
+/// cache eight bytes of each key for fast searches. <c>owner</c> is a token that the tree's writer replaces whenever it hands out an
+/// immutable copy of the tree. A node with an older token is copied before it is changed.
+/// </remarks>
 internal abstract class EntryNode<TItem>(object owner) : TreeNode(owner)
     where TItem : struct
 {

@@ -13,15 +13,15 @@ internal readonly record struct DiskSpace(long FreeBytes, long CopiedBytes, long
     /// <summary>Stands for free space that is not known. Sums with it do not overflow.</summary>
     public const long UnlimitedBytes = 1L << 60;
 
-    // The reserve, in files: one for garbage collection, one for the next segment of each of two journals, and one for writes that are in
-    // flight.
+    // The reserve, in multiples of FileBytes: one for garbage collection, one for the next segment of each of two journals (write-ahead
+    // logs), and one for writes that are in flight.
     private const int ReserveFiles = 4;
 
     public long ReserveBytes => (ReserveFiles * FileBytes) + (2 * SnapshotBytes);
 
     /// <summary>
-    /// The free space beyond the reserve; it may be negative. The copy of one file is charged to the reserve, or writes would be refused
-    /// again whenever a file is collected.
+    /// The free space beyond the reserve, which writes may use; it may be negative. Up to one file of garbage collection's copies counts as
+    /// free, because the reserve provides for it. Otherwise each collection on a nearly full disk would block writes.
     /// </summary>
     public long WritableBytes => FreeBytes + Math.Min(CopiedBytes, FileBytes) - ReserveBytes;
 

@@ -1,10 +1,14 @@
 namespace Paxos.Protocol.Store.Values;
 
 /// <summary>
-/// Selects value files for garbage collection: those with the least live data, once space amplification exceeds two. Under uniform
-/// overwrites these are four fifths garbage by then, so copying adds a quarter to the bytes written (Rosenblum and Ousterhout, 1992). Less
-/// garbage is tolerated when disk space is low.
+/// Selects value files (append-only files of large values) for garbage collection, which copies a file's live values to a new file so that
+/// it can be deleted. Garbage is the values that the store no longer refers to, for example after a compaction.
 /// </summary>
+/// <remarks>
+/// Collection starts once there is more garbage than live data, or earlier if disk space is low. It takes the files with the smallest share
+/// of live data first. Under uniform overwrites these are four fifths garbage by then, so copying adds only a quarter to the bytes written
+/// (Rosenblum and Ousterhout, 1992).
+/// </remarks>
 internal static class GarbageCollectionRule
 {
     /// <summary>

@@ -45,8 +45,8 @@ public sealed class ValueLog
     internal long WrittenTo => writeQueue.TryPeek(out var first) ? first.Address : End;
 
     /// <summary>
-    /// A counter that orders views (immutable copies of the store) and unused files: a view needs no file that became unused in an earlier
-    /// generation.
+    /// A logical clock that shows when a file may be deleted. It advances with each check for files without live values. Pins and views
+    /// (immutable copies of the store) record it when they are taken, and need no file that became unused in an earlier generation.
     /// </summary>
     internal long Generation { get; set; }
 
@@ -76,7 +76,10 @@ public sealed class ValueLog
     /// <summary>Takes over the files of a branch that is no longer written to.</summary>
     internal void Adopt(ValueLog branch) => Adopt(branch.fileSizes.Select(file => (file.Key, file.Value)));
 
-    /// <summary>Creates a log for another thread, with its own range of file numbers.</summary>
+    /// <summary>
+    /// Creates a branch: a separate log for a store that another thread is loading. It gets its own range of file numbers, so both logs can
+    /// write at once. <c>Adopt</c> takes its files over afterwards.
+    /// </summary>
     internal ValueLog Branch()
     {
         var branch = new ValueLog(Files, fileBytes);

@@ -3,9 +3,13 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Store.Versions;
 
 /// <summary>
-/// Counts a store's large values, in total and per file. Every change of a <see cref="ValueSlot"/> (the entry that tracks one large value,
-/// not a Paxos slot) goes through it. An unplaced value is only in memory, and has no file address yet.
+/// Keeps the totals of a store's large values: the bytes cached in memory, which drive eviction, and the live bytes in each value file,
+/// which drive garbage collection. To keep them exact, every change of a <see cref="ValueSlot"/> goes through this class.
 /// </summary>
+/// <remarks>
+/// A slot (unrelated to Paxos slots) holds one value's file address and, in <c>Array</c>, its cached bytes. The parameter <c>page</c> is
+/// the slots of one memory page of key versions. An unplaced value is only in memory, and has no file address yet.
+/// </remarks>
 internal sealed class ValueCounters
 {
     private readonly Dictionary<long, long> liveBytesByFile = [];

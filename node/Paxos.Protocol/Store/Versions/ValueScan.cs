@@ -3,8 +3,9 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Store.Versions;
 
 /// <summary>
-/// An incremental scan over the store's large values. The store may change between steps. It walks the memory pages of key versions, in
-/// which each large value has one entry (slot).
+/// Finds the store's large values that match a filter, such as those in a file that is being garbage-collected. It works in short steps,
+/// between which the store may change. It walks the memory pages of key versions, in which each large value has one entry (slot) with its
+/// file address and cached bytes (<c>Array</c>). A released slot belongs to a compacted version, and is skipped.
 /// </summary>
 /// <param name="isWanted">The filter. It receives the address, whether the value is cached, and whether it is missing.</param>
 internal sealed class ValueScan(VersionPages pages, Func<long, bool, bool, bool> isWanted)

@@ -4,10 +4,14 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Store.Versions;
 
 /// <summary>
-/// Allocates the memory of all key versions, for the single writer. New versions fill one page at a time. A page is dropped when its last
-/// version is released, and replaced by a packed copy when few are left, as in a log-structured store (Rumble et al., FAST 2014). A view is
-/// an immutable copy of the store. A slot is a page's entry for one large value, and a place is its location in a value file.
+/// Allocates the memory of all key versions (the MVCC history), for the store's single writer, and evicts cached large values.
 /// </summary>
+/// <remarks>
+/// New versions are appended to one open page at a time, and compaction releases them. A page is dropped when its last version is released,
+/// and replaced by a packed copy when it has become sparse, as in a log-structured store (Rumble et al., FAST 2014). Views (immutable
+/// copies of the store) keep the old pages, so other threads can go on reading them. A large value is not inline: the page has an entry for
+/// it (a slot) with its location in a value file (its place) and, while it is cached, its bytes (<c>Array</c>).
+/// </remarks>
 internal sealed class VersionArena
 {
     // About a millisecond of work each.

@@ -35,15 +35,20 @@ internal sealed class VersionPage
 
     private byte[] records = [];
     private int[] offsets = [];
+
+    // The arrays that records point into, by source number. Numbers 0 (inline bytes) and 1 (SlotMarker) are reserved.
     private byte[][] sources = [[], []];
 
-    // The index that each record had before the page was repacked, ascending; null if none is missing.
+    // A version's index is part of its id and never changes, but its position among the records does when Repack drops released versions.
+    // This maps positions to indexes, ascending; null while the two are equal.
     private ushort[]? indexes;
 
     // Only the writer thread uses the fields below.
     private int recordsLength;
     private int sourceCount = SlotMarker + 1;
     private int lastSourceIndex;
+
+    // heldBytes is what the records keep alive, including whole sources. usedBytes is what the unreleased versions need.
     private long heldBytes;
     private long usedBytes;
 

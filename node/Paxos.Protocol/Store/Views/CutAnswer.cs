@@ -1,9 +1,15 @@
 namespace Paxos.Protocol.Store.Views;
 
 /// <summary>
-/// A truncated (cut) result of a range, deletion or transaction, with the scans that read the omitted keys from the store's history. A key
-/// changes at most once per revision (rule M1 in protocol.md), so each operation saw it as it was either before or after the transaction.
+/// Completes the result of a range, deletion or transaction that was truncated (cut) at the size limit of messages between nodes. etcd's
+/// clients expect all keys, so the omitted ones are streamed from the store's history.
 /// </summary>
+/// <remarks>
+/// The constructor derives <c>Scans</c>: range reads at fixed revisions that return the omitted keys. The caller has their sizes measured,
+/// and <c>Complete</c> then builds the result with a placeholder where each scan's keys are to be streamed. The history suffices because a
+/// key changes at most once per revision (rule M1 in protocol.md): each operation saw a key as it was either before or after the
+/// transaction.
+/// </remarks>
 public sealed class CutAnswer
 {
     private readonly Operation operation;

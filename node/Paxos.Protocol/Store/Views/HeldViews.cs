@@ -14,9 +14,13 @@ internal sealed record HeldView(ulong Id, NodeId Client, StoreView View, ViewRea
 }
 
 /// <summary>
-/// A learner's open views, limited in number, age and memory. A view never delays compaction, which is replicated state. Instead it retains
-/// the freed memory, and is closed if that grows too large. Its call then continues in a new view, unless the revision is compacted.
+/// The open views of a learner (a replica of the store), limited in number, age and memory. A view is held to stream a large response,
+/// after a write whose response was truncated, or before a compaction, for watches that still need that history.
 /// </summary>
+/// <remarks>
+/// A view never delays compaction, which must be the same on all replicas. Instead it keeps the compacted data in memory, and is closed if
+/// that grows too large. Its call then continues in a new view, unless the revision is compacted.
+/// </remarks>
 /// <param name="limits">The memory that views may take.</param>
 internal sealed class HeldViews(ViewLimits limits)
 {

@@ -8,6 +8,12 @@ namespace Paxos.Protocol.Store.Views;
 /// response is streamed in chunks called slices. On the store's thread this class only validates requests and takes views; scanning and
 /// encoding are returned as <see cref="ViewWork"/> for another thread.
 /// </summary>
+/// <remarks>
+/// A small read is answered at once. For a large one, the client node (which serves etcd's API) sends this learner (a replica of the store)
+/// a series of queries: open a view, measure it (compute the response's encoded size, which gRPC sends first), read each slice, and close
+/// it. A scan is one range, or one revision's events, within that response. The same worker thread also hashes the store, and reads
+/// retained changes: history that is kept briefly after a compaction, for lagging watches.
+/// </remarks>
 /// <param name="random">Generates view ids, which must be unique across learners and restarts.</param>
 public sealed class ViewTable(ViewLimits limits, Prng random)
 {

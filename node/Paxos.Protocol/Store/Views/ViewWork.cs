@@ -10,6 +10,7 @@ namespace Paxos.Protocol.Store.Views;
 /// </summary>
 public sealed record ViewWork : Message
 {
+    // Takes the optional buffer allocator of Run, and returns the encoded result.
     private readonly Func<Func<int, Memory<byte>>?, ReadOnlyMemory<byte>> run;
 
     private ViewWork(ViewQuery query, Func<Func<int, Memory<byte>>?, ReadOnlyMemory<byte>> run)
