@@ -34,7 +34,7 @@ internal sealed class AcceptorsCommand(CommandBinder binder)
         {
             wait,
             waitComplete,
-            CreateChange("replace", "Replaces members' disks with blank ones running under the same names.", ChangeRequests.Replace),
+            CreateChange("replace", "Readmits acceptors that lost their data and now run with an empty folder.", ChangeRequests.Replace),
             CreateChange("add", "Adds acceptors that run with an empty data folder and --join-only.", ChangeRequests.Add),
             CreateChange("remove", "Removes acceptors, whether they run or not.", ChangeRequests.Remove),
             CreateChange("set", "Sets the complete list of acceptors, adding and removing in one change.", ChangeRequests.Set),

@@ -35,8 +35,10 @@ internal static class RescueOutput
         {
             output.WriteLine($"Saved slots up to {head.RescuedSlot}, revision {head.Revision}, at {path}.");
             output.WriteLine(plan.ChosenSlot > head.RescuedSlot
-                ? $"Slots {head.RescuedSlot + 1} to {plan.ChosenSlot} were chosen and are lost, as is every revision above {head.Revision}."
-                : $"No node knows of a later slot. If the lost disks chose any, revisions above {head.Revision} are lost.");
+                ? $"Slots {head.RescuedSlot + 1} to {plan.ChosenSlot} of the log were committed, but are not in the snapshot. "
+                    + $"Their writes are lost, as is every revision above {head.Revision}."
+                : "No surviving node knows of a committed write that the snapshot lacks. "
+                    + $"If the lost acceptors committed more, those revisions above {head.Revision} are lost.");
         });
     }
 

@@ -20,7 +20,7 @@ internal static class PluginCommand
         return new Command("plugin", "Makes paxosctl a plugin of kubectl: 'kubectl paxos'.")
         {
             directory,
-            Bind(new Command("install", "Links the plugin and its completion to this paxosctl."), Install),
+            Bind(new Command("install", "Creates the symlinks to paxosctl that provide 'kubectl paxos' and its completion."), Install),
             Bind(new Command("uninstall", "Removes the plugin's links."), Uninstall),
         };
 

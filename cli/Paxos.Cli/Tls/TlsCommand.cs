@@ -14,7 +14,7 @@ internal sealed class TlsCommand(IReadOnlyList<string> defaultNodes)
     private readonly Argument<string> path = new("FOLDER") { Description = "The folder of the CAs and certificates." };
 
     private readonly Option<long> days = TypedOptions.Number(
-        "--days", "How long new certificates are valid; never beyond their CA.", 1, 1825, TlsFolder.DefaultLifetime.Days);
+        "--days", "Days for which new certificates are valid; never beyond their CA's expiry.", 1, 1825, TlsFolder.DefaultLifetime.Days);
 
     private enum AuthorityName
     {
@@ -94,7 +94,7 @@ internal sealed class TlsCommand(IReadOnlyList<string> defaultNodes)
             + "and any other name gets all four. [default: the ten nodes of 'local up']");
         var hosts = ListOption("--host", "HOST,…", "Names and addresses by which applications reach the nodes, besides localhost.");
         var users = ListOption("--user", "NAME,…", "Users who get a client certificate, besides root.");
-        var command = new Command("create", "Creates two CAs and the certificates, or only those missing from the folder.")
+        var command = new Command("create", "Creates a node CA, a client CA and their certificates. A rerun adds only what is missing.")
         {
             path, cluster, nodes, hosts, users, days,
         };
@@ -129,7 +129,7 @@ internal sealed class TlsCommand(IReadOnlyList<string> defaultNodes)
         var users = ListOption("--user", "NAME,…", "Renews only the certificates of these users.");
         var due = new Option<bool>("--due") { Description = "Renews only certificates in the last third of their validity." };
         var ca = TypedOptions.OptionalChoice<AuthorityName>(
-            "--ca", [], "nodes|clients", "Rotates this CA in three runs; --step selects which.");
+            "--ca", [], "nodes|clients", "The CA to replace. Run the command three times: with --step trust, then issue, then drop.");
         var step = TypedOptions.OptionalChoice<ReplacementStep>(
             "--step", [], "trust|issue|drop", "trust adds a new CA; issue reissues the certificates from it; drop removes the old CA.");
         var command = new Command("renew", "Issues certificates again with new keys, or replaces a CA. Nodes need no restart.")

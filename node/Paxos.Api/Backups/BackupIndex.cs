@@ -84,7 +84,8 @@ public sealed class BackupIndex(Func<byte[], KeyValue> decode)
 
         if (Keys.Values.Count(key => LacksLease(key) && !IsExpired(key)) is > 0 and var orphans)
         {
-            yield return $"{orphans} keys name a lease that the snapshot lacks. As in etcd they are kept, and never expire.";
+            yield return $"{orphans} keys are attached to a lease that the snapshot lacks. "
+                + "As in etcd these keys are restored, and never expire.";
         }
     }
 

@@ -4,7 +4,9 @@ using System.Runtime.InteropServices;
 namespace Paxos.Api.Backups;
 
 /// <summary>
-/// The layout of a bbolt file; see docs/internals/disk-format.md. As in bbolt, the structures are stored as they lie in memory.
+/// The layout of a bbolt file, the B+tree database that etcd's snapshots consist of; see docs/internals/disk-format.md. A page has a
+/// header, an array of fixed-size elements, and then the keys and values that they point to. The structs below are copied to and from the
+/// file byte for byte, so the order and sizes of their fields are part of the format.
 /// </summary>
 public static class BoltFormat
 {

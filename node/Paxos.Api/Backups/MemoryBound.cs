@@ -4,9 +4,13 @@ using Grpc.Core;
 namespace Paxos.Api.Backups;
 
 /// <summary>
-/// Extra limits, sent in the gRPC trailers of etcd's <c>Status</c> when <c>dbSizeQuota</c> is derived from a learner's memory. That figure
-/// assumes values like those already stored, so it is not enough to tell what fits into an empty store.
+/// Tells a client the limits that it needs to predict whether data, such as a snapshot to restore, fits into the store. They are sent as
+/// gRPC trailers of etcd's <c>Status</c> when a replica's (learner's) memory would fill up before the configured quota is reached.
 /// </summary>
+/// <remarks>
+/// Small values stay in memory, while large ones can move to disk, so the capacity depends on the sizes of the values. The response's
+/// <c>dbSizeQuota</c> is then only an estimate from the values already stored, which says little about an empty store.
+/// </remarks>
 /// <param name="QuotaBytes">The quota on the store's total size, in memory and on disk; 0 for no quota.</param>
 /// <param name="SmallValueBytes">The size of the largest value that is kept in memory.</param>
 public sealed record MemoryBound(long QuotaBytes, long SmallValueBytes)

@@ -82,6 +82,7 @@ public static class BackupFile
         yield return (hash.GetHashAndReset(), 0);
     }
 
+    /// <summary>Lays out the file from an encoded <c>key</c> bucket, and the leases, users and roles (<c>access</c>) and quotas.</summary>
     /// <param name="attached">The leases that keys are attached to.</param>
     /// <param name="leases">The granted seconds of each lease, read at the keys' revision or later.</param>
     public static BoltWriter LayOut(

@@ -21,6 +21,10 @@ public sealed record BoltBucket(
 }
 
 /// <summary>Writes a bbolt file from front to back. All pages are laid out first, so that the length is known before any value.</summary>
+/// <remarks>
+/// This lets a snapshot in etcd's format be streamed without a temporary file. The constructor builds each bucket's B+tree bottom-up from
+/// sizes alone. The file has two meta pages, an empty free list, each bucket's pages, and last the root bucket that names them.
+/// </remarks>
 public sealed class BoltWriter
 {
     private const int PageBytes = 4096;

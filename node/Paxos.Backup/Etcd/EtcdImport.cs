@@ -72,8 +72,8 @@ public sealed record EtcdImport(KeyValueStore Store, ulong Hash, int LargestEntr
         if (OperationRules.Check(new LoadBackupOperation(Revision: 1, [], [], IsLast: false) { Access = access }) is { } refusal)
         {
             throw new Storage.BackupException(
-                $"The users and roles cannot be loaded. {refusal.Message} Change that in etcd and save again, or start with empty folders "
-                + "and run 'paxosctl snapshot restore --without-users FILE'.");
+                $"The users and roles cannot be loaded. {refusal.Message} Correct them in etcd and save a new snapshot, "
+                + "or start with empty folders and run 'paxosctl snapshot restore --without-users FILE'.");
         }
 
         importer.Add(access.State);

@@ -7,7 +7,10 @@ using Paxos.Backup.Storage;
 
 namespace Paxos.Backup.Format;
 
-/// <summary>Compresses, encrypts and checks the objects of an archive; see docs/internals/disk-format.md. Any thread may decode.</summary>
+/// <summary>
+/// Compresses, encrypts and checks the objects (files) of a backup archive; see docs/internals/disk-format.md. An object is a header, the
+/// Brotli-compressed content (encrypted with AES-GCM if there is a key), the GCM tag, and a checksum. Only decoding is thread-safe.
+/// </summary>
 public sealed class ObjectCodec(ArchiveKeys keys)
 {
     private const uint Version = 1;
@@ -78,7 +81,8 @@ public sealed class ObjectCodec(ArchiveKeys keys)
             }
             catch (AuthenticationTagMismatchException)
             {
-                throw new DamagedArchiveException($"{name} is damaged: it was modified by somebody who did not have its encryption key.");
+                throw new DamagedArchiveException($"{name} is damaged: it fails the AES-GCM authentication check, "
+                    + "so it was modified by somebody who did not have its encryption key.");
             }
         }
 
@@ -102,7 +106,8 @@ public sealed class ObjectCodec(ArchiveKeys keys)
 
     private string DescribeMissingKey(string name, ulong id) => id switch
     {
-        0 => $"{name} is not encrypted, so anybody may have written it. To accept it, add the key '{ArchiveKeys.NoKeyWord}'.",
+        0 => $"{name} is not encrypted, so anybody may have written it. "
+            + $"To accept unencrypted objects, add the key '{ArchiveKeys.NoKeyWord}' as the last line of the archive's key file.",
         _ when keys == ArchiveKeys.None => $"{name} is encrypted. Give the archive's key file.",
         _ => $"{name} is intact, but encrypted with a key that the key file lacks. Add the key that was in use when it was written.",
     };

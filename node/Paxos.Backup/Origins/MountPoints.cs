@@ -1,6 +1,8 @@
 namespace Paxos.Backup.Origins;
 
-/// <summary>Reads Linux's <c>mountinfo</c>.</summary>
+/// <summary>
+/// Parses Linux's <c>/proc/self/mountinfo</c>, so that a restore can tell an empty backup volume from one that is not mounted.
+/// </summary>
 public static class MountPoints
 {
     /// <summary>

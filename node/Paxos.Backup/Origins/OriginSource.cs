@@ -47,6 +47,10 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
         return new OriginLoaded(new BeginFrom(origin, RandomNumberGenerator.GetBytes(BeginFrom.TokenKeyBytes)), store);
     }
 
+    /// <summary>
+    /// Reads the source into a store, for a learner of a new cluster. Each learner loads its own copy, and the cluster commits one
+    /// <c>Origin</c> (the state's cluster ID, slot, revision and hash) to its log, so that all start from the same data.
+    /// </summary>
     /// <param name="request">
     /// If the cluster has already agreed on the state to restore, that state overrides <see cref="Point"/> and <see cref="Bump"/>.
     /// </param>
@@ -104,7 +108,8 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
     }
 
     private BackupException Mismatch(Origin agreed) => new(
-        $"The cluster is being restored from {agreed}, but {Access.Location} has another state. Give all learners the same source.");
+        $"The cluster is being restored from {agreed}, but {Access.Location} contains different data. "
+        + "Set restore-from to the same snapshot or archive on all learners.");
 
     private (KeyValueStore, Origin) LoadFile(WorkProgress progress, Action<string> warn, ValueSpill? spill)
     {
@@ -112,7 +117,7 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
         if (Point != new RestorePoint())
         {
             throw new BackupException($"{path} is a snapshot file, which has only one recovery point. "
-                + $"Leave out {Point}, or name an archive.");
+                + $"Remove '#{Point}' from the restore source, or restore from a backup archive.");
         }
 
         try
@@ -125,7 +130,8 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
             }
 
             var index = EtcdImport.ReadIndex(new FileRegion(file.SafeFileHandle, 0, file.Length), progress);
-            string[] warnings = SnapshotTrailer.IsPresent(file) ? [] : [$"{path} has no hash, so a changed value would go unnoticed."];
+            string[] warnings =
+                SnapshotTrailer.IsPresent(file) ? [] : [$"{path} has no hash at its end, so corrupted values cannot be detected."];
             warnings.Concat(index.DescribeOmissions()).ToList().ForEach(warn);
             var (store, hash, _) = EtcdImport.Load(index, progress, spill);
             return (store, new Origin(0, Slot.None, store.Revision, hash, store.Revision + Bump));

@@ -9,10 +9,16 @@ namespace Paxos.Backup.Reading;
 public sealed record DateLookup(IReadOnlyList<RecoveryTarget> Targets, ClockStep? Ambiguity);
 
 /// <summary>
-/// Maps a point in time to a log position, although the log's dates are not monotonic (rule H4 in protocol.md). A clock step is a jump in
-/// those dates. A forward step alone means an outage. A backward step proves a wrong clock: it was ahead since a forward step of about the
-/// same size, or is behind until the next one.
+/// Maps the target time of a point-in-time recovery to a position in the archived log. The log's timestamps come from the leader's wall
+/// clock, which can jump, so one time may match several positions. That is reported instead of guessed (rule H4 in protocol.md).
 /// </summary>
+/// <remarks>
+/// A clock step is a recorded jump in the timestamps. A forward step alone is an outage; a backward step proves a wrong clock.
+/// 1. The constructor pairs each backward step with a forward step of about the same size. The clock was wrong between the two. For
+/// example, +1 h at slot 100 and -1 h at slot 200 mean that slots 100 to 199 are dated an hour too late.
+/// 2. It splits the log at backward and paired steps into runs, within which timestamps only increase.
+/// 3. <c>Find</c> returns a target for each run that contains the time, and a corrected one for each wrong-clock period that does.
+/// </remarks>
 public sealed class DateIndex
 {
     // Smaller backward steps are not paired with a forward step, because every leader election causes one of that size.

@@ -9,10 +9,15 @@ public sealed record LogGap(SlotRange Slots, bool IsLoss)
 {
     public string Describe(HistoryId history, DateTimeOffset after) => IsLoss
         ? $"The log segment for slots {Slots} is missing or damaged in {history.Folder}log/."
-        : $"The learners could not archive the slots {Slots}, after {Moment.Format(after)}, and began a new chain.";
+        : $"The learners could not archive the slots {Slots}, after {Moment.Format(after)}, and began a new chain "
+            + "(a new base backup and the log after it). Points in time within the gap cannot be restored.";
 }
 
-/// <summary>Iterates over the names of a history's log segments, from the slot after a given one to the first gap.</summary>
+/// <summary>
+/// Finds how far a timeline's archived log continues without a gap after the slot <c>start</c>, for restores and for listing recovery
+/// windows. It reads only the names of the log segments, which contain their first and last slots. Segments overlap if two learners
+/// uploaded the same slots.
+/// </summary>
 /// <param name="damage">Damage found by verification. The segments that it names are treated as missing.</param>
 internal sealed class LogWalk(ClusterArchive archive, Slot start, IReadOnlyList<CheckName> damage)
 {

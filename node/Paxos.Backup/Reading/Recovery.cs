@@ -5,7 +5,9 @@ using Paxos.Protocol.Store.Engine;
 namespace Paxos.Backup.Reading;
 
 /// <summary>
-/// Executes a <see cref="RestorePlan"/>: returns the requested state, or fails with a message that says what can be restored.
+/// Point-in-time recovery from a backup archive. Loads the newest usable base backup before the target of a <see cref="RestorePlan"/>,
+/// replays the log up to the target, and checks that the result is the requested state. If it is not, because the log has a gap, the
+/// timeline was abandoned earlier, or the clock went back, the error says what can be restored instead.
 /// </summary>
 /// <param name="spill">Where large values are stored on disk; null for temporary files.</param>
 internal sealed class Recovery(RestorePlan plan, WorkProgress progress, Action<string> warn, ValueSpill? spill)
@@ -33,7 +35,7 @@ internal sealed class Recovery(RestorePlan plan, WorkProgress progress, Action<s
         {
             throw new BackupException(
                 $"The cluster left timeline {History.Id.Timeline:x8} after slot {plan.SharedTo}, and {plan.Point} is later than that. "
-                + "Choose an earlier state, or restore from that timeline by naming it.");
+                + "Choose an earlier state, or select that abandoned timeline explicitly: --timeline, or timeline=ID in restore-from.");
         }
 
         if (!reachedTarget)
@@ -93,8 +95,9 @@ internal sealed class Recovery(RestorePlan plan, WorkProgress progress, Action<s
         if (backdatedSegment is not null)
         {
             throw new BackupException(
-                $"{Moment.Format(targetTime)} is ambiguous: it is reached at revision {replay.State.Store.Revision}, and the later slot "
-                + $"{backdatedSegment.Last} has an earlier date. Name a revision; 'paxosctl history' shows them.");
+                $"{Moment.Format(targetTime)} is ambiguous: the cluster's clock went back. "
+                + $"The log reaches that time at revision {replay.State.Store.Revision}, and the later slot "
+                + $"{backdatedSegment.Last} has an earlier date. Name a revision instead; 'paxosctl history' lists revisions.");
         }
     }
 
@@ -131,7 +134,8 @@ internal sealed class Recovery(RestorePlan plan, WorkProgress progress, Action<s
                 if (index == 0 || !HasLogBetween(bases[index - 1], bases[index]))
                 {
                     throw new DamagedArchiveException(
-                        $"{damage.Message} No earlier backup can be replayed to this point. 'paxosctl backup list' shows the others.");
+                        $"{damage.Message} No earlier backup can be replayed to this point. "
+                        + "Choose another recovery point from 'paxosctl backup list'.");
                 }
 
                 warn($"{damage.Message} The backup {bases[index - 1].Title} and the log after it are used instead.");

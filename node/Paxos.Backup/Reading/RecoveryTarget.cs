@@ -4,6 +4,10 @@ using Paxos.Protocol.Log;
 namespace Paxos.Backup.Reading;
 
 /// <summary>Where the log replay of a point-in-time recovery stops. With no limit set, it stops at the end of the log.</summary>
+/// <remarks>
+/// A slot is a log index, and a batch is the entry at a slot, which may produce several revisions. A comparison with null is false, so the
+/// form <c>!(value &gt; limit)</c> means "within the limit, or there is no limit".
+/// </remarks>
 public sealed record RecoveryTarget
 {
     /// <summary>The slots up to this one are applied completely, whatever their dates and revisions.</summary>

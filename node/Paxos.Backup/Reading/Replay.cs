@@ -155,7 +155,8 @@ public sealed class Replay
         var unapplied = batches.Where(it => it.Slot > State.AppliedTo).ToList();
         if (unapplied.Aggregate(State.Hash, (hash, it) => hash.With(it.Slot, it.Batch)) != name.Hash)
         {
-            throw new DamagedArchiveException($"{archive.PathOf(name)} does not continue the log before it.");
+            throw new DamagedArchiveException($"{archive.PathOf(name)} does not continue the log before it: "
+                + "the running hash of the log does not match this segment.");
         }
 
         foreach (var (slot, date, batch) in unapplied)
@@ -173,7 +174,8 @@ public sealed class Replay
             }
             catch (EncodingException failure)
             {
-                throw new BackupException($"Slot {slot} cannot be read: {failure.Message} Use the version that wrote it.", failure);
+                throw new BackupException($"Slot {slot} cannot be read: {failure.Message} "
+                    + "Restore with the program version that wrote the archive.", failure);
             }
 
             // Frees the batch's decoded commands.

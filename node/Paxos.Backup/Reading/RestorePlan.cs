@@ -26,6 +26,10 @@ public sealed record RestorePlan(RestorePoint Point, History History, IReadOnlyL
     /// <summary>Whether the point is later than the last upload, so that writes before it may be missing.</summary>
     public bool IsBeyondEnd => Ambiguity is null && Targets[0].SlotMax is null && Point.At > History.LastWrite;
 
+    /// <summary>
+    /// Selects the history that the point refers to, then searches it and its ancestors (its lineage: the timelines that it branched or was
+    /// restored from) for the requested time, revision, slot or backup.
+    /// </summary>
     /// <param name="now">The current time, to detect dates in the future.</param>
     /// <exception cref="BackupException">The archive has no such state, or more than one.</exception>
     public static RestorePlan Make(Archive archive, RestorePoint point, DateTimeOffset? now = null)
@@ -96,6 +100,7 @@ public sealed record RestorePlan(RestorePoint Point, History History, IReadOnlyL
             }
         }
 
+        // If several timelines cover the time, prefer the one that the user named or that the connected cluster is on (Running).
         var hasTimeline = point.Timeline is not null || point.Running is not null;
         return plans.Count <= 1 || (hasTimeline && plans[0].History == lineage[0]) ? plans.FirstOrDefault() : throw new BackupException(
             $"The recovery point {point} matches several timelines. Choose one by cluster ID and timeline: "

@@ -98,11 +98,13 @@ internal sealed class CredentialChain(AwsSettings settings, TokenService tokens)
         {
             ({ } other, null) => Require(profile with { Name = other }, [.. referrers, profile.Name]),
             (null, "Environment") => FindKeys(settings.FindVariable)
-                ?? throw new BackupException($"{profile} has the credential_source Environment. Set {KeyNames}."),
+                ?? throw new BackupException($"{profile} has the credential_source Environment, but the environment has no access key. "
+                    + $"Set {KeyNames}."),
             (null, "EcsContainer") => Container.Value,
             (null, "Ec2InstanceMetadata") => InstanceRole,
             _ => throw new BackupException(
-                $"{profile} has a role_arn. Give it one of web_identity_token_file, source_profile and credential_source, which is "
+                $"{profile} has a role_arn, but no single valid source of credentials for assuming that role. "
+                + "Give it one of web_identity_token_file, source_profile and credential_source. A credential_source must be "
                 + "Environment, EcsContainer or Ec2InstanceMetadata."),
         };
         return tokens.Assume(session, source, profile.Find("external_id"));

@@ -142,8 +142,10 @@ public sealed partial class FolderStore(string root) : IObjectStore
     private string Advise(Exception failure) => failure switch
     {
         UnauthorizedAccessException =>
-            $"Only the owner of an archive's files may use them. Run this as that user, or give {root} to this program's user by chown -R.",
-        { HResult: ReadOnlyErrno } => $"Mount it writable. Under systemd, add ReadWritePaths={root} by 'systemctl edit paxos-node'.",
+            "Only the owner of an archive's files may use them. Run this as that user, "
+            + $"or make this program's user the owner of {root} with chown -R.",
+        { HResult: ReadOnlyErrno } => "Mount the archive's volume read-write. "
+            + $"Under systemd, add ReadWritePaths={root} with 'systemctl edit paxos-node'.",
         _ => $"Check that {root} is a folder that is mounted, has space, and belongs to this program's user.",
     };
 

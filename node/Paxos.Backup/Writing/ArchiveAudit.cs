@@ -8,6 +8,11 @@ namespace Paxos.Backup.Writing;
 /// Checks that the archive has the objects needed to restore a history's newest state. It lists only the log after the newest base backup,
 /// so its cost does not grow with the archive's age. A history is the base backups and log of one timeline of a cluster.
 /// </summary>
+/// <remarks>
+/// A learner runs this before it uploads, and periodically afterwards. The constructor does all the work: it scans the log segments for
+/// gaps and conflicting overlaps, checks that the newest base backup is complete, and adds the damage that <c>paxosctl backup verify</c>
+/// has recorded. Damage is reported in <c>Tail</c>, and leads to a new base backup.
+/// </remarks>
 internal sealed class ArchiveAudit
 {
     private readonly ClusterArchive history;

@@ -12,7 +12,8 @@ namespace Paxos.Backup.Writing;
 public sealed record ArchiverHost(ILearnerDisk Disk, string Url, Func<Archive> Open, TimeProvider Time, Prng Random, Action<string> Warn);
 
 /// <summary>
-/// State shared by the parts of an archiver. Other threads read only <see cref="Progress"/> and <see cref="ApplyDates"/>.
+/// State shared by the classes that upload a learner's log and base backups to the backup archive (together, the archiver). It belongs to
+/// the archiving thread; other threads read only <see cref="Progress"/> and <see cref="ApplyDates"/>.
 /// </summary>
 internal sealed class ArchiveContext(ArchiverHost host, ArchiveOptions options, RecordRegister register) : IDisposable
 {
@@ -102,7 +103,7 @@ internal sealed class ArchiveContext(ArchiverHost host, ArchiveOptions options, 
         {
             throw new BackupException(
                 $"{Archive.Url} lacks {History.Id.Folder}marker/, which this cluster has written. Mount the archive's volume, the same one "
-                + "for every learner. If it was emptied permanently, run 'paxosctl backup now --reinitialize'.");
+                + "for every learner. If the archive's files are permanently gone, run 'paxosctl backup now --reinitialize'.");
         }
     }
 

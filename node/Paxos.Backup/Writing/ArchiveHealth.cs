@@ -68,8 +68,8 @@ public sealed record ArchiveHealth(
 
     /// <summary>A warning for a cluster that started empty on an archive with another cluster's backups; otherwise empty.</summary>
     public static string DescribeOtherCluster(ArchiveRecord record) => record.OtherCluster == 0 ? string.Empty
-        : $"The archive has backups of cluster {record.OtherCluster:x16}, and this cluster was not restored from them. If it should have "
-            + "that data, restore it; 'paxosctl backup list' shows it. Otherwise give each cluster its own archive.";
+        : $"The archive has backups of cluster {record.OtherCluster:x16}, and this cluster was not restored from them. If you need "
+            + "that data, restore one of the backups that 'paxosctl backup list' shows. Otherwise give each cluster its own archive.";
 
     // Failure: the archive cannot be accessed. Obstacle: the uploading learner has a local problem, such as a damaged disk.
     private static string? FindProblem(ArchiveProgress progress, TimeSpan lag, ArchiveOptions options) => progress.Record switch
@@ -97,12 +97,14 @@ public sealed record ArchiveHealth(
                 (VerificationState.Damaged, "The newest state needs an object that is missing or damaged. "
                     + "The uploader is making a new backup."),
             { Unfinished: { } it } when it.Kind == CheckKind.Failed || now - it.Date > VerificationTimeout =>
-                (VerificationState.Failed, $"The verification of {Moment.Format(it.Date)} did not complete. Its output has the reason."),
+                (VerificationState.Failed, $"The verification of {Moment.Format(it.Date)} did not complete. "
+                    + "Run 'paxosctl backup verify' to see why."),
             { Verified: { } it } when now - it.Date > VerificationAgeMax =>
                 (VerificationState.Overdue, $"The last verification was at {Moment.Format(it.Date)}. Run 'paxosctl backup verify'."),
             { Verified: { IsGood: true } it } => (VerificationState.Good, $"The archive was verified at {Moment.Format(it.Date)}."),
-            { Verified: { } it } => (VerificationState.Good, $"The verification of {Moment.Format(it.Date)} found damage that the newest "
-                + "backup does not need. 'paxosctl backup list' shows which times can be restored."),
+            { Verified: { } it } => (VerificationState.Good, $"The verification of {Moment.Format(it.Date)} found damage, but only in "
+                + "objects that are not needed to restore the newest state. "
+                + "'paxosctl backup list' shows which times can be restored."),
             _ when timelineAge > VerificationAgeMax =>
                 (VerificationState.Overdue, "The archive is over a month old, and was never verified. Run 'paxosctl backup verify'."),
             _ => (VerificationState.None, "The archive has not been verified yet."),

@@ -6,10 +6,15 @@ using Paxos.Protocol.Log;
 namespace Paxos.Backup.Writing;
 
 /// <summary>
-/// Continuous archiving on one learner. The learners share an <see cref="ArchiveRecord"/> through log entries called notes. A learner
-/// uploads while that record names it as the uploader, and is a standby otherwise. It may be killed at any time, and has no thread or clock
-/// of its own. See docs/internals/archive.md.
+/// Continuous archiving on one learner (a replica of the store): copies its log and base backups to a folder or bucket, like WAL archiving
+/// in PostgreSQL. One learner is the uploader, and the others are standbys. They share an <see cref="ArchiveRecord"/>, which says who
+/// uploads and how far it got, through Paxos log entries called notes. See docs/internals/archive.md.
 /// </summary>
+/// <remarks>
+/// It has no thread or clock of its own, and may be killed at any time. The learner's thread calls <c>Tick</c> to exchange notes. The
+/// archiving thread calls <c>Step</c>, which adopts the newest committed record, works as uploader or standby, proposes the resulting
+/// changes to the record, and saves the committed record to disk.
+/// </remarks>
 public sealed class Archiver : IDisposable
 {
     // A server's error text is replicated through the log, and so ends up in the archive.
@@ -26,11 +31,11 @@ public sealed class Archiver : IDisposable
     private readonly long startedAt;
 
     // When slots were applied, by the monotonic clock, so that the lag does not depend on the wall clock.
-    private readonly SlotDates arrivals = new();
+    private readonly SlotDates applyTimes = new();
     private volatile LearnerPosition? position;
     private volatile bool isReinitializing;
     private Uploader? uploader;
-    private ArchiveRecord? logged;
+    private ArchiveRecord? committed;
     private ArchiveRecord saved;
     private long? savedAt;
     private Origin? restoredFrom;
@@ -40,6 +45,8 @@ public sealed class Archiver : IDisposable
         register = new RecordRegister(XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(host.Url)), host.Random.NextBits(), host.Time);
         register.Apply(host.Disk.LoadRecord(), Slot.None);
         saved = register.Current;
+
+        // A barrier is a no-op note. The other learners respond to it with their record, which may be newer than the saved one.
         register.SendBarrier();
         startedAt = host.Time.GetTimestamp();
         context = new ArchiveContext(host, options, register) { Record = saved };
@@ -53,7 +60,7 @@ public sealed class Archiver : IDisposable
     /// <summary>Null while the learner has no state that it may serve.</summary>
     public LearnerPosition? Position => position;
 
-    /// <summary>The learner keeps its log after this slot, so that it can take over.</summary>
+    /// <summary>The last archived slot. The learner keeps its log after it, so that it can take over as the uploader.</summary>
     public Slot ArchivedTo => Progress.Record.Tail.End;
 
     /// <summary>Whether a <see cref="Reinitialize"/> request is pending, which may clear the current failure.</summary>
@@ -78,7 +85,7 @@ public sealed class Archiver : IDisposable
 
         if (now is { StoreBytes: > 0 })
         {
-            arrivals.Add(now.ChangedAt, now.ClusterTime, Uptime);
+            applyTimes.Add(now.ChangedAt, now.ClusterTime, Uptime);
         }
 
         position = now;
@@ -89,7 +96,7 @@ public sealed class Archiver : IDisposable
     public ArchiveHealth EvaluateHealth()
     {
         var progress = Progress;
-        var lag = Uptime - arrivals.Find(progress.Record.Tail.End.Next) ?? TimeSpan.Zero;
+        var lag = Uptime - applyTimes.Find(progress.Record.Tail.End.Next) ?? TimeSpan.Zero;
         return ArchiveHealth.Evaluate(progress, position, lag, context.Options, context.Time.GetUtcNow());
     }
 
@@ -114,7 +121,7 @@ public sealed class Archiver : IDisposable
         }
 
         context.Position = current;
-        FollowLog();
+        AdoptCommittedRecord();
         if (current.StoreBytes > 0 && current.Snapshot == Slot.None && context.Tail.End == Slot.None)
         {
             // An early snapshot lets the archive start at the first write, however long it takes to elect an uploader.
@@ -135,7 +142,7 @@ public sealed class Archiver : IDisposable
         }
         finally
         {
-            Publish();
+            ProposeRecordChanges();
             Save(isLast);
         }
     }
@@ -146,28 +153,30 @@ public sealed class Archiver : IDisposable
         context.Dispose();
     }
 
-    private void FollowLog()
+    // A newly committed record replaces the working copy and decides the role, unless this uploader wrote it: its working copy is then at
+    // least as new. IsKnown means that the record has been checked against the archive since this process started.
+    private void AdoptCommittedRecord()
     {
         var record = register.Current;
-        var isNamed = record.Uploader == context.Position.Name;
-        if (!ReferenceEquals(record, logged) && !(uploader is not null && record.Author == register.Author))
+        var isUploader = record.Uploader == context.Position.Name;
+        if (!ReferenceEquals(record, committed) && !(uploader is not null && record.Author == register.Author))
         {
             backups.Abandon();
-            uploader = isNamed ? new Uploader(context, log, backups) : null;
+            uploader = isUploader ? new Uploader(context, log, backups) : null;
             standby.Follow(record);
-            var isKnown = !isNamed && register.IsConfirmed;
-            context.Progress = Progress with { Record = record, IsUploader = isNamed, IsKnown = isKnown, Bases = [], Checks = [] };
+            var isKnown = !isUploader && register.IsConfirmed;
+            context.Progress = Progress with { Record = record, IsUploader = isUploader, IsKnown = isKnown, Bases = [], Checks = [] };
         }
 
-        logged = record;
+        committed = record;
         restoredFrom ??= context.Position.RestoredFrom ?? saved.RestoredFrom;
         context.Record = context.Record with { RestoredFrom = context.Record.RestoredFrom ?? restoredFrom };
-        if (!isNamed && !Progress.IsKnown && register.IsConfirmed)
+        if (!isUploader && !Progress.IsKnown && register.IsConfirmed)
         {
             context.Progress = Progress with { IsKnown = true };
         }
 
-        arrivals.ForgetBefore(context.Tail.End);
+        applyTimes.ForgetBefore(context.Tail.End);
         context.ApplyDates.ForgetBefore(Slot.Min(context.Tail.End, context.Position.Snapshot));
     }
 
@@ -196,23 +205,25 @@ public sealed class Archiver : IDisposable
         context.Progress = Progress with { Failure = new(shortened, Progress.Failure?.Since ?? context.Time.GetUtcNow()) };
     }
 
-    private void Publish()
+    // The uploader replicates its progress and its problems: Failure concerns the archive, and Obstacle its own disk. It first waits until
+    // the other learners have had time to report a different uploader (IsConfirmed).
+    private void ProposeRecordChanges()
     {
-        var record = logged!;
+        var record = committed!;
         register.Confirm(uploader is { IsConfirmed: true } && Progress.IsKnown && context.Record.Timeline == record.Timeline);
         if (uploader is not null)
         {
-            var own = context.Record with
+            var updated = context.Record with
             {
                 Version = record.Version,
                 Author = record.Author,
                 Failure = Progress.Failure?.ToString() ?? string.Empty,
                 Obstacle = uploader.Obstacle,
             };
-            context.Progress = Progress with { Record = own, BasePercent = backups.Percent };
-            if (uploader.IsConfirmed && own != record)
+            context.Progress = Progress with { Record = updated, BasePercent = backups.Percent };
+            if (uploader.IsConfirmed && updated != record)
             {
-                register.Propose(own);
+                register.Propose(updated);
             }
         }
         else if (record is { Version: > 0, RestoredFrom: null } && restoredFrom is { } origin)
@@ -224,7 +235,7 @@ public sealed class Archiver : IDisposable
 
     private void Save(bool isLast)
     {
-        var record = logged! with { RestoredFrom = logged.RestoredFrom ?? restoredFrom };
+        var record = committed! with { RestoredFrom = committed.RestoredFrom ?? restoredFrom };
         var isUrgent = isLast || record.Timeline != saved.Timeline || record.IsEstablished != saved.IsEstablished;
         if (record != saved && (isUrgent || context.Time.HasPassed(savedAt, SaveInterval)))
         {

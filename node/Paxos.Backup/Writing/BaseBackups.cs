@@ -8,6 +8,11 @@ namespace Paxos.Backup.Writing;
 /// Decides when a base backup is due, gets a snapshot of the learner's store for it, and uploads that to the backup archive. In the
 /// context, Tail is the archive's newest base backup and log end, and History is the current timeline's folder.
 /// </summary>
+/// <remarks>
+/// A base backup is a full copy of the store, as in PostgreSQL. One is due on request, when no existing one can be replayed to the log's
+/// end, or when enough log or time has accumulated. Each <c>Step</c> does one thing: request a recent snapshot, open it, upload one part of
+/// it, or write the manifest that completes the backup.
+/// </remarks>
 internal sealed class BaseBackups(ArchiveContext context) : IDisposable
 {
     // Retries back off, because each attempt may read the whole store.

@@ -4,7 +4,10 @@ using Paxos.Protocol.Snapshots;
 
 namespace Paxos.Backup.Writing;
 
-/// <summary>Uploads a snapshot as a base backup, a part at a time. Parts that are there already are not sent again.</summary>
+/// <summary>
+/// Uploads a learner's snapshot to the backup archive as a base backup (a full copy of the store). The snapshot's chunks are grouped into
+/// objects called parts, and each call uploads one that the archive lacks. The manifest, which lists the chunks, is written last.
+/// </summary>
 /// <param name="date">The date of the snapshot's slot.</param>
 internal sealed class BaseUpload(IOpenSnapshot snapshot, DateTimeOffset date, LearnerPosition learner) : IDisposable
 {

@@ -9,6 +9,10 @@ namespace Paxos.Backup.Writing;
 /// contain the record, so a learner that has skipped slots asks the others to resend it. Both the learner's thread and the archiver's may
 /// use it.
 /// </summary>
+/// <remarks>
+/// It does no I/O: <c>Propose</c> and <c>SendBarrier</c> queue notes, the learner sends what <c>TakeDue</c> returns to the leader, and
+/// passes every committed note to <c>Apply</c>. The uploader is the one learner that the record elects to write to the archive.
+/// </remarks>
 /// <param name="archiveId">A hash of the URL. Notes about another archive are ignored.</param>
 /// <param name="author">The random ID of this process.</param>
 internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider time)
@@ -27,10 +31,12 @@ internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider
 
     private enum NoteKind : byte
     {
+        /// <summary>A proposal for the next version of the record.</summary>
         Change = 1,
 
         /// <summary>The current record again, for learners that have missed it.</summary>
         Resend = 2,
+        /// <summary>A no-op. Its sender has caught up once it applies it, and the other learners respond with a resend.</summary>
         Barrier = 3,
 
         /// <summary>A resend by an uploader that has verified that the archive's end (tail) matches its own log.</summary>

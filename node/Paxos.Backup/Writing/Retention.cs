@@ -10,6 +10,11 @@ namespace Paxos.Backup.Writing;
 /// old by both the wall clock and cluster time, the log's monotonic clock, which cannot run ahead (rule H7 in protocol.md). A history is
 /// the base backups and log of one timeline of a cluster.
 /// </summary>
+/// <remarks>
+/// Only the learner that uploads to the backup archive deletes, and only while the newest state can be restored. Once an hour it finds the
+/// oldest base backup that the retention period needs, and deletes everything before it, then abandoned uploads, then expired former
+/// timelines. A base backup consists of data objects (parts) and a manifest that completes it.
+/// </remarks>
 public sealed class Retention(Archiver archiver, Func<Archive> open, ArchiveOptions options, TimeProvider time) : IDisposable
 {
     // Log segments are listed again after this many deletions, so that only the first page of a listing is ever read.

@@ -3,9 +3,13 @@ using Paxos.Protocol.Log;
 namespace Paxos.Backup.Writing;
 
 /// <summary>
-/// Records when a learner applied its slots, as samples of a clock. Dates between samples and before the first are estimated from
-/// cluster time (the log's monotonic clock), which never runs faster than real time, so a date may be late but never early. Thread-safe.
+/// Remembers when a learner applied each log slot. Continuous archiving uses it to measure its lag, and to date log entries that have no
+/// timestamp. Thread-safe.
 /// </summary>
+/// <remarks>
+/// Only samples are kept. A slot's date is that of the next sample, minus the cluster time (the log's monotonic clock) between the two.
+/// Cluster time never runs faster than real time, so an estimate may be late but never early.
+/// </remarks>
 public sealed class SlotDates
 {
     // Three hours of samples; beyond that, every second one is dropped.

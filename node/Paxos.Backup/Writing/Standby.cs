@@ -3,10 +3,17 @@ using Paxos.Protocol.Log;
 namespace Paxos.Backup.Writing;
 
 /// <summary>
-/// Continuous archiving on a learner that is not the elected uploader. It follows the archiving state replicated through the Paxos log (the
-/// record). If the uploader is gone, stalls, or reports a local problem (Obstacle), the standby checks that the archive's end (tail)
-/// matches its own log (<see cref="TailProof"/>), and claims the role by proposing a record that names itself.
+/// Continuous archiving on a learner that is not the elected uploader: watches the uploader, and takes over if it fails. The learners
+/// replicate a record through the Paxos log that says who uploads and where the archived log ends (the tail).
 /// </summary>
+/// <remarks>
+/// A takeover has these stages:
+/// 1. Wait until the uploader is missing from gossip, makes no progress, or reports a problem with its own disk (<c>Obstacle</c>).
+/// 2. Check whether the archive's tail matches this learner's log (<see cref="TailProof"/>).
+/// 3. Claim the role by proposing a record that names this learner. The first claim to be committed wins.
+/// If the claim is not committed, as without a quorum, or the process is shutting down, a standby whose log matches uploads the rest of it
+/// without being elected (<c>isAppending</c>).
+/// </remarks>
 internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups backups)
 {
     // How long the uploader may be missing from gossip: long enough to discover it after a start, or for it to restart.

@@ -30,9 +30,14 @@ internal enum TailRelation
 }
 
 /// <summary>
-/// Checks a history for missing objects, and verifies by the log's running hash that its end matches this learner's log. Nothing may be
-/// appended before that (rule H2 in protocol.md).
+/// Verifies that the log in the backup archive is a prefix of this learner's log. A learner must do so before it uploads, or a cluster
+/// whose disks were rolled back or cloned would mix two different logs in one timeline (rule H2 in protocol.md).
 /// </summary>
+/// <remarks>
+/// The constructor lists the archive to find missing objects and the end of its log (the tail). <c>Advance</c> then takes the running hash
+/// at the tail, and extends it with the learner's later log entries. The logs match if that yields the learner's own hash.
+/// <c>context.Record</c> is the archiving state that the learners replicate; it says where the tail should be.
+/// </remarks>
 internal sealed class TailProof
 {
     private const int ReadBytes = ClusterArchive.ObjectBytes / 2;

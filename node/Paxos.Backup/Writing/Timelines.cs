@@ -19,7 +19,10 @@ internal sealed class Timelines(ArchiveContext context)
         set => context.Record = value;
     }
 
-    /// <summary>Switches to a new timeline, and leaves the current one unchanged. A Tail's End is the last archived slot.</summary>
+    /// <summary>
+    /// Switches archiving to a new, empty timeline whose parent is the current one. The parent's objects stay as they are. The two share
+    /// the log up to the last slot that both the replicated state and the archive's listing (<c>audit</c>) show as archived.
+    /// </summary>
     public void Fork(ArchiveAudit audit, string reason)
     {
         var parent = context.History.Id;

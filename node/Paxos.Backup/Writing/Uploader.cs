@@ -4,10 +4,18 @@ using Paxos.Protocol.Log;
 namespace Paxos.Backup.Writing;
 
 /// <summary>
-/// The archiver's role on the one learner that is elected to upload. Only the uploader makes base backups, skips slots that cannot be
-/// archived, and starts timelines. An audit checks the archive for missing objects, and a proof checks that its end matches this learner's
-/// log. A barrier is a no-op log entry: once it is applied, so is everything chosen before it.
+/// Continuous archiving on the one learner that is elected to write to the backup archive. Only this uploader makes base backups, skips
+/// slots that cannot be archived, and starts timelines (as in PostgreSQL, a new one starts when the log diverges).
 /// </summary>
+/// <remarks>
+/// Repeated calls of <c>Step</c> go through these stages, and start over periodically and after a failure:
+/// 1. Audit: list the archive to find missing objects and the end of its log (the tail).
+/// 2. Proof: compare the tail with this learner's log by their running hashes.
+/// 3. If they match, append. If the archive is empty, or the slots after its tail are gone, start a new recovery window: a base backup and
+/// the gapless log after it. If the logs differ or cannot be compared, start a new timeline.
+/// 4. Upload log segments and base backups as they become due.
+/// A barrier is a no-op log entry: once this learner has applied it, it has applied everything committed before.
+/// </remarks>
 internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackups backups)
 {
     // Time for the other learners to resend the replicated archiving state, in case this one skipped the slot of an update.
@@ -43,7 +51,8 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
 
     /// <summary>The local problem for which another learner should take over; empty if there is none.</summary>
     public string Obstacle => lackingSince is null ? backups.Obstacle
-        : $"{context.Position.Name} lacks the log after the archive's end, and waits for a learner that has it.";
+        : $"{context.Position.Name} lacks the log after the last archived slot. "
+            + "Archiving is paused so that a learner that still has those entries can take over.";
 
     private bool HasArchivedSlots => context.Tail.End > Slot.None;
 
@@ -166,7 +175,8 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
         }
         else if (proven.Tail.End < before.Tail.End)
         {
-            context.Host.Warn($"The archive has lost the log after slot {proven.Tail.End}, which is uploaded again.");
+            context.Host.Warn($"The archive has lost the log after slot {proven.Tail.End}, "
+                + "so that part is uploaded again from this learner's disk.");
         }
 
         timelines.ReviewOtherCluster();
@@ -215,8 +225,8 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
         if (before.End > Slot.None)
         {
             context.ReportGap(
-                $"The archive lacks the slots {new SlotRange(before.End.Next, context.Tail.End)}, and so do the learners' logs. A new "
-                + "recovery window begins.");
+                $"The archive lacks the slots {new SlotRange(before.End.Next, context.Tail.End)}, and no learner could upload them. "
+                + "Points in time within that gap cannot be restored. A new recovery window begins.");
         }
 
         return true;

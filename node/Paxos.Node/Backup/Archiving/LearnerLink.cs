@@ -9,8 +9,9 @@ using Paxos.Protocol.Roles;
 namespace Paxos.Node.Backup.Archiving;
 
 /// <summary>
-/// Passes the learner's position to the archiver, and carries the archivers' coordination records (notes) to and from the replicated log.
-/// Runs on the event loop only.
+/// Connects a learner (a replica of the store) to its archiver, which uploads backups on another thread. The archivers of a cluster elect
+/// an uploader and share its progress through Paxos log entries called notes. After each tick, this gives the archiver the learner's
+/// applied position and the newly committed notes, and proposes the notes that it returns. Runs on the event loop only.
 /// </summary>
 internal sealed class LearnerLink(Learner learner, Archiver archiver, TimeProvider time)
 {

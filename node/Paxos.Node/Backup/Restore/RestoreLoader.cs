@@ -41,8 +41,9 @@ internal sealed partial class RestoreLoader(
         if (Folder is not null && options.RestoreFrom is { } source)
         {
             throw new DataFolderException(
-                $"{options.Data} is a restored folder, and restore-from is {source.Access.Location}. Only one restore source is allowed: "
-                + "remove the other.");
+                $"{options.Data} was written by 'etcdutl snapshot restore', "
+                + $"and restore-from is {source.Access.Location}. Only one restore source is allowed: "
+                + "unset restore-from, or start with an empty data folder.");
         }
     }
 

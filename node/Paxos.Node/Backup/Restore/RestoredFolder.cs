@@ -16,6 +16,11 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Node.Backup.Restore;
 
 /// <summary>The output of <c>etcdutl snapshot restore</c> in the data folder, used as a new cluster's restore source.</summary>
+/// <remarks>
+/// etcdutl leaves a bbolt database in <c>member/</c>, which this store must import into its own format. At startup <c>Open</c> validates
+/// it, and <c>Claim</c> marks the import as started. <c>Take</c> gives the state to the learner (the local replica of the store). Once that
+/// is durable, <c>Check</c> compares the store with the folder, and <c>MoveAside</c> renames <c>member/</c>.
+/// </remarks>
 internal sealed class RestoredFolder
 {
     private const string ImportMarkerName = $"{EtcdFolder.Name}/loading";

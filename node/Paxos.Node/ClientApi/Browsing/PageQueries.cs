@@ -63,7 +63,7 @@ internal sealed class PageQueries(EtcdStore store, UsageService usage, AuthServi
             throw new RpcException(new Status(
                 StatusCode.PermissionDenied,
                 $"The cluster has no users, so the web UI shows keys only with the setting {SecuritySettings.ShowKeys.Name}, "
-                + "and only at localhost or an IP address. Set it, or enable authentication."));
+                + "and only if the page is opened at localhost or an IP address. Turn that setting on, or enable authentication."));
         }
     }
 }

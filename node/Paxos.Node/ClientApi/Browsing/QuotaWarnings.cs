@@ -19,8 +19,8 @@ internal static class QuotaWarnings
 
         if (desired.BytesMax > 0 && desired.BytesMax < usedBytes)
         {
-            yield return $"{NameOf(desired)} uses {usedBytes} bytes, which is more than {desired.BytesMax}. Nothing is deleted, "
-                + "and writes that enlarge it are refused until it is below the quota.";
+            yield return $"{NameOf(desired)} uses {usedBytes} bytes, which is more than {desired.BytesMax}, its new quota. "
+                + "Nothing is deleted, and writes that enlarge it are refused until it is below the quota.";
         }
 
         var overlapping = current.Where(

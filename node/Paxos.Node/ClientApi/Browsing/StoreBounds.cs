@@ -6,8 +6,9 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Node.ClientApi.Browsing;
 
 /// <summary>
-/// The limits of the whole store, for a caller that wants to know whether many writes will fit. Values kept in value files on disk
-/// (<c>ApartBytes</c>) do not count against the memory limit.
+/// Lists the store's size limits (the quota, and the learners' memory and disk) with the usage of each, for a caller of <c>ListQuotas</c>
+/// that wants to know whether a bulk write will fit. <c>ApartBytes</c> is the size of the large values that are kept in separate files on
+/// disk, which do not count against the memory limit.
 /// </summary>
 internal static class StoreBounds
 {

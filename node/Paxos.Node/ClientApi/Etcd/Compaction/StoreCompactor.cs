@@ -14,11 +14,15 @@ using Paxos.Protocol.Store.Engine;
 namespace Paxos.Node.ClientApi.Etcd.Compaction;
 
 /// <summary>
-/// Compacts history that is past its retention, or that would make the store exceed its quota or a learner's memory. If that is not enough,
-/// it raises the NOSPACE alarm, and the store refuses writes that enlarge it until the alarm is disarmed. Every client node checks the
-/// store, and the leading one compacts it. Each check renews this node's credit: the bytes it may write before it must read the store's
-/// size again.
+/// Automatic compaction and quota enforcement. Compacts history that is past its retention, or that would make the store exceed its quota
+/// or a learner's memory. If that is not enough, it raises etcd's NOSPACE alarm, and the store refuses writes that enlarge it until the
+/// alarm is disarmed.
 /// </summary>
+/// <remarks>
+/// Every client node (a node that serves the API) runs this loop, but normally only the one reported as etcd's leader compacts. The loop
+/// also feeds <c>WriteGate</c>, this node's admission control for writes. The gate admits writes against a credit: a share of the store's
+/// free space, in bytes. Each read of the store's size, between <c>BeginCheck</c> and <c>EndCheck</c>, renews that credit.
+/// </remarks>
 internal sealed partial class StoreCompactor(
     EtcdStore store,
     ClientRequests requests,
@@ -305,7 +309,8 @@ internal sealed partial class StoreCompactor(
     [LoggerMessage(
         2303,
         LogLevel.Warning,
-        "The store uses {Kibibytes} KiB, and writes that enlarge it are refused: {Limit}. Or delete keys and compact old revisions. "
+        "The store uses {Kibibytes} KiB, and writes that enlarge it are refused: {Limit}. "
+        + "To free space, delete keys and compact old revisions. "
         + "Then clear the alarm with 'paxosctl alarm disarm'.")]
     private partial void LogAlarm(long kibibytes, string limit);
 

@@ -11,10 +11,16 @@ using Paxos.Protocol.Store.Views;
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 
 /// <summary>
-/// Runs the operations of etcd's KV service whose responses can have any size. A small response is returned. A large one is streamed from a
-/// learner to the caller. A view is a read snapshot of the store that a learner holds open; a slice is one chunk read from it. A
-/// <see cref="CutAnswer"/> describes a truncated result, and the scans that read its keys from a view.
+/// Serves etcd's Range, DeleteRange and Txn calls, whose responses can have any size, in bounded memory. The data is on a learner (a
+/// replica of the store), which may be another process.
 /// </summary>
+/// <remarks>
+/// A response takes one of three paths:
+/// 1. A small result arrives whole, and is returned to gRPC.
+/// 2. For a large result the learner sends an outline: the result with keys left out. <see cref="CutAnswer"/> derives the scans (range
+/// reads) that fetch those keys. They are streamed to the caller in chunks (slices) from a read snapshot on the learner (a view).
+/// 3. A write's result arrives whole, but exceeds the connection's share of memory. Its keys are dropped, and streamed as in 2.
+/// </remarks>
 internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBudget budget, SlowCallers slowCallers)
 {
     /// <summary>How long reads avoid views after a learner turned out not to support them.</summary>

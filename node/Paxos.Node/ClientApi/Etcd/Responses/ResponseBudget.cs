@@ -13,6 +13,11 @@ using Paxos.Protocol.Store;
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 
 /// <summary>The memory budget for large responses in flight through this node. Thread-safe.</summary>
+/// <remarks>
+/// A call reserves memory before it fetches a large response from a learner (a replica of the store), and waits if there is none, so slow
+/// callers cannot exhaust the heap. Half of the budget is for streamed responses, which hold only a few chunks at a time. The other half is
+/// for buffered responses, such as those of writes, which arrive in one piece.
+/// </remarks>
 internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvider)
 {
     /// <summary>

@@ -6,7 +6,10 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 
-/// <summary>Estimates and measures responses that a learner returns in one piece.</summary>
+/// <summary>
+/// Estimates and measures the size of key-value responses, so that the node that serves a call can reserve memory for them. The data comes
+/// from a learner (a replica of the store). A view is a read snapshot that a learner opens for a large result.
+/// </summary>
 internal static class ResponseSizes
 {
     // A range with a limit up to this counts as small. Locks and elections have a limit of 1.

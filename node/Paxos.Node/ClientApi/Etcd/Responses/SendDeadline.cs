@@ -83,6 +83,8 @@ internal sealed partial class SlowCallers(TimeProvider timeProvider, LogThrottle
         Path.GetFileName(http.Request.Path.Value)?.ToUpperInvariant() is "WATCH" or "RANGE" or "RANGESTREAM" or "SNAPSHOT";
 
     [LoggerMessage(
-        3230, LogLevel.Warning, "A call of {Path} from {Caller} was cancelled because {Reason} ({Suppressed} more since the last line).")]
+        3230,
+        LogLevel.Warning,
+        "A call of {Path} from {Caller} was cancelled because {Reason} ({Suppressed} similar messages were suppressed).")]
     private partial void LogEnded(string path, string caller, string reason, long suppressed);
 }

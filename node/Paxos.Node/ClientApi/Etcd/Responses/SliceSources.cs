@@ -10,7 +10,9 @@ using Paxos.Protocol.Store.Views;
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 
 /// <summary>
-/// An open view (a frozen revision of the store) whose size is known and which is read in numbered chunks, called slices.
+/// The data of a large response that is streamed to a caller. It comes from a view: a read snapshot of the store, opened for a list of
+/// scans (reads of a range's keys or events). The encoded results are read in numbered chunks, called slices. <c>Sizes</c> has the size of
+/// each scan's result.
 /// </summary>
 internal interface ISliceSource : IDisposable
 {

@@ -60,6 +60,8 @@ internal sealed class MemberAttributes(AdminRelay relay, AddressBook addresses, 
         }
     }
 
+    // The name and client URLs come from the member's own response if there is one, else from the cache, else from gossip and this node's
+    // flags. Peer URLs come from gossip, else from the cache, else from the address book.
     private async Task<Member> DescribeAsync(Member member)
     {
         var cached = cache.GetValueOrDefault(member.Name);

@@ -1,8 +1,9 @@
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 
 /// <summary>
-/// Limits how many large pieces (chunks of watch events, flushed one at a time) are in the web server's buffers, and paces the streams when
-/// there are many. Thousands of streams writing at once would need more buffers than the pools keep. Thread-safe.
+/// Bounds the memory that watch responses take in the web server's buffers when thousands of streams send at once. A stream writes its
+/// response in chunks (pieces), and flushes each before the next. A small piece (8 KB) is always allowed; a large one (65 KB) needs one of
+/// this class's permits. Once a quarter of the permits are taken, streams yield to other work before they write. Thread-safe.
 /// </summary>
 internal sealed class PieceBudget : IDisposable
 {
