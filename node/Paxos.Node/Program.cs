@@ -18,6 +18,9 @@ WorkerThreads.Configure();
 var environment = Environment.GetEnvironmentVariables()
     .Cast<System.Collections.DictionaryEntry>()
     .ToDictionary(entry => (string)entry.Key, entry => (string?)entry.Value ?? string.Empty, StringComparer.Ordinal);
+
+// Started as 'paxos-node etcd' or through a link named etcd, the node takes etcd's flags. YoungGeneration.Resize sizes the garbage
+// collector's generation 0, for which it may re-execute the process.
 if (EtcdCommand.FindArguments(args) is { } etcdArguments)
 {
     YoungGeneration.Resize();

@@ -6,7 +6,10 @@ using Paxos.Protocol.Gossip;
 
 namespace Paxos.Node.Settings;
 
-/// <summary>The node's settings after every check; <see cref="SettingTable"/> has the rules.</summary>
+/// <summary>
+/// The node's settings after every check; <see cref="SettingTable"/> has the rules. A node holds any of four roles: a proposer can lead, an
+/// acceptor votes and writes the journal (WAL), a learner holds the store, and the role client serves applications.
+/// </summary>
 internal sealed record NodeOptions
 {
     public const int DefaultMaxTxnOps = 128;

@@ -158,10 +158,12 @@ internal static class SecuritySettings
         string.Concat(name.Split('=')[0].Replace(Setting.EnvironmentPrefix, "", StringComparison.Ordinal).Where(char.IsAsciiLetter))
             .ToLowerInvariant() switch
         {
-            "autotls" or "peerautotls" => "A self-signed certificate does not authenticate. Make certificates with 'paxosctl tls create'.",
+            "autotls" or "peerautotls" => "This setting is not supported, because a self-signed certificate proves no identity. "
+                + "Make certificates with 'paxosctl tls create'.",
             "peerclientcertauth" => "With peer-cert-file, nodes always require each other's certificates. Remove this setting.",
             "peercertallowedcn" or "peercertallowedhostname" =>
-                "A node's certificate names it in the URI paxos://CLUSTER/ROLE/NODE. Set cluster-name to keep clusters of one CA apart.",
+                "Nodes are identified by the URI paxos://CLUSTER/ROLE/NODE in their certificates. "
+                    + "Set cluster-name to a different value in each cluster that shares a CA.",
             _ => null,
         };
 

@@ -90,7 +90,7 @@ internal sealed class SettingRelations(GivenSettings settings, SettingErrors err
         foreach (var group in ports.GroupBy(port => port.Port).Where(group => group.Count() > 1))
         {
             var names = string.Join(" and ", group.Select(port => port.Setting.Name));
-            errors.Add($"{names} must differ: a port speaks one protocol. They are {group.Key}.");
+            errors.Add($"{names} must differ: a port speaks one protocol. Each is set to {group.Key}.");
         }
     }
 

@@ -3,7 +3,10 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Telemetry;
 
-/// <summary>A proposer's part of the status.</summary>
+/// <summary>
+/// The section of <c>/status.json</c> for a proposer, the role that can lead. In Raft's terms, a slot is a log index, a ballot a term,
+/// chosen means committed, and trimming is log compaction.
+/// </summary>
 internal sealed record ProposerStatus
 {
     /// <summary>Standby, Preparing or Leading.</summary>
@@ -34,13 +37,13 @@ internal sealed record ProposerStatus
     public bool ChangesAcceptors { get; init; }
 }
 
-/// <summary>An acceptor's part of the status.</summary>
+/// <summary>The status of an acceptor, the role that stores proposed log entries ("votes") in its journal (WAL).</summary>
 internal sealed record AcceptorStatus
 {
     /// <summary>32 hexadecimal digits; empty while the disk is blank.</summary>
     public required string DiskId { get; init; }
 
-    /// <summary>Blank, Recorded (has an identity, not yet in a configuration) or Active.</summary>
+    /// <summary>Blank (new), Recorded (has stored the initial set of acceptors, and waits for the others to agree) or Active.</summary>
     public required string DiskState { get; init; }
 
     /// <summary>The ballot below which it rejects proposals.</summary>
@@ -80,7 +83,7 @@ internal sealed record AcceptorStatus
     public long? DiskFullInSeconds { get; init; }
 }
 
-/// <summary>A learner's part of the status.</summary>
+/// <summary>The status of a learner, the role that applies the committed log to its copy of the store.</summary>
 internal sealed record LearnerStatus
 {
     /// <summary>Null unless this process has applied a restore. It is not kept across a restart; the operator records it.</summary>
@@ -134,7 +137,7 @@ internal sealed record LearnerStatus
     public QuotaStatus Quotas { get; init; } = new();
 }
 
-/// <summary>A client node's part of the status.</summary>
+/// <summary>The status of a client node, the role that serves the API to applications.</summary>
 internal sealed record ClientStatus
 {
     /// <summary>The learner that it reads from; null while it has none.</summary>

@@ -6,8 +6,11 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Accepting;
 
 /// <summary>
-/// Tracks the identity of an acceptor's disk, the cluster that it belongs to, and whether it may vote. Acceptors are identified by disk,
-/// not by name. It exchanges identities with the other initial acceptors until the cluster is formed, and journal positions from then on.
+/// Decides whether an acceptor (a voting member) may vote with the disk that it has. Acceptors are identified by a disk id, not by name,
+/// because one whose disk was emptied has forgotten its promises. Two things must hold. First, the disk belongs to a configuration (a set
+/// of acceptors): <c>ClusterFormation</c> has bootstrapped the cluster with it, or a reconfiguration has admitted it. Second, after each
+/// start, <c>RollbackDetection</c> has confirmed that the journal (WAL) reaches the position that other acceptors remember. A disk that
+/// fails this check is "quarantined": it never votes again. Rule codes refer to protocol.md.
 /// </summary>
 public sealed class AcceptorDisk
 {

@@ -4,8 +4,10 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Protocol.Accepting;
 
 /// <summary>
-/// Bootstraps exactly one cluster from the disks of the initial acceptors. A disk moves from Blank to Recorded (it has stored a
-/// configuration) to Active. It never moves back, and only a reconfiguration may change what it recorded (rules F1 to F3 in protocol.md).
+/// Bootstraps exactly one cluster from the disks of the initial acceptors (the voters, as in etcd's <c>--initial-cluster</c>). Each disk
+/// starts Blank, with a new id. Once it knows the ids of all the others, it stores that list, the "configuration", and is Recorded. Once
+/// all have recorded the same list, it is Active. It never moves back, and only a reconfiguration may change what it recorded (rules F1 to
+/// F3 in protocol.md).
 /// </summary>
 /// <param name="initialNames">The names that the cluster is to be formed of, this one among them.</param>
 /// <param name="pinnedClusterId">If not 0, the only cluster id that this disk may accept.</param>
@@ -144,13 +146,14 @@ internal sealed class ClusterFormation(string name, IReadOnlyList<string> initia
         if (Others.Any(other => identities[other].Configuration is { } recorded && !recorded.Equals(candidate)))
         {
             Contradiction = "The initial acceptors have recorded different configurations: their lists of initial acceptors differ. "
-                + $"This one's is {string.Join(',', initialNames)}.";
+                + $"This node's list is {string.Join(',', initialNames)}. Give all nodes the same list.";
             return null;
         }
 
         if (pinnedClusterId != 0 && candidate.ClusterId != pinnedClusterId)
         {
-            Contradiction = $"These disks form cluster {candidate.ClusterId:x16}. The settings allow only {pinnedClusterId:x16}.";
+            Contradiction = $"The initial acceptors would form the new cluster {candidate.ClusterId:x16}, but cluster-id allows only "
+                + $"{pinnedClusterId:x16}. Start them with that cluster's data folders, or remove the setting.";
             return null;
         }
 

@@ -8,7 +8,9 @@ namespace Paxos.Protocol.Accepting;
 /// <summary>
 /// Detects that this acceptor's disk was restored to an older state (rules K1 and K2 in protocol.md). Such a disk has forgotten promises
 /// and votes, and nothing on it shows that; but the other acceptors remember the journal positions that were reported to them. A position
-/// is the sequence number of a "group": one group commit of the journal. An incarnation is one run of a process.
+/// is the sequence number of a "group": one group commit of the journal. An incarnation is one run of a process. After each start, the
+/// acceptor reports its position, and the others respond with the highest that they know of its disk. A position beyond the journal's end
+/// proves a rollback; any other response "confirms" the disk. The acceptor votes only once a quorum, counting itself, has confirmed it.
 /// </summary>
 internal sealed class RollbackDetection(BaseNode node, ClusterFormation formation)
 {
@@ -112,7 +114,8 @@ internal sealed class RollbackDetection(BaseNode node, ClusterFormation formatio
 
     /// <summary>
     /// Records another acceptor's position and responds with all known ones. An acceptor responds even before its own disk is confirmed, or
-    /// a full cluster restart would deadlock. A joining acceptor does not respond (rule K3).
+    /// a full cluster restart would deadlock. A joining acceptor does not respond, because it may not know the earlier positions yet and
+    /// could confirm a disk that was rolled back (rule K3).
     /// </summary>
     public void OnReport(NodeId from, JournalPositionReport report)
     {

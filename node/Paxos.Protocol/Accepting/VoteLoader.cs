@@ -5,8 +5,9 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Accepting;
 
 /// <summary>
-/// Loads votes that are no longer in memory from the journal, one page at a time, for the messages that need them. Each message is then
-/// handled again with all its checks, as if the network had delayed it.
+/// Loads an acceptor's votes (the log entries that it has accepted) from its journal (WAL) when they are no longer in memory, one page at a
+/// time, for the messages that need them. Each message is then handled again with all its checks, as if the network had delayed it. The
+/// read itself is a request to <c>NodeId.Host</c>, the process's I/O layer.
 /// </summary>
 internal sealed class VoteLoader(BaseNode node, VoteLog votes)
 {

@@ -10,9 +10,10 @@ namespace Paxos.Protocol.Accepting;
 internal sealed record VoteChunk(SlotRange Covers, IReadOnlyList<Vote> Votes, IReadOnlyList<SlotRange> Faulty);
 
 /// <summary>
-/// An acceptor's votes: the newest of each slot above <see cref="TrimmedTo"/>, and the slots whose vote is damaged ("faulty") on disk. The
-/// "tail" is the part in memory: all votes not known to be chosen, and a bounded number of chosen ones (rule V1 in protocol.md). For older
-/// votes only the slot numbers are kept. A journal read loads them into a temporary cache of pages.
+/// An acceptor's log. A vote is the entry that it has accepted for a slot (log index), and chosen means committed. It holds these votes:
+/// the newest of each slot above <see cref="TrimmedTo"/>, and the slots whose vote is damaged ("faulty") on disk. The "tail" is the part in
+/// memory: all votes not known to be chosen, and a bounded number of chosen ones (rule V1 in protocol.md). For older votes only the slot
+/// numbers are kept. A journal read loads them into a temporary cache of pages.
 /// </summary>
 internal sealed class VoteLog(ProtocolOptions options)
 {
@@ -163,7 +164,7 @@ internal sealed class VoteLog(ProtocolOptions options)
 
     /// <summary>
     /// Caches the result of a read, except slots that were trimmed or rewritten meanwhile. A vote that the journal did not return counts as
-    /// damaged, whatever the reason (rule V2).
+    /// damaged, whatever the reason: reporting "no vote" instead could hide a chosen entry (rule V2).
     /// </summary>
     public void EndRead(JournalReadResponse response, Instant now)
     {

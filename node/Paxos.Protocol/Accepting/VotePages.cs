@@ -3,8 +3,8 @@ using Paxos.Protocol.Log;
 namespace Paxos.Protocol.Accepting;
 
 /// <summary>
-/// Caches the last few journal reads. A learner that timed out on a slow disk requests the same slots again, and must then be served at
-/// once.
+/// Caches the votes (accepted log entries) that an acceptor has last read back from its journal (WAL), by slot (log index). A learner that
+/// catches up and times out on this acceptor's slow disk requests the same slots again, and must then be served at once.
 /// </summary>
 /// <param name="pagesMax">The maximum number of pages. A page holds the votes that one read returned.</param>
 internal sealed class VotePages(int pagesMax)

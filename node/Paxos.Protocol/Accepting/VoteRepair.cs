@@ -4,7 +4,10 @@ using Paxos.Protocol.Nodes;
 
 namespace Paxos.Protocol.Accepting;
 
-/// <summary>Repairs an acceptor's damaged votes by fetching the chosen batches of those slots from learners.</summary>
+/// <summary>
+/// Repairs votes (accepted log entries) that are damaged on an acceptor's disk. It fetches the chosen (committed) batch of commands for
+/// each such slot (log index) from a learner, a replica that applies the log.
+/// </summary>
 internal sealed class VoteRepair(BaseNode node, VoteLog votes)
 {
     private Instant nextRequestAt;

@@ -4,7 +4,9 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Protocol.Electing;
 
 /// <summary>
-/// Puts the chunks of one acceptor's promise together. The promise is complete when they cover every slot that Prepare named.
+/// Reassembles one acceptor's promise for a candidate in an election (Paxos phase 1). A promise is the response to Prepare. It lists the
+/// log entries that the acceptor has accepted (its votes), so it may come in several chunks. It is complete when they cover every slot (log
+/// index) from the first that Prepare named.
 /// </summary>
 /// <param name="from">The first slot that Prepare named.</param>
 internal sealed class PromiseCollector(Slot from)

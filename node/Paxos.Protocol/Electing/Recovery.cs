@@ -52,9 +52,11 @@ internal sealed record RecoveryPlan(Slot Base, IReadOnlyList<Batch> Batches, Slo
 }
 
 /// <summary>
-/// Phase 2's constraint (Lamport, "Paxos Made Simple", section 2.2, P2c) for every slot at once (rule P2 in protocol.md): in a slot that a
-/// phase-1 quorum may have voted in, the batch is that of the highest ballot voted for in the quorum; where none voted, nothing can have
-/// been chosen and a no-op closes the slot.
+/// Decides what a new leader must propose again before any new command. Unlike in Raft, it may lack committed ("chosen") entries, so it
+/// recovers them from the promises: the election responses in which acceptors list the entries that they have accepted ("votes"). For each
+/// slot (log index) above the commit index it takes the batch with the highest ballot (term). If no acceptor of the quorum voted there,
+/// nothing can have been chosen, and a no-op fills the slot. See Lamport, "Paxos Made Simple", section 2.2, P2c, and rule P2 in
+/// protocol.md.
 /// </summary>
 internal static class Recovery
 {

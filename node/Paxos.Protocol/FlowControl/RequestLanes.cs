@@ -53,8 +53,10 @@ public enum Arrival
 }
 
 /// <summary>
-/// Queues requests fairly in front of the client role, which serves them in order. Each kind and class has its own lane, because reads
-/// continue while writes wait for a disk, and serializable reads continue without a quorum.
+/// Queues API requests fairly before they reach the client role, the part of the node that sends them to the cluster in order. <c>Add</c>
+/// lets a request pass or queues it; after each <c>Finish</c>, <c>TakeDue</c> yields those that may follow. Each kind of request and each
+/// priority class has its own queue ("lane"), because reads continue while writes wait for a disk, and serializable reads continue without
+/// a quorum.
 /// </summary>
 public sealed class RequestLanes
 {

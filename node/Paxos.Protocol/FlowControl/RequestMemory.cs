@@ -45,8 +45,10 @@ public abstract class RequestReservation(RequestClass requestClass)
 }
 
 /// <summary>
-/// Admission control: limits the calls and request bytes in a client node. A caller can send one HTTP/2 stream window unasked, so a small
-/// request gets its memory at once or is refused. A large one reserves a window and waits for the rest.
+/// Admission control: limits the calls and request bytes in a node that serves the API. A "small" request fits into one HTTP/2 stream
+/// window, which a caller can send without permission, so it gets its memory at once or is refused (<c>TryResize</c>). A "large" one tries
+/// <c>TryTakeLarge</c>; failing that, it reserves one window (<c>TryHoldWindow</c>) and stays unread until its memory is granted
+/// (<c>Wait</c>). A call begins with <c>TryEnter</c> and ends with <c>Leave</c>.
 /// </summary>
 /// <remarks>
 /// A connection may hold four times the free memory (a dynamic threshold, as in switch buffers). So one caller can use four fifths, and any

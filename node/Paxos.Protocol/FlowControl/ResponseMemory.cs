@@ -25,8 +25,10 @@ public sealed class ResponseReservation(ulong connection, long responseBytes, lo
 }
 
 /// <summary>
-/// The memory budget for responses (rule S4 in protocol.md). One connection gets at most a quarter, and each size class leaves a part to
-/// the smaller classes (rule S5). One response per class and per connection may exceed these limits, so that none starves.
+/// The memory budget for responses to clients: a response waits until its bytes can be reserved. So that callers that do not read cannot
+/// block the others, one connection gets at most a quarter, and responses are grouped into four size classes, each of which leaves some
+/// memory to the smaller ones. One response per class and per connection may exceed these limits, so that none starves (rules S4 and S5 in
+/// protocol.md).
 /// </summary>
 public sealed class ResponseMemory(long capacity)
 {

@@ -1,8 +1,8 @@
 namespace Paxos.Protocol.FlowControl;
 
 /// <summary>
-/// The largest store that the learners can hold. Disk limits its total size. Memory limits its size excluding separated values: the large
-/// values that are kept in value files.
+/// The largest store that the learners (its replicas) can hold. Disk limits its total size. Memory limits its size excluding separated
+/// values: the large values that are kept in value files.
 /// </summary>
 /// <param name="Memory">Null while no learner reports it.</param>
 /// <param name="Disk">Null if no disk limit is known.</param>
@@ -65,7 +65,7 @@ public sealed record EffectiveQuota(long QuotaBytes, SizeLimit? Memory)
 
     /// <summary>A warning if the quota cannot be reached; otherwise null.</summary>
     public string? Warning => IsMemory && QuotaBytes > 0
-        ? $"Unless its values become larger, the store refuses writes before the quota of {QuotaBytes >> 20} MiB is reached: "
-            + $"{Memory!.Describe()}. Or lower quota-mebibytes."
+        ? $"At the current value sizes, the store refuses writes before the quota of {QuotaBytes >> 20} MiB is reached: "
+            + $"{Memory!.Describe()}. Or lower quota-mebibytes to that size."
         : null;
 }

@@ -1,8 +1,9 @@
 namespace Paxos.Protocol.FlowControl;
 
 /// <summary>
-/// One node's write flow control. From the nodes' capacity reports and the store's size it derives the write credit, this node's own
-/// report, and whether writes are accepted.
+/// Stops writes before the store outgrows its quota, or the memory or disks of its replicas. From the capacity that all nodes gossip and
+/// from periodic checks of the store's size, it derives how much this node may still write, what it gossips itself, and whether writes are
+/// accepted. Every node has one, but only client nodes (those that serve the API) admit writes.
 /// </summary>
 public sealed class WriteControl
 {

@@ -15,8 +15,10 @@ public sealed record WaitingWrite(long Number, long Bytes, long KnownBytes, Acti
 public readonly record struct SizeCheck(long EndedBytes, long LastWaiting);
 
 /// <summary>
-/// Limits how much a client node writes between two checks of the store's size (rule S1 in protocol.md). Each check grants credit for a
-/// part of the free capacity. A write that exceeds the credit waits, and triggers the next check early.
+/// Keeps writes from overrunning the quota, or the memory and disks of the learners (the store's replicas). A client node (API server)
+/// knows the store's size only by polling it (<c>BeginCheck</c>, <c>EndCheck</c>). Each such check grants "credit": this node's part of the
+/// free capacity, in bytes that it may write until the next check. A write that exceeds the credit waits and triggers the next check early,
+/// which admits it, refuses it, or calls for a compaction or the alarm NOSPACE (rule S1 in protocol.md).
 /// </summary>
 public sealed class WriteCredit
 {
@@ -104,6 +106,7 @@ public sealed class WriteCredit
     /// </param>
     public void EndCheck(SizeCheck check, StoreSize? size)
     {
+        // The earlier cause is kept while the alarm is active. Without a response, it is kept unless the alarm was still to be raised.
         var previousCause = size?.HasAlarm ?? !NeedsAlarm ? AlarmCause : null;
         Size = size;
         wasChecked = true;

@@ -1,7 +1,8 @@
 namespace Paxos.Protocol.Gossip;
 
 /// <summary>
-/// The messages between members:
+/// The messages of SWIM gossip, by which members (here a, b and c) find each other and detect failures. 3 and 4 are incarnation
+/// numbers: a member raises its own to refute a claim that it is down.
 /// <code>
 /// probe       a ── Ping ─────────────────▶ b      b ── Ack ──▶ a
 /// indirect    a ── PingRequest(b) ──▶ c ── Ping ──▶ b ── Ack ──▶ c ── Ack ──▶ a      (or c ── ProbeNack ──▶ a)
@@ -15,7 +16,8 @@ namespace Paxos.Protocol.Gossip;
 public abstract record GossipMessage(Member Sender) : Message;
 
 /// <summary>
-/// What the sender believes of another member, sent with a probe (SWIM, section 4.1) or in a full exchange.
+/// A piggybacked membership update: what the sender believes of another member, sent with a probe (SWIM, section 4.1) or in a full
+/// exchange.
 /// </summary>
 /// <param name="Member">The member as the sender sees it.</param>
 /// <param name="Accuser">The member that suspects it or declared it dead; empty for other states.</param>

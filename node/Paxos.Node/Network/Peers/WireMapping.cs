@@ -58,12 +58,14 @@ internal static class WireMapping
 
         if (!SettingRule.Name.IsValid(frame.Sender))
         {
-            throw Malformed($"A frame's sender must be {SettingRule.Name.Requirement}. It has {frame.Sender.Length} characters.");
+            throw Malformed($"A frame's sender must be {SettingRule.Name.Requirement}. "
+                + $"The invalid name has {frame.Sender.Length} characters.");
         }
 
         if (!NamedEndpoint.IsAddress(frame.SenderAddress))
         {
-            throw Malformed($"A frame's sender address must be host:port. It has {frame.SenderAddress.Length} characters.");
+            throw Malformed("A frame's sender address must be host:port. "
+                + $"The invalid address has {frame.SenderAddress.Length} characters.");
         }
 
         if (frame.Parcels.Count > ParcelsMax)

@@ -10,7 +10,11 @@ using Paxos.Node.Telemetry.Logging;
 
 namespace Paxos.Node.Network.Tls;
 
-/// <summary>Validates the TLS handshake of an incoming connection. The rules of all ports are here, so that none is missed.</summary>
+/// <summary>
+/// Validates the TLS handshake of an incoming connection. The rules of all ports are here, so that none is missed. A certificate must chain
+/// to a CA of the port and match the allowed names. On the peer port it must also name a node or the Kubernetes operator in a URI SAN,
+/// <c>paxos://CLUSTER/ROLE/NAME</c>. A node that was started with etcd's flags also accepts peers without that URI (<c>IsEtcdMember</c>).
+/// </summary>
 internal sealed class CallerHandshake(NodeCertificates certificates, NodeListener listener) : Handshake
 {
     // A separate resolver, so that the names in callers' certificates cannot use up the lookups that this node's links need.

@@ -76,6 +76,7 @@ internal sealed partial class CertificateWatcher(
         3604,
         LogLevel.Warning,
         "The peer certificate {Path} has no paxos:// URI. Such certificates are checked by etcd's rules (CA, host, allowed names), so "
-        + "whoever holds one can speak as any member. Keep the peers' CA for members, or set --peer-cert-allowed-cn.")]
+        + "whoever holds one can speak as any member. Let the peer CA issue certificates only to members, "
+        + "or set --peer-cert-allowed-cn.")]
     private partial void LogMissingNodeUri(string path);
 }

@@ -6,7 +6,11 @@ using Paxos.Node.Settings;
 
 namespace Paxos.Node.Network.Tls;
 
-/// <summary>The node's certificates, trusted CAs and web UI password, as loaded from their files. Each may be absent.</summary>
+/// <summary>
+/// The node's certificates, trusted CAs and web UI password, as loaded from their files. Each may be absent. <c>Server</c> is the
+/// certificate of the client and web ports, and <c>Peer</c> that of the peer port. <c>Options.IsEtcd</c> means that the node was started
+/// with etcd's flags, so etcd's looser rules for certificates apply.
+/// </summary>
 internal sealed class NodeCertificates
 {
     private static readonly TlsCipherSuite[] Tls13Suites =
@@ -96,8 +100,8 @@ internal sealed class NodeCertificates
             .Where(needed => !uris.Any(uri => uri.Role == needed.Role && uri.Names(needed.Cluster, needed.Name))).ToList();
         if (missing.Count > 0 && !(Options.IsEtcd && uris.Count == 0))
         {
-            return $"It must name this node with {NodeUri.Describe(missing)}. It has {NodeUri.Describe(uris)}. "
-                + "Give this node's certificate ('paxosctl tls create'), or correct name, role or cluster-name.";
+            return $"The certificate must name this node with {NodeUri.Describe(missing)}. It has {NodeUri.Describe(uris)}. "
+                + "Give this node's certificate ('paxosctl tls create'), or correct the setting name, role or cluster-name.";
         }
 
         // Verify this node's own certificate: all nodes trust the same CAs, so peers would reject it for the same reasons.

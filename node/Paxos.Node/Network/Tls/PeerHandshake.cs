@@ -7,7 +7,11 @@ using Paxos.Node.Telemetry.Logging;
 
 namespace Paxos.Node.Network.Tls;
 
-/// <summary>The handshake of a connection that this node dials.</summary>
+/// <summary>
+/// Configures and validates the TLS handshake of an outgoing connection to another node. The peer's certificate must name that node in a
+/// URI SAN, <c>paxos://CLUSTER/ROLE/NAME</c>. If this node was started with etcd's flags, a certificate without such a URI must be valid
+/// for the dialled host instead.
+/// </summary>
 internal sealed class PeerHandshake : Handshake
 {
     private readonly NodeCertificates certificates;

@@ -4,7 +4,10 @@ using Paxos.Node.Telemetry.Events;
 
 namespace Paxos.Node.Observability.Collecting;
 
-/// <summary>Merges the activity reports of all nodes into the cluster overview: recent events, and traffic per sampling period.</summary>
+/// <summary>
+/// Merges the activity reports of all nodes into the cluster overview: recent events, and traffic per five-second sampling period. The web
+/// UI and paxosctl show the result.
+/// </summary>
 internal static class OverviewBuilder
 {
     /// <summary>Reports within this window describe the same event. It covers gossip's propagation time and some clock skew.</summary>
@@ -54,7 +57,8 @@ internal static class OverviewBuilder
         return 0;
     }
 
-    // Deduplicates events that several nodes report. A repeat from the same node is a new occurrence, unless the event is unique.
+    // Deduplicates events that several nodes report. A repeat from the same node is a new occurrence, unless the event can happen only once
+    // in a cluster (Unique), such as the election at one ballot.
     private static List<ClusterEvent> Merge(IEnumerable<ClusterEvent> reports)
     {
         var merged = new List<ClusterEvent>();

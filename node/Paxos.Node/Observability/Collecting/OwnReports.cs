@@ -7,7 +7,10 @@ using Paxos.Node.Telemetry.Logging;
 
 namespace Paxos.Node.Observability.Collecting;
 
-/// <summary>This node's events, traffic and log lines, as its part of the cluster overview. Thread-safe.</summary>
+/// <summary>
+/// Reads this node's recent events, traffic and log lines. The node that serves the web UI or paxosctl collects these from all members and
+/// merges them into the cluster's overview and log. Thread-safe.
+/// </summary>
 internal sealed class OwnReports(
     INodeStatusSource status, EventHistory events, ClientRequests requests, LogRing logs, TimeProvider timeProvider)
 {

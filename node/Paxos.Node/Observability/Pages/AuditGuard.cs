@@ -11,9 +11,9 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Node.Observability.Pages;
 
 /// <summary>
-/// Restricts the audit log, which names users, roles and keys, to root and holders of the web UI password while authentication is
-/// enabled. A client port refuses the log to others. The web port serves it without the audit lines, because administrators and the
-/// operator need the rest.
+/// Guards the HTTP paths that serve the node's log, because its audit lines name users, roles and keys. While authentication is enabled
+/// (<c>access.IsEnabled</c>), only root, the Kubernetes operator's certificate and the web UI password give access to those lines. Any
+/// other caller gets status 401 on a client port, and the log without its audit lines on the web port.
 /// </summary>
 internal sealed class AuditGuard(
     NodeCertificates certificates, KnownAccess access, StoreGateway store, CallGuard calls, LoginCheck logins, CallAudit audit)

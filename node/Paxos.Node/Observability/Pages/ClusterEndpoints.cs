@@ -14,7 +14,10 @@ using Paxos.Node.Telemetry;
 
 namespace Paxos.Node.Observability.Pages;
 
-/// <summary>The read-only HTTP API behind the web UI at <c>/</c>.</summary>
+/// <summary>
+/// The read-only HTTP API behind the web UI at <c>/</c>. It serves the status, the overview, the merged log and queries of the store. Only
+/// a client node (a node with the role client, which serves etcd's API) can run such a query.
+/// </summary>
 /// <param name="queries">Null unless this is a client node. Other nodes forward store queries to one.</param>
 internal sealed class ClusterEndpoints(
     INodeStatusSource status, ActivityService activity, MemberCalls members, NodeOptions options, PageQueries? queries = null)
@@ -136,7 +139,7 @@ internal sealed class ClusterEndpoints(
         }
 
         Metadata headers = request.Headers[Credentials.TokenHeader] is [{ } token] ? [new(Credentials.TokenHeader, token)] : [];
-        var failure = new RpcException(new Status(StatusCode.Unavailable, "No client node is running. Start one."));
+        var failure = new RpcException(new Status(StatusCode.Unavailable, "No client node is running. Start one with --role client."));
         var clients = status.Last.Members.Where(member => member.Roles.Contains("client") && !MemberCalls.IsAway(member));
         foreach (var client in clients.OrderBy(member => member.State != "Alive"))
         {

@@ -5,7 +5,11 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Observability.Pages;
 
-/// <summary>Writes the etcd-compatible metrics of this process's roles, so that etcd's dashboards and alerts work.</summary>
+/// <summary>
+/// Writes the etcd-compatible metrics of this process's roles, so that etcd's dashboards and alerts work. The work of an etcd member is
+/// divided among roles: the acceptor writes the journal (the WAL), the learner holds the store, and the client role serves the API. A
+/// learner here is not etcd's non-voting member.
+/// </summary>
 internal static class EtcdMetrics
 {
     // These series are exported even at 0, because rate() misses the first failure of a series that only appears with it.
@@ -50,7 +54,7 @@ internal static class EtcdMetrics
         text.Gauge("etcd_server_is_leader", "1 while this node leads.", status.Leader == status.Name ? 1 : 0);
         text.Gauge("etcd_server_is_learner", "1 while this member waits for its promotion.", status.AwaitsPromotion ? 1 : 0);
         text.Counter("etcd_server_leader_changes_seen_total", "Leader changes that this node has seen.", meters.LeaderChanges.Value);
-        text.Gauge("etcd_server_proposals_committed_total", "Committed log slots; each holds a batch.", status.ChosenSlot);
+        text.Gauge("etcd_server_proposals_committed_total", "Committed log entries, each a batch of writes.", status.ChosenSlot);
         text.Gauge("etcd_server_proposals_applied_total", "Slots known to be applied.", status.AppliedSlot);
         text.Gauge(
             "etcd_server_quota_backend_bytes",

@@ -6,7 +6,11 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Observability.Pages;
 
-/// <summary>Composes <c>/metrics</c> from the node's status, the counts of log lines and events, and the runtime's own figures.</summary>
+/// <summary>
+/// Composes <c>/metrics</c> from the node's status, the counts of log lines and events, and the runtime's own figures. In Raft's terms, a
+/// slot is a log index, a ballot a term, and chosen means committed. A proposer can lead, an acceptor stores log entries (votes) in its
+/// journal (WAL), a learner applies them to the store, and a client node serves the API. Trimming is log compaction.
+/// </summary>
 internal static class MetricsPage
 {
     private static readonly string[] ProposerStates = ["Standby", "Preparing", "Leading"];
@@ -69,7 +73,8 @@ internal static class MetricsPage
             "paxos_acceptors_changing",
             "1 on the leader while a change of the acceptors is not complete.",
             Flag(status.Proposer?.ChangesAcceptors == true));
-        text.Gauge("paxos_ballot_round", "The round of the highest ballot known.", NodeStatus.RoundOf(status.Ballot));
+        text.Gauge("paxos_ballot_round",
+            "The round (like Raft's term) of the highest ballot that this node knows.", NodeStatus.RoundOf(status.Ballot));
         text.Gauge("paxos_chosen_slot", "The commit index: all slots up to it are chosen.", status.ChosenSlot);
         text.Gauge("paxos_applied_slot", "The last slot known to be applied.", status.AppliedSlot);
     }
@@ -97,7 +102,8 @@ internal static class MetricsPage
         text.Gauge("paxos_proposer_queued_commands", "Commands queued at the leader, not yet proposed.", proposer.QueuedCommands);
         text.Gauge("paxos_proposer_next_slot", "The slot of the next batch; 0 unless this node leads.", proposer.NextSlot);
         text.Gauge("paxos_proposer_last_election_seconds", "Duration of this node's last election.", Seconds(proposer.LastElectionMs));
-        text.Gauge("paxos_proposer_trim_slot", "The last slot whose votes acceptors may delete; 0 unless it leads.", proposer.TrimTo);
+        text.Gauge("paxos_proposer_trim_slot",
+            "The slot up to which acceptors may delete their log; 0 unless this node leads.", proposer.TrimTo);
         text.Gauge(
             "paxos_proposer_trim_blocked",
             "1 while this leader cannot trim the log until learners take snapshots; the acceptors' disks fill meanwhile.",
@@ -112,10 +118,11 @@ internal static class MetricsPage
         }
 
         var round = NodeStatus.RoundOf(acceptor.PromisedBallot);
-        text.Gauge("paxos_acceptor_promised_ballot_round", "The round of the promised ballot.", round);
+        text.Gauge("paxos_acceptor_promised_ballot_round",
+            "The round (like Raft's term) of the ballot below which this acceptor rejects proposals.", round);
         text.Gauge("paxos_acceptor_votes", "Slots that this acceptor holds a vote for.", acceptor.Votes);
         text.Gauge("paxos_acceptor_chosen_slot", "The last slot that this acceptor knows to be chosen.", acceptor.ChosenTo);
-        text.Gauge("paxos_acceptor_trimmed_slot", "The last slot whose votes were trimmed.", acceptor.TrimmedTo);
+        text.Gauge("paxos_acceptor_trimmed_slot", "The slot up to which this acceptor has deleted its log.", acceptor.TrimmedTo);
         text.Gauge("paxos_acceptor_active", "1 when this acceptor's disk is in the configuration.", Flag(acceptor.DiskState == "Active"));
         text.Gauge("paxos_acceptor_no_space", "1 while a full disk stops this acceptor voting.", Flag(acceptor.SpaceState != "Ok"));
         text.Gauge("paxos_acceptor_faulty_slots", "Damaged slots not yet repaired.", acceptor.FaultySlots);
@@ -147,7 +154,8 @@ internal static class MetricsPage
         text.Gauge("paxos_archive_slot", "The slot up to which the archive has every write.", archive.ArchivedSlot);
         text.Gauge("paxos_archive_lag_seconds", "The age of the oldest unarchived write.", Seconds(archive.LagMilliseconds));
         text.Gauge("paxos_archive_backup_time_seconds", "Unix time of the latest backup; 0 if there is none.", UnixTime(archive.BackupAt));
-        text.Gauge("paxos_archive_verified_time_seconds", "Unix time of the last verification; 0 if never.", UnixTime(archive.VerifiedAt));
+        text.Gauge("paxos_archive_verified_time_seconds",
+            "Unix time at which the backup archive was last verified; 0 if never.", UnixTime(archive.VerifiedAt));
         text.Gauge("paxos_archive_damaged",
             "1 while an object needed to restore the latest state is damaged or missing.", Flag(archive.Damaged));
         text.Gauge("paxos_archive_unverified", "1 if a verification is overdue or did not complete.", Flag(archive.IsVerificationMissing));
@@ -172,7 +180,7 @@ internal static class MetricsPage
         text.Gauge("paxos_learner_sessions", "Client sessions in the replicated state.", learner.Sessions);
         text.Gauge(
             "paxos_learner_lease_overdue_seconds",
-            "How long a lease's expiry is overdue by the learner's clock while cluster time is stalled.",
+            "How long ago a lease should have expired but did not, because the replicated clock has stalled; otherwise 0.",
             learner.LeaseOverdueMilliseconds / 1_000.0);
         text.Gauge("paxos_learner_store_bytes", "Bytes of keys and values, old revisions included.", learner.StoreBytes);
         text.Gauge("paxos_learner_snapshot_slot", "The last slot in the latest durable snapshot.", learner.SnapshotSlot);
@@ -186,16 +194,18 @@ internal static class MetricsPage
 
     private static void WriteValues(PrometheusText text, ValuesStatus values)
     {
-        text.Gauge("paxos_learner_value_bytes", "Bytes of separated values, which are stored in value files.", values.Bytes);
-        text.Gauge("paxos_learner_value_cached_bytes", "Bytes of separated values that are cached in memory.", values.CachedBytes);
+        text.Gauge("paxos_learner_value_bytes", "Bytes of large values, which are stored in files apart from their keys.", values.Bytes);
+        text.Gauge("paxos_learner_value_cached_bytes", "Bytes of large values that are cached in memory.", values.CachedBytes);
         text.Gauge("paxos_learner_value_file_bytes", "Bytes of the learner's value files, including garbage.", values.Files.FileBytes);
         text.Gauge("paxos_learner_values_missing", "Values that are damaged, or have not come from another learner yet.", values.Missing);
         text.Gauge(
-            "paxos_learner_values_lost", "Missing values that no running learner has.", values.Files.AreMissingLost ? values.Missing : 0);
+            "paxos_learner_values_lost",
+            "Large values that this learner lacks and no running learner can supply.",
+            values.Files.AreMissingLost ? values.Missing : 0);
         text.Counter(
-            "paxos_learner_value_reads_total", "Cache misses that read from disk; excludes streamed responses.", values.Files.Reads);
+            "paxos_learner_value_reads_total", "Disk reads of uncached large values, except for streamed responses.", values.Files.Reads);
         text.Counter("paxos_learner_value_packed_bytes_total",
-            "Bytes of values rewritten by garbage collection.", values.Files.PackedBytes);
+            "Bytes of large values that were rewritten to reclaim space in value files.", values.Files.PackedBytes);
         text.Counter("paxos_learner_values_damaged_total", "Values that were found damaged.", values.Files.Damaged);
     }
 
@@ -326,7 +336,7 @@ internal static class MetricsPage
         text.Counter("dotnet_gc_allocated_bytes_total", "Bytes allocated on the managed heap.", GC.GetTotalAllocatedBytes());
         text.Counter(
             "dotnet_gc_pause_seconds_total",
-            "Time for which the collector stopped the process.",
+            "Total time for which the garbage collector paused the process.",
             GC.GetTotalPauseDuration().TotalSeconds);
         text.Gauge("dotnet_threadpool_threads", "Threads of the runtime's pool.", ThreadPool.ThreadCount);
     }

@@ -61,7 +61,8 @@ internal sealed class RelayedNodePages(
         {
             await write(http, http.Request.RouteValues["name"] is string name && names.Contains(name)
                 ? name
-                : throw new RpcException(new Status(StatusCode.NotFound, $"There is no such node. There are {string.Join(", ", names)}.")));
+                : throw new RpcException(
+                    new Status(StatusCode.NotFound, $"There is no such node. The known nodes are {string.Join(", ", names)}.")));
         }
         catch (RpcException failure) when (!http.Response.HasStarted)
         {

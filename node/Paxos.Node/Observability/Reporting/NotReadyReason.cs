@@ -8,7 +8,10 @@ using Paxos.Protocol.Roles;
 
 namespace Paxos.Node.Observability.Reporting;
 
-/// <summary>Why a role cannot do its work.</summary>
+/// <summary>
+/// Why one of the process's roles (proposer, acceptor, learner or client) is not ready. The node's status and <c>/readyz</c> show it, and
+/// gossip sends the condition to the other nodes.
+/// </summary>
 /// <param name="Condition">The reason in one word.</param>
 /// <param name="Reason">The reason in a sentence, for a person.</param>
 /// <param name="Detail">Extra text that is gossiped with the condition; usually empty.</param>
@@ -40,6 +43,8 @@ internal sealed record NotReadyReason(NodeCondition Condition, string Reason, st
         $"a disk sync has been running for {(long)time.TotalSeconds} s; this acceptor does not vote until it completes",
         ReportedCondition.FormatRoundedDown(time));
 
+    // Classifies a role that is known not to be ready; the first match wins. An acceptor's disk is "confirmed" once other acceptors have
+    // verified that it was not rolled back, and "quarantined" if it must never vote again.
     private static NodeCondition ConditionOf(BaseNode role) => role switch
     {
         Learner { DivergedReason.Length: > 0 } => NodeCondition.Diverged,

@@ -8,7 +8,11 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Observability.Reporting;
 
-/// <summary>The combined state of a process's roles, from which its status and gossip are built.</summary>
+/// <summary>
+/// The combined state of the roles in one process (proposer, acceptor, learner, client), from which <c>StatusReporter</c> builds the node's
+/// status and gossip. In Raft's terms, a slot is a log index, a ballot a term, chosen means committed, and a configuration is the set of
+/// voters.
+/// </summary>
 /// <param name="Configuration">The newest configuration that one of them knows; null while none has one.</param>
 /// <param name="Leader">The leader's name; empty while none is known.</param>
 /// <param name="Ballot">The highest ballot that any of them knows.</param>

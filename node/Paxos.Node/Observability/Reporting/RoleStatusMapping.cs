@@ -8,7 +8,10 @@ using Paxos.Protocol.Roles;
 
 namespace Paxos.Node.Observability.Reporting;
 
-/// <summary>Makes the roles' parts of the status; only the owner of the event loop may call it.</summary>
+/// <summary>
+/// Copies the live state of each Paxos role into its immutable section of <c>/status.json</c>. The roles are not thread-safe, so only the
+/// thread that is running the node's event loop may call it.
+/// </summary>
 internal static class RoleStatusMapping
 {
     public static ProposerStatus? ToStatus(Proposer? proposer) => proposer is null ? null : new ProposerStatus

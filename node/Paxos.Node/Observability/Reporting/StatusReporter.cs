@@ -20,8 +20,10 @@ using Paxos.Protocol.Store;
 namespace Paxos.Node.Observability.Reporting;
 
 /// <summary>
-/// Reads the roles and publishes the node's status: four times a second while it is being read, otherwise once a second. Each second it
-/// also gossips this node's condition, and updates the peer links' address book.
+/// Builds the immutable <c>NodeStatus</c> behind <c>/status.json</c>, the metrics and the probes from the state of this process's Paxos
+/// roles. It runs on the event loop: four times a second while the status is being read, otherwise once a second. Each second it also
+/// gossips this node's progress and conditions (its "hints", such as <c>NoSpace</c>), logs changes of the cluster's health, and passes the
+/// members' addresses on to the peer connections.
 /// </summary>
 internal sealed class StatusReporter : INodeStatusSource, ITickObserver
 {
@@ -176,6 +178,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         }
     }
 
+    // Only while the leader reports that it cannot trim (compact) the log, because the acceptor's journal then grows without bound.
     private TimeSpan? EstimateTimeUntilDiskFull(Instant now)
     {
         if (current.Acceptor is not { } acceptor)
@@ -250,7 +253,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         var chosen = Math.Max(facts.ChosenTo.Number, applied);
         var cluster = CreateClusterFacts(facts, condition, members) with { Writes = requests.Writes.Verdict };
 
-        // Obstacle is set while members of a previous cluster keep this node from serving.
+        // Obstacle says why this node does not serve: it has formed a new cluster, but members of its previous one still connect.
         var health = formerCluster.Obstacle is { } obstacle ? HealthEvaluator.Down(obstacle) : HealthEvaluator.Evaluate(cluster);
         requests.Health = health;
         var size = ownLearner?.Store is { } store

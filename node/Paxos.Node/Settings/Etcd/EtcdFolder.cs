@@ -2,7 +2,10 @@ using System.Text.Json;
 
 namespace Paxos.Node.Settings.Etcd;
 
-/// <summary>The entry <c>member</c> of a data folder, where etcd keeps its files.</summary>
+/// <summary>
+/// Recognizes a data folder that etcd's <c>snapshot restore</c> has written, by its subfolder <c>member</c>. A node that starts on such a
+/// folder takes its initial members from there.
+/// </summary>
 internal static class EtcdFolder
 {
     public const string Name = "member";

@@ -5,7 +5,9 @@ using System.Text;
 namespace Paxos.Node.Settings.Etcd;
 
 /// <summary>
-/// Determines this member and its peers: from <c>--initial-cluster</c> or a restore at first, and later from the data folder.
+/// Determines the names and peer addresses of this member and the others, for a node that is started with etcd's flags. At the first start
+/// they come from <c>--initial-cluster</c>, or from the WAL that etcd's <c>snapshot restore</c> wrote. Later starts use the list that the
+/// node has saved in its data folder.
 /// </summary>
 internal sealed class EtcdMembers
 {
@@ -122,7 +124,8 @@ internal sealed class EtcdMembers
     private List<NamedEndpoint> ChooseRestored(
         List<(string Name, string Url)> restored, List<NamedEndpoint> listed, string name, string data)
     {
-        const string Advice = "Restore each member's folder with its --name, its --initial-advertise-peer-urls and one --initial-cluster";
+        const string Advice = "Restore each member's folder with its --name, its --initial-advertise-peer-urls "
+            + "and the same --initial-cluster";
         var folder = $"{data}/{EtcdFolder.Name}";
         var names = string.Join(", ", restored.Select(member => member.Name));
         var listsOnlySelf = listed.TrueForAll(node => node.Name == name);
@@ -130,13 +133,14 @@ internal sealed class EtcdMembers
         {
             if (restored is [] && listed is [])
             {
-                flags.Errors.Add($"{folder} is restored, but its members cannot be read from wal/. Check that the node's user owns it, or "
-                    + "name all members in --initial-cluster.");
+                flags.Errors.Add($"{folder} was restored from a snapshot, but its members cannot be read from wal/. "
+                    + "Check that the node's user owns the folder, or name all members in --initial-cluster.");
             }
             else if (IsJoining && !listsOnlySelf)
             {
-                flags.Errors.Add($"{folder} is restored and forms a new cluster, but it names no members, "
-                    + $"and --initial-cluster-state is existing. {Advice}; or start all with state new and a complete --initial-cluster.");
+                flags.Errors.Add($"{folder} was restored from a snapshot and forms a new cluster, but it names no members, "
+                    + $"and --initial-cluster-state is existing. {Advice}; "
+                    + "or start all members with --initial-cluster-state=new and a complete --initial-cluster.");
             }
 
             return listed;

@@ -5,8 +5,9 @@ using Paxos.Protocol;
 namespace Paxos.Node.Settings.Etcd;
 
 /// <summary>
-/// Translates etcd's flags into the settings of a node with all four roles, which are then checked as any others are. A flag that is given
-/// wins over a <c>PAXOS_</c> variable, and that over etcd's default.
+/// Translates etcd's flags into this program's own settings, for a node that holds all four roles (proposer, acceptor, learner, client) and
+/// so acts like one etcd member. <c>NodeOptionsReader</c> then validates them. The precedence is: an explicit flag, a <c>PAXOS_</c>
+/// variable, etcd's default.
 /// </summary>
 internal sealed class EtcdOptionsReader
 {
@@ -93,7 +94,7 @@ internal sealed class EtcdOptionsReader
         var gates = flags.Items("feature-gates").ToLookup(gate => gate.Split('=')[0].Trim() == "SetMemberLocalAddr");
         if (gates[false].Any())
         {
-            flags.Warnings.Add($"No effect: {string.Join(", ", gates[false])} of --feature-gates. They are specific to etcd.");
+            flags.Warnings.Add($"No effect: {string.Join(", ", gates[false])} of --feature-gates. These gates are specific to etcd.");
         }
 
         var isOn = flags.IsOn("set-member-localaddr") || gates[true].Any(gate => gate.Split('=')[^1].Trim() is ['t' or 'T' or '1', ..]);
@@ -200,7 +201,8 @@ internal sealed class EtcdOptionsReader
         {
             Set(Token, tokenTtl, $"{Math.Clamp((long)time.TotalSeconds, tokenTtl.Rule.Range.Low, tokenTtl.Rule.Range.High)}");
             Set(Token, SecuritySettings.AuthTokenFixed, "true");
-            flags.Warnings.Add($"Of --{Token}=jwt only ttl is used: the cluster signs tokens with its own key, and accepts no others.");
+            flags.Warnings.Add($"All options of --{Token}=jwt except ttl are ignored: "
+                + "the cluster signs tokens with its own key, and accepts no other tokens.");
         }
         else if (words is not ["simple", ..])
         {

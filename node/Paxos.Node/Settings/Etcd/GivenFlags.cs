@@ -86,7 +86,7 @@ internal sealed class GivenFlags
             if (argument is not ['-', _, ..] or "--")
             {
                 Errors.Add(argument is "gateway" or "grpc-proxy"
-                    ? $"There is no '{argument}'. For a proxy run 'paxos-node --role client'."
+                    ? $"etcd's subcommand '{argument}' is not supported. For a proxy run 'paxos-node --role client'."
                     : $"'{argument}' is not a valid flag. Write flags as --name=value; a switch takes its value only after '='.");
                 return;
             }

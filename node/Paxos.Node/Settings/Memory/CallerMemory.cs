@@ -1,7 +1,7 @@
 namespace Paxos.Node.Settings.Memory;
 
-/// <summary>The memory of the connections, streams and watches of applications.</summary>
-/// <param name="Bytes">What they are charged.</param>
-/// <param name="LimitBytes">Their limit at the store's current size.</param>
-/// <param name="Refusals">How many were refused since the start.</param>
+/// <summary>How much memory clients' connections, streams and watches use on this node, for its status and metrics.</summary>
+/// <param name="Bytes">The memory that is accounted to them.</param>
+/// <param name="LimitBytes">Their limit, which shrinks as the store grows.</param>
+/// <param name="Refusals">How many were refused for lack of memory since the process started.</param>
 internal sealed record CallerMemory(long Bytes, long LimitBytes, long Refusals);

@@ -4,8 +4,9 @@ using Paxos.Protocol.Store;
 namespace Paxos.Node.Settings.Memory;
 
 /// <summary>
-/// How a process divides its memory. Whatever grows with the load takes its bytes from one of these shares, and the shares of the process's
-/// roles fit into its heap together. A share of a role that the process does not hold has a size too, but is not counted.
+/// Divides the process's memory limit into budgets ("shares"), one for each queue or cache that grows with the load. Which ones count
+/// depends on its roles: a client node serves the API, a proposer can lead, an acceptor stores log entries (votes), and a learner holds the
+/// store, which gets the remaining heap. The shares of other roles have a size too, but no memory is set aside for them.
 /// </summary>
 internal sealed record MemoryShares
 {
@@ -104,6 +105,9 @@ internal sealed record MemoryShares
         var share = Math.Clamp(unclampedShare, ShareBytesMin, ShareBytesMax);
         var tailBytes = Math.Clamp(unclampedShare, ShareBytesMin / 2, TailBytesMax);
         var queueBytes = Math.Min(share, QueueBytesMax);
+
+        // The terms, in order: idle heap and peer messages in both directions; requests; responses and watches; views and the log's tail;
+        // the archive; the leader's queue; the votes' tail.
         var workingBytes = IdleBytes + (4 * queueBytes)
             + (isClient ? share : 0)
             + (isClient || isLearner ? 2 * share : 0)

@@ -7,7 +7,9 @@ namespace Paxos.Node.Telemetry.Events;
 
 /// <summary>
 /// Maps an event of the protocol core to its log message. Critical: this node cannot work until an administrator acts. Warning: an
-/// administrator may have to act. Information: changes of roles, leaders and members. Debug: routine protocol steps.
+/// administrator may have to act. Information: changes of roles, leaders and members. Debug: routine protocol steps. In Raft's terms, a
+/// slot is a log index, a ballot a term, a vote a log entry that an acceptor has stored, and trimming is log compaction. A learner is a
+/// replica of the store.
 /// </summary>
 internal sealed record EventMessage(LogLevel Level, int Id, string Template, params object?[] Values)
 {
@@ -32,7 +34,8 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
             Critical, 1005, "{Role}: the disk cannot be trusted and never votes again; replace it. {Reason}", role, disk.Reason),
         ConfigurationAdopted adopted => new(Information, 1006, "{Role}: joined the cluster {Configuration}.", role, adopted.Configuration),
         WrongCluster wrong => new(
-            Critical, 1007, "{Role}: belongs to cluster {Expected:x16}, and {From} belongs to cluster {Found:x16}. Refusing to join.",
+            Critical, 1007, "{Role}: belongs to cluster {Expected:x16}, and {From} belongs to cluster {Found:x16}. Refusing to join. "
+                + "Check the settings acceptors, peers and cluster-id, and the data folders of both nodes.",
             role, wrong.Expected, wrong.From, wrong.Found),
         ForeignFrameDropped frame => new(
             Warning, 1008, "{Role}: dropped data from {From} of cluster {ClusterId:x16}, epoch {Epoch}. ({Suppressed} more not logged.)",
@@ -44,7 +47,8 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
             Information, 1009, "{Role}: proposing new acceptors {Configuration}, because {Why}.", role, change.Next, change.Reason),
         ConfigurationLearned learned => new(Information, 1010, "{Role}: the acceptors are {Configuration}.", role, learned.Configuration),
         AcceptorChangeCompleted change => new(
-            Information, 1011, "{Role}: the change to {Configuration} is complete; no other disk is needed.", role, change.Configuration),
+            Information, 1011, "{Role}: the change to {Configuration} is complete; the disks of removed acceptors are no longer needed.",
+            role, change.Configuration),
         _ => null,
     };
 
@@ -64,7 +68,8 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
                 + "learners, or write the keys again and compact, or restore a backup.",
             role, lost.Count),
         ValueDiskChanged { Failure: "" } => new(Information, 1605, "{Role}: values {Change}", role, "can be written again."),
-        ValueDiskChanged full => new(Warning, 1605, "{Role}: values {Change}", role, $"cannot be written; free space. {full.Failure}"),
+        ValueDiskChanged full => new(
+            Warning, 1605, "{Role}: values {Change}", role, $"cannot be written; free some disk space. {full.Failure}"),
         _ => null,
     };
 
@@ -75,16 +80,20 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
         PrepareStarted prepare => new(
             Debug, 1102, "{Role}: starting an election with ballot {Ballot} from slot {From}.", role, prepare.Ballot, prepare.From),
         PrepareWaits waits => new(
-            Warning, 1103, "{Role}: election {Ballot} stalls: too few intact copies of slot {Slot}.", role, waits.Ballot, waits.Slot),
+            Warning, 1103, "{Role}: election {Ballot} stalls: too few intact copies of slot {Slot}. Start any stopped acceptors and "
+                + "learners, and check the acceptors' disks.",
+            role, waits.Ballot, waits.Slot),
         LeadershipWon won => new(
             Information, 1104,
-            "{Role}: leads at ballot {Ballot}, base slot {Base}, recovered to {RecoveredTo}, after {ElectionMilliseconds} ms.",
+            "{Role}: leads at ballot {Ballot}. The log was committed up to slot {Base}; any later slots up to {RecoveredTo} are "
+                + "proposed again. The election took {ElectionMilliseconds} ms.",
             role, won.Ballot, won.Base, won.RecoveredTo, won.ElectionMilliseconds),
         LeadershipLost lost => new(Information, 1105, "{Role}: no longer leads at ballot {Ballot}: {Why}.", role, lost.Ballot, lost.Reason),
         LeaderChanged leader => new(
             Information, 1106, "{Role}: the leader is {Leader} at ballot {Ballot}.", role, leader.Leader, leader.Ballot),
         NearerProposerFound nearer => new(
-            Information, 1110, "{Role}: reaches a quorum of acceptors in {LeaderMilliseconds} ms, and {Name} in {Milliseconds} ms.",
+            Information, 1110, "{Role}: this leader reaches a quorum of acceptors in {LeaderMilliseconds} ms, but {Name} needs only "
+                + "{Milliseconds} ms and would be a faster leader.",
             role, nearer.LeaderMilliseconds, nearer.Name, nearer.Milliseconds),
         PreferredLeaderFound preferred => new(
             Information, 1111, "{Role}: the preferred leader {Name} has been healthy for a minute.", role, preferred.Name),
@@ -95,7 +104,8 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
         QuorumSpaceChanged { HasSpace: true } => new(
             Information, 1109, "{Role}: a quorum of acceptors {Space}.", role, "has space again"),
         QuorumSpaceChanged => new(
-            Warning, 1109, "{Role}: a quorum of acceptors {Space}.", role, "lacks space on its disks: writes are refused"),
+            Warning, 1109, "{Role}: a quorum of acceptors {Space}.", role, "cannot be formed, because too many disks are full: "
+                + "writes are refused until space is freed"),
         _ => null,
     };
 
@@ -111,7 +121,8 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
         CaughtUp caught => new(Debug, 1203, "{Role}: has caught up to slot {AppliedTo}.", role, caught.AppliedTo),
         LearnerHashMismatch mismatch => new(
             Warning, 1204,
-            "{Role}: its batches up to slot {ChosenTo} differ from those of the leader at ballot {Ballot}; it requests them again.",
+            "{Role}: the log entries received up to slot {ChosenTo} differ from those of the leader at ballot {Ballot}. "
+                + "Fetching them again.",
             role, mismatch.ChosenTo, mismatch.Ballot),
         SessionReady ready => new(Debug, 1205, "{Role}: session {Session} {Change}.", role, ready.Session, "is open"),
         SessionLost lost => new(Warning, 1205, "{Role}: session {Session} {Change}.", role, lost.Session, "has expired"),
@@ -127,17 +138,19 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
             Information, 1301, "Member {Name} ({Roles}) joined at {Address}.", joined.Name, joined.Roles, joined.PeerAddress),
         MemberSuspected member => new(Information, 1302, "Member {Name} may be down, reports {Accuser}.", member.Name, member.Accuser),
         MemberCleared member => new(
-            Information, 1303, "Member {Name} refuted the suspicion at incarnation {Incarnation}.", member.Name, member.IncarnationNumber),
+            Information, 1303, "Member {Name} was suspected to be down, but is alive (gossip incarnation {Incarnation}).",
+            member.Name, member.IncarnationNumber),
         MemberDied died => new(Warning, 1304, "Member {Name} was declared dead by {Accuser}.", died.Name, died.Accuser),
         MemberReturned member => new(
-            Information, 1305, "Member {Name} is back at incarnation {Incarnation}.", member.Name, member.IncarnationNumber),
+            Information, 1305, "Member {Name} is back (gossip incarnation {Incarnation}).", member.Name, member.IncarnationNumber),
         MemberRestarted member => new(
-            Information, 1306, "Member {Name} restarted with incarnation id {BootNonce:x}.", member.Name, member.IncarnationId),
+            Information, 1306, "Member {Name} restarted; its new run has the id {BootNonce:x}.", member.Name, member.IncarnationId),
         MemberLeft left => new(Information, 1307, "Member {Name} left.", left.Name),
         MemberForgotten member => new(Information, 1308,
             "Member {Name} has been gone for a long time and was dropped from the member list.", member.Name),
         SelfRefuted refuted => new(
-            Debug, 1309, "This node was reported as {Claimed} by {Accuser}, and refuted that at incarnation {Incarnation}.",
+            Debug, 1309, "This node was reported as {Claimed} by {Accuser}, and announced that it is alive "
+                + "(gossip incarnation {Incarnation}).",
             refuted.ClaimedState, refuted.Accuser, refuted.IncarnationNumber),
         NameConflict conflict => new(
             Critical, 1310, "Two nodes are named {Name}: at {Elder} and, started later, at {Younger}. Stop or rename one of them.",
@@ -149,7 +162,8 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
     {
         VotesTrimmed trimmed => new(Information, 1401, "{Role}: trimmed its journal up to slot {Slot}.", role, trimmed.TrimmedTo),
         TrimRefused trim => new(
-            Warning, 1402, "{Role}: {From} requested to delete votes up to slot {TrimTo}, past the commit index {ChosenTo}. It keeps them.",
+            Warning, 1402, "{Role}: {From} requested to delete votes up to slot {TrimTo}, past the commit index {ChosenTo}. "
+                + "The request is refused, and nothing is deleted.",
             role, trim.From, trim.TrimTo, trim.ChosenTo),
         TrimBlocked { WaitsFor.Length: > 0 } blocked => new(
             Warning, 1403, "{Role}: trim blocked by {WaitsFor}: acceptors keep every vote after slot {TrimTo}, and their disks fill until "
@@ -162,7 +176,7 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
             role, trim.TrimTo, trim.Copies, trim.Wanted),
         SnapshotReady ready => new(
             Information, 1405, "{Role}: saved the snapshot {Snapshot}, {Chunks} chunks, {How}.",
-            role, ready.Snapshot, ready.Chunks, ready.IsFetched ? "fetched" : "made"),
+            role, ready.Snapshot, ready.Chunks, ready.IsFetched ? "fetched from another learner" : "made from its own store"),
         SnapshotFailed failed => new(
             Warning, 1406, "{Role}: could not write a snapshot of slot {Slot} and keeps the last good one: {Reason} Retrying.",
             role, failed.Slot, failed.Reason),
@@ -176,10 +190,12 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
             "{Role}: restored the store from {Origin}, with {Keys} keys.", role, restored.Origin, restored.Keys),
         Diverged diverged => new(
             Critical, 1410, "{Role}: has stopped, because its state differs from another learner's: {Reason}. Find out which is right, and "
-                + "empty the other's data folder.",
+                + "empty the data folder of the learner that is wrong.",
             role, diverged.Reason),
         DivergenceOver resolved => new(
-            Information, 1411, "{Role}: resumes, because {Learner}, whose state differed, has an empty disk now.", role, resolved.Learner),
+            Information, 1411, "{Role}: resumes. It had stopped because its store differed from that of {Learner}, whose data "
+                + "folder has since been emptied.",
+            role, resolved.Learner),
         _ => null,
     };
 }

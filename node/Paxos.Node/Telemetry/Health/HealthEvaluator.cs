@@ -31,8 +31,10 @@ internal sealed record ClusterFacts(
 }
 
 /// <summary>
-/// Computes the one-line health summary, which says whether the cluster is available ("serves"). It is only for users and for tools that
-/// wait for readiness; quorums never depend on gossip (rule G1 in protocol.md).
+/// Computes the one-line health summary, which says whether the cluster is available ("serves"). The cluster needs a quorum of acceptors
+/// (voters), and one each of proposer (possible leader), learner (replica of the store) and client node (API server). The checks go from
+/// worst to best: unavailable, read-only, available with warnings. The input comes from gossip and may be stale, so the result only informs
+/// users and tools; the consensus protocol never uses it.
 /// </summary>
 internal static class HealthEvaluator
 {

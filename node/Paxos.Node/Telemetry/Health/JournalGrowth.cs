@@ -1,6 +1,9 @@
 namespace Paxos.Node.Telemetry.Health;
 
-/// <summary>Measures how fast an acceptor's journal grows, to predict when its disk is full if nothing is trimmed.</summary>
+/// <summary>
+/// Measures how fast an acceptor's journal (its WAL) grows, to predict when its disk is full while old entries cannot be deleted
+/// ("trimmed"). The status and the health summary show the prediction.
+/// </summary>
 internal sealed class JournalGrowth
 {
     private const long WindowMilliseconds = 5 * 60_000;
@@ -29,8 +32,8 @@ internal sealed class JournalGrowth
     }
 
     /// <summary>
-    /// The free space that the journal can use on a disk that it shares with a learner. Writes stop when the learner's reserve is reached,
-    /// long before the disk is full, and the journal takes a whole segment at a time.
+    /// The free space that the journal can use on a disk that it shares with a learner (a replica of the store). Writes stop when only the
+    /// space that the learner keeps in reserve is left, long before the disk is full, and the journal takes a whole segment at a time.
     /// </summary>
     /// <param name="writableBytes">The free space beyond the learner's reserve; null if the learner has no value files.</param>
     public static long FreeBesideLearner(long freeBytes, long? writableBytes, long snapshotBytes, long segmentBytes) =>

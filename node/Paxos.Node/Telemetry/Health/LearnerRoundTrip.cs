@@ -4,7 +4,10 @@ using Paxos.Protocol.Gossip;
 
 namespace Paxos.Node.Telemetry.Health;
 
-/// <summary>The measurement by which a client node chooses the nearest learner.</summary>
+/// <summary>
+/// Gives a client node (which serves the API) its round-trip time to each learner (a replica of the store), so that it can read from the
+/// nearest one.
+/// </summary>
 internal static class LearnerRoundTrip
 {
     /// <summary>The recent round trip to a member; null if none was measured, or gossip says that its learner cannot serve.</summary>

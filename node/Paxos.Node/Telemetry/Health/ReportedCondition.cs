@@ -7,13 +7,15 @@ namespace Paxos.Node.Telemetry.Health;
 
 /// <summary>
 /// A condition that a member reports by gossip, as text, so that a new condition needs no new format: <c>NoSpace</c>, or with details
-/// <c>DiskStalled 12 s</c>. A member with several roles may report several, separated by commas; lists show only the first.
+/// <c>DiskStalled 12 s</c>. A member with several roles may report several, separated by commas; member lists show only the first. Entries
+/// that carry a measurement instead of a problem ("statistics") follow the conditions, as in <c>TrimBlocked, DiskFullIn 5 min</c>. Every
+/// node computes the cluster's health from these texts.
 /// </summary>
 /// <param name="Name">A <see cref="NodeCondition"/>, or one of the constants here.</param>
 /// <param name="Detail">The text after the name, such as <c>12 s</c>; may be empty.</param>
 internal readonly record struct ReportedCondition(string Name, string Detail = "")
 {
-    /// <summary>A leader works, but trimming is blocked and the acceptors' disks fill.</summary>
+    /// <summary>A leader works, but cannot trim (compact) the log until learners take snapshots, so the acceptors' disks fill.</summary>
     public const string TrimBlocked = "TrimBlocked";
 
     /// <summary>A learner works, but its store accepts nothing that makes it larger: alarm NOSPACE.</summary>

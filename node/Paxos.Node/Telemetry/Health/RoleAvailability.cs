@@ -8,7 +8,9 @@ namespace Paxos.Node.Telemetry.Health;
 /// <param name="Condition">The condition that it reports. The condition's name is empty if the node is unreachable.</param>
 internal readonly record struct MissingNode(string Name, ReportedCondition Condition);
 
-/// <summary>How many nodes do the work of one role, and how many are needed.</summary>
+/// <summary>
+/// How many nodes do the work of one role, and how many are needed. The health summary derives from it how many more nodes may fail.
+/// </summary>
 internal sealed record RoleAvailability(Role Role, int Needed, int Working, IReadOnlyList<MissingNode> Missing)
 {
     /// <summary>How many more nodes may fail. If negative, how many more are needed.</summary>
@@ -21,8 +23,8 @@ internal sealed record RoleAvailability(Role Role, int Needed, int Working, IRea
         : $"{Working} of {Working + Missing.Count} {DisplayName}s{(Needed > 1 ? $", {Needed} needed" : "")}";
 
     /// <summary>
-    /// The availability of all four roles, acceptors first. Only configured acceptors count, never those that are merely known by gossip
-    /// (rule G1 in protocol.md).
+    /// The availability of all four roles, acceptors first. Only configured acceptors count, never those that are merely known by gossip,
+    /// because only they vote.
     /// </summary>
     public static IReadOnlyList<RoleAvailability> ForAllRoles(ClusterFacts facts) =>
     [

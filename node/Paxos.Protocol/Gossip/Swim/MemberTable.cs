@@ -1,7 +1,10 @@
 namespace Paxos.Protocol.Gossip.Swim;
 
-/// <summary>All members by name, including this process. Bounded by <see cref="GossipLimits.MembersMax"/>.</summary>
-/// <param name="seeds">Names that are never forgotten.</param>
+/// <summary>
+/// All members that SWIM gossip knows, by name, including this process. Bounded by <see cref="GossipLimits.MembersMax"/>. A member is
+/// "living" while it is alive or only suspected to be down.
+/// </summary>
+/// <param name="seeds">The members that this process is configured to join through. They are never removed.</param>
 internal sealed class MemberTable(Peer self, SortedSet<string> seeds)
 {
     private readonly SortedList<string, Peer> peers = new(StringComparer.Ordinal) { [self.Name] = self };

@@ -3,8 +3,9 @@ using Paxos.Protocol.Timing;
 namespace Paxos.Protocol.Gossip.Swim;
 
 /// <summary>
-/// This process's view of one member, itself included. Only <see cref="MemberTable"/> and its users change it. A claim is a gossiped
-/// statement of the member's state; hints are the status that the member reports about itself.
+/// This process's view of one member in SWIM gossip, itself included. Only <see cref="MemberTable"/> and its users change it. A claim is a
+/// gossiped statement of the member's state; hints are the status that the member reports about itself. The incarnation id is random for
+/// each run of the member's process. The incarnation number is SWIM's counter, which the member raises to refute a claim that it is down.
 /// </summary>
 internal sealed class Peer
 {
