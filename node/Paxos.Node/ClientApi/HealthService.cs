@@ -16,7 +16,7 @@ internal sealed class HealthService(INodeStatusSource status, TimeProvider timeP
     public override Task<HealthCheckResponse> Check(HealthCheckRequest request, ServerCallContext context) => request.Service.Length == 0
         ? Task.FromResult(Current)
         : throw new RpcException(new Status(
-            StatusCode.NotFound, $"The health check supports only the empty service name. It is \"{request.Service}\"."));
+            StatusCode.NotFound, $"The health check supports only the empty service name. The request names \"{request.Service}\"."));
 
     public override async Task Watch(
         HealthCheckRequest request, IServerStreamWriter<HealthCheckResponse> responseStream, ServerCallContext context)

@@ -2,7 +2,10 @@ using Grpc.Core;
 
 namespace Paxos.Node.ClientApi;
 
-/// <summary>Represents an HTTP request as a call for gRPC's services.</summary>
+/// <summary>
+/// Presents a plain HTTP request as a gRPC call context. The JSON gateway and the KV and keep-alive fast paths use it to call the gRPC
+/// service classes directly, bypassing the gRPC middleware that normally creates the context.
+/// </summary>
 /// <param name="deadline"><see cref="DateTime.MaxValue"/> for the default of the services.</param>
 internal sealed class HttpCallContext(HttpContext http, DateTime deadline) : ServerCallContext
 {

@@ -6,8 +6,8 @@ using Paxos.Node.Telemetry;
 namespace Paxos.Node.ClientApi;
 
 /// <summary>
-/// Requests reports from other members. An open web UI polls every few seconds, so connections are kept until they have been idle for a
-/// while. Thread-safe.
+/// Calls the gRPC service Reports (status, log and load statistics) on other members' peer ports. An open web UI polls every few seconds,
+/// so connections are kept until they have been idle for a while. Thread-safe.
 /// </summary>
 internal sealed class MemberCalls(INodeStatusSource status, AdminRelay relay, TimeProvider timeProvider) : IDisposable
 {
@@ -20,6 +20,7 @@ internal sealed class MemberCalls(INodeStatusSource status, AdminRelay relay, Ti
 
     public delegate AsyncUnaryCall<T> Call<T>(Reports.ReportsClient node, CallOptions options);
 
+    /// <summary>Whether gossip reports that the member has failed or shut down.</summary>
     public static bool IsAway(ClusterMember member) => member.State is "Dead" or "Left";
 
     /// <summary>Call options with the deadline for a quick request to a member.</summary>

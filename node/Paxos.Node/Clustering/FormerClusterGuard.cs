@@ -8,10 +8,15 @@ using Paxos.Protocol;
 namespace Paxos.Node.Clustering;
 
 /// <summary>
-/// Detects members of this node's previous cluster (<see cref="FormerCluster"/>) that still connect to this node, and reports them. A
-/// restored node waits until they stop. A node that formed a one-member cluster from an empty folder does not serve while they connect: it
-/// was the first member of a cluster that has since grown, and has lost its data.
+/// Prevents split brain when this node starts a new cluster while its previous one (<see cref="FormerCluster"/>) still runs, which shows
+/// when the old members connect to the peer port.
 /// </summary>
+/// <remarks>
+/// There are two cases. A node started on a folder restored from a snapshot waits until the old members stop; this class only reports them.
+/// A node that formed a one-member cluster from an empty folder may be the first member of a cluster that has since grown, restarted with
+/// its original flags after losing its data. It refuses client requests while old members connect and, if it expects peers, for the first
+/// seconds too, to give them time to connect.
+/// </remarks>
 internal sealed partial class FormerClusterGuard(
     NodeOptions options, FormerCluster former, ClientRequests requests, TimeProvider timeProvider, ILogger<FormerClusterGuard> logger)
 {
@@ -122,7 +127,10 @@ internal sealed partial class FormerClusterGuard(
         {
             requests.IsHeld = true;
             MarkerFiles.Write(
-                options.Data!, MarkerName, "The node started here with an empty folder, and may belong to another cluster.");
+                options.Data!,
+                MarkerName,
+                "The node started with this folder empty, and may belong to another cluster. It refuses client requests "
+                + "until it has checked that no member of such a cluster connects, and then deletes this file.");
         }
 
         former.Obstacle = obstacle;

@@ -4,7 +4,10 @@ using Paxos.Protocol.Roles;
 
 namespace Paxos.Node.EventLoop;
 
-/// <summary>Reports to the acceptor whether its disk has free space, and up to which position its journal is durable.</summary>
+/// <summary>
+/// Polls the acceptor's journal (write-ahead log) and sends changes to the acceptor, which does no I/O itself: whether the disk is full, so
+/// that it stops voting on writes, and how far the journal is durable, which is used to detect a disk that was rolled back.
+/// </summary>
 internal sealed partial class AcceptorDiskReporter(Inbox inbox, ILogger<AcceptorDiskReporter> logger) : ITickObserver
 {
     private const int IntervalMilliseconds = 100;

@@ -6,7 +6,7 @@ using Paxos.Protocol.Nodes;
 
 namespace Paxos.Node.EventLoop;
 
-/// <summary>A role of this process, and its disk.</summary>
+/// <summary>One of the state machines that this process runs (proposer, acceptor, learner or client), and its storage.</summary>
 /// <param name="Barrier">Holds the role's messages back until the records that they depend on are durable.</param>
 /// <param name="Disk">The open disk; null for a role without one, and for one whose disk cannot be trusted.</param>
 internal sealed record HostedRole(BaseNode Role, IDurabilityBarrier Barrier, RoleDisk? Disk);

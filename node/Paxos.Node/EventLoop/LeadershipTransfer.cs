@@ -4,7 +4,10 @@ using Paxos.Protocol.Roles;
 
 namespace Paxos.Node.EventLoop;
 
-/// <summary>Asks this process's proposer to transfer the leadership, and waits for the result. Thread-safe.</summary>
+/// <summary>
+/// Asks this process's proposer to transfer the leadership, for <c>MoveLeader</c> and before a shutdown. The request is posted to the event
+/// loop, and the proposer answers with an event: <c>HandOverStarted</c>, which names the successor, or <c>HandOverFailed</c>. Thread-safe.
+/// </summary>
 /// <param name="inbox">Brings the requests to the proposer.</param>
 /// <param name="proposer">Its address; null where this process holds no proposer.</param>
 internal sealed class LeadershipTransfer(Inbox inbox, NodeId? proposer, TimeProvider timeProvider) : ITickObserver, IRoleEventObserver
@@ -38,10 +41,10 @@ internal sealed class LeadershipTransfer(Inbox inbox, NodeId? proposer, TimeProv
 
     void IRoleEventObserver.OnEvent(NodeId role, Event roleEvent) => Observe(roleEvent);
 
-    /// <summary>The host reports after each tick whether the proposer leads.</summary>
+    /// <summary>Records whether the proposer leads. The event loop calls it after each timer tick.</summary>
     public void Observe(bool leads) => isLeading = leads;
 
-    /// <summary>The host reports each event of the roles.</summary>
+    /// <summary>Completes the pending request if the event says that a transfer has started or failed.</summary>
     public void Observe(Event roleEvent)
     {
         var target = roleEvent switch

@@ -6,13 +6,14 @@ internal enum ShutdownPhase
     ReportStopping,
     DrainCallers,
     TransferLeadership,
+    // The archive is the continuous backup of the log, like PostgreSQL's WAL archive.
     FlushArchive,
     StopRoles,
     CloseConnections,
 }
 
-/// <summary>What a feature starts once the disks and ports are open, before the event loop runs.</summary>
+/// <summary>A subsystem's startup action. It runs once the disks and ports are open, before the event loop starts.</summary>
 internal sealed record StartupStep(Action<HostedRoles> Run);
 
-/// <summary>What a feature does during a graceful shutdown.</summary>
+/// <summary>A subsystem's action in one phase of a graceful shutdown.</summary>
 internal sealed record ShutdownStep(ShutdownPhase Phase, Func<CancellationToken, Task> RunAsync);

@@ -3,10 +3,13 @@ using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.EventLoop;
 
-/// <summary>
-/// Two optional optimizations of peer messages that older releases do not support: a <see cref="Learn"/> without the batches of the
-/// preceding <see cref="Accept"/>, and a <see cref="ReadIndexRequest"/> with a confirmation. Receivers announce their support.
-/// </summary>
+/// <summary>Adapts outgoing peer messages to the receiver's version, for rolling upgrades. Older releases lack two optimizations.</summary>
+/// <remarks>
+/// First, the leader sends each log entry (batch) to acceptors in an <see cref="Accept"/> and to learners in a <see cref="Learn"/>. A
+/// process with both roles needs the bytes only once, so they are left out of its <c>Learn</c>. Second, a learner's <see
+/// cref="ReadIndexRequest"/> may carry its local acceptor's confirmation of the leader's ballot, so that the leader need not ask that
+/// acceptor. The confirmation is removed for an older receiver.
+/// </remarks>
 internal static class LinkFeatures
 {
     /// <summary>The response header by which the receiver of a peer stream announces that it supports both.</summary>

@@ -83,7 +83,7 @@ internal sealed partial class NodeFailure(ConsoleLog console, ILogger<NodeFailur
     [LoggerMessage(3002, LogLevel.Critical, "An invariant does not hold and the node stops: {Rule}")]
     private partial void LogInvariant(string rule, Exception failure);
 
-    [LoggerMessage(3003, LogLevel.Critical, "An unexpected error stops the node.")]
+    [LoggerMessage(3003, LogLevel.Critical, "An unexpected error stops the node. Restart it, and report this exception as a bug.")]
     private partial void LogUnexpected(Exception failure);
 
     [LoggerMessage(
@@ -96,7 +96,8 @@ internal sealed partial class NodeFailure(ConsoleLog console, ILogger<NodeFailur
     [LoggerMessage(
         3005,
         LogLevel.Critical,
-        "The machine or the process lacks descriptors or memory and the node stops: {Reason} Raise the limit; then restart the node.")]
+        "The machine or the process lacks descriptors or memory and the node stops: {Reason} "
+        + "Raise the limit on open files (ulimit -n) or on memory, whichever ran out; then restart the node.")]
     private partial void LogShortage(string reason);
 
     [LoggerMessage(

@@ -4,7 +4,10 @@ using Paxos.Protocol.Nodes;
 
 namespace Paxos.Node.EventLoop;
 
-/// <summary>Lets any thread read the roles, which only the owner of the event loop may touch. A read runs after the next tick.</summary>
+/// <summary>
+/// Lets any thread read the state of the node's roles (proposer, acceptor, learner, client), which are not thread-safe. The caller queues a
+/// function, and the event loop runs it after its next timer tick.
+/// </summary>
 internal sealed class RoleReader : ITickObserver
 {
     private const int QueuedReadsMax = 16;

@@ -9,7 +9,8 @@ using Paxos.Protocol.Store;
 namespace Paxos.Node.FlowControl;
 
 /// <summary>
-/// Reports to the write gate how large a store the memory and disks of all nodes can hold. The gate refuses writes that would not fit.
+/// Periodically tells the write gate (admission control for writes that enlarge the store) how large a store each node's memory and disk
+/// can hold, so that it refuses writes that would not fit. This node's figures are measured here; the others' arrive by gossip.
 /// </summary>
 internal sealed class CapacityFeed(NodeOptions options, WriteGate writes) : ITickObserver
 {
@@ -48,6 +49,7 @@ internal sealed class CapacityFeed(NodeOptions options, WriteGate writes) : ITic
     public void Observe(HostedRoles roles)
     {
         var learner = roles.Find<Learner>();
+        // StoreFull is etcd's NOSPACE alarm.
         var hasAlarm = learner?.Store.Read(new StatisticsOperation()) is StatisticsResult statistics
             && statistics.Alarms.Any(alarm => alarm.Kind == AlarmKind.StoreFull);
         var ownReport = baseReport with

@@ -7,8 +7,9 @@ using Paxos.Protocol.Roles;
 namespace Paxos.Node.FlowControl;
 
 /// <summary>
-/// Decides when a learner may enable key-value separation, and computes how large a store its disk can hold. Writes are refused before
-/// the disk is full, because deletion, compaction and garbage collection need free space too.
+/// Two checks for a learner (a replica of the store). First, whether it may enable key-value separation, which moves large values from
+/// memory to value files on disk: every node's version must support that. Second, how large a store its disk can then hold. Writes are
+/// refused before the disk is full, because deletion, compaction and garbage collection need free space too.
 /// </summary>
 internal sealed class LearnerSpace
 {
@@ -53,7 +54,8 @@ internal sealed class LearnerSpace
         var growthBytes = learner.Headroom?.WritableBytes / DiskPerStoreByte;
         var storeBytes = learner.Headroom?.StoreBytes;
 
-        // Gossip sends each change to every node, so the reported capacity is kept while it is roughly right.
+        // Gossip sends each change to every node, so changes are kept rare: report three quarters of the possible growth, and keep that
+        // figure while it allows between half and all of the possible growth.
         var isCloseEnough =
             CapacityBytes - storeBytes is var reportedGrowth && reportedGrowth > growthBytes / 2 && reportedGrowth <= growthBytes;
         if (growthBytes <= 0)

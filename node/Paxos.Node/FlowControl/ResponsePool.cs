@@ -2,7 +2,11 @@ using Paxos.Protocol.FlowControl;
 
 namespace Paxos.Node.FlowControl;
 
-/// <summary>A memory pool for responses: a thread-safe, asynchronous wrapper of <see cref="ResponseMemory"/>.</summary>
+/// <summary>
+/// Limits the memory of responses that clients have not read yet. It counts bytes and holds no buffers: a call reserves its response's
+/// estimated size, waiting if necessary, and disposes the <c>Grant</c> when it is done. <see cref="ResponseMemory"/> decides who gets
+/// memory; this class adds locking and asynchronous waiting.
+/// </summary>
 internal sealed class ResponsePool(long capacity, TimeProvider timeProvider)
 {
     private static readonly TimeSpan CheckInterval = ResponseMemory.StallTime / 4;
@@ -83,6 +87,7 @@ internal sealed class ResponsePool(long capacity, TimeProvider timeProvider)
     /// <summary>A reservation that is granted.</summary>
     internal sealed class Grant(ResponsePool pool, ResponseReservation response) : IDisposable
     {
+        /// <summary>Reserves more bytes, but only while half of the pool is free.</summary>
         public bool TryExtend(long bytes)
         {
             lock (pool.gate)
@@ -91,6 +96,7 @@ internal sealed class ResponsePool(long capacity, TimeProvider timeProvider)
             }
         }
 
+        /// <summary>Replaces the estimate once the response's actual size is known.</summary>
         public void Resize(long responseBytes, long bytes)
         {
             lock (pool.gate)

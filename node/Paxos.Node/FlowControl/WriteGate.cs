@@ -4,9 +4,14 @@ using Paxos.Protocol.Store;
 namespace Paxos.Node.FlowControl;
 
 /// <summary>
-/// Admits writes that enlarge the store by reserving capacity (credit) for them, so that the store stays within its limits. A
-/// thread-safe, asynchronous wrapper of <see cref="WriteControl"/>.
+/// Admits writes that enlarge the store by reserving capacity (credit) for them, so that the store stays within its limits. A thread-safe,
+/// asynchronous wrapper of <see cref="WriteControl"/>.
 /// </summary>
+/// <remarks>
+/// This node learns the store's size only by periodic checks. Each check grants it credit: a part of the free capacity, in bytes, that it
+/// may write until the next check. A write takes its estimated growth from the credit. If too little is left, it triggers an early check
+/// and waits, and is refused if the store turns out to be full.
+/// </remarks>
 internal sealed class WriteGate(TimeProvider timeProvider)
 {
     private static readonly Task<WriteVerdict?> Granted = Task.FromResult<WriteVerdict?>(null);

@@ -129,7 +129,8 @@ internal sealed class RoleFactory
         if (role == Role.Learner && recovered.QuarantineReason is { } damage)
         {
             throw new DataFolderException(
-                $"The data folder {path} is damaged: {damage} Empty it: a learner fetches everything from the others again.");
+                $"The data folder {path} is damaged: {damage} "
+                + "Empty it and restart the node: a learner fetches everything from the other nodes again.");
         }
 
         var valueFolder = role == Role.Learner ? new ValueFolder(disk!.SharedFiles) : null;

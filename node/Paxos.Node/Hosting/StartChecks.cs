@@ -42,7 +42,7 @@ internal static class StartChecks
                 + $"and beside it member/ from {(restored is null ? "an etcd that was started there" : "a restore")}. "
                 + "Nothing was changed. To continue with the node's data, move member/ away. " + (restored is null
                     ? "Data that applications wrote to that etcd exists only in member/."
-                    : "To restore, stop all members, and give each a folder that has only member/."));
+                    : "To restore, stop all members, and give each a data folder that contains only the restored member/ folder."));
         }
 
         if (restored is null && hasEtcdData && !WasUsed(data))
@@ -51,7 +51,7 @@ internal static class StartChecks
                 $"The data folder {data} has data of etcd (member/), which this node cannot read. Nothing was changed. To migrate: "
                 + "stop the clients, run 'etcdctl snapshot save FILE' against etcd, stop all its members, "
                 + "start each node with an empty or new folder, and run 'paxosctl --endpoints HOST:PORT snapshot restore FILE' once. "
-                + "With etcd's command line, folders from 'etcdutl snapshot restore' work too.");
+                + "A node started with etcd's flags also accepts a folder made by 'etcdutl snapshot restore'.");
         }
 
         if (WasUsed(data))

@@ -8,7 +8,9 @@ using Paxos.Protocol.FlowControl;
 namespace Paxos.Node.ClientApi.Guarding;
 
 /// <summary>
-/// Charges long-lived calls (streams, locks, elections) to the callers' memory budget, and resizes it as the store grows.
+/// Limits long-lived client calls (streams, and waits for a lock or an election). Each is charged a fixed amount of the node's memory
+/// budget for connections, streams and watches, and is refused if that does not fit. The budget shares the process's memory with the store,
+/// so a background task resizes it once a second.
 /// </summary>
 internal sealed class StreamAdmission(CallerLimits limits, INodeStatusSource status, TimeProvider timeProvider) : BackgroundService
 {

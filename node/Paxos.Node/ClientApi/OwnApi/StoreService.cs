@@ -129,7 +129,8 @@ internal sealed class StoreService(
         StoreError.ResultForgotten => new Status(StatusCode.Aborted, failed.Message),
         StoreError.QuotaExceeded => new Status(StatusCode.ResourceExhausted, $"The cluster {failed.Message}. Nothing was stored."),
         StoreError.ValueLost => new Status(StatusCode.DataLoss, failed.Message),
-        StoreError.PrefixFull => new Status(StatusCode.ResourceExhausted, "A prefix has reached its quota. Nothing was stored."),
+        StoreError.PrefixFull => new Status(
+            StatusCode.ResourceExhausted, "A key prefix has reached its quota; see 'paxosctl quota list'. Nothing was stored."),
         StoreError.Corrupt => new Status(StatusCode.DataLoss, $"The cluster {HealthEvaluator.CorruptSentence}."),
         _ => new Status(StatusCode.InvalidArgument, failed.Message),
     };

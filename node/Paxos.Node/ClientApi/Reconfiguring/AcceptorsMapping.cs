@@ -104,7 +104,8 @@ internal static class AcceptorsMapping
         if (!SettingRule.Name.IsValid(name))
         {
             var description = name.Length > GossipLimits.NameMax ? $"has {name.Length} characters" : $"is \"{name}\"";
-            throw Invalid($"An acceptor's name must be {SettingRule.Name.Requirement}. One {description}: give the node's --name.");
+            throw Invalid($"Each acceptor name in the request must be {SettingRule.Name.Requirement}. "
+                + $"One {description}: give the node's --name.");
         }
     }
 

@@ -17,9 +17,17 @@ namespace Paxos.Node.ClientApi.Requests;
 /// Requests come from any thread, and go through the event loop's inbox. Responses come from the event loop's thread, but callers'
 /// continuations never run on it.
 /// </summary>
+/// <remarks>
+/// A request is first offered to the fair-queueing scheduler, which lets it through, queues it or refuses it. Once let through, it is
+/// posted to the inbox and stays in <c>pending</c> until the response with its id arrives. Each response frees capacity, so the next queued
+/// requests are posted then. A request that is still queued after three quarters of its timeout fails without being sent.
+/// </remarks>
 internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider timeProvider) : IHostMessageHandler
 {
-    /// <summary>The maximum number of pending requests, not counting <see cref="RequestLanes.ReservedPlaces"/>.</summary>
+    /// <summary>
+    /// The maximum number of pending requests. Urgent ones, such as lease renewals, have extra capacity: <see
+    /// cref="RequestLanes.ReservedPlaces"/>.
+    /// </summary>
     public const int PendingMax = NodePorts.StreamsMax;
 
     /// <summary>
@@ -290,6 +298,8 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
         }
     }
 
+    // False if the inbox is full and the caller must fail the request. If a shutdown or a cancellation has already removed it from the
+    // pending requests, there is nothing left to fail.
     private bool TryPost(ScheduledRequest scheduled)
     {
         var request = scheduled.Request;

@@ -29,6 +29,11 @@ internal sealed record ApiConventions(
 /// The common path from every client API to the store: validates an operation, attaches its caller and deadline, passes it to the client
 /// role (which sends it to the leader or a learner), and maps the result or failure to the API's statuses. Thread-safe.
 /// </summary>
+/// <remarks>
+/// Two steps are conditional. A write that enlarges the store first reserves space under the store's size limit, and may wait for it. An
+/// operation refused as unauthenticated is retried once, after this node has refreshed its cached auth state (<c>access</c>). Every
+/// <c>deadline</c> here is a duration from now, not a point in time.
+/// </remarks>
 internal class StoreGateway(
     ClientRequests requests,
     ResponseLog responses,
@@ -44,8 +49,8 @@ internal class StoreGateway(
     public static readonly TimeSpan DeadlineMaximum = TimeSpan.FromSeconds(7);
 
     /// <summary>
-    /// How long before the caller's deadline the node responds, but at most a fifth of the caller's time. Otherwise the caller would see
-    /// only that its time is up, and no reason: its time began before the connection was made.
+    /// How long before the caller's deadline the node gives up and responds; at most a fifth of the caller's timeout is used for this. The
+    /// caller's timer started before the request arrived, so without a margin it would see only "deadline exceeded" and not the reason.
     /// </summary>
     public static readonly TimeSpan ResponseMargin = TimeSpan.FromSeconds(1);
 
@@ -108,7 +113,7 @@ internal class StoreGateway(
         return Cast<TResult>(await TryRunAsync(credentials, operation, kind, deadline, cancellationToken));
     }
 
-    /// <summary>As above, but returns a <see cref="FailedResult"/> when the store refuses the operation.</summary>
+    /// <summary>Runs an operation without recording it. A refusal by the store is returned as a <see cref="FailedResult"/>.</summary>
     /// <exception cref="RpcException">The client role could not finish the request.</exception>
     /// <exception cref="OperationCanceledException">The token was cancelled; the operation may still happen.</exception>
     public async Task<OperationResult> TryRunAsync(

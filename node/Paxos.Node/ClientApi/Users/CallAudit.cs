@@ -4,7 +4,10 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.ClientApi.Users;
 
-/// <summary>Writes the calls of applications into the <see cref="AuditLog"/>.</summary>
+/// <summary>
+/// Writes client calls to the <see cref="AuditLog"/>: user, address, method, outcome and key range. Unless the user is given, it is derived
+/// from the call's token or certificate, using this node's cached auth state (<c>access</c>).
+/// </summary>
 internal sealed class CallAudit(AuditLog log, KnownAccess access)
 {
     public string NameOf(Credentials credentials) => credentials.Identify(access)?.Name ?? string.Empty;

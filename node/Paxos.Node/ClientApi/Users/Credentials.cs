@@ -8,6 +8,11 @@ using Paxos.Protocol.Store;
 namespace Paxos.Node.ClientApi.Users;
 
 /// <summary>The token or certificate that identifies a call's user. Not a record, so that no log line can print the token.</summary>
+/// <remarks>
+/// Authentication has two steps. <c>Identify</c> verifies a token's signature on this node, and returns the <c>Caller</c> that is sent with
+/// each operation. The store then checks expiry, password changes and permissions. After the first success (<c>Admit</c>), the call is
+/// identified by its user name alone (<c>CallerKind.Name</c>), as with a client certificate.
+/// </remarks>
 internal sealed class Credentials
 {
     public const string TokenHeader = "token";

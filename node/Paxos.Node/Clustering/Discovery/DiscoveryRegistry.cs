@@ -33,7 +33,8 @@ internal sealed class DiscoveryRegistry(KV.KVClient kv, string token)
 
         if (members.FirstOrDefault(member => member != self && HasSameNameOrUrl(member, name, url)) is { } other)
         {
-            throw new DiscoveryException($"Each member needs its own --name and peer URL. This one is {self}, and {other} is registered. "
+            throw new DiscoveryException("Each member needs its own --name and peer URL. "
+                + $"This member, {self}, conflicts with {other}, which is registered. "
                 + "Change this member's flags, or start over with a new --discovery-token.");
         }
 

@@ -48,7 +48,8 @@ internal sealed class MemberDiscovery(DiscoveryOptions options, TextWriter progr
                 if (++failures == FailuresMax
                     || failure.StatusCode is StatusCode.InvalidArgument or StatusCode.PermissionDenied or StatusCode.Cancelled)
                 {
-                    throw new DiscoveryException($"{reason} Check --discovery-endpoints, and the flags for its user and certificates.");
+                    throw new DiscoveryException(
+                        $"{reason} Check --discovery-endpoints, and the --discovery-* flags for the user and certificates.");
                 }
 
                 Report($"{reason} Trying again.");

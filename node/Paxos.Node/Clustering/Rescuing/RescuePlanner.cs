@@ -22,8 +22,9 @@ internal sealed record Inspection(string Name, bool IsLearner, InspectResponse R
 }
 
 /// <summary>
-/// Plans disaster recovery after a quorum is lost: finds what is left of the cluster, and whether a rescue is allowed. A pure function of
-/// the nodes' responses.
+/// Plans a rescue: disaster recovery after a quorum is lost for good, the case for etcd's <c>--force-new-cluster</c>. From the nodes'
+/// responses alone, it finds the newest acceptor set, which of its disks are lost, and how far each learner (replica of the store) has
+/// applied the log. A rescue can lose writes, so it is allowed only if the surviving acceptors cannot elect a leader.
 /// </summary>
 internal static class RescuePlanner
 {
@@ -73,8 +74,8 @@ internal static class RescuePlanner
 
         if (plan.CanElect)
         {
-            return $"A rescue is only for a cluster that can elect no leader, and {survivors} can. Start the other nodes, and give lost "
-                + "acceptors empty data folders: the cluster replaces them and loses nothing.";
+            return $"A rescue is only for a cluster that can elect no leader, and {survivors} can still elect one. "
+                + "Start the other nodes, and give lost acceptors empty data folders: the cluster replaces them and loses nothing.";
         }
 
         if (!lost.ToHashSet(StringComparer.OrdinalIgnoreCase).SetEquals(request.Lost))
@@ -86,7 +87,8 @@ internal static class RescuePlanner
         {
             null => $"--from must name a learner that responds, and {request.Learner} is not one. Choose one from paxosctl rescue plan.",
             var chosen when plan.Learners[0] is var best && best.AppliedSlot > chosen.AppliedSlot =>
-                $"{best.Name} has applied slot {best.AppliedSlot}, and {chosen.Name} only {chosen.AppliedSlot}. Use --from {best.Name}.",
+                $"{best.Name} has applied slot {best.AppliedSlot}, and {chosen.Name} only {chosen.AppliedSlot}. "
+                + $"A rescue must start from the learner that has applied the most log entries. Use --from {best.Name}.",
             _ => null,
         };
     }

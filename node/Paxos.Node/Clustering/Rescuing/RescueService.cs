@@ -19,6 +19,11 @@ namespace Paxos.Node.Clustering.Rescuing;
 /// The gRPC service Rescue (rescue.proto), which exports a snapshot from a cluster that has lost its quorum. The chosen learner makes the
 /// export; other nodes forward the call.
 /// </summary>
+/// <remarks>
+/// <c>Plan</c> asks every acceptor and learner what its disk holds. <c>Export</c> repeats that for ten seconds, to confirm that the
+/// acceptors declared lost stay unreachable. It then copies the learner's state, applies the later log entries that surviving acceptors
+/// have accepted (their votes, which may never have been committed), and streams the result. The old cluster is not changed.
+/// </remarks>
 internal sealed class RescueService(
     AdminRelay relay, RoleReader reader, INodeStatusSource status, NodeOptions options, TimeProvider timeProvider) : Rescue.RescueBase
 {
@@ -106,7 +111,8 @@ internal sealed class RescueService(
         }
         catch (ValueUnreadableException failure)
         {
-            throw Refusal($"{request.Learner} lacks a value. {failure.Message} Choose another learner, or restore a backup.");
+            throw Refusal($"The export failed because {request.Learner} cannot read a stored value from its disk. {failure.Message} "
+                + "Choose another learner, or restore a backup.");
         }
     }
 
@@ -121,7 +127,8 @@ internal sealed class RescueService(
         if (state.ReadStore().Metadata.Access.State.IsEnabled && IsCallerUnverified(context))
         {
             throw Refusal(
-                $"The store has users, and the client node could not verify root. Give the peer port of {request.Learner} as --endpoints.");
+                "The store has users, and the client node could not verify root's credentials, which an export requires. "
+                + $"Give the peer port of {request.Learner} as --endpoints.");
         }
 
         var head = new SnapshotHead { ClusterId = Convert.ToUInt64(plan.ClusterId, 16), RescuedSlot = state.AppliedTo.Number };
@@ -151,7 +158,8 @@ internal sealed class RescueService(
         if (context.RequestHeaders.Get(AdminRelay.ForwardedHeader) is not null)
         {
             throw Refusal(
-                $"The address of {request.Learner} points to a different node, {status.Current.Name}. Give its peer port as --endpoints.");
+                $"The address of {request.Learner} points to a different node, {status.Current.Name}. "
+                + $"Give the peer port of {request.Learner} as --endpoints.");
         }
 
         var headers = new Metadata { { AdminRelay.ForwardedHeader, status.Current.Name } };

@@ -10,6 +10,9 @@ namespace Paxos.Node.Disk.Journals;
 /// again, or known to be damaged. The format and the rules are in docs/internals/disk-format.md.
 /// </summary>
 /// <remarks>
+/// An acceptor's journal holds its votes (accepted log entries) and promises (like Raft's term and vote). One spare segment is reserved for
+/// "essential" groups, those with promises, so that a leader can be elected on full disks. A learner's journal is not synced, because its
+/// entries can be fetched again.
 /// For one thread. After a <see cref="DiskException"/> it must not be used again, because what is on disk is not known then.
 /// </remarks>
 internal sealed class Journal : IDisposable

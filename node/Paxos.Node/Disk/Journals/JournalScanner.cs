@@ -8,6 +8,12 @@ namespace Paxos.Node.Disk.Journals;
 /// records in one group commit; a seal is an empty group which proves that the previous one was written completely. The rules are in
 /// docs/internals/disk-format.md.
 /// </summary>
+/// <remarks>
+/// A group is written only after the previous one was synced, so an unreadable group has three outcomes. If nothing follows it, it is a
+/// torn write that was never acknowledged, and is discarded. If something follows, it is indexed as faulty, to be repaired from other
+/// nodes; its own header or the next one tells which slots it held. If no header tells, the journal is quarantined: the acceptor must not
+/// vote with it again. A learner's journal is not synced, and is simply cut at the first damage.
+/// </remarks>
 /// <param name="index">Receives the location of each group. No group is kept in memory.</param>
 internal sealed class JournalScanner(IDisk disk, JournalOptions options, JournalIndex index)
 {
@@ -74,7 +80,8 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options, Journal
     {
         if (options.SyncEachGroup && options.OldestSequence != 0)
         {
-            var damage = $"{disk.Path} has no journal segment. Its oldest must begin with group {options.OldestSequence}.";
+            var damage = $"{disk.Path} has no journal segment (write-ahead log file), "
+                + $"but should have the log from group commit {options.OldestSequence} on.";
             return new JournalScan { QuarantineReason = damage };
         }
 
@@ -94,7 +101,7 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options, Journal
         var oldest = Math.Max(1, options.OldestSequence);
         return header.FirstSequence <= oldest
             ? null
-            : $"The journal begins with {segment.Name}, and the groups from {oldest} on are missing.";
+            : $"The journal begins with {segment.Name}, but should begin with group commit {oldest}: older segments are missing.";
     }
 
     private string? CheckHeader(SegmentFile segment) => segment.Header switch
@@ -118,7 +125,7 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options, Journal
             if (header.PreviousHash != chain.Hash)
             {
                 return options.SyncEachGroup
-                    ? $"Group {header.Sequence} in {segment.Name} does not follow group {chain.Sequence}."
+                    ? $"Group commit {header.Sequence} in {segment.Name} does not follow group {chain.Sequence}: the hash chain is broken."
                     : null;
             }
 
@@ -242,7 +249,7 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options, Journal
 
         if (first < last)
         {
-            return $"The groups from {first} to {last} before group {nextSequence} of {segment} are damaged, "
+            return $"The journal's group commits from {first} to {last} (before number {nextSequence} in {segment}) are damaged, "
                 + "and no intact header records what they held.";
         }
 

@@ -14,7 +14,10 @@ internal static class FixedFields
         writer.Fixed64((ulong)(hash >> 64));
     }
 
-    /// <summary>A summary: first and last slot (0, 0 for none), then epoch, round and owner of the ballot.</summary>
+    /// <summary>
+    /// Writes what a group commit covers: its first and last slot (log index; 0, 0 for none), then the epoch, round and owner of its
+    /// highest ballot.
+    /// </summary>
     public static void Write(ByteWriter writer, GroupSummary summary)
     {
         writer.Fixed64(summary.Slots?.First.Number ?? 0);

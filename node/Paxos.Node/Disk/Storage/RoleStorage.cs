@@ -39,7 +39,7 @@ internal sealed class RoleStorage
         var readResult = file.Read();
         if (readResult is SuperblockReadResult.Missing && disk.List().Any(SegmentFile.IsSegment))
         {
-            return Quarantine($"{disk.Path} has journal segments and no superblock.", null);
+            return Quarantine($"{disk.Path} has journal segments and no superblock: the folder's metadata file is missing.", null);
         }
 
         if (readResult is SuperblockReadResult.Quarantined { Reason: var damage })
@@ -137,7 +137,10 @@ internal sealed class RoleStorage
         Journal.DeleteSegments(plan);
     }
 
-    /// <summary>The highest ballot that deleted segments can have promised.</summary>
+    /// <summary>
+    /// The highest ballot in the deleted journal segments. The superblock keeps it, so that truncating the log never makes the acceptor
+    /// forget a promise.
+    /// </summary>
     /// <exception cref="EncodingException">The superblock holds something else there.</exception>
     public static Ballot PromisedFloorOf(Superblock superblock) =>
         superblock.PromisedFloor.IsEmpty ? Ballot.Zero : ((PromiseRecord)RecordCodec.Decode(superblock.PromisedFloor)).Ballot;
@@ -168,6 +171,8 @@ internal sealed class RoleStorage
         }
     }
 
+    // A role recovers only from records, so the metadata is presented as records too: the promise from deleted segments, the truncation
+    // point, and how far the other acceptors' journals and this one have reached (which reveals a disk that was rolled back).
     private static IEnumerable<DurableRecord> ReadSuperblockRecords(Superblock superblock, Journal journal)
     {
         // Only an acceptor's journal is synced, and only an acceptor promises.

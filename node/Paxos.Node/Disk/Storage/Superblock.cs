@@ -2,7 +2,10 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Node.Disk.Storage;
 
-/// <summary>A data folder's metadata outside the journal: its owner, and the state that must survive trimming.</summary>
+/// <summary>
+/// The contents of the metadata file in an acceptor's or learner's data folder, like PostgreSQL's <c>pg_control</c>: who owns the folder,
+/// and the state that must survive when old segments of the journal (write-ahead log) are deleted, which is called trimming.
+/// </summary>
 internal sealed record Superblock
 {
     public const int IdentityBytesMax = 64 * 1024;

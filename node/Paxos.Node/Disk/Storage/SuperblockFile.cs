@@ -62,7 +62,8 @@ internal sealed class SuperblockFile(IDisk disk)
         if (newest is null)
         {
             return new SuperblockReadResult.Quarantined(
-                $"Only {copies.Count} of the {Copies} copies in {file.Path} are intact, and no two of them agree.");
+                "The data folder's metadata is damaged. "
+                + $"Only {copies.Count} of the {Copies} copies in {file.Path} are intact, and no two of them agree.");
         }
 
         order = [.. order.OrderBy(number => newest.Any(copy => copy.Number == number))];

@@ -8,7 +8,11 @@ using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.Disk.Threads;
 
-/// <summary>A role's disk in a running process: the locked data folder, and the threads that write to it.</summary>
+/// <summary>
+/// The open storage of one acceptor or learner: its locked data folder, its journal (write-ahead log), and the threads that do its file I/O
+/// so that the event loop never waits for the disk. Both roles have a journal thread. An acceptor also has a thread that reads its votes
+/// (accepted log entries) back; a learner has threads for snapshots and for the files that hold large values.
+/// </summary>
 internal sealed class RoleDisk : IDisposable
 {
     /// <summary>How long a write of the superblock may wait for space on a full disk. The journal waits with it.</summary>

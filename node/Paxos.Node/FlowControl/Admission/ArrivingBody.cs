@@ -4,7 +4,13 @@ using Paxos.Node.Network.Connections;
 
 namespace Paxos.Node.FlowControl.Admission;
 
-/// <summary>Waits for a request's body to arrive in the web server's pipe, without consuming it.</summary>
+/// <summary>
+/// Lets admission control learn a request's size and wait for its body, while leaving all bytes in the web server's pipe for the handler.
+/// </summary>
+/// <remarks>
+/// Bytes are only marked as examined, never consumed. A pipe's next read waits until there are bytes beyond the examined ones, so this
+/// class marks everything while it wants more, and leaves the newest bytes unmarked once it has enough.
+/// </remarks>
 internal sealed class ArrivingBody(PipeReader body)
 {
     /// <summary>The size of a gRPC message's prefix: the compression flag and the length.</summary>

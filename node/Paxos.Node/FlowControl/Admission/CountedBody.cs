@@ -5,7 +5,11 @@ using Paxos.Protocol.FlowControl;
 
 namespace Paxos.Node.FlowControl.Admission;
 
-/// <summary>Reads the requests of a stream, such as a watch, and charges partly received messages to the request budget.</summary>
+/// <summary>
+/// Wraps the request body of a streaming call, such as a watch, so that clients cannot exhaust memory with half-sent messages. The bytes of
+/// an incomplete message (examined by the handler, but not consumed) are charged to the node's memory budget for requests, and the rest
+/// must arrive within a deadline. Consuming the message ends both.
+/// </summary>
 /// <param name="isOpenEnded">
 /// Whether callers usually close the stream by cancelling it. A cancellation then reads as end of stream, because exceptions are slow.
 /// </param>

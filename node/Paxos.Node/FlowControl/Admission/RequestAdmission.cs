@@ -14,6 +14,11 @@ namespace Paxos.Node.FlowControl.Admission;
 /// Admission control for the client ports: reserves each call's memory in the <see cref="RequestBudget"/>, and then waits for its request
 /// to arrive. It consumes nothing, so the handler finds the complete request in the web server's pipe, and reports any protocol errors.
 /// </summary>
+/// <remarks>
+/// A small request fits into one HTTP/2 stream window, so the client can send all of it unasked: it gets its memory at once or is refused.
+/// A large request can queue for memory, because HTTP/2 flow control stops the client while the body is not read. A stream of requests is
+/// charged message by message.
+/// </remarks>
 internal sealed class RequestAdmission(RequestBudget budget, SlowCallLog slowCalls, NodeOptions options, TimeProvider timeProvider)
 {
     // Bytes that a large request must send before it may queue. Under half an HTTP/2 window, because reading more would reopen the
@@ -76,7 +81,8 @@ internal sealed class RequestAdmission(RequestBudget budget, SlowCallLog slowCal
         catch (Exception broken) when (broken is (IOException and not BadHttpRequestException) or OperationCanceledException)
         {
             reservation.Dispose();
-            throw new RpcException(new Status(StatusCode.Cancelled, $"The request did not arrive: {broken.Message} Nothing was stored."));
+            throw new RpcException(new Status(
+                StatusCode.Cancelled, $"The call ended before its whole request had arrived: {broken.Message} Nothing was stored."));
         }
         catch
         {

@@ -25,6 +25,11 @@ internal sealed class CallReservation(RequestBudget budget, CallerConnection con
 }
 
 /// <summary>The memory budget for incoming requests: a thread-safe, asynchronous wrapper of <see cref="RequestMemory"/>.</summary>
+/// <remarks>
+/// A call is counted by <c>Enter</c>, reserves memory, and releases everything by <c>Leave</c>. A request that fits into one HTTP/2 stream
+/// window reserves by <c>Resize</c>, which never waits. A larger one uses <c>TryTakeLarge</c> and, if that fails, queues in
+/// <c>WaitAsync</c>. Meanwhile its body stays unread, so it occupies only one window.
+/// </remarks>
 internal sealed class RequestBudget(long bytesMax, TimeProvider timeProvider)
 {
     /// <summary>etcd's status for an overloaded node. Nothing was stored.</summary>

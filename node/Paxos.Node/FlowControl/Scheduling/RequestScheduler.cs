@@ -5,7 +5,10 @@ using Paxos.Protocol.Scheduling;
 
 namespace Paxos.Node.FlowControl.Scheduling;
 
-/// <summary>A request from its arrival to its response. Its handler continues on the thread pool, and delays no role.</summary>
+/// <summary>
+/// A client request's queueing state, and the task for its response. Continuations run on the thread pool, so that they never delay the
+/// event loop.
+/// </summary>
 internal sealed class ScheduledRequest(ClientRequest request, Requester requester)
     : TaskCompletionSource<ClientResponse>(TaskCreationOptions.RunContinuationsAsynchronously), ILaneRequest
 {
@@ -23,6 +26,7 @@ internal sealed class ScheduledRequest(ClientRequest request, Requester requeste
     /// <summary>The request's entry in the fair queue.</summary>
     public FairQueue<ILaneRequest>.Place? Place { get; set; }
 
+    /// <summary>The request's cost in fair queueing: its size and, for a read, the expected size of the response.</summary>
     public long Bytes { get; set; }
 
     public TimeSpan Since { get; set; }
@@ -31,7 +35,11 @@ internal sealed class ScheduledRequest(ClientRequest request, Requester requeste
     public TimeSpan? Queued { get; set; } = TimeSpan.Zero;
 }
 
-/// <summary>Fair queueing of requests between callers: a thread-safe wrapper of <see cref="RequestLanes"/> with a clock.</summary>
+/// <summary>
+/// Limits the requests that this node has in flight to the cluster, and queues the rest fairly between users and connections. Each request
+/// kind (write, linearizable or serializable read) and priority class has its own queue, called a lane. <see cref="RequestLanes"/> makes
+/// the decisions; this class adds locking and a clock, and measures write latency.
+/// </summary>
 internal sealed class RequestScheduler(TimeProvider timeProvider)
 {
     // So that empty requests count too.

@@ -8,8 +8,9 @@ using Paxos.Protocol.FlowControl;
 namespace Paxos.Node.Network.Connections;
 
 /// <summary>
-/// Charges connections, streams and watches to the node's memory budget for callers (<see cref="CallerBudget"/>). The constants are their
-/// memory use in the native build while it sends to a caller that does not read. Thread-safe.
+/// Limits the memory that clients occupy with open connections, streams and watches. Each is charged a fixed size to its connection's
+/// account in the <see cref="CallerBudget"/>, and is refused if that does not fit. The sizes are the worst case in the native (AOT) build:
+/// sending to a client that does not read. Thread-safe.
 /// </summary>
 internal sealed partial class CallerLimits(MemoryShares shares, NodeMeters meters, LogThrottle throttle, ILogger<CallerLimits> logger)
 {
@@ -22,7 +23,8 @@ internal sealed partial class CallerLimits(MemoryShares shares, NodeMeters meter
     /// <summary>A watch, apart from its keys.</summary>
     public const int WatchBytes = 1 << 10;
 
-    // OpenSSL's native memory per connection. The heap limit is lowered by the total, in steps; a few hundred connections fit anyway.
+    // OpenSSL's memory per TLS connection lies outside the GC heap, so the heap limit is lowered by the total. That is done only when the
+    // total has changed by a whole step; less than that fits beside the heap anyway.
     private const int OpenSslBytes = 92 << 10;
     private const int HeapReductionStepBytes = 16 << 20;
 
@@ -128,6 +130,6 @@ internal sealed partial class CallerLimits(MemoryShares shares, NodeMeters meter
         return reason;
     }
 
-    [LoggerMessage(3402, LogLevel.Warning, "A caller at {Address} was refused with: {Reason} ({Suppressed} more since the last line).")]
+    [LoggerMessage(3402, LogLevel.Warning, "A caller at {Address} was refused with: {Reason} ({Suppressed} more refusals not logged).")]
     private partial void LogRefused(string address, string reason, long suppressed);
 }

@@ -9,8 +9,9 @@ using Paxos.Node.Settings.Memory;
 namespace Paxos.Node.Network.Connections;
 
 /// <summary>
-/// The sockets of the client ports. One batch completes many requests at once, and a packet for each response would cost more than the
-/// responses. So the thread that writes a response does not send it; the sending thread sends all that are ready together.
+/// Kestrel's socket transport for the client ports. It differs from that of the other ports in two ways. Responses are not sent inline by
+/// the thread that writes them: one commit completes many requests, and a separate sender can put their responses into one packet. And only
+/// a limited number of connections get large send buffers, which bounds memory when there are many clients.
 /// </summary>
 internal sealed class ClientPortTransport(
     NodeOptions options,

@@ -4,7 +4,11 @@ using Microsoft.AspNetCore.Connections;
 
 namespace Paxos.Node.Network.Connections;
 
-/// <summary>A listener without a port: it accepts the connections that another listener of the process hands over.</summary>
+/// <summary>
+/// A Kestrel listener without a port: it accepts the connections that another listener of the process hands over. Kestrel's settings are
+/// fixed per listener or server, so this is how a connection gets different ones: HTTP/1.1 on a gRPC client port, or larger HTTP/2 windows
+/// on the peer port.
+/// </summary>
 internal sealed class HandedConnections(EndPoint endpoint) : IConnectionListenerFactory
 {
     /// <summary>Connections that may wait for this listener, which accepts each at once.</summary>

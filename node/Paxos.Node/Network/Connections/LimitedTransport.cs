@@ -54,8 +54,8 @@ internal sealed partial class LimitedTransport(
     [LoggerMessage(
         3401,
         LogLevel.Warning,
-        "Port {Port} refuses new connections: it has {Max}, its share of the process's file descriptors. Close idle connections, "
-        + "or raise the limit (ulimit -n, LimitNOFILE).")]
+        "Port {Port} refuses new connections: {Max} are open, the most that its share of the process's file descriptors allows. "
+        + "Close idle connections, or raise the limit (ulimit -n, LimitNOFILE).")]
     private partial void LogFull(string port, int max);
 
     /// <summary>The open connections of one kind of port.</summary>

@@ -90,7 +90,7 @@ internal sealed partial class TlsPort(
         {
             if (deadline.IsCancellationRequested)
             {
-                refusal = new(RefusalReason.Timeout, $"{from} did not finish its handshake in time.");
+                refusal = new(RefusalReason.Timeout, $"{from} did not finish its TLS handshake in time.");
             }
             else if (handshake is null)
             {
@@ -118,7 +118,8 @@ internal sealed partial class TlsPort(
         {
             connections.Refuse(listener.Kind, from, subject: null, new TlsRefusal(
                 RefusalReason.Plaintext,
-                $"{from} speaks plaintext to the {port} port, which accepts TLS only. Use TLS there (https://), or set allow-plain here."));
+                $"{from} speaks plaintext to the {port} port, which accepts TLS only. "
+                + "Make the caller use TLS (https://), or set allow-plain on this node."));
         }
         else if (throttle.TryEnter($"plaintext {port}", out var suppressed))
         {

@@ -31,7 +31,9 @@ internal sealed class AdminService(INodeStatusSource status, LeadershipTransfer 
         var target = await leadership.TransferAsync(request.Target, request.Pin, context.CancellationToken);
         return target is { Length: > 0 }
             ? new HandOverResponse { Target = target }
-            : throw Rejection(StatusCode.FailedPrecondition, $"No proposer can take over from {status.Current.Name} now.");
+            : throw Rejection(
+                StatusCode.FailedPrecondition,
+                $"No proposer can take over from {status.Current.Name} now. Check that the intended leader is running, and retry.");
     }
 
     private static RpcException Rejection(StatusCode code, string message) => new(new Status(code, message));

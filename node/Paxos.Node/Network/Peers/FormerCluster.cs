@@ -3,7 +3,11 @@ using Paxos.Node.Protos;
 
 namespace Paxos.Node.Network.Peers;
 
-/// <summary>Tracks the members of a previous cluster that still connect after this node has formed a new one. Thread-safe.</summary>
+/// <summary>
+/// Tracks the members of a previous cluster that still connect after this node has formed a new one, from a restored snapshot or an empty
+/// folder. The peer service adds the senders of frames (message batches) with another cluster id, and <c>FormerClusterGuard</c> reads them
+/// to prevent split brain. Thread-safe.
+/// </summary>
 internal sealed class FormerCluster(TimeProvider timeProvider) : IPeerPortObserver
 {
     private const int CallersMax = 64;
@@ -43,8 +47,8 @@ internal sealed class FormerCluster(TimeProvider timeProvider) : IPeerPortObserv
     public void OnConnection() => hasHadConnection = true;
 
     /// <summary>
-    /// Sets the cluster id that this node's acceptor has recorded. No node can belong to the new cluster before that (rule F2 in
-    /// protocol.md).
+    /// Sets the cluster id on the disk of this node's acceptor; 0 for none yet. The new cluster cannot form before this disk has its id
+    /// (rule F2 in protocol.md), so any other id in a frame belongs to a previous cluster.
     /// </summary>
     public void SetRecorded(ulong clusterId) => Volatile.Write(ref recordedClusterId, clusterId);
 

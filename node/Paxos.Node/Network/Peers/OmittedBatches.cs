@@ -4,10 +4,14 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Node.Network.Peers;
 
 /// <summary>
-/// Restores the batches that a leader omits from a <see cref="Learn"/> to a process that just received them in an <see cref="Accept"/>.
-/// Vote, log and store then share the same bytes. This is safe because a ballot proposes only one batch per slot (rule P1 in protocol.md).
-/// If the <see cref="Accept"/> was lost, the learner fetches the missing slots as usual. One instance per stream.
+/// Undoes a bandwidth optimization on one incoming peer stream. The leader sends log entries (batches) to acceptors in an <see
+/// cref="Accept"/> and to learners in a <see cref="Learn"/>. For a process with both roles it leaves them out of the <c>Learn</c>, and this
+/// class puts them back from the preceding <c>Accept</c>.
 /// </summary>
+/// <remarks>
+/// Matching by ballot and first slot is safe, because a leader proposes only one batch per slot in a ballot (rule P1 in protocol.md). If
+/// the <c>Accept</c> was lost, the learner fetches the missing slots as usual.
+/// </remarks>
 internal sealed class OmittedBatches
 {
     private (Accept Message, int Bytes)? lastAccept;

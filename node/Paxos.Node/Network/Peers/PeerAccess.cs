@@ -72,7 +72,7 @@ internal sealed class PeerAccess(NodeOptions options, AuditLog audit) : IStartup
         var from = AuditLog.From(http);
         var reason = $"The certificate of {from} has {NodeUri.Describe(caller.Uris)}. "
             + $"{options.Name} accepts {method} only from {string.Join(" or ", roles)} of cluster {cluster}. "
-            + "Call with such a certificate, or correct cluster-name.";
+            + "Use a certificate for such a role and that cluster, or correct the node's cluster-name setting.";
         audit.Refuse(caller.Subject ?? from, from, method, reason);
         return new Status(StatusCode.PermissionDenied, reason);
     }

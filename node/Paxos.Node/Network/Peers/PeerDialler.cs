@@ -48,8 +48,8 @@ internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections
                 if (!certificates.Options.Tls.AllowsPlain(PortKind.Peer))
                 {
                     throw new PeerRefusedException($"{name} at {address} responds in plaintext, "
-                        + $"and {certificates.Options.Name} accepts TLS only. Give it a peer certificate, "
-                        + "or set allow-plain=peer until it has one.");
+                        + $"and {certificates.Options.Name} accepts TLS only. Give {name} a peer certificate, "
+                        + "or set allow-plain=peer on the nodes with TLS until all have one.");
                 }
             }
 

@@ -32,6 +32,8 @@ internal sealed partial class PeerLink : IAsyncDisposable
     private readonly CancellationTokenSource stopping = new();
     private readonly Task runLoop;
     private volatile FrameStream? openStream;
+
+    // The next stream, opened ahead of time after a certificate change; null otherwise.
     private DialledCall? replacement;
     private int silentCloses;
 
@@ -199,8 +201,9 @@ internal sealed partial class PeerLink : IAsyncDisposable
         return StreamEnd.Lost;
     }
 
-    // After a change of certificates the next stream is opened while this one still carries the frames. All links change at about the
-    // same time, and on a busy machine their handshakes take longer than a leader may be silent.
+    // Makes the stream available to Flush, and waits until it ends. With TLS it also polls for a certificate change, and then opens the
+    // next stream before closing this one: all links change at about the same time, and on a busy machine a pause for their handshakes
+    // could exceed the election timeout.
     private async Task WriteAsync(DialledCall dialled, string address, CancellationToken cancellationToken)
     {
         var headers = await dialled.Call.ResponseHeadersAsync;

@@ -176,7 +176,8 @@ internal sealed partial class PeerService(
         {
             throw new FrameException(
                 StatusCode.FailedPrecondition,
-                $"Another node's address points to '{self.Name}' itself, at {self.PeerAddress}.");
+                $"Another node's address points to '{self.Name}' itself, at {self.PeerAddress}, "
+                + "so this node has connected to itself. Check the other nodes' peer addresses in its settings and in DNS.");
         }
 
         // The sender belongs to another cluster, one of whose nodes used to have this address.

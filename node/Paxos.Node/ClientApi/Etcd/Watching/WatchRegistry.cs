@@ -16,8 +16,9 @@ namespace Paxos.Node.ClientApi.Etcd.Watching;
 internal sealed record WatchOwner(Credentials Credentials, CallerAccount? Account = null, long Bytes = 0);
 
 /// <summary>
-/// A thread-safe wrapper of the node's <see cref="WatchHub"/>, which runs its timers and its store queries. The hub is the single-threaded
-/// state machine that serves all watches.
+/// Runs the node's <see cref="WatchHub"/>, the single-threaded state machine that serves all etcd watches. The hub has no lock, clock or
+/// I/O, so this class provides them: it serializes the calls of all Watch streams, fires the hub's timer, runs the store reads that the hub
+/// asks for (queries), and wakes a stream's tasks when the hub signals it. Thread-safe.
 /// </summary>
 internal sealed class WatchRegistry : IWatchHost, IDisposable
 {

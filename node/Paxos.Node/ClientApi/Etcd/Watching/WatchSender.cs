@@ -9,6 +9,11 @@ namespace Paxos.Node.ClientApi.Etcd.Watching;
 /// <summary>
 /// Sends the responses of one etcd Watch stream. A revision too large to buffer is streamed from a view (a read snapshot on a learner).
 /// </summary>
+/// <remarks>
+/// A response is written as its head (the <c>WatchResponse</c> without events) and then the encoded events, so that streams can share one
+/// encoding of the same events. <c>framing</c> wraps both in a gRPC message or a JSON line, and needs the events' total length first. If
+/// the watch set etcd's <c>fragment</c> option, a large response is split into several.
+/// </remarks>
 internal sealed class WatchSender(WatchStream stream, PieceWriter writer, ServerCallContext context, EtcdStore store, ViewOpener views)
 {
     private readonly WatchFraming framing = new(context.GetHttpContext(), writer);
@@ -30,6 +35,7 @@ internal sealed class WatchSender(WatchStream stream, PieceWriter writer, Server
         }
         catch when (framing.IsInResponse)
         {
+            // No error status can follow a half-written response, so the stream is reset.
             SlowCallers.Reset(context.GetHttpContext());
             throw;
         }
@@ -145,6 +151,8 @@ internal sealed class WatchSender(WatchStream stream, PieceWriter writer, Server
         await framing.EndAsync();
     }
 
+    // The source holds protobuf, and converting it to JSON takes two passes. A fragment is buffered for that; a whole revision is too
+    // large, so it is read twice.
     private async Task SendAsJsonAsync(WatchResponse head, StreamedResponse source, long length)
     {
         if (length < source.Sizes[0].Bytes)
