@@ -16,6 +16,12 @@ public sealed record ArchiveListing(
 }
 
 /// <summary>Computes a cluster's PaxosBackup resources from its archive, as a pure function.</summary>
+/// <remarks>
+/// The archive is the bucket or volume to which one learner (a node that holds the store) uploads snapshots and the log. A slot is a log
+/// position, like a Raft index. There are two kinds of PaxosBackup. One that a user creates is a request: it is Pending until a learner
+/// names the slot to include, Running until the archive lists a backup at or after that slot, and then Completed. For every other backup in
+/// the archive the operator creates a PaxosBackup itself, and deletes it when the backup is gone.
+/// </remarks>
 public static class BackupPlanner
 {
     private const string Complete = "Complete";

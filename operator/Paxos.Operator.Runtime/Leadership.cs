@@ -1,6 +1,9 @@
 namespace Paxos.Operator.Runtime;
 
-/// <summary>Whether this instance may write. The lease election sets it, and every write checks it.</summary>
+/// <summary>
+/// Whether this replica of the operator holds the Kubernetes Lease, and so may write to the API server. <c>LeaseElection</c> sets it, and
+/// every write checks it. It is unrelated to the leader of a Paxos cluster.
+/// </summary>
 internal sealed class Leadership(OperatorSettings settings, TimeProvider time)
 {
     private long renewedAt;

@@ -25,7 +25,7 @@ internal sealed class OperatorMetrics
         ["paxos_operator_list_age_seconds"] = "Seconds since the operator last listed a resource type from the API server.",
         ["paxos_operator_objects"] = "The number of objects in the operator's cache, by resource type.",
         ["paxos_operator_queue_depth"] = "The number of objects waiting to be reconciled, by resource type.",
-        ["paxos_operator_reconciliation_seconds_count"] = "The number of timed reconciliations, by resource.",
+        ["paxos_operator_reconciliation_seconds_count"] = "The number of reconciliations in the duration sum, by resource.",
         ["paxos_operator_reconciliation_seconds_sum"] = "The total duration of reconciliations in seconds, by resource.",
         ["paxos_operator_reconciliations_total"] = "Reconciliations, by resource and result.",
         ["paxos_operator_watch_events_total"] = "Events that watches have delivered, by resource.",

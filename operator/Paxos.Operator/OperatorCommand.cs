@@ -55,7 +55,7 @@ internal sealed partial class OperatorCommand
             "--namespace", "a namespace", "The operator's own namespace, which holds its Lease. Defaults to 'default'.", "POD_NAMESPACE");
         lease = DnsLabelOption("--lease", "a name", "The name of the Lease for leader election. Defaults to paxos-operator.", "LEASE_NAME");
         podUser = ChoiceOption(
-            "--pod-user", "Whether the image or the platform assigns the pods' user ID.", "POD_USER", "Image", "Platform");
+            "--pod-user", "Who sets the pods' user ID: the image, or a platform such as OpenShift.", "POD_USER", "Image", "Platform");
         identity = TextOption("--identity", "NAME", "This instance's identity in leader election. Defaults to the host name.", "POD_NAME");
         logLevel = ChoiceOption("--log-level", "The lowest level that is logged.", "LOG_LEVEL", "information", "debug", "warning", "error");
         logFormat = ChoiceOption("--log-format", "The log format.", "LOG_FORMAT", "json", "text");

@@ -24,6 +24,11 @@ internal interface IRollingUpdateTarget
 }
 
 /// <summary>Changes a stack node by node, in the order of <see cref="RollingUpdatePlan"/>.</summary>
+/// <remarks>
+/// Used by <c>paxosctl swarm deploy</c> and <c>upgrade</c>. Each node is a Docker Swarm service of its own, so Swarm cannot order their
+/// updates. Each round reads the stack again, waits until a node can stop safely, transfers the leadership if that node leads, changes its
+/// service, and waits for its new container.
+/// </remarks>
 /// <param name="allowDowntime">Whether an acceptor may be replaced although writes stop until it is back.</param>
 internal sealed class RollingUpdate(
     CommandContext context, DockerCli docker, string stack, StackAccess access, IRollingUpdateTarget target, bool allowDowntime)

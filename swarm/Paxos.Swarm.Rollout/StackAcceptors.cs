@@ -13,6 +13,12 @@ namespace Paxos.Swarm.Rollout;
 /// Reconciles the number and hosts of a running stack's acceptors with the resource. A service is created before its acceptor joins, and
 /// removed once its disk is no longer needed. Each step is derived from the current state, so an interrupted run can be repeated.
 /// </summary>
+/// <remarks>
+/// Acceptors are the voting members, the stack is the cluster's Docker Swarm services, and the resource is its PaxosCluster file. A member
+/// is identified by its disk, and Swarm volumes are local, so an acceptor on another host must join again with an empty volume. First the
+/// number is adjusted: start the new services, ask the leader for one membership change, and remove the surplus services. Then the running
+/// acceptors that must change hosts move, with one membership change each.
+/// </remarks>
 /// <param name="services">The services as they are at the start.</param>
 /// <param name="timeout">The longest time for each step.</param>
 internal sealed class StackAcceptors(
@@ -260,7 +266,7 @@ internal sealed class StackAcceptors(
             if (clock.Elapsed > timeout)
             {
                 throw CommandFailure.Unreachable($"Timed out after {timeout.TotalSeconds:0} s: {obstacle}. Fix that and run the same "
-                    + "command again, or deploy the previous resource.");
+                    + "command again, or undo the change by deploying the previous PaxosCluster file.");
             }
 
             progress.Show($"Waiting: {obstacle}.");

@@ -9,7 +9,10 @@ using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout;
 
-/// <summary>Applies the resource's users and quotas through the stack's client ports.</summary>
+/// <summary>
+/// Sends a deployment's administrative requests to a cluster on Docker Swarm: those that make its users and key-prefix quotas match the
+/// PaxosCluster file (the resource). It uses the published etcd API ports, and retries while the nodes start.
+/// </summary>
 internal sealed class StackCalls(CommandContext context, StackAccess access, SwarmHosts hosts, TimeSpan timeout)
 {
     /// <summary>

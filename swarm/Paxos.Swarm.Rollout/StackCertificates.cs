@@ -12,7 +12,10 @@ using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout;
 
-/// <summary>Issues a stack's certificates into their folder, and gives them to its services as secrets.</summary>
+/// <summary>
+/// Issues the TLS certificates of a cluster on Docker Swarm, and gives them to its services as Swarm secrets. Those cannot be read back, so
+/// the CAs, certificates and keys are kept in a folder on the machine that runs paxosctl (<c>--tls-folder</c>).
+/// </summary>
 internal sealed class StackCertificates(CommandContext context, PaxosCluster cluster, TlsFolder folder)
 {
     /// <summary>The server certificate covers at least this many client nodes, because adding a name later restarts every node.</summary>

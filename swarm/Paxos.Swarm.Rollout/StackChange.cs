@@ -17,7 +17,7 @@ internal sealed class StackChange(DockerCli docker, StackPlan stack, string imag
 
     public StackPlan Stack => stack;
 
-    public string Goal => "up to date";
+    public string Goal => "with its new settings";
 
     /// <summary>The acceptors' services that the resource no longer has.</summary>
     public IReadOnlyList<StackService> SurplusAcceptors(IEnumerable<StackService> services) =>

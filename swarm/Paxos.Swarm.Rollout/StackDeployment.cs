@@ -6,7 +6,15 @@ using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout;
 
-/// <summary>Deploys a resource as a stack, or changes the running stack to it, and waits until all nodes are ready.</summary>
+/// <summary>
+/// Creates or updates the Docker Swarm stack of a PaxosCluster file (the resource), for <c>paxosctl swarm deploy</c>, <c>scale</c> and
+/// <c>renew</c>. Swarm has no operator, so this does an operator's work once.
+/// </summary>
+/// <remarks>
+/// The steps: check that image, network and layout match the running stack; tie nodes with volumes to hosts and the image to one build;
+/// issue certificates; change the membership of the acceptors (the voting members); add new services and restart changed ones; wait until
+/// all nodes are ready; apply users and quotas.
+/// </remarks>
 /// <param name="allowDowntime">Whether all changed nodes may restart at once, although nothing can be written until most are back.</param>
 internal sealed class StackDeployment(
     CommandContext context, DockerCli docker, PaxosCluster cluster, StackAccess access, bool allowDowntime)
@@ -104,7 +112,8 @@ internal sealed class StackDeployment(
         // Switching between plaintext and TLS needs an intermediate stage (Moving), in which nodes accept both.
         if (ServiceTls.MustMove(services.Select(service => service.Tls), desired))
         {
-            context.WriteWarning("TLS: moving. Every node restarts twice, and accepts both TLS and plaintext in between.");
+            context.WriteWarning(
+                "TLS: moving between plaintext and TLS. Every node restarts twice, and accepts both in between.");
             services = await ApplyAsync(certificates.Secure(stack, TlsStage.Moving), image, services, hosts, timeout, cancellationToken);
         }
 

@@ -4,7 +4,10 @@ using Paxos.Operator.Api.Validation;
 
 namespace Paxos.Swarm.Rollout;
 
-/// <summary>Makes the stack of a PaxosCluster that was read from a file, and writes it.</summary>
+/// <summary>
+/// Helpers of the <c>paxosctl swarm</c> commands: converts a PaxosCluster file into the desired Docker Swarm services (the stack), and
+/// saves a generated Compose file.
+/// </summary>
 internal static class StackFile
 {
     /// <summary>Generates the stack. Unsupported fields fail the command, and warnings go to standard error.</summary>

@@ -41,7 +41,8 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
     public AcceptorsConnection Acceptors => field ??= new AcceptorsConnection(OwnConnection, context.Environment);
 
     private StoreConnection Connection =>
-        connection ?? throw CommandFailure.Unreachable("The stack has no published client port, and --endpoints names none.");
+        connection ?? throw CommandFailure.Unreachable(
+            "The stack has no published client port. Pass a client node's address with --endpoints, or deploy spec.publish.clientFrom.");
 
     /// <exception cref="CommandFailure">No leader responds.</exception>
     public Task<AcceptorsState> ReadAcceptorsAsync(CancellationToken cancellationToken) =>

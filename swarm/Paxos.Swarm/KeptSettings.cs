@@ -4,6 +4,11 @@ using Paxos.Operator.Api.Nodes;
 namespace Paxos.Swarm;
 
 /// <summary>Service settings that result from earlier membership changes, not from the resource. A deployment preserves them.</summary>
+/// <remarks>
+/// These are settings of a node's Docker Swarm service that the PaxosCluster file (the resource) cannot supply: the new volume of an
+/// acceptor (a voting member) that rejoined, its join-only flag (like etcd's <c>--initial-cluster-state=existing</c>), and the list of
+/// acceptors with which the node was started. Resetting them would restart the node, possibly on an obsolete volume.
+/// </remarks>
 internal static class KeptSettings
 {
     public const string JoinOnly = "PAXOS_JOIN_ONLY";

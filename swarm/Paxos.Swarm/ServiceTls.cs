@@ -33,7 +33,10 @@ internal sealed record ServiceSecret(string Setting, string Name, string? File)
     public const int Mode = 0x100;
 }
 
-/// <summary>The TLS settings of services.</summary>
+/// <summary>
+/// Adds TLS secrets and environment variables to a node's Docker Swarm service, and reads a running service's migration stage back from
+/// those variables.
+/// </summary>
 internal static partial class ServiceTls
 {
     public const string PeerCertificate = "peer-cert-file";

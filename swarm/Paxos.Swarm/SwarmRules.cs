@@ -145,7 +145,8 @@ internal sealed class SwarmRules(PaxosCluster cluster)
         foreach (var (path, destination) in NodeArchive.DestinationsOf(spec).Where(it => it.Place.Volume is not null))
         {
             findings.AddError("swarm-archive", $"{path}.volume",
-                $"{path} must have s3 for Swarm, where each host has its own volumes. It has the claim {destination.Volume!.ClaimName}.");
+                $"{path} must have s3 for Swarm, where each host has its own volumes. It names the Kubernetes PVC "
+                + $"{destination.Volume!.ClaimName}. Replace {path}.volume with {path}.s3.");
         }
 
         var account = spec.Learners.ServiceAccount ?? new();

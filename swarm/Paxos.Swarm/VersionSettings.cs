@@ -21,6 +21,8 @@ internal static class VersionSettings
     {
         var supported = DefaultVariables(version);
         var added = supported.Where(variable => !variables.Contains(variable.Key)).Select(variable => $"{variable.Key}={variable.Value}");
+
+        // For a downgrade, remove what only later versions know: the settings with defaults, and then the optional ones.
         var removed = DefaultVariables(Newest).Keys.Except(supported.Keys)
             .Concat(ChangesAcceptors(version) ? [] : [KeptSettings.JoinOnly, .. OptionalSettings.Select(NodeImage.VariableOf)])
             .Concat(IsAtLeast(version, NodeVersion.PreferredLeaders) ? [] : [NodeImage.VariableOf("preferred-leaders")])

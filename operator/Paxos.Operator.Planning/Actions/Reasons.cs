@@ -4,6 +4,10 @@ namespace Paxos.Operator.Planning.Actions;
 /// The reasons of conditions, waits and actions, in one word for programs. They never change, because users' tools and alerts match them.
 /// <c>NextSteps</c> has the advice for each.
 /// </summary>
+/// <remarks>
+/// Acceptors are the voting members, a proposer is the leader or a candidate, and learners hold the key-value store. A claim is a PVC, a
+/// workload a StatefulSet, and the archive the destination of backups. A wait is something that reconciliation is waiting for.
+/// </remarks>
 public static class Reasons
 {
     /// <summary>Disks of different clusters are mixed up.</summary>
@@ -188,6 +192,7 @@ public static class Reasons
     /// <summary>A CA rotation advanced by one step.</summary>
     public const string AuthorityChanged = "AuthorityChanged";
 
+    /// <summary>The Secret with the trusted CA certificates is written.</summary>
     public const string TrustChanged = "TrustChanged";
 
     public const string PasswordCreated = "PasswordCreated";
@@ -223,11 +228,13 @@ public static class Reasons
     /// <summary>There is a leader, but writes fail because a role has no available node or disk space has run out.</summary>
     public const string NotServing = "NotServing";
 
+    /// <summary>The cluster is starting for the first time, and has not accepted writes yet.</summary>
     public const string NotFormed = "NotFormed";
 
     /// <summary>A majority of acceptors votes, and a proposer leads.</summary>
     public const string QuorumHealthy = "QuorumHealthy";
 
+    /// <summary>Nothing is broken: the condition Degraded is False.</summary>
     public const string AllNodesWell = "AllNodesWell";
 
     public const string SpecPaused = "SpecPaused";

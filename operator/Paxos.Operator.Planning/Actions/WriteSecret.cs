@@ -10,6 +10,9 @@ namespace Paxos.Operator.Planning.Actions;
 public sealed record WriteSecret(V1ObjectMeta Metadata, IReadOnlyList<SecretPart> Parts, string Reason)
     : PlannedAction(Reason, $"Secret/{Metadata.Name}");
 
+/// <summary>
+/// One entry or key pair of a planned Secret. <c>SecretIssuer</c> generates the values of the <c>New…</c> kinds when the plan is executed.
+/// </summary>
 /// <param name="Name">The key in the Secret. For a key pair, the name without <c>.crt</c> or <c>.key</c>.</param>
 public abstract record SecretPart(string Name)
 {

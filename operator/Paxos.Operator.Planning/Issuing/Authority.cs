@@ -11,6 +11,11 @@ namespace Paxos.Operator.Planning.Issuing;
 /// Plans the creation and rotation of one of the operator's two CAs (for nodes and for applications). The next CA is stored in the same
 /// Secret, and signs only once every node trusts it. Previous application CAs stay trusted until their certificates expire.
 /// </summary>
+/// <remarks>
+/// A rotation has three steps. 1. Create <c>Next</c>, when <c>Current</c> is old or lost, or a user asks for it. 2. Make it the current CA,
+/// once every node trusts it and, for the applications' CA, the grace period for loading it is over. 3. Stop trusting the previous CA. The
+/// trust bundle is a separate Secret with all trusted CA certificates, which every node mounts.
+/// </remarks>
 internal sealed class Authority
 {
     private const string NextPairName = "next";
@@ -135,7 +140,7 @@ internal sealed class Authority
 
     private CertificateState? DescribeGracePeriod()
     {
-        const string Hint = $"{RenewalRequest.Annotation}=drop skips the wait";
+        const string Hint = $"the annotation {RenewalRequest.Annotation}=drop skips the wait";
         if ((Next ?? (Previous.Any() ? Current : null)) is { } newest && GracePeriodEnd(newest) is { } graceEnd)
         {
             return RotationState($"applications must load ca.crt of Secret/{view.Observed.Secrets.Names.Trust} again before "

@@ -7,7 +7,10 @@ using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Issuing;
 
-/// <summary>A certificate and key that a StatefulSet's Secret should contain.</summary>
+/// <summary>
+/// Describes a certificate and its key (a pair) that a StatefulSet's TLS Secret should contain: the names and usages that it needs
+/// (<c>Profile</c>), and where it comes from. Also validates a pair that the user or cert-manager provides.
+/// </summary>
 /// <param name="Name">A node's name, or <see cref="PodTls.ServerPair"/>.</param>
 /// <param name="Source">The Secret from which it is copied; null if the operator issues it.</param>
 /// <param name="SourcePair">The pair's name in the source Secret.</param>
@@ -43,7 +46,7 @@ internal sealed record DesiredPair(string Name, CertificateProfile Profile, stri
             { Validity: var validity } when !validity.Contains(now) => $"{file} must be valid now. It is valid from "
                 + $"{CertificateTimes.Format(validity.NotBefore)} until {CertificateTimes.Format(validity.NotAfter)}.",
             { Profile.Usages: var usages } when !usages.HasFlag(Profile.Usages) =>
-                $"{file} must have the usage {(IsForPeers ? "server and client" : "server")}. It has {usages}.",
+                $"{file} must have the extended key usage {(IsForPeers ? "server and client" : "server")}. It has {usages}.",
             { Profile.Uris: var uris } when IsForPeers && Profile.Uris.FirstOrDefault(needed => !Covers(uris, needed)) is { } missing =>
                 $"{file} must have the URI {missing}. It has {string.Join(", ", uris.Take(3).DefaultIfEmpty("none"))}.",
             _ when IsForPeers && !pair.IsChained =>

@@ -11,6 +11,10 @@ namespace Paxos.Operator.Planning.Issuing;
 /// </summary>
 internal static class TrustBundles
 {
+    /// <summary>
+    /// Returns the four entries of the trust Secret that every node mounts: the CAs of peer certificates, the CAs of users' client
+    /// certificates, the CAs by which applications verify the server, and the external server certificates that the operator pins.
+    /// </summary>
     public static IReadOnlyList<KnownText> Build(
         ObservedSecrets secrets, Authority nodes, Authority clients, IReadOnlyList<WorkloadSecret> workloads)
     {

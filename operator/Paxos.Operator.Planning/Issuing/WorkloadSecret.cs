@@ -9,6 +9,11 @@ namespace Paxos.Operator.Planning.Issuing;
 /// The TLS Secret of one StatefulSet: its current content, its desired content, and what the nodes have loaded. A pair is a certificate
 /// with its key, and <c>Facts</c> is the parsed certificate.
 /// </summary>
+/// <remarks>
+/// It holds a peer certificate for each node of the StatefulSet (the workload), and one server certificate for their client and web ports.
+/// Each is either issued by one of the operator's CAs (<c>Authority</c>), or copied from a Secret that the user or cert-manager provides
+/// (its <c>Source</c>). <c>CertificateRule</c> renews these Secrets one at a time.
+/// </remarks>
 internal sealed class WorkloadSecret
 {
     /// <summary>
@@ -102,6 +107,8 @@ internal sealed class WorkloadSecret
         return isUrgent || NeedsIssue(desired, authority) ? authority.Issue(desired.Name, desired.Profile) : null;
     }
 
+    // A certificate cannot wait for its StatefulSet's turn if it is missing or about to expire, if all its CAs have expired, or if it is a
+    // copied one that a node has rejected.
     private bool MustReplaceNow(DesiredPair desired) => Current(desired) is not { } pair
         || view.Now >= pair.Facts.Validity.At(CertificateTimes.Urgent)
         || (pair.Issuers.Count > 0 && pair.Issuers.All(issuer => view.Now >= issuer.Validity.NotAfter))

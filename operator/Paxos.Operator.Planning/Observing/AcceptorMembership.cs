@@ -30,6 +30,8 @@ internal sealed class AcceptorMembership
         Objects = new AcceptorObjects(cluster, observed);
         var latestClaim = Objects.Claims.MaxBy(claim => claim.Epoch);
         var newestEpoch = observed.Reports.Where(report => report.KnownCluster == clusterId).Max(report => (long?)report.Epoch) ?? 0;
+
+        // Ignore the report of a leader that belongs to another cluster, or has missed a membership change.
         Report = observed.Acceptors is { } reported && reported.ClusterId == clusterId
             && reported.Epoch >= Math.Max(newestEpoch, latestClaim?.Epoch ?? 0)
             ? reported
@@ -123,6 +125,8 @@ internal sealed class AcceptorMembership
 
     public bool IsMoveRequested(int number) => Objects.NewestClaimOf(number)?.Claim.GetAnnotation(ObjectMetadata.MoveAnnotation) == "true";
 
+    // Keeps up to spec.acceptors.replicas members, one per position, preferring those that vote and can stay on their host. A kept member
+    // that must move is exchanged for a new acceptor at its position, and new acceptors fill any shortfall.
     private List<int> ChooseDesired()
     {
         var count = cluster.Spec.Acceptors.Replicas;
@@ -138,6 +142,7 @@ internal sealed class AcceptorMembership
         return [.. staying.Select(number => MustMove(number) ? JoinerFor(number) : number).Concat(newPositions.Select(JoinerFor)).Order()];
     }
 
+    // Whether a member must be replaced on another host: a user asked for it, the spec names another host, or its host is lost.
     private bool MustMove(int number)
     {
         if (PodPlacement.HostOf(cluster, number) is { } host)

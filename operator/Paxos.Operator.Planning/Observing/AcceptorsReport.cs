@@ -36,10 +36,22 @@ public sealed record ReportedDisk(string Name, string Id, bool Answers, bool IsN
 public enum ChangePhase
 {
     Unknown,
+
+    /// <summary>The leader is new, and does not know yet whether its predecessor left a change unfinished.</summary>
     Recovering,
+
+    /// <summary>A new membership is proposed, and not committed yet.</summary>
     Proposed,
+
+    /// <summary>The new membership is committed, but the previous acceptors still vote on writes.</summary>
     Decided,
+
+    /// <summary>The new acceptors vote on writes, but elections also need the previous ones, as in Raft's joint consensus.</summary>
     Switched,
+
+    /// <summary>The new acceptors elect a leader on their own, but the previous disks must still be kept.</summary>
     Started,
+
+    /// <summary>No previous disk is needed, and the next change can start.</summary>
     Complete,
 }

@@ -10,6 +10,11 @@ namespace Paxos.Operator.Planning.Observing;
 /// <summary>
 /// The desired and the actual state of a cluster, joined by the nodes' names. The planner's rules and the status read it.
 /// </summary>
+/// <remarks>
+/// It is built anew for each reconciliation. A node is a process of the store, not a Kubernetes Node. It has one or all of four roles:
+/// acceptors vote and store the log, one of the proposers is the leader, learners apply the log to the key-value store, and client nodes
+/// serve the etcd API.
+/// </remarks>
 public sealed class ClusterView
 {
     public ClusterView(PaxosCluster cluster, ObservedState observed, DateTimeOffset now)
@@ -49,6 +54,7 @@ public sealed class ClusterView
 
     internal RestoreStatus? Restore { get; }
 
+    /// <summary>Since when the learners run without the backup volume, because it kept them from starting; null if they do not.</summary>
     internal DateTimeOffset? ArchiveSuspendedSince { get; }
 
     /// <summary>The number of learners to run now, which can differ from the spec during scale-down or after a host loss.</summary>

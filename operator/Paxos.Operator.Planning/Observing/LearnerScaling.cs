@@ -9,6 +9,10 @@ namespace Paxos.Operator.Planning.Observing;
 /// Decides how many learners to run now. Scaling up is immediate. Scaling down removes one at a time, and only when the remaining learners
 /// have every slot that the acceptors have trimmed, because a departing learner may hold the only snapshot of them.
 /// </summary>
+/// <remarks>
+/// Unlike etcd's learners, these are the only nodes that hold the key-value store. Acceptors, the voting members, store just the log, and
+/// discard (trim) its old entries (slots).
+/// </remarks>
 /// <param name="Obstacle">What blocks a scale-down; empty if nothing does.</param>
 public sealed record LearnerScaling(int Replicas, string Obstacle)
 {

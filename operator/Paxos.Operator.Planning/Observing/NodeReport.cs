@@ -7,6 +7,10 @@ namespace Paxos.Operator.Planning.Observing;
 /// <summary>
 /// The status of a node, from its <c>/status.json</c>, as far as planning needs it. A test checks the names with a real node.
 /// </summary>
+/// <remarks>
+/// A node has a section for each role that it runs: <c>Proposer</c> (the leader or a candidate), <c>Acceptor</c> (a voting member) and
+/// <c>Learner</c> (holds the key-value store). In Raft's terms, a slot is a log index, a ballot a term, and trimming is log compaction.
+/// </remarks>
 public sealed partial record NodeReport
 {
     /// <summary>The id that a node reports before it knows its cluster.</summary>
@@ -73,7 +77,8 @@ public sealed partial record NodeReport
 
     /// <exception cref="JsonException">The text is not the status of a node.</exception>
     public static NodeReport Parse(string json) =>
-        JsonSerializer.Deserialize(json, ReportJson.Default.NodeReport) ?? throw new JsonException("A node's status must be an object.");
+        JsonSerializer.Deserialize(json, ReportJson.Default.NodeReport)
+            ?? throw new JsonException("A node's /status.json must be a JSON object. It is null.");
 
     /// <summary>Whether the cluster serves requests.</summary>
     /// <param name="State">Serves (available), ServesWithoutSpare (no failure is tolerated), ReadsOnly or DoesNotServe.</param>

@@ -9,6 +9,12 @@ namespace Paxos.Operator.Planning.Observing;
 /// Tracks the restore from backup that <c>spec.bootstrap</c> requests. The outcome is recorded in the status, because nodes lose it when
 /// they restart.
 /// </summary>
+/// <remarks>
+/// Only an empty store is restored. The phase is Restoring if the store is known to have been empty, and Pending while that is unknown. It
+/// ends as Restored when a learner (a node that holds the store) reports the restore, or its revision shows the increase that a restore
+/// makes. If the learners become ready without a restore, it ends as Empty for an empty store with <c>allowEmpty</c>, and otherwise as
+/// Ignored.
+/// </remarks>
 internal static class RestoreProgress
 {
     /// <summary>The amount by which a restore increases the revision: the node's default for <c>bump-revision</c>.</summary>

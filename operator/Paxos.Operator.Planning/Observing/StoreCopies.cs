@@ -7,6 +7,10 @@ namespace Paxos.Operator.Planning.Observing;
 /// <summary>
 /// Finds the learners with a complete copy of the store. Every action or advice that discards a learner's disk checks this first.
 /// </summary>
+/// <remarks>
+/// Acceptors (the voting members) store only the log, and trim its old entries (slots). The data of those entries then exists only on the
+/// learners, which apply the log to the key-value store. A learner's copy is complete if its disk has every trimmed slot.
+/// </remarks>
 /// <param name="waitingSince">When a pending node removal started to wait; null if none is pending.</param>
 internal sealed class StoreCopies(ObservedState observed, DateTimeOffset? waitingSince, DateTimeOffset now)
 {

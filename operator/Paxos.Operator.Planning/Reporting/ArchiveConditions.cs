@@ -10,6 +10,10 @@ namespace Paxos.Operator.Planning.Reporting;
 /// Builds the backup status and conditions of a cluster from its learners' reports. The uploader is the learner that is elected to write to
 /// the backup archive.
 /// </summary>
+/// <remarks>
+/// The archive is the bucket or volume that continuously receives snapshots and the log, like a PostgreSQL WAL archive. The recovery window
+/// is the period to which it can restore the store, and a verification is a trial restore by a CronJob.
+/// </remarks>
 public static class ArchiveConditions
 {
     /// <summary>The archive is up to date, so the latest data can be restored.</summary>
@@ -151,7 +155,8 @@ public static class ArchiveConditions
             // Only the operator knows the schedule.
             { Verification: null or "Good", VerifiedAt: { } at }
                 when spec.VerifySchedule == "@weekly" && view.Now - at > WeeklyOverdueAge =>
-                ("False", "VerificationOverdue", $"The last verification was at {at:u}. Look at the Jobs of the CronJob {job}."),
+                ("False", "VerificationOverdue", $"The weekly verification of the backup archive is overdue: the last was at {at:u}. "
+                    + $"Look at the Jobs of the CronJob {job}."),
             { Verification: null or "Good", VerifiedAt: { } at } =>
                 ("True", "ArchiveGood", report.VerificationSentence ?? $"The archive was verified at {at:u}."),
             _ => ("Unknown", "NotVerifiedYet", $"To verify the archive now: kubectl create job verify-now --from=cronjob/{job}"),

@@ -6,7 +6,10 @@ using Paxos.Operator.Planning.Actions;
 
 namespace Paxos.Operator.Planning.Reporting;
 
-/// <summary>The troubleshooting advice for each condition reason in <see cref="Reasons"/>.</summary>
+/// <summary>
+/// The troubleshooting advice that the command line prints with a cluster's status, for each condition reason in <see cref="Reasons"/>.
+/// <c>For</c> fills in placeholders such as <c>{cluster}</c>; <c>pxc</c> is the short name of PaxosCluster.
+/// </summary>
 public static class NextSteps
 {
     private const string OpenClientPort = "Once all nodes are ready, let the operator's pods connect to port 6001 of the client nodes: "
@@ -26,8 +29,9 @@ public static class NextSteps
         [Reasons.ArchiveFailing] = "Correct spec.backup, or the Secret, bucket or volume that it names. The learners retry automatically.",
         [Reasons.ArchiveSuspended] = "Repair the archive's volume, then: kubectl paxos restart {cluster} -n {namespace} --role learners.",
         [Reasons.StoreNotEmpty] = $"To restore, put spec.bootstrap into a PaxosCluster with another name. Remove it from this one: {Edit}.",
-        [Reasons.StorageNotExpandable] = "Set allowVolumeExpansion: true on the class if its driver supports it: kubectl get storageclass.",
-        [Reasons.StorageAtMaximum] = $"Raise storage.maxSize: {Edit}.",
+        [Reasons.StorageNotExpandable] = "Set allowVolumeExpansion: true on the volume's StorageClass, if its driver supports "
+            + "expansion: kubectl get storageclass.",
+        [Reasons.StorageAtMaximum] = $"Raise storage.maxSize of the role whose volume is filling up: {Edit}.",
         [Reasons.AcceptorsMismatch] = $"Set spec.acceptors.replicas back to the number that the cluster has: {Edit}. It can change once "
             + "the cluster is formed and spec.version is 0.3.0 or later.",
         [Reasons.VersionTooOld] = $"Set spec.version to the version that the message names, or a later one: {Edit}.",
@@ -35,7 +39,8 @@ public static class NextSteps
             + "change is sent to the leader, you can cancel it by reverting your edit.",
         [Reasons.VolumeLost] = "If the operator does not replace the lost claim, recreate it under the same name from its retained volume "
             + "(kubectl get pv shows it as Released).",
-        [Reasons.DiskUnusable] = $"Find out what happened to the disk: kubectl logs {Pod}. The message says whether it is replaced.",
+        [Reasons.DiskUnusable] = $"Find out what happened to the disk: kubectl logs {Pod}. The condition's message says whether the "
+            + "operator replaces the disk or you must restore it.",
         [Reasons.HostLost] = "Check the acceptor's host: kubectl get nodes. A replacement needs a host without an acceptor: kubectl get "
             + $"pods {Selector},paxos.dev/role=acceptor -o wide.",
         [Reasons.StorageGrows] = $"Check the progress: kubectl describe pvc {Selector}. The storage class must allow expansion.",
@@ -45,7 +50,8 @@ public static class NextSteps
             $"Check the pod's host: kubectl get nodes. Only if the host is permanently lost: kubectl delete pod {Pod} --force.",
         [Reasons.ImageNotPulled] = $"Correct spec.image or spec.version: {Edit}. A pod that cannot start is replaced first, so reverting "
             + "the change is enough.",
-        [Reasons.PodCrashes] = $"Find the cause: kubectl logs {Pod} --previous. If it is the last change of the spec, revert it: {Edit}.",
+        [Reasons.PodCrashes] = $"Find the cause: kubectl logs {Pod} --previous. If the last change of the spec caused "
+            + $"the crashes, revert that change: {Edit}.",
         [Reasons.OutOfMemory] = $"Raise resources.limits.memory of the role that the message names: {Edit}. Its data is intact, so keep "
             + "its claim. A pod that cannot start is replaced first.",
         [Reasons.DiskFilling] = $"Bring back the learners: kubectl get pods {Selector},paxos.dev/role={{learner}} -o wide. To gain time, "
@@ -58,30 +64,36 @@ public static class NextSteps
             + $"-n {{namespace}}. Then check whether the node hangs: kubectl logs {Pod}.",
         [Reasons.AcceptorBlank] = "Wait for the leader to admit the acceptor's empty disk. If it cannot, follow the condition's message, "
             + "or restore the old volume under the acceptor's claim.",
-        [Reasons.NodeNotReady] = $"Find out why: kubectl logs {Pod}.",
+        [Reasons.NodeNotReady] = $"Find out why the node is not ready: kubectl logs {Pod}.",
         [Reasons.NoLeader] = $"Find out why no proposer leads: kubectl logs {Selector},paxos.dev/role={{proposer}} --tail=50.",
         [Reasons.ObjectTerminating] =
             "A finalizer blocks the object's deletion. Run kubectl get -o yaml on it, and check the controller that owns the finalizer.",
         [Reasons.WorkloadNotUpdated] = $"Check whether the StatefulSet controller works: kubectl describe statefulset {Selector}.",
         [Reasons.NoQuorumWithoutIt] =
-            $"Restore the other acceptors: kubectl get pods {Selector},paxos.dev/role=acceptor. The update then continues automatically.",
+            $"Bring back the acceptors that are down: kubectl get pods {Selector},paxos.dev/role=acceptor. "
+            + "The rolling update then continues automatically.",
         [Reasons.NoOtherReady] =
-            $"Restore the other nodes of the same role: kubectl get pods {Selector}. The update then continues automatically.",
+            $"Bring back the unready nodes of the role that the condition names: kubectl get pods {Selector}. "
+            + "The rolling update then continues automatically.",
         [Reasons.LearnersStay] = $"Start the learners that remain after scaling down, or revert spec.{{learner}}s.replicas: {Edit}.",
-        [Reasons.QuorumLost] = $"Restore acceptors: kubectl get pods {Selector},paxos.dev/role=acceptor -o wide. The data is on their "
-            + "disks, so never delete their claims. If a majority of the disks is permanently lost: paxosctl rescue plan.",
-        [Reasons.StoreFull] = $"Delete keys, compact, or raise spec.consensus.quotaMebibytes with the learners' memory: {Edit}. Then run "
-            + "paxosctl alarm disarm.",
-        [Reasons.StoreCorrupt] = "Save each learner's volume, and leave the alarm raised: kubectl paxos report {cluster} -n {namespace}.",
+        [Reasons.QuorumLost] = $"Bring back the acceptors that are down: kubectl get pods {Selector},paxos.dev/role=acceptor -o wide. "
+            + "The data is on their disks, so never delete their claims. If a majority of the disks is permanently lost: "
+            + "paxosctl rescue plan.",
+        [Reasons.StoreFull] = "Delete keys and compact the history, or raise both spec.consensus.quotaMebibytes and "
+            + $"the learners' memory limit: {Edit}. Then run paxosctl alarm disarm.",
+        [Reasons.StoreCorrupt] = "Do not disarm the CORRUPT alarm. Copy each learner's volume for analysis, and collect "
+            + "diagnostics: kubectl paxos report {cluster} -n {namespace}.",
         [Reasons.NotServing] = $"Follow the condition's message. To list the pods: kubectl get pods {Selector} -o wide.",
         [Reasons.ActionFailed] = "Remove the obstacle, such as a quota (kubectl get resourcequota -n {namespace}) or an object with the "
             + "same name that belongs to somebody else. The operator tries again automatically.",
         [Reasons.SecretsForbidden] = "Install the operator's chart with secrets: true. Nothing is changed until then.",
         [Reasons.SecretUnusable] = "Correct the Secret that the message names: kubectl get secrets -n {namespace}. The operator reads it "
             + "again automatically, and nodes keep their current credentials until then.",
-        [Reasons.CertificatesPending] = "Find out why the Secret is not written: kubectl describe pxc {cluster} -n {namespace}.",
-        [Reasons.CertificateRefused] = $"Check the host's clock and the certificate's source: kubectl logs {Pod}. No other workload gets "
-            + "new certificates until then.",
+        [Reasons.CertificatesPending] = "Find out why the Secret with the nodes' certificates has not been written: "
+            + "kubectl describe pxc {cluster} -n {namespace}.",
+        [Reasons.CertificateRefused] = $"Find out why the node rejects its new certificate: kubectl logs {Pod}. Check the "
+            + "host's clock and the Secret that supplies the certificate. No other StatefulSet gets "
+            + "new certificates until this is fixed.",
         [Reasons.CertificateEnding] = "If you provided the certificate, renew it in its Secret. The operator renews its own unless "
             + $"spec.paused is true or a node does not load its files: kubectl get pods {Selector}.",
         [Reasons.TlsMoving] = $"Bring up the nodes that the TLS migration waits for: kubectl get pods {Selector} -L paxos.dev/tls.",

@@ -10,6 +10,11 @@ namespace Paxos.Operator.Planning.Rules;
 /// Requests the desired set of acceptors in one membership change, once the leader can reach all new ones. If some are delayed,
 /// replacements of existing members go first, so that an unschedulable pod does not block a repair.
 /// </summary>
+/// <remarks>
+/// Acceptors are the voting members, so this is the operator's <c>etcdctl member add</c> and <c>member remove</c>. The order differs from
+/// etcd's: other planner rules first start the new acceptor with an empty (blank) disk, and then this rule asks the leader to add it.
+/// <c>IsMember</c> says that a node is in the current membership, and <c>IsWanted</c> that it is in the desired one.
+/// </remarks>
 internal static class AcceptorChangeRule
 {
     /// <summary>The subject of the wait (a pending item in the status) that this rule adds until a change has finished.</summary>
@@ -65,6 +70,7 @@ internal static class AcceptorChangeRule
             return $"Requesting a membership change to the acceptors {string.Join(", ", names)}.";
         }
 
+        // The full change is blocked. Try a smaller one that only swaps in the replacements that are ready.
         var replacing = joining.Where(node => node.IsMember || layout.PredecessorOf(node.Identity.Number) is not null).ToList();
         var ready = replacing.FindAll(node => CanJoin(report, node));
         if (ready.Count > 0
@@ -89,6 +95,8 @@ internal static class AcceptorChangeRule
         var notReadyToJoin = joining.Where(node => !CanJoin(report, node)).Select(node => node.Identity.Name).ToList();
         var notVoting = names.Except(joiners).Where(name => !report.Votes(name)).ToList();
         var grows = names.Count > report.Names.Count;
+
+        // The PodDisruptionBudget must cover the new acceptors first, unless another controller keeps reverting it (FieldHeld).
         var isBudgetStale = plan.Actions.Any(it => it is ApplyObject { Target: V1PodDisruptionBudget, Reason: not Reasons.FieldHeld });
         (bool Applies, string Text)[] obstacles =
         [

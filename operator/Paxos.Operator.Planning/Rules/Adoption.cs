@@ -35,7 +35,8 @@ internal static class Adoption
         if (view.Observed.Secrets.Refusal is { } refusal)
         {
             return Block(view, Reasons.SecretsForbidden,
-                $"TLS needs Secrets, which the operator may not read: {refusal.TrimEnd('.')}. Install its chart with secrets: true.");
+                $"TLS needs Secrets, which the operator may not read: {refusal.TrimEnd('.')}. "
+                + "Install the operator's Helm chart with secrets: true.");
         }
 
         var version = view.Cluster.Spec.Version;

@@ -113,13 +113,14 @@ internal static class CertificateRule
         if (request.UnknownWord is { } word)
         {
             plan.Advice.Add(new PlannedAdvice(Reasons.SpecAdvice,
-                $"The annotation {RenewalRequest.Annotation} is ignored: it must be a comma-separated list of nodes, clients, drop or a "
+                $"The annotation {RenewalRequest.Annotation} is ignored: it must be a comma-separated list of the words "
+                + "'nodes', 'clients' and 'drop', optionally with a "
                     + $"date. It has '{word[..Math.Min(word.Length, TextPatterns.LabelLengthMax)]}'."));
         }
         else if (request.SkipsGracePeriod && plan.Certificates?.Reason == Reasons.CertificatesCurrent)
         {
             plan.Advice.Add(new PlannedAdvice(Reasons.SpecAdvice,
-                $"Remove the annotation {RenewalRequest.Annotation}: while it contains drop, the next CA rotation also gives applications "
+                $"Remove the annotation {RenewalRequest.Annotation}: while it has 'drop', the next CA rotation also gives applications "
                     + "no time to load the new CA."));
         }
     }

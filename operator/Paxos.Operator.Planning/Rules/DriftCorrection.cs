@@ -45,7 +45,7 @@ internal static class DriftCorrection
         {
             // The cache may not have the last repair yet.
             plan.AddWait(new PlannedWait(
-                subject, reason, $"{subject} was just repaired; {difference.Path} will be checked again.",
+                subject, reason, $"The operator has just updated {subject}, and waits for {difference.Path} to show the desired value.",
                 lastRepair.AppliedAt + TimeSpan.FromMinutes(5)));
         }
 

@@ -9,7 +9,12 @@ namespace Paxos.Operator.Planning.Rules;
 /// Replaces an acceptor's lost or unusable disk: it creates a new claim (PVC), and then a pod that mounts it. Without a quorum it does
 /// neither: no empty disk could join, and the old volume may still be restored under its claim's name.
 /// </summary>
-/// <remarks>A spent disk is one that can never vote again, because it is quarantined or was removed from the membership.</remarks>
+/// <remarks>
+/// Acceptors are the voting members. A lost disk is one whose claim or volume is gone or being deleted. A spent disk still exists but can
+/// never vote again, because its node has taken it out of service (quarantined it), or it was removed from the membership. A replacement
+/// takes three steps: this rule creates the claim, then deletes the pod that mounts the former one, and <c>AcceptorChangeRule</c> asks the
+/// leader to admit the empty disk. This rule also reports acceptors whose host is lost.
+/// </remarks>
 internal static class LostDiskRule
 {
     public static void Apply(ClusterView view, PlanBuilder plan)
@@ -34,7 +39,8 @@ internal static class LostDiskRule
 
     public static string DescribeLoss(NodeView node) => node switch
     {
-        { HasLostDisk: false, HasFormerClaim: true } => $"The former disk of {node.Identity.Name} is {node.Report?.Condition}.",
+        { HasLostDisk: false, HasFormerClaim: true } =>
+            $"{node.Identity.Name} has a new PVC, but its pod still uses the old disk, which is {node.Report?.Condition}.",
         _ => $"The claim {node.Identity.Claim} of {node.Identity.Name} " + node.Claim switch
         {
             null => "does not exist.",
@@ -46,7 +52,7 @@ internal static class LostDiskRule
 
     public static string DescribeRemedy(ClusterView view, NodeView node)
     {
-        const string Restore = "Restore the volume under this name";
+        const string Restore = "Restore the volume under the same PVC name";
         if (!StoreCopies.CanSpare(view, node))
         {
             return $"No other learner is known to have a copy of the store, so keep its pod and its volume. {Restore}, or bring another "
@@ -61,13 +67,14 @@ internal static class LostDiskRule
         var otherVoters = view.Acceptors.Count(other => other != node && other is { IsVoting: true, HasLostDisk: false });
         return view.Membership switch
         {
-            _ when CanReplace(view, node) => "The operator replaces it.",
+            _ when CanReplace(view, node) => "The operator replaces the disk with an empty one.",
             { CanChange: false } => $"{Restore}, or upgrade: versions since {NodeVersion.Reconfiguration} replace a lost disk.",
-            _ when otherVoters < view.Majority => $"It cannot be replaced unless the other acceptors form a quorum. {Restore}.",
+            _ when otherVoters < view.Majority =>
+                $"The disk cannot be replaced unless the other acceptors form a quorum. {Restore}.",
             { ReplacesLosses: false } => $"{Restore}, or set spec.acceptors.onDataLoss.policy to Replace.",
             _ when node.IsVoting =>
-                $"The acceptor still votes. After kubectl delete pod {node.Identity.Pod} the operator replaces it.",
-            _ => "The operator replaces it as soon as the leader accepts a membership change.",
+                $"The acceptor still votes. To have the operator replace its disk, run kubectl delete pod {node.Identity.Pod}.",
+            _ => "The operator replaces the disk as soon as the leader accepts a membership change.",
         };
     }
 
@@ -102,7 +109,7 @@ internal static class LostDiskRule
             + $"{host}" : "without a host";
         var next = node switch
         {
-            { IsWanted: false } => "It will be removed from the cluster unless it comes back first.",
+            { IsWanted: false } => "The acceptor will be removed from the cluster unless it comes back first.",
             { Identity.Host: not null } => "Bring the host back, or name another one in spec.placement.acceptorNodes.",
             _ => "Bring the host back, or replace the acceptor: "
                 + $"kubectl annotate pvc {node.Identity.Claim} {ObjectMetadata.MoveAnnotation}=true.",

@@ -6,6 +6,11 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>Helpers for the planner rules that replace a pod by deleting it, so that its StatefulSet recreates it.</summary>
+/// <remarks>
+/// The StatefulSets use the OnDelete strategy, so a pod gets a new template only in this way. A pod is outdated if it mounts a PVC (claim)
+/// that was replaced, has an old template, is due for a requested restart, knows too few current members, or must restart for its file
+/// system to grow.
+/// </remarks>
 internal static class PodReplacement
 {
     /// <summary>

@@ -12,6 +12,11 @@ namespace Paxos.Operator.Planning.Rules;
 /// reconciliation, because it would be recreated while the claim is unlabelled. Claims are never deleted here; their owner reference
 /// follows the reclaim policy.
 /// </summary>
+/// <remarks>
+/// The label tells users that they may delete the claim, so it must not come early. The disk of an acceptor (a voting member) is retired
+/// once the leader reports that its votes are no longer needed. The disk of a learner (which holds the key-value store) is retired once
+/// enough other learners have a complete copy. If a removed node is still the leader, its leadership is transferred first.
+/// </remarks>
 internal static class RetirementRule
 {
     public static void Apply(ClusterView view, PlanBuilder plan)

@@ -69,7 +69,7 @@ internal static class RollingUpdateRule
             plan.AddWait(new PlannedWait(
                 newlyReady.Identity.Name,
                 Reasons.Settling,
-                $"{newlyReady.Identity.Name} has been ready for less than ten seconds.",
+                $"The rolling update continues when {newlyReady.Identity.Name} has been ready for ten seconds.",
                 (newlyReady.LastTransition ?? view.Now) + PlannedWait.ProgressDeadline));
         }
 

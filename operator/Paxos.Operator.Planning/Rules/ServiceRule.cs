@@ -5,6 +5,10 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>Reports in the plan (as a wait) that the store rejects writes, which can happen even when every node is ready.</summary>
+/// <remarks>
+/// Service here means the store's availability as each node reports it, not a Kubernetes Service. A wait is an entry in the plan with a
+/// reason and a deadline, after which the cluster's status says Stalled. The alarms are etcd's NOSPACE and CORRUPT.
+/// </remarks>
 internal static class ServiceRule
 {
     public static void Apply(ClusterView view, PlanBuilder plan)

@@ -53,7 +53,7 @@ internal static class VolumeExpansion
         if (capacity >= maxSize.Whole)
         {
             plan.Advice.Add(new PlannedAdvice(Reasons.StorageAtMaximum,
-                $"{warning}, and has reached spec.{node.Identity.Role}s.storage.maxSize ({maxSize}). Raise that, or free space."));
+                $"{warning}, and has reached spec.{node.Identity.Role}s.storage.maxSize ({maxSize}). Raise that limit, or free space."));
             return null;
         }
 

@@ -91,7 +91,7 @@ internal sealed partial class OperatorHost(
     // Does not throw: the first failure was logged already, and the others follow from the cancellation.
     private static async Task WaitForEndAsync(Task task) => await task.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-    [LoggerMessage(3401, LogLevel.Critical, "The operator exits.")]
+    [LoggerMessage(3401, LogLevel.Critical, "The operator exits because of an unexpected error.")]
     private partial void LogFailed(Exception error);
 }
 

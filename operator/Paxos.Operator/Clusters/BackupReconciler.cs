@@ -106,7 +106,7 @@ internal sealed class BackupReconciler(KubernetesClient client, TimeProvider tim
                 state switch
                 {
                     { Failure.Length: > 0 } => state.Failure,
-                    { Blank: true } => "Nothing was written to the store yet.",
+                    { Blank: true } => "Nothing was written to the store yet, so there is nothing to back up.",
                     _ => null,
                 },
                 [.. state.Backups.Select(backup => ToStatus(backup, state.ClusterId))],

@@ -21,6 +21,10 @@ internal sealed class BackupResource : IKubernetesObject<V1ObjectMeta>
 
     public JsonObject? Status { get; set; }
 
+    /// <summary>
+    /// Parses the raw spec and status for <c>BackupPlanner</c>. <c>Scheduled</c> is the name of the automatic backup for which the operator
+    /// created this resource; null if a user created it to request a backup.
+    /// </summary>
     public PaxosBackup Read() => new(
         Metadata.Name,
         new PaxosBackupSpec { Cluster = (string?)Spec?["cluster"] ?? "" },

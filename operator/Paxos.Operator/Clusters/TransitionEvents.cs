@@ -53,7 +53,7 @@ internal sealed class TransitionEvents(EventRecorder events)
         if (before.Timeline is { } oldTimeline && after.Timeline is { } timeline && timeline != oldTimeline)
         {
             var message = $"Archiving switched to the new timeline {timeline}, because the cluster's log does not continue timeline "
-                + $"{oldTimeline}. 'paxosctl backup list' shows what each can restore.";
+                + $"{oldTimeline}. 'paxosctl backup list' shows what can be restored from each timeline (history branch).";
             await events.PublishAsync(entity, "TimelineChanged", message, EventType.Warning, cancellationToken);
         }
 

@@ -29,6 +29,8 @@ internal sealed class ImageResolver(CommandContext context, DockerCli docker, Sw
             return image;
         }
 
+        // Prefer the digest in the image's own repository. One that equals the image ID may exist only on this host, so it is used only if
+        // there are other hosts and the registry has it.
         var repository = ImageName.Repository(image);
         if (idAndDigests.Skip(1).FirstOrDefault(digest => ImageName.Repository(digest) == repository) is { } repoDigest
             && (ImageName.Digest(repoDigest) != idAndDigests[0]
@@ -43,7 +45,8 @@ internal sealed class ImageResolver(CommandContext context, DockerCli docker, Sw
         }
 
         context.WriteWarning(
-            $"{image} is not from a registry, so each of the {hosts.All.Count} hosts must have it: docker push {image}, or load it there.");
+            $"{image} is not from a registry, so each of the {hosts.All.Count} hosts must have it: docker push {image}, "
+            + "or copy it to each host with docker save and docker load.");
         return image;
     }
 
