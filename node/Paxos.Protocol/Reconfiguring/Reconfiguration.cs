@@ -9,7 +9,8 @@ namespace Paxos.Protocol.Reconfiguring;
 /// The leader's side of a membership change: it accepts the request, decides when to switch to the new epoch (version of the acceptor set),
 /// and detects completion. Each step follows from what learners and acceptors report, so the next leader can resume at any point. The
 /// phases are Proposed, Decided (committed), Switched (the new set votes), Started (a learner has applied the epoch's start marker) and
-/// Complete (the log is trimmed up to that marker, so the old disks are no longer needed).
+/// Complete (the log is trimmed up to that marker, so the old disks are no longer needed). A new leader is Recovering until a learner
+/// has applied the log that it inherited. The leader also starts some changes itself (<see cref="AutomaticChanges"/>).
 /// </summary>
 internal sealed class Reconfiguration
 {
@@ -127,7 +128,8 @@ internal sealed class Reconfiguration
             return;
         }
 
-        // First record the name of an expected member that has come up. Otherwise admit a blank disk, if nothing blocks that.
+        // etcd's "member add" gives only a URL, so the member's name is recorded when it starts. An empty disk then becomes a voter, as a
+        // new member or in place of a lost disk.
         if (automatic.FindArrival(applied.Expected) is { } arrival)
         {
             Propose(arrival);
@@ -265,7 +267,9 @@ internal sealed class Reconfiguration
     {
         var (name, disk) = acceptor;
         var standing = own.Contains(disk) ? DiskStanding.Member : DiskStanding.Joining;
-        if (node.Configurations!.Contains(disk) && !node.Configuration!.Contains(disk))
+
+        // It is in the previous acceptor set, and not in the newest.
+        if (node.Configurations!.Contains(disk) && !node.Configurations.Newest.Contains(disk))
         {
             standing = DiskStanding.Leaving;
         }

@@ -158,7 +158,7 @@ internal sealed class SnapshotDecoder
             configuration.ClusterId == manifest.ClusterId && configuration.Epoch == manifest.Epoch && slot == manifest.Slot
                 && hash == manifest.ChainHash && reconfiguration.Epoch == manifest.Epoch,
             $"The snapshot {manifest} contradicts its manifest: its header has the acceptors {configuration} at slot {slot} "
-            + $"with the log hash {hash}, but the manifest has cluster {manifest.ClusterId:x16}, epoch {manifest.Epoch}, "
+            + $"with the log hash {hash}, but the manifest has epoch {manifest.Epoch}, "
             + $"slot {manifest.Slot} and the log hash {manifest.ChainHash}.");
     }
 

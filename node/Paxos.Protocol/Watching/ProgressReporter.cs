@@ -17,8 +17,8 @@ internal sealed class ProgressReporter(WatchHub hub, WatchSession session)
     private WatchTimer? timer;
 
     /// <summary>
-    /// Whether a report waits for the feed (the shared read of changes for all synced watches) to reach its revision. Later commands wait
-    /// behind it.
+    /// Whether a report waits for the feed (the shared read of changes for all synced watches) to reach its revision. That wait is short,
+    /// so the stream's later requests (create, cancel, progress) queue behind it.
     /// </summary>
     public bool IsWaiting { get; private set; }
 
@@ -48,7 +48,8 @@ internal sealed class ProgressReporter(WatchHub hub, WatchSession session)
     }
 
     /// <summary>
-    /// Sends the reports whose revision is reached. A progress request waits for lagging watches, but later commands do not.
+    /// Sends the reports whose revision is reached. A progress request first waits for lagging watches to catch up. That can take
+    /// long, so unlike the wait for the feed it does not block the stream's later requests.
     /// </summary>
     public void Resume()
     {
