@@ -137,6 +137,27 @@ public sealed class TlsPortTests(TlsNode node) : IClassFixture<TlsNode>, IAsyncL
         Assert.DoesNotContain(Password, node.Log, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task An_operator_reads_the_audit_log_only_if_the_nodes_CA_has_issued_its_certificate()
+    {
+        using var guarded = new TlsNode();
+        await guarded.StartAsync(guarded.Arguments);
+        using var http = guarded.Connect("client", guarded.Files.User("root"));
+        using var channel = GrpcChannel.ForAddress(http.BaseAddress!, new() { HttpClient = http });
+        var auth = new Auth.AuthClient(channel);
+        await auth.UserAddAsync(new() { Name = "billing", Password = "secret" });
+        await auth.UserAddAsync(new() { Name = "root", Password = "secret" });
+        await auth.UserGrantRoleAsync(new() { User = "root", Role = "root" });
+        await auth.AuthEnableAsync(new());
+        Task<string> ReadLogAsync(CertificatePair pair) => guarded.GetAsync("web", "logs", pair);
+
+        // The node has served no request since authentication was enabled.
+        Assert.DoesNotMatch("billing", await ReadLogAsync(guarded.Files.User("alice")));
+        Assert.Matches("billing", await ReadLogAsync(guarded.Files.Nodes.Issue(CertificateProfile.Operator("paxos"), Valid)));
+        Assert.DoesNotMatch("billing", await ReadLogAsync(guarded.Files.Clients.Issue(CertificateProfile.Operator("paxos"), Valid)));
+        Assert.DoesNotMatch("billing", await ReadLogAsync(guarded.Files.Clients.Issue(CertificateProfile.Operator("other"), Valid)));
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

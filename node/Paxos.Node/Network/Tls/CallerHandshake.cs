@@ -98,9 +98,10 @@ internal sealed class CallerHandshake(NodeCertificates certificates, NodeListene
         }
 
         var uris = NodeUri.ReadAll(leaf);
-        var isOperator = OperatorCas is not null && uris.Any(uri => uri.Cluster == tls.ClusterName && uri.Role == NodeUri.OperatorRole);
-        var refusal = (isOperator ? OperatorCas! : cas).Verify(
-            leaf, intermediates, CertificateChain.ClientUsage, certificates.TimeProvider.GetUtcNow(), out var chain);
+        var now = certificates.TimeProvider.GetUtcNow();
+        var namesOperator = uris.Any(uri => uri.Cluster == tls.ClusterName && uri.Role == NodeUri.OperatorRole);
+        var usesOperatorCas = namesOperator && OperatorCas is not null;
+        var refusal = (usesOperatorCas ? OperatorCas! : cas).Verify(leaf, intermediates, CertificateChain.ClientUsage, now, out var chain);
         callerCertificate = leaf;
         Identity = new RemoteIdentity
         {
@@ -109,11 +110,13 @@ internal sealed class CallerHandshake(NodeCertificates certificates, NodeListene
             User = tls.ClientCertAuth && !IsPeer && uris.Count == 0 ? leaf.CommonName() : null,
             Uris = uris,
             IsEtcdMember = acceptsEtcdPeers && uris.Count == 0,
+            IsOperator = namesOperator && certificates.PeerCas is { } peerCas
+                && peerCas.Verify(leaf, intermediates, CertificateChain.ClientUsage, now, out _) is null,
             Chain = chain,
         };
 
         // The peer port's services check the node and cluster names later, because they can send the caller a reason.
-        if (refusal is not null || isOperator)
+        if (refusal is not null || usesOperatorCas)
         {
             return refusal;
         }

@@ -28,6 +28,9 @@ internal sealed class RemoteIdentity
     /// </summary>
     public bool IsEtcdMember { get; init; }
 
+    /// <summary>Whether a peer CA has issued the certificate to this cluster's operator. Other CAs cannot grant that role.</summary>
+    public bool IsOperator { get; init; }
+
     /// <summary>Why its certificate is trusted; null if none was verified.</summary>
     public VerifiedChain? Chain { get; init; }
 

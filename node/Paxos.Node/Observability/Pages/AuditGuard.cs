@@ -20,8 +20,8 @@ internal sealed class AuditGuard(
 {
     private const string Scheme = "Basic ";
 
-    private static readonly string[] LogPaths =
-        ["/logs", "/logs/stream", "/view-logs", ClusterEndpoints.LogPath, ClusterEndpoints.NodeLogPath];
+    private static readonly string[] AuditPaths = ["/logs", "/logs/stream"];
+    private static readonly string[] LogPaths = [.. AuditPaths, "/view-logs", ClusterEndpoints.LogPath, ClusterEndpoints.NodeLogPath];
     private static readonly TimeSpan LookupTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>Filters lines for the caller. Checked each time, because authentication may be enabled while a stream is open.</summary>
@@ -34,12 +34,18 @@ internal sealed class AuditGuard(
     {
         if (endpoint is RouteEndpointBuilder { RequestDelegate: { } handler } route && LogPaths.Contains(route.RoutePattern.RawText))
         {
-            endpoint.RequestDelegate = http => RespondAsync(http, handler);
+            var hasAuditLines = AuditPaths.Contains(route.RoutePattern.RawText);
+            endpoint.RequestDelegate = http => RespondAsync(http, handler, hasAuditLines);
         }
     }
 
-    private async Task RespondAsync(HttpContext http, RequestDelegate handler)
+    private async Task RespondAsync(HttpContext http, RequestDelegate handler, bool hasAuditLines)
     {
+        if (hasAuditLines && !access.IsEnabled)
+        {
+            await RefreshAccessAsync(http);
+        }
+
         if (!await IsPrivilegedAsync(http))
         {
             if (access.IsEnabled && http.Features.Get<NodeListener>()?.Services != PortServices.Web)
@@ -59,11 +65,24 @@ internal sealed class AuditGuard(
         await handler(http);
     }
 
+    // A node learns that authentication is enabled only when the store refuses a request, so an idle node must send one.
+    private async Task RefreshAccessAsync(HttpContext http)
+    {
+        try
+        {
+            await calls.IsRootAsync(http);
+        }
+        catch (RpcException)
+        {
+            // The log is needed most when the store does not respond, so the last known state applies.
+        }
+    }
+
     private async Task<bool> IsPrivilegedAsync(HttpContext http)
     {
         var header = PageGuard.AuthorizationOf(http);
         var identity = http.Features.Get<RemoteIdentity>();
-        if (certificates.Password?.Accepts(header) == true || identity?.Uris.Any(uri => uri.Role == NodeUri.OperatorRole) == true)
+        if (certificates.Password?.Accepts(header) == true || identity is { IsOperator: true })
         {
             return true;
         }
