@@ -81,7 +81,8 @@ internal sealed class NodeConnection : IDisposable
     {
         var authorities = secrets.Trusted(isPeer ? ClusterSecrets.NodesTrustKey : ClusterSecrets.ClientsTrustKey).ToBundle();
         var pinned = isPeer ? [] : secrets.Trusted(ClusterSecrets.ServersKey);
-        var uri = CertificateProfile.UriOf(secrets.Names.Cluster, pod.GetLabel(ClusterLabels.Role), NodeOf(pod));
+        var role = pod.GetLabel(ClusterLabels.Role);
+        var acceptedUris = new[] { NodeOf(pod), "*" }.Select(name => CertificateProfile.UriOf(secrets.Names.Cluster, role, name));
         options.AllowTlsResume = false;
         options.CertificateChainPolicy = CertificateChain.CreatePolicy();
         options.RemoteCertificateValidationCallback = (_, presented, chain, _) =>
@@ -94,7 +95,7 @@ internal sealed class NodeConnection : IDisposable
             var facts = new CertificateFacts(certificate);
             var intermediates = chain?.ChainPolicy.ExtraStore.ExportCertificatePems() ?? "";
             return pinned.Has(facts) || (facts.Profile.Usages.HasFlag(CertificateUsages.Server)
-                && (!isPeer || facts.Profile.Uris.Contains(uri)) && facts.IsIssuedBy(authorities, intermediates));
+                && (!isPeer || acceptedUris.Any(facts.Profile.Uris.Contains)) && facts.IsIssuedBy(authorities, intermediates));
         };
     }
 
