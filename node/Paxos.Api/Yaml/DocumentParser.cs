@@ -18,7 +18,7 @@ public sealed class DocumentParser(TextReader text)
     private const int NodesMax = 20_000;
 
     private readonly Parser parser = new(text);
-    private readonly Dictionary<AnchorName, DocumentNode> anchors = [];
+    private readonly Dictionary<AnchorName, (DocumentNode Node, int NodeCount)> anchors = [];
     private int nodeCount;
     private long lastLine;
 
@@ -85,26 +85,36 @@ public sealed class DocumentParser(TextReader text)
             throw new YamlException(start, start, $"a value must not be nested more than {DepthMax} levels deep.");
         }
 
-        if (++nodeCount > NodesMax)
-        {
-            throw new YamlException(start, start, $"a document must not have more than {NodesMax} values.");
-        }
-
         if (parser.TryConsume<AnchorAlias>(out var alias))
         {
-            return anchors.TryGetValue(alias.Value, out var anchored)
-                ? anchored with { Position = PositionOf(alias.Start) }
-                : throw new YamlException(alias.Start, alias.End, $"the alias '{alias.Value}' has no anchor before it.");
+            if (!anchors.TryGetValue(alias.Value, out var anchored))
+            {
+                throw new YamlException(alias.Start, alias.End, $"the alias '{alias.Value}' has no anchor before it.");
+            }
+
+            CountNodes(anchored.NodeCount, start);
+            return anchored.Node with { Position = PositionOf(alias.Start) };
         }
 
+        var countBefore = nodeCount;
+        CountNodes(1, start);
         var anchor = (parser.Current as NodeEvent)?.Anchor ?? AnchorName.Empty;
         var node = ParseValue(depth, PositionOf(start));
         if (!anchor.IsEmpty)
         {
-            anchors[anchor] = node;
+            anchors[anchor] = (node, nodeCount - countBefore);
         }
 
         return node;
+    }
+
+    private void CountNodes(int count, Mark position)
+    {
+        nodeCount += count;
+        if (nodeCount > NodesMax)
+        {
+            throw new YamlException(position, position, $"a document must not have more than {NodesMax} values.");
+        }
     }
 
     private DocumentNode ParseValue(int depth, TextPosition position)

@@ -145,6 +145,17 @@ public sealed class ClusterReaderTests
     }
 
     [Fact]
+    public void An_alias_counts_with_all_the_values_that_it_stands_for()
+    {
+        var levels = Enumerable.Range(1, 9).Select(level =>
+            $"a{level}: &a{level} [{string.Join(", ", Enumerable.Repeat($"*a{level - 1}", 10))}]\n");
+
+        var findings = ClusterReader.Read("a0: &a0 x\n" + string.Concat(levels)).Findings;
+
+        Assert.Contains("more than 20000 values", Assert.Single(findings).Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_text_that_would_take_all_memory_or_stack_is_refused()
     {
         var deep = string.Concat(Enumerable.Repeat("[", 100_000));
