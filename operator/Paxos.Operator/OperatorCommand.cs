@@ -50,7 +50,7 @@ internal sealed partial class OperatorCommand
             "--kubeconfig", "FILE", "The kubeconfig file. Defaults to $KUBECONFIG, ~/.kube/config or the pod's service account.", null);
         watched = DnsLabelOption(
             "--watch-namespace", "a namespace", "The namespaces to manage, separated by commas. Defaults to all.",
-            "WATCH_NAMESPACE");
+            "WATCH_NAMESPACE", isList: true);
         ownNamespace = DnsLabelOption(
             "--namespace", "a namespace", "The operator's own namespace, which holds its Lease. Defaults to 'default'.", "POD_NAMESPACE");
         lease = DnsLabelOption("--lease", "a name", "The name of the Lease for leader election. Defaults to paxos-operator.", "LEASE_NAME");
@@ -132,12 +132,14 @@ internal sealed partial class OperatorCommand
         DefaultValueFactory = _ => FromEnvironment(variable),
     };
 
-    private Option<string?> DnsLabelOption(string name, string what, string description, string variable)
+    private Option<string?> DnsLabelOption(string name, string what, string description, string variable, bool isList = false)
     {
         var option = TextOption(name, "NAME", description, variable);
         option.Validators.Add(result =>
         {
-            foreach (var invalid in SplitNamespaces(result.GetValueOrDefault<string?>()).Where(value => !DnsLabelPattern().IsMatch(value)))
+            var text = result.GetValueOrDefault<string?>();
+            var values = isList || string.IsNullOrEmpty(text) ? SplitNamespaces(text) : [text];
+            foreach (var invalid in values.Where(value => !DnsLabelPattern().IsMatch(value)))
             {
                 result.AddError($"{name} must be {what}: 1 to 63 lower-case letters, digits and hyphens. It is '{invalid}'.");
             }

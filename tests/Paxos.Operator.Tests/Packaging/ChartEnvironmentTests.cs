@@ -79,6 +79,7 @@ public sealed class ChartEnvironmentTests : IDisposable
     [InlineData("WATCH_NAMESPACE", "Prod_1", "--watch-namespace must be a namespace: 1 to 63 lower-case letters, digits and hyphens. It is 'Prod_1'.")]
     [InlineData("WATCH_NAMESPACE", "prod,Te st", "--watch-namespace must be a namespace: 1 to 63 lower-case letters, digits and hyphens. It is 'Te st'.")]
     [InlineData("POD_NAMESPACE", "-", "--namespace must be a namespace: 1 to 63 lower-case letters, digits and hyphens. It is '-'.")]
+    [InlineData("POD_NAMESPACE", "a,b", "--namespace must be a namespace: 1 to 63 lower-case letters, digits and hyphens. It is 'a,b'.")]
     public void A_variable_that_cannot_be_is_reported_with_value_and_rule(string variable, string value, string message) =>
         Assert.Equal([message], Errors(new() { [variable] = value }));
 
