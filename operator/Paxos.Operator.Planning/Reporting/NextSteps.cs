@@ -41,8 +41,8 @@ public static class NextSteps
             + "(kubectl get pv shows it as Released).",
         [Reasons.DiskUnusable] = $"Find out what happened to the disk: kubectl logs {Pod}. The condition's message says whether the "
             + "operator replaces the disk or you must restore it.",
-        [Reasons.HostLost] = "Check the acceptor's host: kubectl get nodes. A replacement needs a host without an acceptor: kubectl get "
-            + $"pods {Selector},paxos.dev/role=acceptor -o wide.",
+        [Reasons.HostLost] = "Check the host: kubectl get nodes. To replace an acceptor, a host without one is needed: kubectl get "
+            + $"pods {Selector} -o wide.",
         [Reasons.StorageGrows] = $"Check the progress: kubectl describe pvc {Selector}. The storage class must allow expansion.",
         [Reasons.PodMissing] =
             $"Find out why the pod is not created: kubectl describe statefulset {Selector}, kubectl get resourcequota -n {{namespace}}.",
