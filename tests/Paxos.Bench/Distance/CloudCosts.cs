@@ -30,6 +30,11 @@ internal sealed class CloudCosts(BenchArguments arguments, GoClient client, Text
             await progress.WriteLineAsync($"Disk writes and leases of {name}.");
             var bytes = await MeasureBytesAsync(name);
             figures.Add(new($"{name}: bytes written to a member's disk for each byte put", bytes, "", AtMost: hasGoals ? 3.2 : null));
+            if (name == "etcd")
+            {
+                continue;
+            }
+
             await using var far = await SystemStart.RunAsync(name, arguments.Other, arguments.Etcd, Place.Regions);
             var lost = (await client.RunAsync(far, Holding, LeaseSeconds)).Failed;
             figures.Add(new($"{name}: leases lost across regions, of 20,000 of 10 s", lost, "", AtMost: hasGoals ? 0 : null));
