@@ -69,12 +69,12 @@ spec:
             - cluster
             properties:
               cluster:
-                description: "The PaxosCluster in the same namespace. It must be lower-case letters, digits and hyphens that begin with a letter and do not end with a hyphen (a DNS label)."
+                description: "The name of the PaxosCluster to back up. It must be in the same namespace. It must be lower-case letters, digits and hyphens that begin with a letter and do not end with a hyphen (a DNS label)."
                 type: string
                 pattern: "^[a-z]([-a-z0-9]*[a-z0-9])?$"
                 maxLength: 40
               deletionPolicy:
-                description: "Deleting this resource keeps the backup until the cluster's spec.backup.keep has passed, because point-in-time recovery needs it."
+                description: "What happens to the backup when this resource is deleted. With Retain, the only choice, it stays in the archive for the cluster's retention period (spec.backup.keep), because point-in-time recovery needs it."
                 type: string
                 enum:
                 - Retain
@@ -105,7 +105,7 @@ spec:
                 description: "The ID of the cluster that was backed up."
                 type: string
               slot:
-                description: "The last log slot in the backup. While it is running, the lowest slot that it must include."
+                description: "The index (slot) of the last log entry in the backup. While the backup is running, the index that it must at least reach."
                 type: integer
                 format: int64
               revision:

@@ -43,7 +43,7 @@ spec:
     - name: Phase
       type: string
       jsonPath: ".status.phase"
-      description: "A summary for people. Programs should read the conditions."
+      description: "The cluster's state in one word. Programs should read status.conditions."
     - name: Age
       type: date
       jsonPath: ".metadata.creationTimestamp"
@@ -55,7 +55,7 @@ spec:
     - name: Epoch
       type: integer
       jsonPath: ".status.epoch"
-      description: "The acceptor configuration's epoch, which increases with each membership change."
+      description: "The version number of the set of acceptors, which increases with each membership change."
       priority: 1
     - name: Message
       type: string
@@ -108,7 +108,7 @@ spec:
                 - repository
                 properties:
                   repository:
-                    description: "The image without its tag, such as registry.example.com/paxos-node. There is no default: no public registry has one. It must be an image without a tag, such as paxos-node or registry.example.com:5000/paxos-node."
+                    description: "The image without its tag, such as registry.example.com/paxos-node. There is no default, because the image is not published in a public registry. It must be an image without a tag, such as paxos-node or registry.example.com:5000/paxos-node."
                     type: string
                     pattern: "^[a-z0-9]([-._a-z0-9]*[a-z0-9])?(:[0-9]{1,5}/[a-z0-9]([-._a-z0-9]*[a-z0-9])?)?(/[a-z0-9]([-._a-z0-9]*[a-z0-9])?)*$"
                     maxLength: 200
@@ -138,7 +138,7 @@ spec:
                 - Separate
                 - Combined
               acceptors:
-                description: "The nodes that vote and keep the votes on disk. A majority of them must run. In the Combined layout they have all roles."
+                description: "The voting members, which store each write on disk before it commits. A majority of them must run. In the Combined layout they have all roles."
                 type: object
                 required:
                 - storage
@@ -181,7 +181,7 @@ spec:
                         minimum: 0
                         pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                       reclaimPolicy:
-                        description: "What happens to the claims when the resource is deleted. A recreated resource reuses retained claims."
+                        description: "Whether the PersistentVolumeClaims are retained or deleted when the PaxosCluster is deleted. A PaxosCluster that is recreated under the same name reuses retained claims."
                         type: string
                         enum:
                         - Retain
@@ -192,7 +192,7 @@ spec:
                     type: object
                     properties:
                       policy:
-                        description: "Replace creates a new volume after a lost claim, a quarantined disk or a lost host. Wait only reports the loss."
+                        description: "What the operator does when an acceptor's PersistentVolumeClaim or host is lost, or its disk is quarantined (damaged or rolled back). Replace gives the acceptor a new volume. Wait only reports the loss."
                         type: string
                         enum:
                         - Replace
@@ -245,7 +245,7 @@ spec:
                             minimum: 0
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                           memory:
-                            description: "The memory limit, which the node adapts to. A learner can hold keys and small values up to about a third of it. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The memory limit, by which the node sizes its buffers and caches. A learner can hold keys and small values (at most 256 bytes each) up to about a third of this limit. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -266,7 +266,7 @@ spec:
                           type: string
                           pattern: "^([A-Za-z0-9]([-._A-Za-z0-9]{0,61}[A-Za-z0-9])?)?$"
                       labels:
-                        description: "Labels of every pod; in Swarm of every service and container. It must be a label's value: at most 63 letters, digits, '-', '_' and '.'."
+                        description: "Labels to add to every pod. On Swarm they are added to every service and container. It must be a label's value: at most 63 letters, digits, '-', '_' and '.'."
                         type: object
                         maxProperties: 32
                         additionalProperties:
@@ -1293,7 +1293,7 @@ spec:
                             minimum: 0
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                           memory:
-                            description: "The memory limit, which the node adapts to. A learner can hold keys and small values up to about a third of it. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The memory limit, by which the node sizes its buffers and caches. A learner can hold keys and small values (at most 256 bytes each) up to about a third of this limit. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -1314,7 +1314,7 @@ spec:
                           type: string
                           pattern: "^([A-Za-z0-9]([-._A-Za-z0-9]{0,61}[A-Za-z0-9])?)?$"
                       labels:
-                        description: "Labels of every pod; in Swarm of every service and container. It must be a label's value: at most 63 letters, digits, '-', '_' and '.'."
+                        description: "Labels to add to every pod. On Swarm they are added to every service and container. It must be a label's value: at most 63 letters, digits, '-', '_' and '.'."
                         type: object
                         maxProperties: 32
                         additionalProperties:
@@ -2328,7 +2328,7 @@ spec:
                         minimum: 0
                         pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                       reclaimPolicy:
-                        description: "What happens to the claims when the resource is deleted. A recreated resource reuses retained claims."
+                        description: "Whether the PersistentVolumeClaims are retained or deleted when the PaxosCluster is deleted. A PaxosCluster that is recreated under the same name reuses retained claims."
                         type: string
                         enum:
                         - Retain
@@ -2340,7 +2340,7 @@ spec:
                     type: object
                     properties:
                       name:
-                        description: "An existing ServiceAccount. If unset, the operator creates CLUSTER-learner. It must be a name of lower-case letters, digits, hyphens and dots."
+                        description: "The name of an existing ServiceAccount for the learners. If unset, the operator creates CLUSTER-learner, where CLUSTER is the cluster's name. It must be a name of lower-case letters, digits, hyphens and dots."
                         type: string
                         pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                         maxLength: 253
@@ -2390,7 +2390,7 @@ spec:
                             minimum: 0
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                           memory:
-                            description: "The memory limit, which the node adapts to. A learner can hold keys and small values up to about a third of it. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The memory limit, by which the node sizes its buffers and caches. A learner can hold keys and small values (at most 256 bytes each) up to about a third of this limit. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -2411,7 +2411,7 @@ spec:
                           type: string
                           pattern: "^([A-Za-z0-9]([-._A-Za-z0-9]{0,61}[A-Za-z0-9])?)?$"
                       labels:
-                        description: "Labels of every pod; in Swarm of every service and container. It must be a label's value: at most 63 letters, digits, '-', '_' and '.'."
+                        description: "Labels to add to every pod. On Swarm they are added to every service and container. It must be a label's value: at most 63 letters, digits, '-', '_' and '.'."
                         type: object
                         maxProperties: 32
                         additionalProperties:
@@ -3490,7 +3490,7 @@ spec:
                             minimum: 0
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                           memory:
-                            description: "The memory limit, which the node adapts to. A learner can hold keys and small values up to about a third of it. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The memory limit, by which the node sizes its buffers and caches. A learner can hold keys and small values (at most 256 bytes each) up to about a third of this limit. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -3511,7 +3511,7 @@ spec:
                           type: string
                           pattern: "^([A-Za-z0-9]([-._A-Za-z0-9]{0,61}[A-Za-z0-9])?)?$"
                       labels:
-                        description: "Labels of every pod; in Swarm of every service and container. It must be a label's value: at most 63 letters, digits, '-', '_' and '.'."
+                        description: "Labels to add to every pod. On Swarm they are added to every service and container. It must be a label's value: at most 63 letters, digits, '-', '_' and '.'."
                         type: object
                         maxProperties: 32
                         additionalProperties:
@@ -4509,7 +4509,7 @@ spec:
                     - Optional
                     default: Required
                   issuerRef:
-                    description: "The issuer of cert-manager. Only with the source CertManager."
+                    description: "The cert-manager issuer that signs the certificates. Set it only if spec.tls.source is CertManager."
                     type: object
                     required:
                     - name
@@ -4650,7 +4650,7 @@ spec:
                           type: boolean
                           default: false
                         ensure:
-                          description: "Absent deletes the user and its Secret; merely removing the entry from the list deletes nothing. Defaults to Present."
+                          description: "Whether the user should exist. Set it to Absent to delete the user and its Secret; merely removing the entry from the list deletes nothing. Defaults to Present."
                           type: string
                           enum:
                           - Present
@@ -4720,7 +4720,7 @@ spec:
                             type: string
                             pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                           caSecret:
-                            description: "A Secret with the server's private CA as PEM; in Kubernetes in the entry ca.crt. Requires version 0.6.0 or later. It must be a name of lower-case letters, digits, hyphens and dots."
+                            description: "A Secret with the PEM certificate of the private CA that signed the S3 server's certificate. On Kubernetes it is read from the key ca.crt. Requires version 0.6.0 or later. It must be a name of lower-case letters, digits, hyphens and dots."
                             type: string
                             pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                           addressing:
@@ -4753,7 +4753,7 @@ spec:
                     maximum: 3600
                     default: 10
                   encryptionSecret:
-                    description: "A Secret with the archive's encryption keys, one per line; on Kubernetes in the entry named keys. Keep a copy elsewhere. It must be a name of lower-case letters, digits, hyphens and dots."
+                    description: "A Secret with the backup archive's encryption keys, one per line. On Kubernetes they are read from its entry 'keys'. Keep a copy elsewhere: a restore needs them. It must be a name of lower-case letters, digits, hyphens and dots."
                     type: string
                     pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                   verifySchedule:
@@ -4805,7 +4805,7 @@ spec:
                                 type: string
                                 pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                               caSecret:
-                                description: "A Secret with the server's private CA as PEM; in Kubernetes in the entry ca.crt. Requires version 0.6.0 or later. It must be a name of lower-case letters, digits, hyphens and dots."
+                                description: "A Secret with the PEM certificate of the private CA that signed the S3 server's certificate. On Kubernetes it is read from the key ca.crt. Requires version 0.6.0 or later. It must be a name of lower-case letters, digits, hyphens and dots."
                                 type: string
                                 pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                               addressing:
@@ -4836,7 +4836,7 @@ spec:
                         type: string
                         pattern: "^([0-9a-f]{16})?$"
                       timeline:
-                        description: "The timeline to restore, if that cluster has several. Requires version 0.6.0 or later. It must be 8 hexadecimal digits, in quotes."
+                        description: "The ID of the timeline (a branch of history, as in PostgreSQL) to restore, if the archive has several for the backed-up cluster. Requires version 0.6.0 or later. It must be 8 hexadecimal digits, in quotes."
                         type: string
                         pattern: "^[0-9a-f]{8}$"
                       at:
@@ -4924,13 +4924,13 @@ spec:
                     minimum: 1
                     maximum: 8
                   replaceAfterSeconds:
-                    description: "How long an acceptor must be unreachable before one with the same name and an empty disk replaces it; 0 for never. Defaults to 30. Replacements by the operator do not wait. In seconds."
+                    description: "How long an acceptor must be unreachable before a node with its name and an empty disk may take over its membership; 0 for never. Defaults to 30. This delay does not apply when the operator replaces an acceptor. In seconds."
                     type: integer
                     format: int32
                     minimum: 0
                     maximum: 86400
                   watchProgressNotifyInterval:
-                    description: "How often an idle watch that asks for progress notifications gets one. Defaults to 10m. 5s suits Kubernetes. It must be a duration from 100ms to 24h in one unit, such as 500ms, 5s or 10m."
+                    description: "How often an idle watch that asks for progress notifications gets one. Defaults to 10m. Use 5s if the cluster is the store of a Kubernetes API server. It must be a duration from 100ms to 24h in one unit, such as 500ms, 5s or 10m."
                     type: string
                     pattern: "^([1-9][0-9]{2,4}ms|[1-9][0-9]{0,3}s|[1-9][0-9]{0,2}m|([1-9]|1[0-9]|2[0-4])h)$"
                     maxLength: 7
@@ -4973,7 +4973,7 @@ spec:
                     maximum: 16
                     default: 2
                   suspicionMultiplier:
-                    description: "Scales how many probe intervals a suspected node has to respond before it is declared dead."
+                    description: "A multiplier for the time that a node which missed its gossip probes has to respond before it is declared dead. Higher values tolerate longer pauses but detect failures later."
                     type: integer
                     format: int32
                     minimum: 1
@@ -5041,7 +5041,7 @@ spec:
                       type: string
                       pattern: "^([A-Za-z0-9]([-._A-Za-z0-9]{0,61}[A-Za-z0-9])?)?$"
                   acceptorNodes:
-                    description: "One host for each acceptor, in order. Volumes stay on their host, so on Kubernetes changing an entry moves the acceptor to a new volume. It must be a host's name of letters, digits, hyphens, dots and underscores."
+                    description: "Pins the acceptors to hosts: the first entry is the host of acceptor1, and so on. Volumes stay on their host, so on Kubernetes changing an entry gives that acceptor a new volume on the new host. It must be a host's name of letters, digits, hyphens, dots and underscores."
                     type: array
                     maxItems: 9
                     items:
@@ -5049,7 +5049,7 @@ spec:
                       pattern: "^[A-Za-z0-9]([-._A-Za-z0-9]{0,251}[A-Za-z0-9])?$"
                       maxLength: 253
                   learnerNodes:
-                    description: "One host for each learner. On Swarm they are assigned in order. It must be a host's name of letters, digits, hyphens, dots and underscores."
+                    description: "The hosts that the learners run on, one entry per learner. On Swarm the first is the host of learner1, and so on. It must be a host's name of letters, digits, hyphens, dots and underscores."
                     type: array
                     maxItems: 32
                     items:
@@ -5150,7 +5150,7 @@ spec:
                 type: object
                 properties:
                   labels:
-                    description: "Labels of every pod; in Swarm of every service and container. It must be a label's value: at most 63 letters, digits, '-', '_' and '.'."
+                    description: "Labels to add to every pod. On Swarm they are added to every service and container. It must be a label's value: at most 63 letters, digits, '-', '_' and '.'."
                     type: object
                     maxProperties: 32
                     additionalProperties:
@@ -6419,7 +6419,7 @@ spec:
                 description: "The operator installation that manages this cluster. Other installations do not change it."
                 type: string
               phase:
-                description: "A one-word summary for people. Programs should read the conditions."
+                description: "The cluster's state in one word, for display. Programs should read status.conditions."
                 type: string
               clusterId:
                 description: "The cluster ID, 16 hexadecimal digits. It is set once, when the cluster forms."
@@ -6432,11 +6432,11 @@ spec:
                 type: object
                 properties:
                   restorableFrom:
-                    description: "The start of the newest continuous window for point-in-time recovery. Requires version 0.6.0 or later."
+                    description: "The earliest time from which point-in-time recovery is possible without a gap up to restorableTo. Requires version 0.6.0 or later."
                     type: string
                     format: date-time
                   restorableTo:
-                    description: "The end of the recovery window. It lags the archive by up to two minutes. Requires version 0.6.0 or later."
+                    description: "The latest time that can be restored. This field may be up to two minutes behind the backup archive. Requires version 0.6.0 or later."
                     type: string
                     format: date-time
                   lastBackup:
@@ -6473,18 +6473,18 @@ spec:
                     description: "The id of the cluster whose data was restored. Requires version 0.6.0 or later."
                     type: string
                   revision:
-                    description: "The last revision of that cluster that was restored. Requires version 0.6.0 or later."
+                    description: "The last revision that was restored from the backed-up cluster. Requires version 0.6.0 or later."
                     type: integer
                     format: int64
                   finishedAt:
-                    description: "When the operator saw the final phase."
+                    description: "When the operator saw the restore end, as Restored, Empty or Ignored."
                     type: string
                     format: date-time
               initialized:
                 description: "Whether the cluster has been bootstrapped. After that, an acceptor with an empty disk can only join it, and never forms a new cluster."
                 type: boolean
               epoch:
-                description: "The acceptor configuration's epoch, which increases with each membership change."
+                description: "The version number of the set of acceptors (voting members). It increases with each membership change."
                 type: integer
                 format: int64
               leader:
@@ -6496,7 +6496,7 @@ spec:
                     type: string
                     default: ""
                   ballot:
-                    description: "The leader's ballot (comparable to a Raft term): epoch, round and owner."
+                    description: "The leader's ballot (comparable to a Raft term). It consists of the membership version (epoch), the election round and the proposer that owns it."
                     type: string
                     default: ""
               version:
@@ -6520,7 +6520,7 @@ spec:
                     format: int32
                     default: 0
                   claimed:
-                    description: "The size of the largest acceptor claim. spec.acceptors.storage.size can be lowered to this value."
+                    description: "The size of the acceptors' largest PersistentVolumeClaim. If spec.acceptors.storage.size is higher, as after a refused expansion, it can be lowered to this value."
                     type: string
                     maxLength: 32
                   faultTolerance:
@@ -6533,7 +6533,7 @@ spec:
                     type: object
                     properties:
                       phase:
-                        description: "The change's phase: Preparing until it is sent to the leader; then Proposed, Decided, Switched, Started and Complete."
+                        description: "The membership change's phase, in order: Preparing (not yet sent to the leader), Proposed, Decided (committed to the log), Switched (the new acceptors vote), Started (elections no longer need the old acceptors) and Complete (their disks are no longer needed)."
                         type: string
                         default: ""
                       target:
@@ -6546,7 +6546,7 @@ spec:
                         description: "What the membership change is waiting for, if anything."
                         type: string
                   retiredClaims:
-                    description: "Unused claims of removed acceptors, which you can delete. At most 32 are listed."
+                    description: "Unused PersistentVolumeClaims of removed acceptors, which you can delete. At most 32 are listed."
                     type: array
                     maxItems: 32
                     items:
@@ -6608,15 +6608,15 @@ spec:
                 type: object
                 properties:
                   lagMax:
-                    description: "How many log slots the slowest ready learner lags behind; absent while unknown."
+                    description: "How many log entries the slowest ready learner lags behind; absent while unknown."
                     type: integer
                     format: int64
                   claimed:
-                    description: "The size of the largest learner claim. spec.learners.storage.size can be lowered to this value."
+                    description: "The size of the learners' largest PersistentVolumeClaim. If spec.learners.storage.size is higher, as after a refused expansion, it can be lowered to this value."
                     type: string
                     maxLength: 32
                   retiredClaims:
-                    description: "Unused claims of removed learners, which you can delete. At most 32 are listed."
+                    description: "Unused PersistentVolumeClaims of removed learners, which you can delete. At most 32 are listed."
                     type: array
                     maxItems: 32
                     items:
@@ -6732,11 +6732,11 @@ spec:
                       description: "The node's version; absent while it does not respond."
                       type: string
                     lag:
-                      description: "How many committed log slots the node has not applied yet. Learners only."
+                      description: "How many committed log entries the node has not applied yet. Learners only."
                       type: integer
                       format: int64
                     silentSince:
-                      description: "When the acceptor's host first appeared lost. spec.acceptors.onDataLoss.nodeLossDelay starts then."
+                      description: "When the acceptor's host first appeared to be lost. The wait before the acceptor is replaced (spec.acceptors.onDataLoss.nodeLossDelay) counts from this time."
                       type: string
                       format: date-time
                     unreadySince:
@@ -6778,7 +6778,7 @@ spec:
                     type: string
                     default: ""
               conditions:
-                description: "The conditions. Always present: Ready, QuorumAvailable and Degraded; CertificatesValid with TLS; BackupHealthy and BackupVerified with an archive; BackupNotRestored, BootstrapIgnored, Reconciling, Stalled, Paused and Advice only while true."
+                description: "The cluster's conditions. Ready, QuorumAvailable and Degraded are always present. TLS adds CertificatesValid, and a backup archive adds BackupHealthy and BackupVerified. BackupNotRestored, BootstrapIgnored, Reconciling, Stalled, Paused and Advice (a warning) appear only while true."
                 type: array
                 maxItems: 16
                 x-kubernetes-list-type: map
