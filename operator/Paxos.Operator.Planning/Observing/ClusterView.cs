@@ -11,7 +11,7 @@ namespace Paxos.Operator.Planning.Observing;
 /// The desired and the actual state of a cluster, joined by the nodes' names. The planner's rules and the status read it.
 /// </summary>
 /// <remarks>
-/// It is built anew for each reconciliation. A node is a process of the store, not a Kubernetes Node. It has one or all of four roles:
+/// It is rebuilt for each reconciliation. A node is a process of the store, not a Kubernetes Node. It has one or all of four roles:
 /// acceptors vote and store the log, one of the proposers is the leader, learners apply the log to the key-value store, and client nodes
 /// serve the etcd API.
 /// </remarks>

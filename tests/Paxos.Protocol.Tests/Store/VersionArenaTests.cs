@@ -30,10 +30,10 @@ public class VersionArenaTests
 
             views.Add((arena.Freeze(), [.. live]));
             live.RemoveAll(added => prng.Chance(round == 1 ? 1 : 0.9) && arena.Release(added.Id).ModRevision > 0);
-            arena.BeginRepacking();
+            arena.BeginDefragmenting();
             for (var slice = 0; slice < 4; slice++)
             {
-                arena.RepackSlice();
+                arena.DefragmentSlice();
             }
 
             AssertReads(arena.Pages, live);

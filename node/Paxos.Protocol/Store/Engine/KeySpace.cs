@@ -204,7 +204,7 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
         }
 
         // The pass is complete. Start defragmenting the pages that it left sparse.
-        arena.BeginRepacking();
+        arena.BeginDefragmenting();
         Sweep = sweep.IsRepeated ? new SweepPosition(ReadOnlyMemory<byte>.Empty, IsRepeated: false) : null;
     }
 

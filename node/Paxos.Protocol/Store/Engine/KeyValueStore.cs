@@ -194,7 +194,7 @@ public sealed class KeyValueStore
     /// <summary>
     /// Defragments some of the memory pages that a sweep left sparse. It changes no state, and may be called at any time.
     /// </summary>
-    public void Repack() => arena.RepackSlice();
+    public void Repack() => arena.DefragmentSlice();
 
     /// <summary>
     /// The keys that changed after <paramref name="revision"/>, in the order of the changes. A key may be repeated.

@@ -8,14 +8,14 @@ namespace Paxos.Protocol.Store.Versions;
 /// </summary>
 /// <remarks>
 /// New versions are appended to one open page at a time, and compaction releases them. A page is dropped when its last version is released,
-/// and replaced by a packed copy when it has become sparse, as in a log-structured store (Rumble et al., FAST 2014). Views (immutable
+/// and replaced by a defragmented copy when it is sparse, as in a log-structured store (Rumble et al., FAST 2014). Views (immutable
 /// copies of the store) keep the old pages, so other threads can go on reading them. A large value is not inline: the page has an entry for
 /// it (a slot) with its location in a value file (its place) and, while it is cached, its bytes (<c>Array</c>).
 /// </remarks>
 internal sealed class VersionArena
 {
     // About a millisecond of work each.
-    private const int RepackedBytesMax = 1 << 20;
+    private const int DefragmentedBytesMax = 1 << 20;
     private const int VisitedPagesMax = 8_192;
 
     // Page 0 is never used, so that no id is 0.
@@ -27,8 +27,8 @@ internal sealed class VersionArena
     private readonly Queue<(VersionId Id, ValuePlace Place)> replaced = new();
     private long replacedBytes;
     private int openPageNumber = 1;
-    private int repackCursor;
-    private int pagesLeftToRepack;
+    private int defragmentCursor;
+    private int pagesLeftToDefragment;
     private int clockHand;
 
     // Shared by all views that are taken while no page is added or replaced.
@@ -114,27 +114,28 @@ internal sealed class VersionArena
 
         if (page.IsUnused)
         {
-            RepackIfSparse(id.Page);
+            DefragmentIfSparse(id.Page);
         }
 
         return version;
     }
 
     /// <summary>
-    /// Schedules all pages for <see cref="RepackSlice"/>. Call it after compacted versions have been released, or it would copy versions
+    /// Schedules all pages for <see cref="DefragmentSlice"/>. Call it after compacted versions have been released, or it would copy
+    /// versions
     /// that are about to be freed.
     /// </summary>
-    public void BeginRepacking() => pagesLeftToRepack = pages.Count;
+    public void BeginDefragmenting() => pagesLeftToDefragment = pages.Count;
 
     /// <summary>Replaces some sparse pages by dense copies, if a pass is scheduled.</summary>
-    public void RepackSlice()
+    public void DefragmentSlice()
     {
         var bytes = 0L;
-        for (var visited = 0; pagesLeftToRepack > 0 && visited < VisitedPagesMax && bytes < RepackedBytesMax; visited++)
+        for (var visited = 0; pagesLeftToDefragment > 0 && visited < VisitedPagesMax && bytes < DefragmentedBytesMax; visited++)
         {
-            pagesLeftToRepack--;
-            repackCursor = (repackCursor == 0 ? pages.Count : repackCursor) - 1;
-            bytes += RepackIfSparse(repackCursor);
+            pagesLeftToDefragment--;
+            defragmentCursor = (defragmentCursor == 0 ? pages.Count : defragmentCursor) - 1;
+            bytes += DefragmentIfSparse(defragmentCursor);
         }
     }
 
@@ -163,7 +164,7 @@ internal sealed class VersionArena
                 if (!slots.IsRecent && Evict(slots, writtenTo))
                 {
                     page.RecountCached();
-                    RepackIfSparse(clockHand);
+                    DefragmentIfSparse(clockHand);
                 }
 
                 slots.IsRecent = false;
@@ -195,7 +196,7 @@ internal sealed class VersionArena
         foreach (var number in affectedPages)
         {
             pages[number]!.RecountCached();
-            RepackIfSparse(number);
+            DefragmentIfSparse(number);
         }
     }
 
@@ -228,24 +229,24 @@ internal sealed class VersionArena
         {
             openPageNumber = pages.Count;
             pages.Add(null);
-            pagesLeftToRepack += pagesLeftToRepack > 0 ? 1 : 0;
+            pagesLeftToDefragment += pagesLeftToDefragment > 0 ? 1 : 0;
         }
 
         pages[openPageNumber] = new VersionPage();
         frozenPages = null;
         pages[fullPageNumber]!.Close();
-        RepackIfSparse(fullPageNumber);
+        DefragmentIfSparse(fullPageNumber);
     }
 
     /// <returns>The bytes that were copied.</returns>
-    private long RepackIfSparse(int number)
+    private long DefragmentIfSparse(int number)
     {
         if (number == openPageNumber || pages[number] is not { IsSparse: true } page)
         {
             return 0;
         }
 
-        pages[number] = page.IsUnused ? null : page.Repack(scratch);
+        pages[number] = page.IsUnused ? null : page.Defragment(scratch);
         frozenPages = null;
         DroppedPages++;
         if (page.IsUnused)

@@ -22,7 +22,7 @@ internal sealed class VersionPage
     // Shorter values are copied, because sharing would retain a batch that consists mostly of other bytes.
     private const int SharedValueBytesMin = 64;
 
-    // Small enough that repacking one page delays nothing.
+    // Small enough that defragmenting one page delays nothing.
     private const int BytesTarget = 128 << 10;
 
     // A page of large values may be larger. They are copied quickly, and a view copies the list of all pages.
@@ -39,7 +39,8 @@ internal sealed class VersionPage
     // The arrays that records point into, by source number. Numbers 0 (inline bytes) and 1 (SlotMarker) are reserved.
     private byte[][] sources = [[], []];
 
-    // A version's index is part of its id and never changes, but its position among the records does when Repack drops released versions.
+    // A version's index is part of its id and never changes, but its position among the records does when Defragment drops released
+    // versions.
     // This maps positions to indexes, ascending; null while the two are equal.
     private ushort[]? indexes;
 
@@ -69,7 +70,9 @@ internal sealed class VersionPage
     /// <summary>The approximate memory that it keeps alive, without long keys.</summary>
     public long HeldBytes => heldBytes + slotArrayBytes;
 
-    /// <summary>Whether a third of <see cref="HeldBytes"/> is garbage. So repacking copies at most twice the bytes that it frees.</summary>
+    /// <summary>
+    /// Whether a third of <see cref="HeldBytes"/> is garbage. So defragmenting copies at most twice the bytes that it frees.
+    /// </summary>
     public bool IsSparse => 2 * HeldBytes > 3 * (usedBytes + (Slots?.CachedBytes ?? 0));
 
     public ReadOnlyMemory<byte> ReadKey(int index)
@@ -161,7 +164,7 @@ internal sealed class VersionPage
     }
 
     /// <summary>A page with copies of the versions that are not released, at the same indexes.</summary>
-    public VersionPage Repack(ByteWriter scratch)
+    public VersionPage Defragment(ByteWriter scratch)
     {
         var packed = new VersionPage { records = new byte[usedBytes] };
         var liveIndexes = new List<ushort>();
