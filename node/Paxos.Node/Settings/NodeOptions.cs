@@ -81,6 +81,8 @@ internal sealed record NodeOptions
     /// <summary>The restore source for an empty store; null if there is none, or the node is not a learner.</summary>
     public OriginSource? RestoreFrom { get; init; }
 
+    public ReplicaOptions Replica { get; init; } = new();
+
     /// <summary>Bytes that the store may take before an alarm stops writes that enlarge it; 0: no limit.</summary>
     public required long QuotaBytes { get; init; }
 

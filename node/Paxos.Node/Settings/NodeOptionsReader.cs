@@ -88,6 +88,7 @@ internal static class NodeOptionsReader
             Tls = tls,
             Archive = ArchiveSettings.BindArchive(settings),
             RestoreFrom = ArchiveSettings.BindRestoreSource(settings),
+            Replica = ReplicaSettings.Bind(settings),
             AuthTokenTimeToLive = TimeSpan.FromSeconds(settings.Number(SecuritySettings.AuthTokenTtl)),
             HasFixedTokens = settings.Text(SecuritySettings.AuthTokenFixed) == "true",
             ListsMembersToAnybody = settings.Text(SecuritySettings.AnonymousMemberList) == "true",

@@ -21,6 +21,7 @@ internal sealed class SettingRelations(GivenSettings settings, SettingErrors err
         CheckRetention();
         CheckRequestSize();
         CheckRestoreSource();
+        ReplicaSettings.Check(settings, errors);
         TlsOptionsReader.Check(settings, errors);
     }
 

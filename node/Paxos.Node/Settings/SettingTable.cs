@@ -336,7 +336,7 @@ internal static class SettingTable
         Snapshot, TrimCopies, TrimWithFewerCopies, PreferredLeaders, Memory, ValueCache, Quota, QuotaCompaction, AutoCompactionMode,
         AutoCompactionRetention,
         WatchProgressNotifyInterval, MaxTxnOps, MaxRequestBytes, SlowCallTime, GossipProbeInterval, GossipAckTimeout, GossipIndirectProbes,
-        GossipSuspicionMultiplier, .. ArchiveSettings.All, .. SecuritySettings.All, LogLevel, LogFormat, Config,
+        GossipSuspicionMultiplier, .. ArchiveSettings.All, .. ReplicaSettings.All, .. SecuritySettings.All, LogLevel, LogFormat, Config,
     ];
 
     private static string Text(long number) => number.ToString(CultureInfo.InvariantCulture);

@@ -200,6 +200,9 @@ internal sealed record NodeStatus
     /// <summary>Null where the process is not a learner with an archive.</summary>
     public ArchiveStatus? Archive { get; init; }
 
+    /// <summary>Null unless this is a client node, and its cluster is a replica or the node has the setting <c>replica-of</c>.</summary>
+    public ReplicaStatus? Replica { get; init; }
+
     /// <summary>Whether this node is what etcd calls a learner: a member that votes only after its promotion.</summary>
     [JsonIgnore]
     public bool AwaitsPromotion =>

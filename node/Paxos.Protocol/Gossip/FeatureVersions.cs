@@ -57,4 +57,7 @@ public static class FeatureVersions
 
     /// <summary>The messages that move the leadership to a proposer with lower latency to the acceptors.</summary>
     public static readonly Version LeaderPlacement = new(0, 6, 0);
+
+    /// <summary>Replica clusters, and being fenced by one.</summary>
+    public static readonly Version Replicas = new(0, 6, 0);
 }

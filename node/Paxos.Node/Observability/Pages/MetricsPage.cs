@@ -26,6 +26,7 @@ internal static class MetricsPage
         WriteLearner(text, status.Learner);
         WriteQuotas(text, status.Learner?.Quotas, hidesPrefixes);
         WriteArchive(text, status.Archive);
+        WriteReplica(text, status.Replica);
         WriteClient(text, status.Client);
         WriteTls(text, status.Tls);
         WriteTelemetry(text, logs, events);
@@ -161,9 +162,27 @@ internal static class MetricsPage
         text.Gauge("paxos_archive_unverified", "1 if a verification is overdue or did not complete.", Flag(archive.IsVerificationMissing));
         text.Counter("paxos_archive_uploaded_bytes_total", "Bytes that this learner has uploaded.", archive.UploadedBytes);
         text.Counter("paxos_archive_gaps_total", "Archive incidents on this learner: log gaps, damage, new timelines.", archive.Gaps);
-
-        static long UnixTime(DateTimeOffset? date) => date?.ToUnixTimeSeconds() ?? 0;
     }
+
+    private static void WriteReplica(PrometheusText text, ReplicaStatus? replica)
+    {
+        if (replica is null)
+        {
+            return;
+        }
+
+        text.Gauge("paxos_replica_read_only", "1 while the cluster is a replica of another.", Flag(replica.ReadOnly));
+        text.Gauge("paxos_replica_healthy", "1 unless the replication lags, fails or has stopped.", Flag(replica.Healthy));
+        text.Gauge("paxos_replica_state", "1 for the state of the replication, 0 for all others.")
+            .StateSet("state", Enum.GetValues<ReplicaCondition>(), replica.State);
+        text.Gauge("paxos_replica_lag_seconds",
+            "For how long the replica has not been known to have all of the source's changes.", Seconds(replica.LagMilliseconds));
+        text.Gauge("paxos_replica_source_revision", "The highest revision that was seen at the source.", replica.SourceRevision);
+        text.Gauge("paxos_replica_compared_time_seconds",
+            "Unix time at which the last complete comparison with the source ended; 0 if none has.", UnixTime(replica.ComparedAt));
+    }
+
+    private static long UnixTime(DateTimeOffset? date) => date?.ToUnixTimeSeconds() ?? 0;
 
     private static void WriteLearner(PrometheusText text, LearnerStatus? learner)
     {

@@ -1,0 +1,36 @@
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.Telemetry;
+
+/// <summary>The state of replication from another cluster, as a client node sees it.</summary>
+internal sealed record ReplicaStatus
+{
+    /// <summary>Whether the cluster is a replica, and so refuses applications' writes.</summary>
+    public required bool ReadOnly { get; init; }
+
+    public required ReplicaCondition State { get; init; }
+
+    public required bool Healthy { get; init; }
+
+    /// <summary>The state as text, with the next step.</summary>
+    public required string Sentence { get; init; }
+
+    /// <summary>The source's client URLs, separated by commas.</summary>
+    public required string Source { get; init; }
+
+    public required long Revision { get; init; }
+
+    /// <summary>The highest revision that was seen at the source.</summary>
+    public required long SourceRevision { get; init; }
+
+    /// <summary>For how long the replica has not been known to have all of the source's changes.</summary>
+    public required long LagMilliseconds { get; init; }
+
+    /// <summary>When the last complete comparison with the source ended; null if none has.</summary>
+    public required DateTimeOffset? ComparedAt { get; init; }
+
+    public required long ComparedRevision { get; init; }
+
+    /// <summary>The client node that reads from the source; empty if none does.</summary>
+    public required string Feeder { get; init; }
+}
