@@ -5,6 +5,7 @@ set -euo pipefail
 usage() {
   cat << 'USAGE'
 Usage: ./run.sh [up] [--combined] [--fresh] [--acceptors 3|4|5] [--tls] [--archive URL] [--restore-from SOURCE [--at TIME]]
+                [--replica-of URLS]
                                  start the nodes that are not running, and wait until all are ready;
                                  --combined: three nodes that each hold all four roles, instead of the ten;
                                  --fresh stops them if they are running, and deletes their data first;
@@ -13,6 +14,7 @@ Usage: ./run.sh [up] [--combined] [--fresh] [--acceptors 3|4|5] [--tls] [--archi
                                  --archive: continuous backup to a folder or to S3, for point-in-time recovery;
                                  --restore-from: restore a new cluster from such an archive, or from a snapshot file;
                                  --archive-key-file FILE: the keys of both, if they are encrypted;
+                                 --replica-of: make a new cluster a read-only replica of an etcd or of another cluster;
                                  paths are relative to this script's folder
        ./run.sh stop             stop the nodes, the ten or the three; their data stays in .paxos/
        ./run.sh status           show each node's process and whether it is ready

@@ -20,6 +20,7 @@ using Paxos.Cli.Local;
 using Paxos.Cli.Operator;
 using Paxos.Cli.Output;
 using Paxos.Cli.Reconfiguring;
+using Paxos.Cli.Replicas;
 using Paxos.Cli.Rescuing;
 using Paxos.Cli.Shell;
 using Paxos.Cli.Streams;
@@ -97,6 +98,7 @@ internal sealed class Paxosctl
             HistoryCommand.Create(binder),
             UndoCommand.Create(binder),
             SnapshotCommand.Create(binder),
+            ReplicaCommand.Create(binder),
             RescueCommand.Create(binder),
             AlarmCommand.Create(binder),
             DefragCommand.Create(binder),

@@ -59,5 +59,5 @@ internal sealed class ArchiveFileOptions
     public ArchiveAccess FromSettings(ArchiveLocation location, Func<string, string?> readSetting) =>
         new(location, readSetting($"{prefix}KeyFile"), readSetting($"{prefix}Credentials"), readSetting($"{prefix}CaFile"));
 
-    private static string VariableOf(Option option) => $"PAXOS_{option.Name[2..].ToUpperInvariant().Replace('-', '_')}";
+    public static string VariableOf(Option option) => $"PAXOS_{option.Name[2..].ToUpperInvariant().Replace('-', '_')}";
 }

@@ -78,6 +78,7 @@ internal static class LocalCommand
             binary, fresh, combined, acceptors, tls,
         };
         var archive = new LocalArchive(up);
+        var replica = new LocalReplica(up);
         return binder.Bind(up, async (parsed, context, cancellationToken) =>
         {
             var path = folder(parsed, context);
@@ -89,12 +90,14 @@ internal static class LocalCommand
                 _ => throw CommandFailure.Usage($"--combined has three nodes, so it cannot be used with --acceptors {count}. Omit one."),
             };
             var location = new ClusterLocation(path, layout, NodeProgram.Find(parsed.GetValue(binary), context.Environment));
+            var directory = new LocalDirectory(path, layout);
             var request = new StartRequest(
                 parsed.GetValue(fresh),
                 count,
                 parsed.GetResult(tls) is { Implicit: false } ? parsed.GetValue(tls) : null,
                 await binder.ReadCredentialsAsync(parsed, cancellationToken),
-                await archive.ReadAsync(parsed, context, new LocalDirectory(path, layout), parsed.GetValue(fresh), cancellationToken));
+                replica.Read(parsed, context.Environment.ReadVariable) ?? (parsed.GetValue(fresh) ? "" : directory.ReplicaSettings),
+                await archive.ReadAsync(parsed, context, directory, parsed.GetValue(fresh), cancellationToken));
             await UpAsync(context, location, request, cancellationToken);
         });
     }
@@ -111,7 +114,7 @@ internal static class LocalCommand
         CheckOtherLayout(context, location);
         cluster.CheckPorts(fresh);
         var usesTls = ChooseTls(request, directory, cluster);
-        CheckArchive(request, directory, cluster);
+        CheckSettings(request, directory, cluster);
         using var directoryLock = directory.Lock();
         var desired = location.Layout == LocalLayout.Combined ? location
             : location with { Layout = LocalLayout.WithAcceptors(acceptors ?? LocalLayout.AcceptorsMin) };
@@ -126,6 +129,7 @@ internal static class LocalCommand
         LocalTls.Prepare(directory, location.Layout, usesTls);
         var (archive, restore) = request.Archive;
         directory.SetArchive(archive, fresh || restore.Length > 0 ? restore : null);
+        directory.SetReplica(request.ReplicaSettings);
         await cluster.StopEmptiedAsync();
         var report = await cluster.UpAsync(context.TimeoutOr(restore.Length > 0 ? RestoreTimeout : UpTimeout), cancellationToken);
 
@@ -151,10 +155,11 @@ internal static class LocalCommand
         await PrintAsync(context, location, report, cancellationToken);
     }
 
-    private static void CheckArchive(StartRequest request, LocalDirectory directory, LocalCluster cluster)
+    private static void CheckSettings(StartRequest request, LocalDirectory directory, LocalCluster cluster)
     {
         var (archive, restore) = request.Archive;
-        if (!request.IsFresh && (archive != directory.ArchiveSettings || restore.Length > 0) && cluster.Running is > 0 and var running)
+        var hasChanges = archive != directory.ArchiveSettings || restore.Length > 0 || request.ReplicaSettings != directory.ReplicaSettings;
+        if (!request.IsFresh && hasChanges && cluster.Running is > 0 and var running)
         {
             throw CommandFailure.Rejected($"{running} nodes run with other settings in '{directory.Root}'. Nothing was changed. "
                 + $"Stop them first; their data stays: {new LocalHints(directory.Root).Down}");
@@ -205,6 +210,10 @@ internal static class LocalCommand
         context.Printer.PrintMessage(directory.Tls is { } tls
             ? LocalTls.FirstSteps(tls, location.Layout[0], location.Path == DefaultDirectory.Choose(context.Environment.ReadVariable))
             : $"{ShellCommands.FirstSteps(clientPort: 6001)}\n  {ShellCommands.Program} nodes");
+        if (directory.ReplicaSettings.Length > 0)
+        {
+            context.Printer.PrintMessage($"A replica refuses writes until it is promoted:\n  {ShellCommands.Program} replica status");
+        }
     }
 
     // A list of ten stopped nodes would mislead a user who is in the wrong folder.
@@ -265,7 +274,12 @@ internal static class LocalCommand
 
     /// <param name="UsesTls">Null keeps the setting of the previous start.</param>
     private sealed record StartRequest(
-        bool IsFresh, int? Acceptors, bool? UsesTls, Credentials? Credentials, (string ArchiveSettings, string RestoreSettings) Archive);
+        bool IsFresh,
+        int? Acceptors,
+        bool? UsesTls,
+        Credentials? Credentials,
+        string ReplicaSettings,
+        (string ArchiveSettings, string RestoreSettings) Archive);
 
     private sealed record ClusterLocation(string Path, IReadOnlyList<LocalNode> Layout, string Binary)
     {

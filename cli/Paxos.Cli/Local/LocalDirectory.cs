@@ -33,6 +33,11 @@ internal sealed class LocalDirectory(string root, IReadOnlyList<LocalNode> layou
     /// <summary>The backup archive's settings, as YAML; empty if no archive is configured.</summary>
     public string ArchiveSettings => ReadSettings(ArchiveFile);
 
+    /// <summary>The settings for replicating another cluster, as YAML; empty if there are none.</summary>
+    public string ReplicaSettings => ReadSettings(ReplicaFile);
+
+    private string ReplicaFile => Path.Combine(root, "replica.yaml");
+
     private string ArchiveFile => Path.Combine(root, "archive.yaml");
 
     // The restore settings. The file stays until the nodes are ready, so that an interrupted restore resumes at the next start.
@@ -121,7 +126,7 @@ internal sealed class LocalDirectory(string root, IReadOnlyList<LocalNode> layou
 
             // The web UI may show keys, because the nodes listen only on loopback.
             "pageShowKeys: true",
-            .. (ArchiveSettings + ReadSettings(RestoreFile)).Split('\n', StringSplitOptions.RemoveEmptyEntries),
+            .. (ArchiveSettings + ReplicaSettings + ReadSettings(RestoreFile)).Split('\n', StringSplitOptions.RemoveEmptyEntries),
         ];
         if (File.Exists(ClusterFile) && File.ReadLines(ClusterFile).SequenceEqual(lines))
         {
@@ -137,18 +142,12 @@ internal sealed class LocalDirectory(string root, IReadOnlyList<LocalNode> layou
     /// <param name="restoreSettings">The restore settings; null leaves them unchanged.</param>
     public void SetArchive(string archiveSettings, string? restoreSettings)
     {
-        foreach (var (file, settings) in new[] { (ArchiveFile, archiveSettings), (RestoreFile, restoreSettings) })
-        {
-            if (settings == "")
-            {
-                File.Delete(file);
-            }
-            else if (settings is not null && settings != ReadSettings(file))
-            {
-                File.WriteAllText(file, settings);
-            }
-        }
+        WriteSettings(ArchiveFile, archiveSettings);
+        WriteSettings(RestoreFile, restoreSettings);
     }
+
+    /// <summary>Saves <see cref="ReplicaSettings"/>.</summary>
+    public void SetReplica(string settings) => WriteSettings(ReplicaFile, settings);
 
     /// <summary>The recorded process id of a node; null if there is none.</summary>
     public int? RecordedPid(LocalNode node) =>
@@ -215,6 +214,18 @@ internal sealed class LocalDirectory(string root, IReadOnlyList<LocalNode> layou
     }
 
     private static string ReadSettings(string file) => File.Exists(file) ? File.ReadAllText(file) : "";
+
+    private static void WriteSettings(string file, string? settings)
+    {
+        if (settings == "")
+        {
+            File.Delete(file);
+        }
+        else if (settings is not null && settings != ReadSettings(file))
+        {
+            File.WriteAllText(file, settings);
+        }
+    }
 
     private string PidFileOf(LocalNode node) => Path.Combine(root, "pids", node.Name);
 }

@@ -40,6 +40,7 @@ public sealed class FakeClientNode : IAsyncDisposable
         builder.Services.AddGrpc();
         builder.Services.AddSingleton(store);
         builder.Services.AddSingleton(store.Acceptors);
+        builder.Services.AddSingleton(store.Replica);
         builder.Services.AddSingleton<FakeStoreService>();
         builder.Services.AddSingleton<FakeNodeService>();
         builder.Services.AddSingleton<FakeEtcdKeys>();
@@ -54,6 +55,7 @@ public sealed class FakeClientNode : IAsyncDisposable
         application.MapGrpcService<FakeLeases>();
         application.MapGrpcService<FakeMaintenance>();
         application.MapGrpcService<FakeAcceptors>();
+        application.MapGrpcService<FakeReplica>();
         await application.StartAsync();
         return new FakeClientNode(application, store);
     }

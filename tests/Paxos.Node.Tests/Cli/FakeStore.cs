@@ -13,6 +13,8 @@ public sealed class FakeStore
 
     public FakeAcceptors Acceptors { get; } = new();
 
+    public FakeReplica Replica { get; } = new();
+
     /// <summary>How many pairs fit on one page of a range.</summary>
     public int PageSize { get; set; } = 1000;
 

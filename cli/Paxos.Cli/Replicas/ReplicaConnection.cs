@@ -1,0 +1,149 @@
+using System.Diagnostics;
+using Grpc.Core;
+using Paxos.Api.Text;
+using Paxos.Cli.Commands;
+using Paxos.Cli.Connections;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Output;
+using Paxos.Cli.Streams;
+using Paxos.Node.Protos;
+
+namespace Paxos.Cli.Replicas;
+
+/// <summary>The calls of replica.proto. All are idempotent, so they are retried across elections and restarts of nodes.</summary>
+internal sealed class ReplicaConnection(CommandContext context)
+{
+    private const string UncertainText = "The change may or may not have been made. It is safe to run the same command again.";
+
+    // Long enough for an election, or the restart of the only endpoint.
+    private static readonly TimeSpan OutageMax = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(50);
+
+    private volatile bool wasConnected;
+
+    private delegate AsyncUnaryCall<ReplicaInfo> ReplicaCall(Replica.ReplicaClient client, CallOptions options);
+
+    public Task<ReplicaInfo> ReadAsync(CancellationToken cancellationToken) => ReadAsync(context.Timeout, cancellationToken);
+
+    public Task<ReplicaInfo> FenceAsync(FenceRequest request, CancellationToken cancellationToken) =>
+        ChangeAsync((client, options) => client.FenceAsync(request, options), request.DryRun, cancellationToken);
+
+    public Task<ReplicaInfo> PromoteAsync(PromoteRequest request, CancellationToken cancellationToken) =>
+        ChangeAsync((client, options) => client.PromoteAsync(request, options), request.DryRun, cancellationToken);
+
+    public Task<ReplicaInfo> ReinitializeAsync(ReinitializeRequest request, CancellationToken cancellationToken) =>
+        ChangeAsync((client, options) => client.ReinitializeAsync(request, options), request.DryRun, cancellationToken);
+
+    /// <summary>Polls from the state <paramref name="info"/> on, and shows the progress.</summary>
+    /// <exception cref="CommandFailure">The goal cannot be reached, or the wait ended before it was.</exception>
+    public async Task<ReplicaInfo> WaitAsync(ReplicaGoal goal, ReplicaInfo info, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        var clock = Stopwatch.StartNew();
+        using var progress = new SlowProgress(context.Environment, () => ReplicaText.Progress(info));
+        while (!goal.IsReached(info))
+        {
+            if (goal.FindFailure(info) is { } reason)
+            {
+                throw CommandFailure.Rejected(reason);
+            }
+
+            if (clock.Elapsed >= limit)
+            {
+                throw CommandFailure.Unreachable(
+                    $"Not done after {DurationText.FormatAge(limit)}. {ReplicaText.State(info)} {goal.Advice}");
+            }
+
+            progress.Update();
+            info = await PollAsync(goal, limit - clock.Elapsed, cancellationToken);
+        }
+
+        return info;
+    }
+
+    private async Task<ReplicaInfo> PollAsync(ReplicaGoal goal, TimeSpan timeLeft, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await Task.Delay(goal.PollInterval, cancellationToken);
+            return await ReadAsync(timeLeft < OutageMax ? timeLeft : OutageMax, cancellationToken);
+        }
+        catch (CommandFailure failure)
+        {
+            throw new CommandFailure(failure.ExitCode, $"{failure.Message} {goal.Advice}");
+        }
+        catch (OperationCanceledException)
+        {
+            throw CommandFailure.Unreachable($"Interrupted. {goal.Advice}");
+        }
+    }
+
+    private Task<ReplicaInfo> ReadAsync(TimeSpan retryTime, CancellationToken cancellationToken) => RetryAsync(
+        () => context.QueryAsync(
+            (channel, options) => CallAsync((client, it) => client.GetStatusAsync(new(), it), channel, options), cancellationToken),
+        retryTime,
+        cancellationToken);
+
+    // A change goes to one endpoint at a time: a hedged copy could arrive after the user's next command.
+    private async Task<ReplicaInfo> ChangeAsync(ReplicaCall call, bool isDryRun, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await RetryAsync(
+                () => context.RunAsync(Effect.None, (channel, options) => CallAsync(call, channel, options), cancellationToken),
+                context.TimeoutOr(OutageMax),
+                cancellationToken);
+        }
+        catch (CommandFailure failure) when (failure.ExitCode == PaxosctlExitCode.Unreachable && wasConnected && !isDryRun)
+        {
+            throw CommandFailure.Unreachable($"{failure.Message} {UncertainText}");
+        }
+        catch (OperationCanceledException) when (!isDryRun)
+        {
+            throw CommandFailure.Unreachable($"Interrupted. {UncertainText}");
+        }
+    }
+
+    // Endpoints that have never responded are probably wrong, so they are not retried.
+    private async Task<ReplicaInfo> RetryAsync(Func<Task<Response>> send, TimeSpan retryTime, CancellationToken cancellationToken)
+    {
+        var clock = Stopwatch.StartNew();
+        while (true)
+        {
+            try
+            {
+                var response = await send();
+                return response.Info ?? throw CommandFailure.Rejected(response.Refusal);
+            }
+            catch (CommandFailure failure)
+                when (failure.ExitCode == PaxosctlExitCode.Unreachable && wasConnected && clock.Elapsed < retryTime)
+            {
+                await Task.Delay(RetryInterval, cancellationToken);
+            }
+        }
+    }
+
+    private async Task<Response> CallAsync(ReplicaCall call, EndpointChannel channel, CallOptions options)
+    {
+        try
+        {
+            return new(await call(new(channel.Invoker), options));
+        }
+        catch (RpcException exception) when (exception.StatusCode == StatusCode.FailedPrecondition)
+        {
+            return new(null, PrintableText.FromText(exception.Status.Detail));
+        }
+        catch (RpcException exception) when (exception.StatusCode == StatusCode.Unimplemented)
+        {
+            return new(null, $"{channel.Endpoint} is an etcd, or a node older than 0.6.0. Give the replica's client nodes as --endpoints.");
+        }
+        finally
+        {
+            if (channel.IsHandshakeDone)
+            {
+                wasConnected = true;
+            }
+        }
+    }
+
+    private sealed record Response(ReplicaInfo? Info, string Refusal = "");
+}

@@ -1,0 +1,101 @@
+using System.Text.Json.Nodes;
+using Paxos.Cli.Commands;
+using Paxos.Cli.Output;
+using Paxos.Node.Protos;
+using Paxos.Operator.Api;
+using Stage = Paxos.Node.Protos.ReplicaInfo.Types.Stage;
+
+namespace Paxos.Cli.Replicas;
+
+/// <summary>Prints the results of <c>paxosctl replica</c>. In JSON and YAML, each has the whole status.</summary>
+internal static class ReplicaOutput
+{
+    public static void PrintStatus(CommandContext context, ReplicaInfo info) => context.Printer.Print(ToJson(info), output =>
+    {
+        Table.WriteFacts(output, [.. ToFields(info).Select(field => (field.Name, PrintableText.FromText(field.Value)))]);
+        output.WriteLine(ReplicaText.Sentence(info.Sentence));
+    });
+
+    public static void PrintPlan(CommandContext context, ReplicaInfo info, string[] steps, params string[] warnings)
+    {
+        var document = ToJson(info);
+        document["plan"] = steps.ToJsonArray();
+        Print(context, document, ["The plan:", .. steps.Select((step, index) => $"  {index + 1}. {step}")], warnings);
+        context.Printer.PrintMessage("Nothing was changed. Add --yes to proceed.");
+    }
+
+    public static void PrintResult(CommandContext context, ReplicaInfo info, string[] lines, params string[] warnings) =>
+        Print(context, ToJson(info), lines, warnings);
+
+    private static void Print(CommandContext context, JsonObject document, string[] lines, string[] warnings)
+    {
+        document["warnings"] = warnings.ToJsonArray();
+        var text = warnings is [] ? lines : [.. lines, "Warnings:", .. warnings.Select(warning => $"  - {warning}")];
+        context.Printer.Print(document, output => Array.ForEach(text, output.WriteLine));
+    }
+
+    private static JsonObject ToJson(ReplicaInfo info) => new()
+    {
+        ["state"] = info.State,
+        ["stage"] = info.Stage.ToString(),
+        ["healthy"] = info.Healthy,
+        ["readOnly"] = info.Stage != Stage.Primary,
+        ["sentence"] = info.Sentence,
+        ["source"] = info.Source,
+        ["sourceClusterId"] = info.SourceClusterId == 0 ? null : $"{info.SourceClusterId:x16}",
+        ["sourceIsEtcd"] = info.SourceIsEtcd,
+        ["revision"] = info.Revision,
+        ["sourceRevision"] = info.SourceRevision,
+        ["keys"] = info.Keys,
+        ["lagMilliseconds"] = info.LagMilliseconds,
+        ["comparedAt"] = info.ComparedUnixMilliseconds == 0 ? null : TimeText.Of(info.ComparedUnixMilliseconds),
+        ["comparedRevision"] = info.ComparedRevision,
+        ["comparedKeys"] = info.ComparedKeys,
+        ["comparingKeys"] = info.ComparingKeys,
+        ["feeder"] = info.Feeder,
+        ["fenceFailure"] = info.FenceFailure,
+        ["fenceBlocker"] = info.FenceBlocker,
+        ["promotionBlocker"] = info.PromotionBlocker,
+        ["promotedRevision"] = info.PromotedRevision == 0 ? null : info.PromotedRevision,
+    };
+
+    private static IEnumerable<(string Name, string Value)> ToFields(ReplicaInfo info)
+    {
+        yield return ("STATE", info.State);
+        yield return ("KEYS", $"{info.Keys}");
+        yield return ("REVISION", $"{info.Revision}");
+        if (info.Stage == Stage.Primary)
+        {
+            yield break;
+        }
+
+        var identity = $" ({(info.SourceIsEtcd ? "etcd cluster" : "cluster")} {info.SourceClusterId:x16})";
+        yield return ("SOURCE", info.SourceClusterId == 0 ? info.Source : info.Source + identity);
+        yield return ("SOURCE REVISION", info.SourceRevision == 0 ? "" : $"{info.SourceRevision}");
+        yield return ("LAG", ReplicaText.Lag(info));
+        yield return ("LAST COMPARISON", info.ComparedUnixMilliseconds == 0
+            ? "none yet"
+            : $"{TimeText.Of(info.ComparedUnixMilliseconds)}, equal at revision {info.ComparedRevision}");
+        if (info.ComparingKeys > 0)
+        {
+            yield return ("COMPARING", $"{info.ComparingKeys} of {info.Keys} keys");
+        }
+
+        yield return ("FEEDER", info.Feeder);
+        if (info.FenceFailure.Length > 0)
+        {
+            yield return ("LAST FENCE", $"abandoned: {info.FenceFailure}");
+        }
+
+        yield return ("CAN FENCE", DescribeBlocker(info.FenceBlocker, info) ?? "yes");
+        yield return ("CAN PROMOTE", DescribeBlocker(info.PromotionBlocker, info) ?? (info.SourceIsEtcd ? "once etcd is stopped" : "yes"));
+    }
+
+    // The sentence follows the table, so a blocker does not repeat it.
+    private static string? DescribeBlocker(string blocker, ReplicaInfo info) => blocker switch
+    {
+        "" => null,
+        _ when blocker.Contains(info.Sentence, StringComparison.Ordinal) => "no",
+        _ => $"no: {blocker}",
+    };
+}

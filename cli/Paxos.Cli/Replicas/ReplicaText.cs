@@ -1,0 +1,110 @@
+using Paxos.Api.Text;
+using Paxos.Cli.Output;
+using Paxos.Node.Protos;
+using Stage = Paxos.Node.Protos.ReplicaInfo.Types.Stage;
+
+namespace Paxos.Cli.Replicas;
+
+/// <summary>The plans, progress and results of <c>paxosctl replica</c>. Text from nodes is escaped.</summary>
+internal static class ReplicaText
+{
+    /// <summary>A node's text, with a capital and a full stop.</summary>
+    public static string Sentence(string text)
+    {
+        var hasOwnCase = text.Length == 0 || !text.Split(' ')[0].All(char.IsAsciiLetterLower)
+            || text.StartsWith("etcd", StringComparison.Ordinal);
+        return $"{PrintableText.FromText((hasOwnCase ? text : char.ToUpperInvariant(text[0]) + text[1..]).TrimEnd('.'))}.";
+    }
+
+    public static string State(ReplicaInfo info) => $"The state is {PrintableText.FromText(info.State)}. {Sentence(info.Sentence)}";
+
+    public static string Unhealthy(ReplicaInfo info) => $"The replication is unhealthy: {PrintableText.FromText(info.State)}.";
+
+    public static string Lag(ReplicaInfo info) => info.LagMilliseconds < 1000
+        ? $"{info.LagMilliseconds}ms"
+        : DurationText.FormatAge(TimeSpan.FromMilliseconds(info.LagMilliseconds));
+
+    public static string Progress(ReplicaInfo info) => info switch
+    {
+        { Healthy: false } => $"Waiting: the state is {PrintableText.FromText(info.State)}.",
+        { Stage: Stage.Checking } => $"Comparing: {info.ComparingKeys} of {info.Keys} keys. The source still accepts writes.",
+        { Stage: Stage.Fencing } => $"Fencing: at revision {info.Revision} of {info.SourceRevision}.",
+        { Stage: Stage.Unfencing } => "Lifting the fence.",
+        { Stage: Stage.Replaying } => $"Copying the history: at revision {info.Revision} of {info.SourceRevision}.",
+        _ => $"Copying: {info.Keys} keys so far.",
+    };
+
+    public static string[] FencePlan(ReplicaInfo info, FenceRequest request)
+    {
+        if (info.Stage == Stage.Fenced)
+        {
+            return [$"Keep the fence of {Source(info)}, which is complete."];
+        }
+
+        var urls = request.ClientUrls.Count > 0 ? string.Join(',', request.ClientUrls) : "its advertised client URLs";
+        return
+        [
+            $"Compare all keys ({info.Keys}) and the users with {Source(info)}, which accepts writes meanwhile.",
+            info.SourceIsEtcd
+                ? "Raise etcd's CORRUPT alarm. Its writes and health probes then fail; its reads, watches and lease renewals continue."
+                : $"Make the source a read-only replica, which follows this cluster at {urls}.",
+            "Copy the last changes and the leases. Neither cluster accepts writes until you promote this one or undo the fence.",
+        ];
+    }
+
+    public static string[] Fenced(ReplicaInfo info) =>
+    [
+        $"The source is fenced, and both clusters are equal at revision {info.Revision}. Neither accepts writes.",
+        $"{(info.SourceIsEtcd ? "Now stop every member of etcd, and then run" : "Now run")} 'paxosctl replica promote --yes'.",
+        "To go back instead, run 'paxosctl replica fence --undo --yes'.",
+    ];
+
+    public static string[] UndoPlan(ReplicaInfo info) =>
+    [
+        info.Stage switch
+        {
+            Stage.Checking => "Cancel the comparison. The source is not fenced yet.",
+            Stage.Fencing or Stage.Fenced or Stage.Unfencing => $"Lift the fence, so that {Source(info)} accepts writes again.",
+            _ => "Leave the source as it is, because it is not fenced.",
+        },
+    ];
+
+    public static string[] Undone(ReplicaInfo info) => [$"The source is not fenced. This cluster remains a replica of {Source(info)}."];
+
+    public static string[] PromotionPlan(ReplicaInfo plan, bool isForced) =>
+    [
+        isForced || plan.SourceIsEtcd
+            ? $"Stop replicating {Source(plan)}. This cannot be undone."
+            : $"Swap roles with {Source(plan)}, which then replicates this cluster.",
+        $"Accept writes, continuing from revision {plan.PromotedRevision}. Every lease gets its full time to live.",
+    ];
+
+    /// <summary>What a forced promotion risks; empty if no force is needed.</summary>
+    /// <param name="plan">The response to its dry run.</param>
+    public static string[] Losses(ReplicaInfo plan) => plan.PromotionBlocker.Length == 0 ? [] :
+    [
+        $"--force overrides this: {Sentence(plan.PromotionBlocker)}",
+        $"Writes at the source after revision {plan.Revision} are lost. It was last seen at revision {plan.SourceRevision}, "
+            + $"and the lag is {Lag(plan)}.",
+        "Recent changes of leases and users may be lost too, so a lock may get a second holder.",
+        "The revision is bumped and the history is compacted, so watchers must list again.",
+        "Keep the source stopped, or both clusters may accept writes. It must be emptied before it can become a replica.",
+    ];
+
+    public static string[] Promoted(ReplicaInfo info) =>
+    [
+        $"Promoted: this cluster accepts writes, from revision {(info.PromotedRevision > 0 ? info.PromotedRevision : info.Revision)} on.",
+        "Point the applications at it.",
+    ];
+
+    public static string[] ReinitPlan(ReplicaInfo info) =>
+    [
+        $"Discard all keys of this cluster ({info.Keys}, at revision {info.Revision}). "
+            + "If the source has lost data, first run 'paxosctl snapshot save FILE'.",
+        $"Copy {Source(info)} again. Until that is complete, this cluster serves no keys and cannot be promoted.",
+    ];
+
+    public static string[] Copied(ReplicaInfo info) => [$"The copy of {Source(info)} is complete, at revision {info.Revision}."];
+
+    private static string Source(ReplicaInfo info) => PrintableText.FromText(info.Source);
+}
