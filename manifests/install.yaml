@@ -4878,6 +4878,48 @@ spec:
                         type: string
                         pattern: "^[0-9]{8}-[0-9]{6}-[0-9]{1,20}$"
                         maxLength: 36
+              replicaOf:
+                description: "Makes a new cluster a read-only replica of an etcd or of another cluster, until paxosctl replica promote. Ignored if the store has data of its own. Removing it does not promote. Requires version 0.6.0 or later."
+                type: object
+                required:
+                - endpoints
+                properties:
+                  endpoints:
+                    description: "The source's client URLs. It must be http://host:port or https://host:port, such as https://etcd1:2379."
+                    type: array
+                    maxItems: 16
+                    items:
+                      type: string
+                      pattern: "^https?://([A-Za-z0-9][-_A-Za-z0-9]{0,62}([.][A-Za-z0-9][-_A-Za-z0-9]{0,62})*[.]?|\\[[0-9A-Fa-f:.]+\\]):([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5])/?$"
+                      maxLength: 253
+                  caSecret:
+                    description: "A Secret with the CAs of the source's certificates, as PEM. On Kubernetes they are read from the key ca.crt. Defaults to the system's CAs. It must be a name of lower-case letters, digits, hyphens and dots."
+                    type: string
+                    pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
+                  certificateSecret:
+                    description: "A Secret with a client certificate for the source: the keys tls.crt and tls.key on Kubernetes, or certificate and key in one PEM file on Swarm. It must be a name of lower-case letters, digits, hyphens and dots."
+                    type: string
+                    pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
+                  user:
+                    description: "The user that logs in at the source with passwordSecret. It needs the role root. Defaults to root. It must be a name of 1 to 64 letters, digits, '-', '.', '_', '@' and ':'."
+                    type: string
+                    pattern: "^[A-Za-z0-9][-._@:A-Za-z0-9]{0,63}$"
+                    maxLength: 64
+                  passwordSecret:
+                    description: "The Secret with that user's password. On Swarm the whole secret is the password."
+                    type: object
+                    required:
+                    - name
+                    properties:
+                      name:
+                        description: "The Secret's name. It must be a name of lower-case letters, digits, hyphens and dots."
+                        type: string
+                        pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
+                      key:
+                        description: "The key within the Secret. It must be a key of letters, digits, '-', '.' and '_'."
+                        type: string
+                        pattern: "^[-._A-Za-z0-9]{1,253}$"
+                        default: password
               consensus:
                 description: "Node settings for consensus and storage."
                 type: object
@@ -6391,6 +6433,18 @@ spec:
               message: "spec.version must be 0.5.0 or later with spec.quotas: older nodes have no prefix quotas. (rule quota-version)"
               messageExpression: "'spec.version must be 0.5.0 or later with spec.quotas: older nodes have no prefix quotas. Given: %s (rule quota-version).'.format([self.version])"
               fieldPath: ".version"
+            - rule: "!has(self.replicaOf) || !self.version.matches('^0+[.]0*[0-5][.]')"
+              message: "spec.version must be 0.6.0 or later with spec.replicaOf: older nodes cannot replicate a cluster. (rule replica-version)"
+              messageExpression: "'spec.version must be 0.6.0 or later with spec.replicaOf: older nodes cannot replicate a cluster. Given: %s (rule replica-version).'.format([self.version])"
+              fieldPath: ".version"
+            - rule: "!has(self.replicaOf) || size(self.replicaOf.endpoints) > 0"
+              message: "spec.replicaOf.endpoints must have one or more valid URLs, such as https://etcd1:2379. (rule replica-endpoints)"
+              messageExpression: "'spec.replicaOf.endpoints must have one or more valid URLs, such as https://etcd1:2379. Given: %s (rule replica-endpoints).'.format([self.replicaOf.endpoints])"
+              fieldPath: ".replicaOf.endpoints"
+            - rule: "!has(self.replicaOf) || !has(self.replicaOf.user) || has(self.replicaOf.passwordSecret)"
+              message: "spec.replicaOf.user needs spec.replicaOf.passwordSecret. To log in by certificate, omit the user. (rule replica-user)"
+              messageExpression: "'spec.replicaOf.user needs spec.replicaOf.passwordSecret. To log in by certificate, omit the user. Given: %s (rule replica-user).'.format([self.replicaOf.user])"
+              fieldPath: ".replicaOf.user"
             - rule: "!has(self.podTemplate.labels) || self.podTemplate.labels.all(key, !key.startsWith('paxos.dev/') && !key.startsWith('com.docker.'))"
               message: "A key of spec.podTemplate.labels must not begin with paxos.dev/ or com.docker.: those are reserved. (rule reserved-keys)"
               messageExpression: "'A key of spec.podTemplate.labels must not begin with paxos.dev/ or com.docker.: those are reserved. Given: %s (rule reserved-keys).'.format([self.podTemplate.labels.map(key, key)])"
@@ -6502,6 +6556,46 @@ spec:
                     format: int64
                   finishedAt:
                     description: "When the operator saw the restore end, as Restored, Empty or Ignored."
+                    type: string
+                    format: date-time
+              replica:
+                description: "The state of replication from another cluster. Present with spec.replicaOf, and after a switchover."
+                type: object
+                properties:
+                  state:
+                    description: "The state of replication in one word, such as Streaming or SourceUnreachable. Primary after a promotion."
+                    type: string
+                    default: ""
+                  message:
+                    description: "The state as text, with the next step if one is needed."
+                    type: string
+                    default: ""
+                  readOnly:
+                    description: "Whether the cluster is a replica, and so refuses writes."
+                    type: boolean
+                    default: false
+                  source:
+                    description: "The source's client URLs, separated by commas."
+                    type: string
+                    default: ""
+                  revision:
+                    description: "The replica's revision. This field and the following are absent while the cluster accepts writes."
+                    type: integer
+                    format: int64
+                  sourceRevision:
+                    description: "The highest revision that was seen at the source."
+                    type: integer
+                    format: int64
+                  lagMilliseconds:
+                    description: "For how long the replica has not been known to have all of the source's changes."
+                    type: integer
+                    format: int64
+                  lastComparison:
+                    description: "When the last complete comparison with the source ended; absent if none has."
+                    type: string
+                    format: date-time
+                  observedAt:
+                    description: "When these values were read. They are updated when the state changes, and otherwise about once a minute."
                     type: string
                     format: date-time
               initialized:
@@ -6802,7 +6896,7 @@ spec:
                     type: string
                     default: ""
               conditions:
-                description: "The cluster's conditions. Ready, QuorumAvailable and Degraded are always present. TLS adds CertificatesValid, and a backup archive adds BackupHealthy and BackupVerified. BackupNotRestored, BootstrapIgnored, Reconciling, Stalled, Paused and Advice (a warning) appear only while true."
+                description: "The cluster's conditions. Ready, QuorumAvailable and Degraded are always present. TLS adds CertificatesValid, and a backup archive adds BackupHealthy and BackupVerified. BackupNotRestored, BootstrapIgnored, Reconciling, Stalled, Paused and Advice (a warning) appear only while true. A replica has ReplicaHealthy."
                 type: array
                 maxItems: 16
                 x-kubernetes-list-type: map
@@ -6870,6 +6964,10 @@ spec:
           message: "spec.tls.clients must be Optional when TLS is enabled on a running cluster, and before it is disabled, so that applications have time to switch. (rule tls-step)"
           messageExpression: "'spec.tls.clients must be Optional when TLS is enabled on a running cluster, and before it is disabled, so that applications have time to switch. Given: %s before, now %s (rule tls-step).'.format([oldSelf.spec.tls.source, self.spec.tls.source])"
           fieldPath: ".spec.tls.clients"
+        - rule: "!has(self.spec.replicaOf) || !((self.metadata.name + '-client:6001') in self.spec.replicaOf.endpoints.map(endpoint, endpoint.find('[^/]+:[0-9]+')))"
+          message: "spec.replicaOf.endpoints must name another cluster: a cluster cannot replicate itself. (rule replica-self)"
+          messageExpression: "'spec.replicaOf.endpoints must name another cluster: a cluster cannot replicate itself. Given: %s (rule replica-self).'.format([self.spec.replicaOf.endpoints])"
+          fieldPath: ".spec.replicaOf.endpoints"
 ---
 # Source: paxos-operator/templates/crd.yaml
 # Generated from operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 regenerates it.

@@ -20,12 +20,16 @@ internal sealed class StackCalls(CommandContext context, StackAccess access, Swa
     /// </summary>
     /// <param name="what">The subject for messages, such as "users".</param>
     /// <param name="field">The field of the resource.</param>
+    /// <param name="removal">
+    /// For a field that was removed, the command that does the same. A replica is not changed, and later deployments no longer know of it.
+    /// </param>
     /// <param name="change">Gets a connection, and a function that prints a step.</param>
     /// <exception cref="CommandFailure">A change is rejected, or the cluster does not become available in time.</exception>
     public async Task RunAsync(
         IReadOnlyList<StackService> services,
         string what,
         string field,
+        string? removal,
         Func<EndpointChannel, Action<string>, Task<bool>> change,
         CancellationToken cancellationToken)
     {
@@ -36,6 +40,14 @@ internal sealed class StackCalls(CommandContext context, StackAccess access, Swa
         {
             try
             {
+                if (await StackReplica.IsReadOnlyAsync(members, services, cancellationToken))
+                {
+                    progress.End();
+                    context.WriteWarning($"{field} is not applied, because a replica has its source's {what}. After a promotion, run: "
+                        + (removal ?? "paxosctl swarm deploy -f FILE"));
+                    return;
+                }
+
                 // Effect.None marks the call as safe to retry on another endpoint.
                 await members.OwnConnection.RunAsync(Effect.None, (channel, _) => change(channel, PrintStep), cancellationToken);
                 progress.End();
@@ -64,7 +76,8 @@ internal sealed class StackCalls(CommandContext context, StackAccess access, Swa
     /// <inheritdoc cref="RunAsync" path="/exception"/>
     public Task SetQuotasAsync(IReadOnlyList<StackService> services, IReadOnlyList<QuotaSpec> quotas, CancellationToken cancellationToken)
     {
-        return RunAsync(services, "quotas", "spec.quotas", ChangeAsync, cancellationToken);
+        var removal = quotas.Count == 0 ? "paxosctl quota remove PREFIX" : null;
+        return RunAsync(services, "quotas", "spec.quotas", removal, ChangeAsync, cancellationToken);
 
         async Task<bool> ChangeAsync(EndpointChannel channel, Action<string> printStep)
         {

@@ -38,6 +38,7 @@ internal sealed class StackDeployment(
         var stack = await PlanAsync(services, cancellationToken);
         var image = stack.Services[0].Image;
         CheckImage(services, image);
+        await StackReplica.CheckSecretsAsync(docker, cluster.Spec, cancellationToken);
         if (services.Count > 0)
         {
             await CheckNetworkAsync(stack, cancellationToken);

@@ -28,7 +28,7 @@ internal sealed class StackStatus(CommandContext context, DockerCli docker, stri
         await docker.CheckManagerAsync(cancellationToken);
         var services = await StackState.ReadExistingAsync(docker, stack, cancellationToken);
         var hosts = await SwarmHosts.ReadAsync(docker, cancellationToken);
-        Print(services, await ReadMembersAsync(services, hosts, cancellationToken), hosts);
+        await PrintAsync(services, await ReadMembersAsync(services, hosts, cancellationToken), hosts, cancellationToken);
     }
 
     /// <summary>Prints a stack that has just become ready, after waiting for gossip to update the responding client node.</summary>
@@ -42,11 +42,17 @@ internal sealed class StackStatus(CommandContext context, DockerCli docker, stri
             members = await ReadMembersAsync(services, hosts, cancellationToken);
         }
 
-        Print(services, members, hosts);
+        await PrintAsync(services, members, hosts, cancellationToken);
     }
 
-    private void Print(IReadOnlyList<StackService> services, IReadOnlyDictionary<string, NodeRecord> members, SwarmHosts hosts)
+    private async Task PrintAsync(
+        IReadOnlyList<StackService> services,
+        IReadOnlyDictionary<string, NodeRecord> members,
+        SwarmHosts hosts,
+        CancellationToken cancellationToken)
     {
+        using var nodes = members.Count == 0 ? null : new StackMembers(context, services, hosts, access);
+        var replica = nodes is null ? null : await StackReplica.ReadAsync(nodes, services, cancellationToken);
         StackRow[] rows =
         [
             .. services.Select(service => new StackRow(
@@ -70,8 +76,13 @@ internal sealed class StackStatus(CommandContext context, DockerCli docker, stri
             ? null
             : new JsonObject { ["state"] = stage, ["notAfter"] = $"{earliest.End:s}Z", ["folder"] = earliest.Folder };
         context.Printer.Print(
-            JsonNodes.Fields(("nodes", new JsonArray([.. rows.Select(ToJson)])), ("tls", tls)),
+            JsonNodes.Fields(("nodes", new JsonArray([.. rows.Select(ToJson)])), ("tls", tls), ("replica", replica)),
             output => Table.Write(output, Titles, rows.Select(Row)));
+        if (replica is not null)
+        {
+            context.Printer.PrintMessage(StackReplica.Describe(replica));
+        }
+
         if (earliest is not null)
         {
             context.Printer.PrintMessage($"TLS: {stage}. The certificates are valid until {earliest.End:u}.");

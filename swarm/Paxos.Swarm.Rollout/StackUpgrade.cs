@@ -34,6 +34,13 @@ internal sealed class StackUpgrade(CommandContext context, DockerCli docker, str
                 + $"its data. {image} is older: choose a later image, or restore a snapshot into a new stack.");
         }
 
+        if (ImageName.Tag(image) is { } older && !VersionSettings.HasReplicas(older)
+            && await UsesReplicationAsync(services, hosts, cancellationToken))
+        {
+            throw CommandFailure.Rejected($"The stack '{stack}' is a replica or has spec.replicaOf, which requires version 0.6.0 or later. "
+                + $"{image} is older: choose a later image.");
+        }
+
         pinnedImage = await new ImageResolver(context, docker, hosts).ResolveAsync(image, cancellationToken);
         var changed = await new RollingUpdate(context, docker, stack, access, this, allowDowntime).RunAsync(timeout, cancellationToken);
         context.Printer.PrintMessage(changed == 0 ? $"Every node already runs {image}." : $"Upgraded {changed} nodes to {image}.");
@@ -71,6 +78,13 @@ internal sealed class StackUpgrade(CommandContext context, DockerCli docker, str
         await docker.RunAsync(
             ["service", "update", "--detach", "--quiet", "--with-registry-auth", "--no-resolve-image", .. options, service.Name],
             cancellationToken);
+    }
+
+    private async Task<bool> UsesReplicationAsync(
+        IReadOnlyList<StackService> services, SwarmHosts hosts, CancellationToken cancellationToken)
+    {
+        using var members = new StackMembers(context, services, hosts, access);
+        return StackReplica.NamesSource(services) || await StackReplica.IsReadOnlyAsync(members, services, cancellationToken);
     }
 
     // Returns the acceptor membership version, which is 0 until the first change. Returns null if the cluster does not respond, so that a

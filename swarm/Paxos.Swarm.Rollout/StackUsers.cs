@@ -39,8 +39,9 @@ internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAcc
     /// <exception cref="CommandFailure">A change is rejected, or the cluster does not become available in time.</exception>
     public Task ApplyAsync(IReadOnlyList<StackService> services, CancellationToken cancellationToken)
     {
+        var removal = auth.Enabled ? null : "paxosctl auth disable";
         return new StackCalls(context, access, hosts, timeout)
-            .RunAsync(services, "users", "spec.auth", (channel, print) => ChangeAsync(channel, print, []), cancellationToken);
+            .RunAsync(services, "users", "spec.auth", removal, (channel, print) => ChangeAsync(channel, print, []), cancellationToken);
 
         async Task<bool> ChangeAsync(EndpointChannel channel, Action<string> print, string[] justSet)
         {

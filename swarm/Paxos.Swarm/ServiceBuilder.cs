@@ -23,7 +23,7 @@ internal static class ServiceBuilder
             Name = name,
             Image = NodeImage.Reference(spec),
             Environment = Environment(cluster, role, name, roleSpec.PodTemplate),
-            Secrets = roles.Contains(NodeNames.Learner) ? ArchiveSecrets(spec) : [],
+            Secrets = GivenSecrets(SpecFor(spec, role)),
             Labels = Labels(cluster, role, name, roleSpec.PodTemplate),
             ServiceLabels = new (string Name, bool IsSet)[]
             {
@@ -37,10 +37,21 @@ internal static class ServiceBuilder
         };
     }
 
-    // The backup archive's secrets, each mounted once: the docker CLI orders two mounts of one secret randomly, and a changed order
-    // restarts the service.
-    private static List<ServiceSecret> ArchiveSecrets(ClusterSpec spec) =>
-        [.. NodeArchive.SecretsOf(spec).DistinctBy(it => it.Name).Select(it => new ServiceSecret(it.Setting, it.Name, File: null))];
+    // Only learners use the archives, and only client nodes connect to a source.
+    private static ClusterSpec SpecFor(ClusterSpec spec, string role)
+    {
+        var roles = NodeNames.RolesOf(spec.Layout, role);
+        spec = roles.Contains(NodeNames.Learner) ? spec : spec with { Backup = null, Bootstrap = null };
+        return roles.Contains(NodeNames.Client) ? spec : spec with { ReplicaOf = null };
+    }
+
+    // The user's secrets, each mounted once: the docker CLI orders two mounts of one secret randomly, and a changed order restarts the
+    // service.
+    private static List<ServiceSecret> GivenSecrets(ClusterSpec spec) =>
+    [
+        .. NodeArchive.SecretsOf(spec).Concat(NodeReplica.SecretsOf(spec))
+            .DistinctBy(it => it.Name).Select(it => new ServiceSecret(it.Setting, it.Name, File: null)),
+    ];
 
     // Settings are environment variables, because a Swarm config object would need a second file.
     private static OrderedDictionary<string, string> Environment(PaxosCluster cluster, string role, string name, PodTemplateSpec template)
@@ -49,9 +60,10 @@ internal static class ServiceBuilder
         var environment = new OrderedDictionary<string, string>(
             NodeSettings.Variables(cluster, role, "0.0.0.0", name, acceptors.Select(acceptor => (acceptor, Host: acceptor))));
 
-        var paths = ArchiveSecrets(cluster.Spec).ToDictionary(secret => secret.Name, secret => secret.Path);
-        var isLearner = role == NodeNames.HolderOf(cluster.Spec, NodeNames.Learner);
-        foreach (var (variable, value) in isLearner ? NodeArchive.Variables(cluster.Spec, it => paths[it.Name]) : [])
+        var spec = SpecFor(cluster.Spec, role);
+        var paths = GivenSecrets(spec).ToDictionary(secret => secret.Name, secret => secret.Path);
+        var variables = NodeArchive.Variables(spec, it => paths[it.Name]).Concat(NodeReplica.Variables(spec, it => paths[it.Name]));
+        foreach (var (variable, value) in variables)
         {
             environment[variable] = value;
         }

@@ -39,6 +39,7 @@ internal sealed class SwarmRules(PaxosCluster cluster)
         CheckPublished(spec.Publish);
         CheckSecurity(spec);
         CheckArchives(spec);
+        CheckSource(spec);
         CheckImage(spec.Image);
         CheckStorage("spec.acceptors.storage", spec.Acceptors.Storage, spec.Acceptors.Storage.Size);
         if (!spec.IsCombined)
@@ -154,6 +155,21 @@ internal sealed class SwarmRules(PaxosCluster cluster)
         WarnIfSet("spec.learners.serviceAccount.annotations", Keys(account.Annotations), AccountHint);
         WarnIfSet("spec.backup.verifySchedule", NonDefault(new BackupSpec().VerifySchedule, (spec.Backup ?? new()).VerifySchedule),
             "Swarm has no schedules; let cron run 'paxosctl backup verify'");
+    }
+
+    private void CheckSource(ClusterSpec spec)
+    {
+        var ownAddresses = Enumerable.Range(1, NodeNames.CountOf(spec, NodeNames.Client))
+            .Select(number => $"{NodeNames.NameOf(NodeNames.HolderOf(spec, NodeNames.Client), number)}:{NodeImage.ClientPort}")
+            .SelectMany(address => new[] { address, $"{cluster.Metadata.Name}_{address}" });
+        foreach (var endpoint in (spec.ReplicaOf?.Endpoints ?? []).Where(url => ownAddresses.Contains(new Uri(url).Authority)))
+        {
+            findings.AddError("replica-self", ReplicaRules.Endpoints,
+                $"{ReplicaRules.SelfRule} '{endpoint}' is a service of this stack. Use the source's hosts and published ports.");
+        }
+
+        WarnIfSet("spec.replicaOf.passwordSecret.key",
+            NonDefault(ClusterSecrets.PasswordKey, (spec.ReplicaOf?.PasswordSecret ?? new()).Key), "the whole secret is the password");
     }
 
     private void CheckImage(ImageSpec image)

@@ -37,6 +37,9 @@ internal static class VersionSettings
     /// <summary>Whether a version supports TLS and users. A tag that is not a version number is assumed to.</summary>
     public static bool HasTls(string version) => IsAtLeast(version, NodeVersion.Security);
 
+    /// <summary>Whether a version can replicate a cluster. A tag that is not a version number is assumed to.</summary>
+    public static bool HasReplicas(string version) => IsAtLeast(version, NodeVersion.Replicas);
+
     private static bool IsAtLeast(string version, string minimum) =>
         !Version.TryParse(version.Split('-')[0], out var numbers) || numbers >= Version.Parse(minimum);
 

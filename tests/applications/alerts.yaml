@@ -112,3 +112,44 @@ tests:
     - {labels: '{alertname="PaxosArchiveNotVerified"}', value: 1}
     - {labels: '{alertname="PaxosBackupMissing"}', value: 1}
     - {labels: '{alertname="PaxosOperatorFailing"}', value: 1}
+- name: a replica is unhealthy when all client nodes say so, and a stop has only its own alert
+  interval: 1m
+  input_series:
+  - {series: 'paxos_replica_healthy{pod="a"}', values: 0x60}
+  - {series: 'paxos_replica_healthy{pod="b"}', values: 1x20 0x40}
+  - {series: 'paxos_replica_state{pod="b", state="Diverged"}', values: 0x40 1x20}
+  promql_expr_test:
+  - {expr: *firing, eval_time: 20m, exp_samples: []}
+  - {expr: *firing, eval_time: 30m, exp_samples: [{labels: '{alertname="PaxosReplicaUnhealthy"}', value: 1}]}
+  - {expr: *firing, eval_time: 50m, exp_samples: [{labels: '{alertname="PaxosReplicaStopped"}', value: 1}]}
+- name: lag counts between the initial copy and the promotion
+  interval: 1m
+  input_series:
+  - {series: 'paxos_replica_lag_seconds', values: 90x70}
+  - {series: 'paxos_replica_read_only', values: 1x50 0x20}
+  - {series: 'paxos_replica_healthy', values: 1x20 0x29 1x20}
+  - {series: 'paxos_replica_state{state="Copying"}', values: 1x20 0x50}
+  - {series: 'paxos_replica_state{state="Lagging"}', values: 0x20 1x29 0x20}
+  promql_expr_test:
+  - {expr: *firing, eval_time: 20m, exp_samples: []}
+  - {expr: *firing, eval_time: 40m, exp_samples: [{labels: '{alertname="PaxosReplicaLagging"}', value: 1}]}
+  - {expr: *firing, eval_time: 70m, exp_samples: []}
+- name: a comparison is overdue only on a replica that completes none
+  interval: 1m
+  input_series:
+  - {series: 'paxos_replica_read_only{paxos_dev_cluster="stuck"}', values: 1x400}
+  - {series: 'paxos_replica_compared_time_seconds{paxos_dev_cluster="stuck"}', values: 0x400}
+  - {series: 'paxos_replica_read_only{paxos_dev_cluster="well"}', values: 1x400}
+  - {series: 'paxos_replica_compared_time_seconds{paxos_dev_cluster="well"}', values: 0+60x400}
+  - {series: 'paxos_replica_read_only{paxos_dev_cluster="promoted"}', values: 0x400}
+  - {series: 'paxos_replica_compared_time_seconds{paxos_dev_cluster="promoted"}', values: 0x400}
+  promql_expr_test:
+  - {expr: *firing, eval_time: 4h, exp_samples: []}
+  - {expr: *firing, eval_time: 390m, exp_samples: [{labels: '{alertname="PaxosReplicaNotCompared"}', value: 1}]}
+- name: a short fence is no alert, and a forgotten one is
+  interval: 1m
+  input_series:
+  - {series: 'paxos_replica_state{state="Fenced"}', values: 1x3 0x10 1x20}
+  promql_expr_test:
+  - {expr: *firing, eval_time: 3m, exp_samples: []}
+  - {expr: *firing, eval_time: 25m, exp_samples: [{labels: '{alertname="PaxosReplicaFenced"}', value: 1}]}

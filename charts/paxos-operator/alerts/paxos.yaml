@@ -269,6 +269,62 @@ groups:
       description: >-
         "kubectl get jobs -n {{ $labels.namespace }}" shows the runs that failed, and their pods' logs have the reason. Run one by hand with
         "kubectl create job -n {{ $labels.namespace }} backup-now --from=cronjob/{{ $labels.cronjob }}".
+  - alert: PaxosReplicaStopped
+    expr: |-
+      max by (namespace, paxos_dev_cluster) (paxos_replica_state{state=~"SourceCompacted|SourceRestored|Diverged"}) == 1
+    for: 1m
+    labels: {severity: critical}
+    annotations:
+      runbook_url: docs/operate/runbooks.md#paxosreplicastopped
+      summary: The replica {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} has stopped, and needs a new copy.
+      description: >-
+        It keeps its data. "paxosctl replica status" has the cause.
+  - alert: PaxosReplicaUnhealthy
+    # The excepted states have alerts of their own.
+    expr: |-
+      max by (namespace, paxos_dev_cluster) (paxos_replica_healthy) == 0
+        unless max by (namespace, paxos_dev_cluster) (paxos_replica_state{state=~"Lagging|SourceCompacted|SourceRestored|Diverged"}) == 1
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      runbook_url: docs/operate/runbooks.md#paxosreplicaunhealthy
+      summary: The cluster {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} does not replicate its source.
+      description: >-
+        "paxosctl replica status" has the cause. Correct it before the source compacts the changes that the replica lacks.
+  - alert: PaxosReplicaLagging
+    # By the lag and not by the state, which may alternate between Lagging and SourceUnreachable.
+    expr: |-
+      min by (namespace, paxos_dev_cluster) (paxos_replica_lag_seconds and paxos_replica_read_only == 1) > 10
+        unless max by (namespace, paxos_dev_cluster) (paxos_replica_state{state=~"Copying|AwaitingPromotion|SourceCompacted|SourceRestored|Diverged"}) == 1
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      runbook_url: docs/operate/runbooks.md#paxosreplicalagging
+      summary: The replica {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} is {{ $value | humanizeDuration }} behind.
+      description: >-
+        A forced promotion would lose the writes of that time. "paxosctl replica status" shows whether it is catching up.
+  - alert: PaxosReplicaNotCompared
+    # The time is 0 until the first comparison has ended, so most of the wait is in "for".
+    expr: |-
+      time() - max by (namespace, paxos_dev_cluster) (paxos_replica_compared_time_seconds) > 3600
+        and max by (namespace, paxos_dev_cluster) (paxos_replica_read_only) == 1
+    for: 5h
+    labels: {severity: warning}
+    annotations:
+      runbook_url: docs/operate/runbooks.md#paxosreplicanotcompared
+      summary: The replica {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} has not been compared with its source for hours.
+      description: >-
+        A difference could go unnoticed. "paxosctl replica status" shows the progress of the comparison.
+  - alert: PaxosReplicaFenced
+    expr: |-
+      max by (namespace, paxos_dev_cluster) (paxos_replica_state{state=~"Fencing|Fenced|Unfencing|AwaitingPromotion"}) == 1
+    for: 5m
+    labels: {severity: critical}
+    annotations:
+      runbook_url: docs/operate/runbooks.md#paxosreplicafenced
+      summary: A switchover of {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} is unfinished, and writes fail.
+      description: >-
+        At the replica, finish it with "paxosctl replica promote", or cancel it with "paxosctl replica fence --undo".
 - name: paxos-operator
   rules:
   - alert: PaxosOperatorWithoutLeader

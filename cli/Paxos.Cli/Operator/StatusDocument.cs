@@ -55,7 +55,7 @@ internal static class StatusDocument
                 ["text"] = step.Text,
             })]),
         };
-        foreach (var (name, part) in status.Where(field => field.Key is "backup" or "restore"))
+        foreach (var (name, part) in status.Where(field => field.Key is "backup" or "restore" or "replica"))
         {
             document[name] = part?.DeepClone();
         }

@@ -69,7 +69,8 @@ internal static class StatusText
     {
         if (findings.Status.Service is { } sentence)
         {
-            return $"The cluster {sentence.TrimEnd('.')}.";
+            var role = findings.Status.Replica?.ReadOnly == true ? " It is a read-only replica." : "";
+            return $"The cluster {sentence.TrimEnd('.')}.{role}";
         }
 
         if (findings.Status.Members.All(member => member.Version is null))
@@ -108,6 +109,7 @@ internal static class StatusText
             ("ENDPOINT", status.Endpoints?.Client ?? ""),
             .. Security(findings),
             .. Backups(findings),
+            .. Replication(findings.Status.Replica),
             ("OPERATOR", Operator(findings.Operator)),
             ("KEPT BY", status.KeptBy ?? ""),
             ("AGE", metadata.CreationTimestamp is { } created ? DurationText.FormatAge(findings.Now - created) : ""),
@@ -139,6 +141,22 @@ internal static class StatusText
         {
             var state = restore.Revision is { } revision ? $", revision {revision} of cluster {restore.ClusterId}" : "";
             yield return ("RESTORE", $"{restore.Phase}: {restore.Source}{state}");
+        }
+    }
+
+    private static IEnumerable<(string Name, string Value)> Replication(ReplicationStatus? replica)
+    {
+        if (replica is not null)
+        {
+            yield return ("REPLICA", $"{replica.State}: {replica.Message}");
+        }
+
+        if (replica is { ReadOnly: true })
+        {
+            yield return ("SOURCE", replica.Source);
+            yield return ("LAG",
+                $"{replica.LagMilliseconds} ms, at revision {replica.Revision} of {replica.SourceRevision}, as of {replica.ObservedAt:u}");
+            yield return ("COMPARED", replica.LastComparison is { } compared ? $"{compared:u}" : "never");
         }
     }
 

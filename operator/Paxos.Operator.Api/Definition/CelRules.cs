@@ -37,6 +37,7 @@ public static class CelRules
         .. Compaction(),
         .. Security(),
         .. Backups(),
+        .. Replication(),
         .. ReservedKeys("podTemplate"),
         .. NodeNames.AllRoles.SelectMany(role => ReservedKeys($"{role}s.podTemplate")),
     ];
@@ -262,6 +263,24 @@ public static class CelRules
         // Whether an S3 field is set that nodes before 0.6.0 do not support.
         static string HasNewerS3(string owner) =>
             $"(has({owner}.destination.s3) && (has({owner}.destination.s3.caSecret) || has({owner}.destination.s3.addressing)))";
+    }
+
+    private static IEnumerable<CelRule> Replication()
+    {
+        yield return new("replica-version", Spec, "spec.version", "!has(self.replicaOf) || !self.version.matches('^0+[.]0*[0-5][.]')",
+            ReplicaRules.VersionRule, "self.version");
+        yield return new("replica-endpoints", Spec, ReplicaRules.Endpoints, "!has(self.replicaOf) || size(self.replicaOf.endpoints) > 0",
+            ReplicaRules.EndpointsRule, "self.replicaOf.endpoints");
+        yield return new("replica-user", Spec, "spec.replicaOf.user",
+            "!has(self.replicaOf) || !has(self.replicaOf.user) || has(self.replicaOf.passwordSecret)",
+            ReplicaRules.UserRule, "self.replicaOf.user");
+
+        // A rule cannot see the namespace, so the longer names of the Service are left to the validator.
+        const string Endpoints = $"self.{ReplicaRules.Endpoints}";
+        yield return new("replica-self", "", ReplicaRules.Endpoints,
+            $"!has(self.spec.replicaOf) || !((self.metadata.name + '-client:{NodeImage.ClientPort}') in "
+                + $"{Endpoints}.map(endpoint, endpoint.find('[^/]+:[0-9]+')))",
+            ReplicaRules.SelfRule, Endpoints);
     }
 
     private static IEnumerable<CelRule> ReservedKeys(string template)

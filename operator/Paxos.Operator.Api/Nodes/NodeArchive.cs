@@ -3,11 +3,6 @@ using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Api.Nodes;
 
-/// <summary>A secret that a learner reads.</summary>
-/// <param name="Setting">The node setting that receives the secret's file path.</param>
-/// <param name="Entry">The key to read from a Kubernetes Secret; null for all keys.</param>
-public sealed record ArchiveSecret(string Setting, string Name, string? Entry);
-
 /// <summary>
 /// Translates <c>spec.backup</c> and <c>spec.bootstrap</c> into learner settings, for both Kubernetes and Swarm. The <c>archive</c>
 /// settings configure backups, and the <c>begin-</c> settings configure a restore.
@@ -32,7 +27,7 @@ public static partial class NodeArchive
     /// <summary>The mount path of a PersistentVolumeClaim that holds a backup archive.</summary>
     public static string FolderOf(VolumeSpec volume) => $"/archives/{volume.ClaimName}";
 
-    public static IReadOnlyList<ArchiveSecret> SecretsOf(ClusterSpec spec)
+    public static IReadOnlyList<NodeSecret> SecretsOf(ClusterSpec spec)
     {
         var backup = spec.Backup;
         var restore = spec.Bootstrap?.FromBackup;
@@ -45,11 +40,11 @@ public static partial class NodeArchive
             ("begin-credentials", restore?.Destination.S3?.CredentialsSecret, null),
             ("begin-ca-file", restore?.Destination.S3?.CaSecret, ClusterSecrets.AuthorityKey),
         ];
-        return [.. secrets.Where(it => it.Name is not null).Select(it => new ArchiveSecret(it.Setting, it.Name!, it.Entry))];
+        return [.. secrets.Where(it => it.Name is not null).Select(it => new NodeSecret(it.Setting, it.Name!, it.Entry))];
     }
 
     /// <param name="pathOf">Where the platform puts a secret.</param>
-    public static IEnumerable<KeyValuePair<string, string>> Variables(ClusterSpec spec, Func<ArchiveSecret, string> pathOf)
+    public static IEnumerable<KeyValuePair<string, string>> Variables(ClusterSpec spec, Func<NodeSecret, string> pathOf)
     {
         var backup = spec.Backup;
         var restore = spec.Bootstrap?.FromBackup;

@@ -43,6 +43,9 @@ public static class NodeVersion
     /// <summary>The field <c>spec.preferredLeaders</c>.</summary>
     public static readonly string PreferredLeaders = FeatureVersions.PreferredLeaders.ToString();
 
+    /// <summary>Replica clusters.</summary>
+    public static readonly string Replicas = FeatureVersions.Replicas.ToString();
+
     /// <summary>Whether nodes of this version can change their acceptors.</summary>
     public static bool CanReconfigure(string version) => IsAtLeast(version, Reconfiguration);
 

@@ -57,6 +57,10 @@ public sealed record ClusterSpec
     [Field("Restores a new cluster from an archive. Ignored if the store already has data. Requires version 0.5.0 or later.")]
     public BootstrapSpec? Bootstrap { get; init; }
 
+    [Field("Makes a new cluster a read-only replica of an etcd or of another cluster, until paxosctl replica promote. Ignored if the store "
+        + "has data of its own. Removing it does not promote. Requires version 0.6.0 or later.")]
+    public ReplicaSpec? ReplicaOf { get; init; }
+
     [Field("Node settings for consensus and storage.")]
     public ConsensusSpec Consensus { get; init; } = new();
 

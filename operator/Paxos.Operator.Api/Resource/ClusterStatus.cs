@@ -5,8 +5,9 @@ namespace Paxos.Operator.Api.Resource;
 
 /// <summary>
 /// The status of a PaxosCluster. Each reconciliation rebuilds it from the nodes and from Kubernetes. Only these values carry over: those
-/// that are written once (<see cref="ClusterId"/>, <see cref="Initialized"/>, <see cref="Restore"/>), the last known <see cref="Backup"/>,
-/// the conditions' transition times, <see cref="MemberStatus.SilentSince"/> and <see cref="MemberStatus.UnreadySince"/>.
+/// that are written once (<see cref="ClusterId"/>, <see cref="Initialized"/>, <see cref="Restore"/>), the last known <see cref="Backup"/>
+/// and <see cref="Replica"/>, the conditions' transition times, <see cref="MemberStatus.SilentSince"/> and
+/// <see cref="MemberStatus.UnreadySince"/>.
 /// </summary>
 public sealed record ClusterStatus
 {
@@ -30,6 +31,9 @@ public sealed record ClusterStatus
 
     [Field("What this cluster was restored from, or that spec.bootstrap was ignored. Absent if it never had spec.bootstrap.")]
     public RestoreStatus? Restore { get; init; }
+
+    [Field("The state of replication from another cluster. Present with spec.replicaOf, and after a switchover.")]
+    public ReplicationStatus? Replica { get; init; }
 
     [Field("Whether the cluster has been bootstrapped. After that, an acceptor with an empty disk can only join it, and never forms a new "
         + "cluster.")]
@@ -71,7 +75,7 @@ public sealed record ClusterStatus
     [Field(
         "The cluster's conditions. Ready, QuorumAvailable and Degraded are always present. TLS adds CertificatesValid, and a backup "
         + "archive adds BackupHealthy and BackupVerified. BackupNotRestored, BootstrapIgnored, Reconciling, Stalled, Paused and Advice (a "
-        + "warning) appear only while true.",
+        + "warning) appear only while true. A replica has ReplicaHealthy.",
         Key = "type", ItemsMax = 16)]
     public IReadOnlyList<StatusCondition> Conditions { get; init; } = [];
 }

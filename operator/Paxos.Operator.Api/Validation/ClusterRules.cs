@@ -33,6 +33,7 @@ public static class ClusterRules
         CompactionRules.Check(cluster, findings);
         SecurityRules.Check(cluster, findings);
         BackupRules.Check(cluster, findings);
+        ReplicaRules.Check(cluster, findings);
         QuotaRules.Check(cluster, findings);
         return findings.All;
     }

@@ -205,6 +205,12 @@ public static class Reasons
 
     public const string UsersChanged = "UsersChanged";
 
+    /// <summary>A replica's users will be changed after its promotion.</summary>
+    public const string UsersDiffer = "UsersDiffer";
+
+    /// <summary>A replica has not followed its source for some time.</summary>
+    public const string ReplicationFailing = "ReplicationFailing";
+
     /// <summary>The quotas of prefixes cannot be read yet.</summary>
     public const string QuotasPending = "QuotasPending";
 

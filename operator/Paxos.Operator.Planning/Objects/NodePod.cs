@@ -125,6 +125,7 @@ internal static class NodePod
             .. NodeEnvironment.Build(cluster, identity, layout, isForHash),
             .. PodTls.Variables(cluster, identity, tls),
             .. identity.Has(NodeNames.Learner) ? PodArchive.AddTo(pod, archiveSpec, areSecretsOptional: !isForHash) : [],
+            .. identity.Has(NodeNames.Client) ? PodReplica.AddTo(pod, cluster.Spec) : [],
             .. extras.Env,
         ];
         return template;

@@ -49,5 +49,5 @@ internal static class PodArchive
         }
     }
 
-    private static string FolderOf(ArchiveSecret secret) => $"/etc/paxos/{secret.Setting}";
+    private static string FolderOf(NodeSecret secret) => $"/etc/paxos/{secret.Setting}";
 }

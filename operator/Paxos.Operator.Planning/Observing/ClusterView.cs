@@ -32,6 +32,7 @@ public sealed class ClusterView
         Desired = DesiredObjects.Build(cluster with { Status = status }, ClusterId, Learners.Replicas, Membership.Layout, TlsStage);
         Nodes = BuildNodeViews();
         Leader = FindLeader();
+        Replica = ReplicaView.Of(cluster, OfRole(NodeNames.Client));
     }
 
     public PaxosCluster Cluster { get; }
@@ -54,6 +55,8 @@ public sealed class ClusterView
 
     internal RestoreStatus? Restore { get; }
 
+    public ReplicaView Replica { get; }
+
     /// <summary>Since when the learners run without the backup volume, because it kept them from starting; null if they do not.</summary>
     internal DateTimeOffset? ArchiveSuspendedSince { get; }
 
@@ -65,16 +68,17 @@ public sealed class ClusterView
 
     /// <summary>
     /// The client node through which users are managed. Null if the operator does not manage authentication (it owns no Secret for root),
-    /// there is no leader, or a pod has no TLS yet.
+    /// there is no leader, a pod has no TLS yet, or the cluster is a replica that may lack its source's users.
     /// </summary>
     public NodeView? AccessNode => Observed.Secrets.Own(Observed.Secrets.Names.Root) is not null && Leader is not null
+        && Replica is { MayBeReadOnly: false } or { Report: { Healthy: true, State: not NodeReplica.Copying } }
         && Observed.ActivePods.All(pod => PodTls.StageOf(pod) != TlsStage.None)
             ? OfRole(NodeNames.Client).FirstOrDefault(node => node is { IsReady: true, IsResponding: true })
             : null;
 
-    /// <summary>The client node through which quotas are managed; null until every node's version supports them.</summary>
-    public NodeView? QuotaNode =>
-        Leader is not null && Observed.Reports.All(report => NodeVersion.IsAtLeast(report.Version, NodeVersion.Quotas))
+    /// <summary>The client node through which quotas are managed; null on a replica, and until every node supports them.</summary>
+    public NodeView? QuotaNode => Leader is not null && !Replica.MayBeReadOnly
+        && Observed.Reports.All(report => NodeVersion.IsAtLeast(report.Version, NodeVersion.Quotas))
             ? OfRole(NodeNames.Client).FirstOrDefault(node => node is { IsReady: true, IsResponding: true })
             : null;
 

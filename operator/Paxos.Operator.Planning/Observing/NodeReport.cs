@@ -60,6 +60,9 @@ public sealed partial record NodeReport
     /// <summary>Null unless the node is a learner with an archive.</summary>
     public ArchiveReport? Archive { get; init; }
 
+    /// <summary>Null unless the node is a client node of a cluster that names a source, or has been a replica.</summary>
+    public ReplicaReport? Replica { get; init; }
+
     /// <summary>The file system of its data folder; null for a diskless node, and before version 0.6.0.</summary>
     public DiskReport? Disk { get; init; }
 
@@ -143,6 +146,20 @@ public sealed partial record NodeReport
         public string? Verification { get; init; }
 
         public string? VerificationSentence { get; init; }
+    }
+
+    /// <param name="State">The state of replication in one word, such as Streaming.</param>
+    /// <param name="Source">The source's client URLs, separated by commas.</param>
+    /// <param name="Feeder">The client node that reads from the source; empty if none does.</param>
+    public sealed record ReplicaReport(bool ReadOnly, string State, bool Healthy, string Sentence, string Source, string Feeder)
+    {
+        public long Revision { get; init; }
+
+        public long SourceRevision { get; init; }
+
+        public long LagMilliseconds { get; init; }
+
+        public DateTimeOffset? ComparedAt { get; init; }
     }
 
     public sealed record TlsReport(IReadOnlyList<PairReport> Certificates, PlainReport PlainConnections)

@@ -25,6 +25,9 @@ public sealed record ObservedState
 
     public ObservedSecrets Secrets { get; init; } = ObservedSecrets.None;
 
+    /// <summary>The Secrets that <c>spec.replicaOf</c> names; null if the operator may not read them.</summary>
+    public ObservedSecrets? SourceSecrets { get; init; }
+
     /// <summary>The users and roles, read from the client node <see cref="ClusterView.AccessNode"/>; null if not queried.</summary>
     public AccessReport? Access { get; init; }
 

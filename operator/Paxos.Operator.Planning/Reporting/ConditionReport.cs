@@ -49,7 +49,7 @@ public static class ConditionReport
     public static bool IsAsExpected(StatusCondition condition) => condition.Type switch
     {
         Advice => true,
-        ArchiveConditions.Healthy or ArchiveConditions.Verified => condition.Status != "False",
+        ArchiveConditions.Healthy or ArchiveConditions.Verified or ReplicaConditions.Healthy => condition.Status != "False",
         Ready or QuorumAvailable or CertificatesValid => condition.Status == "True",
         _ => condition.Status == "False",
     };
@@ -58,7 +58,7 @@ public static class ConditionReport
     public static bool NeedsAction(StatusCondition condition) =>
         !IsAsExpected(condition) && condition is not { Type: CertificatesValid, Reason: Reasons.CertificatesPending }
         && condition.Type is Stalled or Degraded or QuorumAvailable or Paused or CertificatesValid
-            or ArchiveConditions.Healthy or ArchiveConditions.Verified or ArchiveConditions.BootstrapIgnored;
+            or ArchiveConditions.Healthy or ArchiveConditions.Verified or ArchiveConditions.BootstrapIgnored or ReplicaConditions.Healthy;
 
     internal static IReadOnlyList<StatusCondition> Build(ClusterView view, Plan plan)
     {
@@ -78,6 +78,7 @@ public static class ConditionReport
         }
 
         ArchiveConditions.AddTo(conditions, view);
+        ReplicaConditions.AddTo(conditions, view);
         if (overdue.Count > 0)
         {
             conditions.Add(Stalled, true, overdue[0].Reason, Summarize(overdue, ""));
@@ -113,7 +114,8 @@ public static class ConditionReport
 
         // The nodes are not queried meanwhile, so what was last seen may have become wrong.
         foreach (var previousCondition in cluster.Status.Conditions.Where(condition =>
-            condition.Type is QuorumAvailable or Degraded or ArchiveConditions.Healthy or ArchiveConditions.Verified))
+            condition.Type is QuorumAvailable or Degraded or ArchiveConditions.Healthy or ArchiveConditions.Verified
+                or ReplicaConditions.Healthy))
         {
             var reason = previousCondition.Reason == Reasons.NotFormed ? previousCondition.Reason : Reasons.SpecRefused;
             conditions.Add(previousCondition.Type, Unknown, reason, "The operator does not query the nodes until the spec is corrected.");
@@ -170,7 +172,7 @@ public static class ConditionReport
         {
             conditions.Add(Degraded, Unknown, availability.Reason, availability.Message);
         }
-        else if (ArchiveConditions.FindFailure(view) is { } failure)
+        else if ((ReplicaConditions.FindFailure(view) ?? ArchiveConditions.FindFailure(view)) is { } failure)
         {
             conditions.Add(Degraded, true, failure.Reason, failure.Message);
         }
@@ -217,7 +219,7 @@ public static class ConditionReport
     private static void AddAdvice(ConditionList conditions, ClusterView view, Plan plan)
     {
         var cluster = view.Cluster;
-        var observed = plan.Advice.Take(WaitsShownMax).Concat(AdviseOnHosts(view)).ToList();
+        var observed = plan.Advice.Take(WaitsShownMax).Concat(AdviseOnHosts(view)).Concat(ReplicaConditions.Advise(view)).ToList();
         var advice = observed.ConvertAll(item => item.Message);
         advice.AddRange(ClusterRules.Check(cluster)
             .Where(finding => finding.Severity == Severity.Warning)

@@ -28,6 +28,8 @@ public static class NextSteps
         [Reasons.HostShared] = $"See where the pods run: kubectl get pods {Selector} -o wide. Add hosts, or change spec.placement.",
         [Reasons.ArchiveFailing] = "Correct spec.backup, or the Secret, bucket or volume that it names. The learners retry automatically.",
         [Reasons.ArchiveSuspended] = "Repair the archive's volume, then: kubectl paxos restart {cluster} -n {namespace} --role learners.",
+        [Reasons.ReplicationFailing] = "Follow the message of the condition ReplicaHealthy. The source's URLs and Secrets are in "
+            + $"spec.replicaOf: {Edit}. The replica keeps its data meanwhile.",
         [Reasons.StoreNotEmpty] = $"To restore, put spec.bootstrap into a PaxosCluster with another name. Remove it from this one: {Edit}.",
         [Reasons.StorageNotExpandable] = "Set allowVolumeExpansion: true on the volume's StorageClass, if its driver supports "
             + "expansion: kubectl get storageclass.",

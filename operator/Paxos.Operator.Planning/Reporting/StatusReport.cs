@@ -31,6 +31,7 @@ public static class StatusReport
             Timeline = ArchiveConditions.FindTimeline(view),
             Backup = ArchiveConditions.BuildStatus(view),
             Restore = view.Restore,
+            Replica = ReplicaConditions.BuildStatus(view),
             Initialized = view.IsFormed ? true : null,
             Epoch = reports.Count == 0 ? cluster.Status.Epoch : reports.Max(report => report.Epoch),
             Leader = view.Leader is { } leader
@@ -164,7 +165,7 @@ public static class StatusReport
             ("QuorumLost", quorum.Reason is Reasons.QuorumLost or Reasons.OutOfMemory),
             ("NotHeard", quorum.Reason == Reasons.NodeNotHeard),
             ("Degraded", IsTrue(ConditionReport.Degraded)),
-            ("Ready", IsTrue(ConditionReport.Ready)),
+            (view.Replica.MayBeReadOnly ? "Replica" : "Ready", IsTrue(ConditionReport.Ready)),
             ("ChangingAcceptors", BuildChange(view, plan) is not null),
             ("Rolling", view.Nodes.Any(node => node.IsOutdated) || plan.Actions.OfType<DeletePod>().Any()),
         ];

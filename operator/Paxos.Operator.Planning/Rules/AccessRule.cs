@@ -12,6 +12,8 @@ namespace Paxos.Operator.Planning.Rules;
 /// </summary>
 internal static class AccessRule
 {
+    private const int ChangesShownMax = 6;
+
     public static void Apply(ClusterView view, PlanBuilder plan)
     {
         var auth = view.Cluster.Spec.Auth;
@@ -23,6 +25,12 @@ internal static class AccessRule
         }
         else if (rootSecret is null)
         {
+            return;
+        }
+
+        if (view.Replica.MayBeReadOnly)
+        {
+            AdviseOnPromotion(view, plan);
             return;
         }
 
@@ -57,5 +65,22 @@ internal static class AccessRule
         // The deadline counts from the latest pod replacement (RolledAt), so that a rolling update does not use it up.
         void AddWait(string reason, string message) =>
             plan.AddWait(new PlannedWait("users", reason, message, view.RolledAt + PlannedWait.ProgressDeadline));
+    }
+
+    // A replica has its source's users. Applying the spec after a promotion can lock applications out, so that is announced beforehand.
+    private static void AdviseOnPromotion(ClusterView view, PlanBuilder plan)
+    {
+        if (view.Observed.Access?.State is not { } state || AccessChange.Between(state, view.Cluster.Spec.Auth) is not [_, ..] changes)
+        {
+            return;
+        }
+
+        var shown = changes.OrderBy(change => change is AddRole or AddUser or GrantKeys or GrantRole).Take(ChangesShownMax);
+        var more = changes.Count > ChangesShownMax ? $", and make {changes.Count - ChangesShownMax} more changes" : "";
+        var cause = state.IsEnabled
+            ? "The replica has its source's users, which differ from spec.auth."
+            : "The replica is open to everybody, because its source has authentication disabled.";
+        plan.Advice.Add(new(Reasons.UsersDiffer,
+            $"{cause} After a promotion the operator will {string.Join(", ", shown.Select(change => change.Text))}{more}."));
     }
 }

@@ -47,6 +47,12 @@ internal static class Adoption
                     + "ready with spec.tls.source None; nothing is changed until then.");
         }
 
+        if (view.Replica.MayBeReadOnly && !NodeVersion.IsAtLeast(view.Cluster, NodeVersion.Replicas))
+        {
+            return Block(view, Reasons.VersionTooOld,
+                $"spec.version is {version}, and the cluster is a replica, which needs {NodeVersion.Replicas} or later.");
+        }
+
         // Epoch 0 means that the acceptor membership has never changed.
         return view.Membership.Layout.Epoch == 0 || NodeVersion.CanReconfigure(version) ? null : Block(view, Reasons.VersionTooOld,
             $"spec.version is {version}, and nodes before {NodeVersion.Reconfiguration} cannot read the disks of a cluster whose acceptors "

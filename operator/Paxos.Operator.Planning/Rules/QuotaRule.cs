@@ -12,8 +12,8 @@ internal static class QuotaRule
 {
     public static void Apply(ClusterView view, PlanBuilder plan)
     {
-        // Nothing to do if the spec lists no quotas and the store has none left from an earlier spec.
-        if (!view.Observed.HasQuotasToKeep(view.Cluster))
+        // Nothing to do if the spec lists no quotas and the store has none left from an earlier spec. A replica has its source's.
+        if (!view.Observed.HasQuotasToKeep(view.Cluster) || view.Replica.MayBeReadOnly)
         {
             return;
         }

@@ -59,8 +59,9 @@ internal sealed class AccessAdmin(ClusterHistory history)
         try
         {
             // A full read checks passwords by logging in, which costs a bcrypt hash each. Skip it unless the spec or the store's
-            // authentication status has changed.
-            var version = $"{metadata.Uid} {metadata.Generation} {await client.ReadStatusAsync(cancellationToken)}";
+            // authentication status has changed, or a replica was promoted.
+            var status = await client.ReadStatusAsync(cancellationToken);
+            var version = $"{metadata.Uid} {metadata.Generation} {status} {view.Replica.MayBeReadOnly}";
             if (cached?.Version != version)
             {
                 history.Access[cluster] = cached = new AccessReading(version, passwords, await client.ReadAsync(auth, cancellationToken));

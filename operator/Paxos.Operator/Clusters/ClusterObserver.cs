@@ -38,6 +38,7 @@ internal sealed class ClusterObserver(
             [.. pods.All.Where(pod => ClusterKinds.BelongsTo(pod, cluster))],
             withUsers: true,
             cancellationToken);
+        observed = observed with { SourceSecrets = await secrets.ReadForSourceAsync(cluster, resource.Spec, cancellationToken) };
 
         // Read key-prefix quotas only if the spec or the store has managed ones, because building a ClusterView is expensive.
         return !observed.HasQuotasToKeep(resource) ? observed : observed with

@@ -3,6 +3,8 @@ using k8s;
 using k8s.Models;
 using Paxos.Kubernetes;
 using Paxos.Operator.Api;
+using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Issuing;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
@@ -11,7 +13,7 @@ using Paxos.Operator.Runtime.Client;
 
 namespace Paxos.Operator.Clusters;
 
-/// <summary>Reads the Secrets of a cluster with TLS, and cert-manager's Certificates, one by one from the server.</summary>
+/// <summary>Reads the Secrets of a cluster, and cert-manager's Certificates, one by one from the server.</summary>
 internal sealed class SecretReader(KubernetesClient client, ClusterHistory history)
 {
     private const int ConcurrentRequestsMax = 8;
@@ -48,6 +50,20 @@ internal sealed class SecretReader(KubernetesClient client, ClusterHistory histo
         catch (ApiServerException failure) when (failure.Code == HttpStatusCode.Forbidden)
         {
             return observed with { Secrets = observed.Secrets with { Refusal = failure.Detail } };
+        }
+    }
+
+    /// <summary>Reads the Secrets of <c>spec.replicaOf</c>. Returns null without permission, which only the kubelet needs.</summary>
+    public async Task<ObservedSecrets?> ReadForSourceAsync(ObjectKey cluster, ClusterSpec spec, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var names = NodeReplica.SecretsOf(spec).Select(secret => secret.Name);
+            return await AddAsync(cluster, ObservedSecrets.None, names, cancellationToken);
+        }
+        catch (ApiServerException failure) when (failure.Code == HttpStatusCode.Forbidden)
+        {
+            return null;
         }
     }
 

@@ -71,7 +71,7 @@ internal sealed class TransitionEvents(EventRecorder events)
         (ArchiveConditions.BootstrapIgnored, _) => EventType.Warning,
         (ConditionReport.Advice, _) when condition.Reason is Reasons.StorageNotExpandable or Reasons.StorageAtMaximum => EventType.Warning,
         (ConditionReport.QuorumAvailable, not "True") when condition.Reason != Reasons.NotFormed => EventType.Warning,
-        (ConditionReport.CertificatesValid or ArchiveConditions.Healthy or ArchiveConditions.Verified, _)
+        (ConditionReport.CertificatesValid or ArchiveConditions.Healthy or ArchiveConditions.Verified or ReplicaConditions.Healthy, _)
             when ConditionReport.NeedsAction(condition) => EventType.Warning,
         _ => EventType.Normal,
     };

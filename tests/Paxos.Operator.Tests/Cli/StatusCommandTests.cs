@@ -47,6 +47,25 @@ public sealed class StatusCommandTests
     }
 
     [Fact]
+    public async Task A_replica_that_cannot_reach_its_source()
+    {
+        var world = SimulatedClusters.Settled(NodeLayout.Combined);
+        world.Sentence = "serves, and 1 may fail";
+        world.Replicas["acceptor1"] = ReplicaTests.Streaming with
+        {
+            State = "SourceUnreachable",
+            Healthy = false,
+            Sentence = "The source does not respond.",
+            LagMilliseconds = 180_000,
+            ComparedAt = world.Now,
+        };
+        world.PlanAndReport();
+        world.Now += TimeSpan.FromMinutes(3);
+
+        await CheckAsync("replica-failing", world);
+    }
+
+    [Fact]
     public async Task A_lost_volume()
     {
         var world = SimulatedClusters.Settled();

@@ -126,6 +126,7 @@ public sealed class NodeSettingTests
                 "trim-with-fewer-copies", "preferred-leaders", "memory-mebibytes", "value-cache-mebibytes",
                 "warning-unary-request-duration",
                 .. ArchiveSettings.All.Select(setting => setting.Name),
+                .. ReplicaSettings.All.Select(setting => setting.Name),
                 "cert-file", "key-file", "trusted-ca-file", "client-cert-auth", "client-cert-optional", "client-cert-allowed-hostname",
                 "client-crl-file", "peer-cert-file", "peer-key-file", "peer-trusted-ca-file", "peer-crl-file", "cluster-name",
                 "tls-min-version", "tls-max-version", "cipher-suites", "allow-plain", "web-password-file", "auth-token-ttl",

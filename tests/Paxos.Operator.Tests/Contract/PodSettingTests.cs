@@ -126,6 +126,10 @@ public sealed class PodSettingTests
         {
             owner[field.Name] = "9.9.9";
         }
+        else if (field.Name == "endpoints")
+        {
+            owner[field.Name] = new JsonArray("https://another:2379");
+        }
         else if (field.IsRequired)
         {
             owner[field.Name] = field.Type == FieldType.Quantity ? "99Gi" : "another";

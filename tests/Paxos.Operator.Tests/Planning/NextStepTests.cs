@@ -25,7 +25,7 @@ public sealed class NextStepTests
         Reasons.AcceptorRemoved, Reasons.DiskReplaced, Reasons.ClaimReplaced, Reasons.ClaimRetired, Reasons.SeedsOutdated,
         Reasons.CertificatesRenewing, Reasons.CertificatesCurrent, Reasons.CertificateIssued, Reasons.AuthorityCreated,
         Reasons.AuthorityChanging, Reasons.AuthorityChanged, Reasons.TrustChanged, Reasons.PasswordCreated, Reasons.UsersChanged,
-        Reasons.QuotasChanged, Reasons.StorageExpanded,
+        Reasons.QuotasChanged, Reasons.StorageExpanded, Reasons.UsersDiffer,
     ];
 
     public static TheoryData<string> All => [.. Names];

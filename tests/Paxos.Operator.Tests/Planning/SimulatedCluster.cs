@@ -68,6 +68,8 @@ internal sealed class SimulatedCluster
 
     public Dictionary<string, NodeReport.ArchiveReport> Archives { get; } = [];
 
+    public Dictionary<string, NodeReport.ReplicaReport> Replicas { get; } = [];
+
     /// <summary>The store's revision; 1 while it is blank.</summary>
     public long Revision { get; set; } = 1;
 
@@ -93,6 +95,7 @@ internal sealed class SimulatedCluster
         Pods = [.. Pods.Values.Select(pod => pod.ToPod(Acceptors.FaultOf(pod) is null))],
         Reports = [.. Pods.Values.Where(pod => pod.IsResponding && Secrets.IsVerified(pod)).Select(Report)],
         Secrets = new(Secrets.Names, Secrets.All),
+        SourceSecrets = new(Secrets.Names, Secrets.All),
         Access = Access is null ? null : new("paxos-client-1", Access),
         Acceptors = Pods.Values.Any(pod => pod.Node == Leader && pod.IsResponding && NodeVersion.CanReconfigure(pod.Version))
             ? Acceptors.Report(ClusterId)
@@ -324,6 +327,7 @@ internal sealed class SimulatedCluster
         Service = Sentence is null ? null : new(ServiceState, 1, Sentence),
         Alarms = Alarms,
         Archive = Archives.GetValueOrDefault(pod.Node),
+        Replica = Replicas.GetValueOrDefault(pod.Node),
         Proposer = pod.Has(NodeNames.Proposer) ? new(Leader == pod.Node ? "Leading" : "Standby", "0.7.1") : null,
         Acceptor = pod.Role == NodeNames.Acceptor
             ? new(pod.Disk, Acceptors.FaultOf(pod) == "Blank" || !IsFormed ? "Blank" : "Active", TrimmedTo, pod.DiskFullInSeconds)

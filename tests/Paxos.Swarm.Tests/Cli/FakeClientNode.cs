@@ -35,6 +35,9 @@ internal sealed class FakeClientNode : ClientNode.ClientNodeBase, IAsyncDisposab
     /// <summary>The number of responses about the members that are out of date.</summary>
     public int StaleResponses { get; set; }
 
+    /// <summary>The section <c>replica</c> of each status, as JSON.</summary>
+    public string Replica { get; set; } = "null";
+
     /// <summary>Starts it; without a leader it is a node of a version that cannot change acceptors.</summary>
     public static async Task<FakeClientNode> StartAsync(FakeLeader? leader = null)
     {
@@ -66,7 +69,8 @@ internal sealed class FakeClientNode : ClientNode.ClientNodeBase, IAsyncDisposab
         var ready = Unready.ContainsKey(request.Name) ? "false" : "true";
         var state = request.Name == leader ? "Leading" : "Standby";
         var proposer = request.Name.StartsWith(NodeNames.Proposer, StringComparison.Ordinal) ? $$"""{"state":"{{state}}"}""" : "null";
-        return Task.FromResult(new MemberStatusResponse { Json = $$"""{"ready":{{ready}},"proposer":{{proposer}}}""" });
+        var json = $$"""{"ready":{{ready}},"proposer":{{proposer}},"replica":{{Replica}}}""";
+        return Task.FromResult(new MemberStatusResponse { Json = json });
     }
 
     public override Task<MoveLeaderResponse> MoveLeader(MoveLeaderRequest request, ServerCallContext context)

@@ -2049,7 +2049,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "60fdfd46420e1769"
+    paxos.dev/applied-hash: b853beb81f256c93
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -2083,7 +2083,7 @@ spec:
         example.com/duty: opens
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "1bb6b81fd99cdb7c"
+        paxos.dev/template-hash: "4afbcae4a824036d"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -2175,6 +2175,18 @@ spec:
           value: json
         - name: PAXOS_PAGE_SHOW_KEYS
           value: "true"
+        - name: PAXOS_REPLICA_OF
+          value: "https://etcd1:2379,https://etcd2:2379"
+        - name: PAXOS_REPLICA_USER
+          value: copier
+        - name: PAXOS_REPLICA_CA_FILE
+          value: "/etc/paxos/replica/etcd-ca/ca.crt"
+        - name: PAXOS_REPLICA_CERT_FILE
+          value: "/etc/paxos/replica/etcd-client/tls.crt"
+        - name: PAXOS_REPLICA_KEY_FILE
+          value: "/etc/paxos/replica/etcd-client/tls.key"
+        - name: PAXOS_REPLICA_PASSWORD_FILE
+          value: "/etc/paxos/replica/etcd-user/phrase"
         - name: TZ
           value: UTC
         - name: ROLE
@@ -2248,6 +2260,15 @@ spec:
           readOnly: true
         - mountPath: "/doors"
           name: doors
+        - mountPath: "/etc/paxos/replica/etcd-ca"
+          name: paxos-replica-1
+          readOnly: true
+        - mountPath: "/etc/paxos/replica/etcd-client"
+          name: paxos-replica-2
+          readOnly: true
+        - mountPath: "/etc/paxos/replica/etcd-user"
+          name: paxos-replica-3
+          readOnly: true
       enableServiceLinks: false
       imagePullSecrets:
       - name: registry
@@ -2297,5 +2318,37 @@ spec:
       - name: doors
         persistentVolumeClaim:
           claimName: doors
+      - name: paxos-replica-1
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              items:
+              - key: ca.crt
+                path: ca.crt
+              name: etcd-ca
+              optional: true
+      - name: paxos-replica-2
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              items:
+              - key: tls.crt
+                path: tls.crt
+              - key: tls.key
+                path: tls.key
+              name: etcd-client
+              optional: true
+      - name: paxos-replica-3
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              items:
+              - key: phrase
+                path: phrase
+              name: etcd-user
+              optional: true
   updateStrategy:
     type: OnDelete

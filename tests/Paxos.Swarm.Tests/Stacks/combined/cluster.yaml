@@ -3,6 +3,7 @@ kind: PaxosCluster
 metadata:
   name: orders
 spec:
+  replicaOf: {endpoints: ["https://etcd1:2379"], caSecret: etcd-ca}
   version: "0.6.0"
   image: {repository: paxos-node}
   layout: Combined

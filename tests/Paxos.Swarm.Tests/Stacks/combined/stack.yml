@@ -37,6 +37,8 @@ services:
       PAXOS_BEGIN_FROM: "s3://backups/"
       PAXOS_ARCHIVE_KEY_FILE: "/run/secrets/archive-key-file"
       PAXOS_BEGIN_KEY_FILE: "/run/secrets/archive-key-file"
+      PAXOS_REPLICA_OF: "https://etcd1:2379"
+      PAXOS_REPLICA_CA_FILE: "/run/secrets/replica-ca-file"
     networks:
     - nodes
     ports:
@@ -55,6 +57,11 @@ services:
     secrets:
     - source: key
       target: archive-key-file
+      uid: "10001"
+      gid: "10001"
+      mode: 256
+    - source: etcd-ca
+      target: replica-ca-file
       uid: "10001"
       gid: "10001"
       mode: 256
@@ -145,6 +152,8 @@ services:
       PAXOS_BEGIN_FROM: "s3://backups/"
       PAXOS_ARCHIVE_KEY_FILE: "/run/secrets/archive-key-file"
       PAXOS_BEGIN_KEY_FILE: "/run/secrets/archive-key-file"
+      PAXOS_REPLICA_OF: "https://etcd1:2379"
+      PAXOS_REPLICA_CA_FILE: "/run/secrets/replica-ca-file"
     networks:
     - nodes
     ports:
@@ -163,6 +172,11 @@ services:
     secrets:
     - source: key
       target: archive-key-file
+      uid: "10001"
+      gid: "10001"
+      mode: 256
+    - source: etcd-ca
+      target: replica-ca-file
       uid: "10001"
       gid: "10001"
       mode: 256
@@ -253,6 +267,8 @@ services:
       PAXOS_BEGIN_FROM: "s3://backups/"
       PAXOS_ARCHIVE_KEY_FILE: "/run/secrets/archive-key-file"
       PAXOS_BEGIN_KEY_FILE: "/run/secrets/archive-key-file"
+      PAXOS_REPLICA_OF: "https://etcd1:2379"
+      PAXOS_REPLICA_CA_FILE: "/run/secrets/replica-ca-file"
     networks:
     - nodes
     ports:
@@ -271,6 +287,11 @@ services:
     secrets:
     - source: key
       target: archive-key-file
+      uid: "10001"
+      gid: "10001"
+      mode: 256
+    - source: etcd-ca
+      target: replica-ca-file
       uid: "10001"
       gid: "10001"
       mode: 256
@@ -352,4 +373,6 @@ volumes:
       paxos.dev/node: acceptor3
 secrets:
   key:
+    external: true
+  etcd-ca:
     external: true

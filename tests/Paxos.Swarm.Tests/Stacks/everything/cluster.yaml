@@ -11,6 +11,12 @@ metadata:
 spec:
   version: 1.2.0-rc.1
   preferredLeaders: [proposer2, proposer1]
+  replicaOf:
+    endpoints: ["https://etcd1:2379", "https://etcd2:2379"]
+    caSecret: etcd-ca
+    certificateSecret: etcd-client
+    user: copier
+    passwordSecret: {name: etcd-user, key: phrase}
   image:
     repository: registry.example.com/paxos-node
     digest: sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef

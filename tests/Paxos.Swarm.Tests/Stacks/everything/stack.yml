@@ -1230,6 +1230,12 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_REPLICA_OF: "https://etcd1:2379,https://etcd2:2379"
+      PAXOS_REPLICA_USER: copier
+      PAXOS_REPLICA_CA_FILE: "/run/secrets/replica-ca-file"
+      PAXOS_REPLICA_CERT_FILE: "/run/secrets/replica-cert-file"
+      PAXOS_REPLICA_KEY_FILE: "/run/secrets/replica-cert-file"
+      PAXOS_REPLICA_PASSWORD_FILE: "/run/secrets/replica-password-file"
       TZ: UTC
       ROLE: any
     networks:
@@ -1243,6 +1249,22 @@ services:
       published: 6001
       protocol: tcp
       mode: ingress
+    secrets:
+    - source: etcd-ca
+      target: replica-ca-file
+      uid: "10001"
+      gid: "10001"
+      mode: 256
+    - source: etcd-client
+      target: replica-cert-file
+      uid: "10001"
+      gid: "10001"
+      mode: 256
+    - source: etcd-user
+      target: replica-password-file
+      uid: "10001"
+      gid: "10001"
+      mode: 256
     read_only: true
     cap_drop:
     - ALL
@@ -1338,6 +1360,12 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_REPLICA_OF: "https://etcd1:2379,https://etcd2:2379"
+      PAXOS_REPLICA_USER: copier
+      PAXOS_REPLICA_CA_FILE: "/run/secrets/replica-ca-file"
+      PAXOS_REPLICA_CERT_FILE: "/run/secrets/replica-cert-file"
+      PAXOS_REPLICA_KEY_FILE: "/run/secrets/replica-cert-file"
+      PAXOS_REPLICA_PASSWORD_FILE: "/run/secrets/replica-password-file"
       TZ: UTC
       ROLE: any
     networks:
@@ -1351,6 +1379,22 @@ services:
       published: 6002
       protocol: tcp
       mode: ingress
+    secrets:
+    - source: etcd-ca
+      target: replica-ca-file
+      uid: "10001"
+      gid: "10001"
+      mode: 256
+    - source: etcd-client
+      target: replica-cert-file
+      uid: "10001"
+      gid: "10001"
+      mode: 256
+    - source: etcd-user
+      target: replica-password-file
+      uid: "10001"
+      gid: "10001"
+      mode: 256
     read_only: true
     cap_drop:
     - ALL
@@ -1446,6 +1490,12 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_REPLICA_OF: "https://etcd1:2379,https://etcd2:2379"
+      PAXOS_REPLICA_USER: copier
+      PAXOS_REPLICA_CA_FILE: "/run/secrets/replica-ca-file"
+      PAXOS_REPLICA_CERT_FILE: "/run/secrets/replica-cert-file"
+      PAXOS_REPLICA_KEY_FILE: "/run/secrets/replica-cert-file"
+      PAXOS_REPLICA_PASSWORD_FILE: "/run/secrets/replica-password-file"
       TZ: UTC
       ROLE: any
     networks:
@@ -1459,6 +1509,22 @@ services:
       published: 6003
       protocol: tcp
       mode: ingress
+    secrets:
+    - source: etcd-ca
+      target: replica-ca-file
+      uid: "10001"
+      gid: "10001"
+      mode: 256
+    - source: etcd-client
+      target: replica-cert-file
+      uid: "10001"
+      gid: "10001"
+      mode: 256
+    - source: etcd-user
+      target: replica-password-file
+      uid: "10001"
+      gid: "10001"
+      mode: 256
     read_only: true
     cap_drop:
     - ALL
@@ -1554,6 +1620,12 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_REPLICA_OF: "https://etcd1:2379,https://etcd2:2379"
+      PAXOS_REPLICA_USER: copier
+      PAXOS_REPLICA_CA_FILE: "/run/secrets/replica-ca-file"
+      PAXOS_REPLICA_CERT_FILE: "/run/secrets/replica-cert-file"
+      PAXOS_REPLICA_KEY_FILE: "/run/secrets/replica-cert-file"
+      PAXOS_REPLICA_PASSWORD_FILE: "/run/secrets/replica-password-file"
       TZ: UTC
       ROLE: any
     networks:
@@ -1567,6 +1639,22 @@ services:
       published: 6004
       protocol: tcp
       mode: ingress
+    secrets:
+    - source: etcd-ca
+      target: replica-ca-file
+      uid: "10001"
+      gid: "10001"
+      mode: 256
+    - source: etcd-client
+      target: replica-cert-file
+      uid: "10001"
+      gid: "10001"
+      mode: 256
+    - source: etcd-user
+      target: replica-password-file
+      uid: "10001"
+      gid: "10001"
+      mode: 256
     read_only: true
     cap_drop:
     - ALL
@@ -1691,4 +1779,10 @@ secrets:
   old-s3:
     external: true
   old-ca:
+    external: true
+  etcd-ca:
+    external: true
+  etcd-client:
+    external: true
+  etcd-user:
     external: true

@@ -1,0 +1,77 @@
+using System.Runtime.Versioning;
+using System.Text.Json.Nodes;
+using Paxos.Operator.Api.Resource;
+
+namespace Paxos.Swarm.Tests.Cli;
+
+/// <summary>Stacks that replicate another cluster, on a fake engine.</summary>
+[SupportedOSPlatform("linux")]
+public sealed class ReplicaCommandTests : IDisposable
+{
+    private const string Streaming = """
+        {"readOnly": true, "state": "Streaming", "sentence": "It follows.\u001b", "revision": 90, "sourceRevision": 92,
+         "lagMilliseconds": 15, "comparedAt": "2026-01-02T03:04:05+00:00"}
+        """;
+
+    private static readonly ReplicaSpec Source = new() { Endpoints = ["https://etcd1:2379"] };
+
+    private readonly FakeDocker docker = new();
+
+    public void Dispose() => docker.Dispose();
+
+    // The fake node has no quota service, so a deployment that calls it fails.
+    [Theory]
+    [InlineData(true, Streaming, true, "spec.quotas is not applied, because a replica has its source's quotas.")]
+    [InlineData(false, Streaming, true, "After a promotion, run: paxosctl swarm deploy -f FILE")]
+    [InlineData(true, "null", false, "No client node reports yet whether the cluster is a replica.")]
+    public async Task Quotas_wait_for_the_promotion(bool namesSource, string replica, bool succeeds, string words)
+    {
+        await using var client = await FakeClientNode.StartAsync();
+        client.Replica = replica;
+        var quotas = new StackCase("everything").Read().Spec.Quotas;
+        ClusterSpec Change(ClusterSpec spec) => spec with { Version = "0.6.0", ReplicaOf = namesSource ? Source : null, Quotas = quotas };
+        docker.Run(FakeDocker.Documented(client.Port, Change));
+
+        var outcome = await RunAsync($"swarm deploy --timeout 1s -f {docker.WriteResource(client.Port, Change)}");
+
+        Assert.Contains(words, outcome.Error, StringComparison.Ordinal);
+        Assert.Equal(succeeds, outcome.ExitCode == 0);
+    }
+
+    [Fact]
+    public async Task A_replica_shows_its_lag_and_is_not_downgraded()
+    {
+        await using var client = await FakeClientNode.StartAsync();
+        client.Replica = Streaming;
+        docker.Run(FakeDocker.Documented(client.Port, spec => spec with { Version = "0.6.0" }));
+
+        var text = (await RunAsync("swarm status")).Output;
+        var json = JsonNode.Parse((await RunAsync("swarm status -o json")).Output)!;
+        var downgrade = await RunAsync("swarm upgrade --image paxos-node:0.5.0");
+
+        Assert.Contains("Replica: Streaming. It follows.", text, StringComparison.Ordinal);
+        Assert.EndsWith("Lag: 15 ms, at revision 90 of 92. Last compared: 2026-01-02 03:04:05Z.\n", text, StringComparison.Ordinal);
+        Assert.DoesNotContain('\e', text);
+        Assert.Equal(15, (int)json["replica"]!["lagMilliseconds"]!);
+        Assert.Contains("is a replica or has spec.replicaOf", downgrade.Error, StringComparison.Ordinal);
+        Assert.Empty(docker.Updated);
+    }
+
+    [Theory]
+    [InlineData("https://etcd1:2379", "docker secret create etcd-ca FILE")]
+    [InlineData("https://client2:6001", "'https://client2:6001' is a service of this stack.")]
+    [InlineData("https://paxos_client1:6001", "'https://paxos_client1:6001' is a service of this stack.")]
+    public async Task Nothing_is_deployed_with_a_missing_secret_or_the_stack_as_its_own_source(string url, string words)
+    {
+        var source = new ReplicaSpec { Endpoints = [url], CaSecret = "etcd-ca" };
+        var resource = docker.WriteResource(FreePorts.Take(), spec => spec with { Version = "0.6.0", ReplicaOf = source });
+
+        var outcome = await RunAsync($"swarm deploy -f {resource}");
+
+        Assert.Contains(words, outcome.Error, StringComparison.Ordinal);
+        Assert.NotEqual(0, outcome.ExitCode);
+        Assert.Empty(docker.Deployments);
+    }
+
+    private Task<Outcome> RunAsync(string verb) => CommandLine.RunAsync(docker.Program, "", verb.Split(' '));
+}
