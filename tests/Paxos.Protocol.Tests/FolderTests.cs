@@ -13,8 +13,8 @@ public sealed partial class FolderTests
     /// <summary>The top-level folders of the node, from the lowest layer to the highest.</summary>
     private static readonly List<string> NodeLayers =
     [
-        "Settings", "Telemetry", "Disk", "EventLoop", "Network", "FlowControl", "ClientApi", "Backup", "Clustering", "Observability",
-        "Hosting",
+        "Settings", "Telemetry", "Disk", "EventLoop", "Network", "FlowControl", "ClientApi", "Backup", "Replication", "Clustering",
+        "Observability", "Hosting",
     ];
 
     // Unneeded usings are compiler errors, so each one is a real dependency.

@@ -24,6 +24,7 @@ interface Overview {
   store_limit_bytes?: string;
   backup_time?: string;
   has_archive?: boolean;
+  replica?: ReplicaSummary;
   fullest_quota?: number;
   missing?: string[];
 }
@@ -61,4 +62,12 @@ interface Answers {
   quotas: { quotas?: { prefix: string; limit_bytes: string; used_bytes?: string }[] };
   top: { callers?: Load[]; prefixes?: Load[]; slow?: Delay[]; lagging?: Delay[]; missing?: string[] };
   log: { lines?: { node: string; time: string; level?: number; message: string }[]; omitted?: string; missing?: string[] };
+}
+
+interface ReplicaSummary {
+  healthy?: boolean;
+  sentence: string;
+  lag_milliseconds?: string;
+  compared_time?: string;
+  compared_revision?: string;
 }

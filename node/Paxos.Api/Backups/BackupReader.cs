@@ -42,6 +42,23 @@ public static class BackupReader
         return hasKeys ? index : throw new InvalidDataException("it lacks etcd's bucket 'key', so it may be another program's database");
     }
 
+    /// <summary>Indexes only the roles and users, and touches no page of another bucket.</summary>
+    public static BackupIndex ReadAuth(BoltReader file)
+    {
+        var index = new BackupIndex(SavedPair.Parse) { Bytes = file.Length };
+        foreach (var bucket in file.ReadBuckets())
+        {
+            var name = Encoding.UTF8.GetString(bucket.Key);
+            var isAuth = name is EtcdSchema.AuthBucket or EtcdSchema.UserBucket or EtcdSchema.RoleBucket;
+            foreach (var pair in isAuth ? file.ReadPairs(bucket) : [])
+            {
+                Add(index, name, pair, pair.Value.Read());
+            }
+        }
+
+        return index;
+    }
+
     /// <summary>Reads roles and users in a form that this store accepts, with the permissions that they had in etcd.</summary>
     /// <exception cref="InvalidProtocolBufferException">An entry is damaged, or a name is not UTF-8.</exception>
     /// <exception cref="InvalidDataException">Authentication is enabled, but no user has the root role.</exception>

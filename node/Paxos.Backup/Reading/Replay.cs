@@ -51,8 +51,13 @@ public sealed class Replay
 
     /// <summary>Restores the state that a plan describes. A damaged base backup is skipped if an older one can be used.</summary>
     /// <param name="warn">Receives warnings about skipped backups and writes that may be missing.</param>
-    public static Replay Run(RestorePlan plan, WorkProgress progress, Action<string> warn, ValueSpill? spill = null) =>
-        new Recovery(plan, progress, warn, spill).Run();
+    public static Replay Run(RestorePlan plan, WorkProgress progress, Action<string> warn, ValueSpill? spill = null)
+    {
+        var replay = new Recovery(plan, progress, warn, spill).Run();
+        return !replay.State.Store.Replica.IsCopying ? replay : throw new BackupException(
+            $"At revision {replay.State.Store.Revision} the cluster was a replica whose copy of its source was incomplete. "
+            + "Restore a point in time before or after that copy.");
+    }
 
     /// <summary>Applies the log up to a target.</summary>
     /// <returns>False if the log ends before that, or has a <see cref="Gap"/>.</returns>

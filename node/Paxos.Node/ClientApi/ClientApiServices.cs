@@ -22,6 +22,7 @@ internal static class ClientApiServices
         {
             ElectionTimeout = TimeSpan.FromMilliseconds(options.Protocol.ElectionMinimumMilliseconds),
             Writes = provider.GetRequiredService<WriteGate>(),
+            Replica = new ReplicaGate(hasSource: options.Replica.Urls.Count > 0),
         });
         services.AddHook<IHostMessageHandler, ClientRequests>();
         services.AddSingleton(provider => new AcceptorsRequests(provider.GetRequiredService<Inbox>(), options.FindRole(Role.Proposer)));

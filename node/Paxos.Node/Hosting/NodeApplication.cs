@@ -14,6 +14,7 @@ using Paxos.Node.Network.Connections;
 using Paxos.Node.Network.Peers;
 using Paxos.Node.Network.Tls;
 using Paxos.Node.Observability;
+using Paxos.Node.Replication;
 using Paxos.Node.Settings;
 using Paxos.Node.Settings.Memory;
 using Paxos.Node.Telemetry;
@@ -191,6 +192,7 @@ internal static partial class NodeApplication
             .AddFlowControl(options)
             .AddClientApi(options)
             .AddBackup()
+            .AddReplication(options)
             .AddClustering()
             .AddObservability()
             .AddHosting(options);
@@ -211,6 +213,7 @@ internal static partial class NodeApplication
         app.MapPeerApi();
         app.MapClientApi(options);
         app.MapBackup();
+        app.MapReplication(options);
         app.MapClustering();
         app.MapObservability(options);
     }

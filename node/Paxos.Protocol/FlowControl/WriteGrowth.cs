@@ -22,6 +22,8 @@ public static class WriteGrowth
         AppendOperation append => NewKeyOverheadBytes + append.Value.Length,
         GrantLeaseOperation => NewKeyOverheadBytes,
         TransactionOperation transaction => Math.Max(transaction.Then.Sum(Estimate), transaction.Else.Sum(Estimate)),
+        CopyKeys page => page.Keys.Sum(BytesOf),
+        ApplyChanges replicated => replicated.Changes.Sum(BytesOf),
         _ => 0,
     };
 
@@ -32,4 +34,6 @@ public static class WriteGrowth
         TransactionOperation transaction => Math.Max(transaction.Then.Sum(Known), transaction.Else.Sum(Known)),
         _ => Estimate(operation),
     };
+
+    private static long BytesOf(KeyValue change) => change.IsTombstone ? 0 : NewKeyOverheadBytes + change.Key.Length + change.Value.Length;
 }

@@ -4,6 +4,7 @@ using Paxos.Protocol.Nodes;
 using Paxos.Protocol.Sessions;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
+using Paxos.Protocol.Store.Engine;
 using Paxos.Protocol.Store.Views;
 
 namespace Paxos.Protocol.Learning;
@@ -23,15 +24,21 @@ internal sealed class QueryResponder(BaseNode node, AppliedState state, ValueSto
     /// <inheritdoc cref="HeldViews.OldestGeneration"/>
     public long OldestView => views.Held.OldestGeneration;
 
-    public IEnumerable<Store.Engine.StoreView> Views => views.Held.Views;
+    public IEnumerable<StoreView> Views => views.Held.Views;
 
     public void Respond(NodeId client, Query query)
     {
         var id = new ViewQuery(client, query.RequestId);
-        var (operation, failure) = StateMachine.Decode(query.Operation);
+        var (isCaughtUp, read) = OperationCodec.Unmark(query.Operation);
+        var (operation, failure) = StateMachine.Decode(read);
         if (operation is null)
         {
             Send(id, failure);
+        }
+        else if (query.Kind == RequestKind.LinearizableRead
+            && ReplicaRules.FindLinearizableRefusal(state.Machine.Store.Replica, operation, isCaughtUp) is { } refusal)
+        {
+            Send(id, refusal);
         }
         else if (gate.IsOpen)
         {

@@ -70,7 +70,7 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
             {
                 Reconfiguration = Reconfiguration.Apply(slot, command);
             }
-            else if (Run(batch.Commands[index], SessionId.Of(slot, index)) is { } result)
+            else if (Run(batch.Commands[index], SessionId.Of(slot, index), untilRevision) is { } result)
             {
                 results.Add(result);
             }
@@ -81,7 +81,7 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
         return results;
     }
 
-    private ApplyResult? Run(Command command, SessionId position)
+    private ApplyResult? Run(Command command, SessionId position, long untilRevision)
     {
         switch (command)
         {
@@ -93,7 +93,7 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
                     new CommandKey(keepAlive.Session, 0),
                     Sessions.Touch(keepAlive.Session, ClusterTime) ? CommandResponseKind.Executed : CommandResponseKind.SessionExpired);
             case Execute execute:
-                return Execute(execute);
+                return Execute(execute, untilRevision);
             case KeepValuesApart:
                 // Enables key-value separation: large values are stored in value files.
                 Store.KeepsValuesApart = true;
@@ -106,7 +106,7 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
         }
     }
 
-    private CommandAppliedResult? Execute(Execute command)
+    private CommandAppliedResult? Execute(Execute command, long untilRevision)
     {
         var key = new CommandKey(command.Session, command.Sequence);
         switch (Sessions.Admit(command.Session, command.Sequence, command.AckedBelow, ClusterTime, out var response))
@@ -115,7 +115,7 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
                 var decoded = Decode(command.Payload);
                 var result = decoded switch
                 {
-                    ({ } operation, _) => Store.Apply(operation),
+                    ({ } operation, _) => Store.Apply(operation, untilRevision),
                     (_, var failure) => failure!,
                 };
                 OnExecuted?.Invoke(decoded.Operation);

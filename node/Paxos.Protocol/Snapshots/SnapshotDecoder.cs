@@ -137,6 +137,12 @@ internal sealed class SnapshotDecoder
                 Require(versionCount == 0, $"Invalid order in a snapshot: a quota follows {versionCount} versions of keys.");
                 importer!.Add(reader.Quota());
                 break;
+            case SnapshotItemKind.Replica:
+                importer!.Add(reader.ReplicaState());
+                break;
+            case SnapshotItemKind.StagedChanges:
+                importer!.AddStaged(reader.Bytes().ToArray());
+                break;
             case SnapshotItemKind.KeyVersion or SnapshotItemKind.LargeVersion:
                 ReadVersion(kind, ref reader);
                 break;
@@ -144,7 +150,7 @@ internal sealed class SnapshotDecoder
                 CheckEndMarker(reader.Varint(), reader.Varint(), reader.Varint());
                 break;
             default:
-                throw new EncodingException($"Invalid snapshot: unknown record type {(byte)kind}. The known types are 1 to 11.");
+                throw new EncodingException($"Invalid snapshot: unknown record type {(byte)kind}. The known types are 1 to 13.");
         }
 
         reader.ExpectEnd();

@@ -62,9 +62,7 @@ internal sealed class SnapshotEncoder
         {
             var clusterId = source.Configuration.ClusterId;
             var epoch = source.Configuration.Epoch;
-            var metadata = source.Store.Metadata;
-            var format = source.LeavesValuesApart ? SnapshotManifest.ApartFormat
-                : SnapshotManifest.FormatOf(metadata.Quotas.Count > 0, !metadata.Access.State.IsInitial, source.Reconfiguration);
+            var format = ChooseFormat();
             Manifest ??= new SnapshotManifest(clusterId, epoch, source.Slot, source.ChainHash, totalBytes, chunkBytes, hashes, format);
             return null;
         }
@@ -127,7 +125,7 @@ internal sealed class SnapshotEncoder
             yield return End(item);
         }
 
-        foreach (var step in AccessItems().Concat(QuotaItems()))
+        foreach (var step in AccessItems().Concat(QuotaItems()).Concat(ReplicaItems()))
         {
             yield return step;
         }
@@ -177,6 +175,37 @@ internal sealed class SnapshotEncoder
             writer.Quota(quota);
             yield return End(item);
         }
+    }
+
+    private IEnumerable<bool> ReplicaItems()
+    {
+        var metadata = source.Store.Metadata;
+        if (metadata.Replica.IsInitial)
+        {
+            yield break;
+        }
+
+        var item = Begin(SnapshotItemKind.Replica);
+        writer.ReplicaState(metadata.Replica);
+        yield return End(item);
+        foreach (var part in metadata.StagedChanges)
+        {
+            item = Begin(SnapshotItemKind.StagedChanges);
+            writer.Bytes(part.Span);
+            yield return End(item);
+        }
+    }
+
+    private uint ChooseFormat()
+    {
+        var metadata = source.Store.Metadata;
+        if (!metadata.Replica.IsInitial)
+        {
+            return source.LeavesValuesApart ? SnapshotManifest.SeparatedReplicaFormat : SnapshotManifest.ReplicaFormat;
+        }
+
+        return source.LeavesValuesApart ? SnapshotManifest.ApartFormat
+            : SnapshotManifest.FormatOf(metadata.Quotas.Count > 0, !metadata.Access.State.IsInitial, source.Reconfiguration);
     }
 
     private int WriteVersion(ViewedVersion handle)

@@ -37,7 +37,7 @@ public sealed class SnapshotExpander(
             return;
         }
 
-        var format = SnapshotManifest.FormatOf(
+        var format = seenKinds.Contains(SnapshotItemKind.Replica) ? SnapshotManifest.ReplicaFormat : SnapshotManifest.FormatOf(
             seenKinds.Contains(SnapshotItemKind.Quota), seenKinds.Contains(SnapshotItemKind.Access), reconfiguration);
         Manifest = new(index.ClusterId, index.Epoch, index.Slot, index.ChainHash, totalBytes, index.ChunkBytes, hashes, format);
     }

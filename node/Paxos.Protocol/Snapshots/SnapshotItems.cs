@@ -60,7 +60,7 @@ internal sealed class SnapshotItems
 
 /// <summary>
 /// The kinds of items in a snapshot, in this order: the header; the sessions by id, each followed by its responses; the leases by id; in
-/// formats 4 to 6 the state of authentication, the roles and the users by name; from 5 on the quotas by prefix; the versions of all
+/// formats from 4 the state of authentication, the roles and the users by name; from 5 on the quotas by prefix; the versions of all
 /// keys, by key and revision; the end. Each item begins with its length in 4 bytes.
 /// </summary>
 internal enum SnapshotItemKind : byte
@@ -95,6 +95,12 @@ internal enum SnapshotItemKind : byte
     /// <summary>The quota of a prefix.</summary>
     Quota = 10,
 
-    /// <summary>In format 6, a version of a key with the length and checksum of its large value in place of the value.</summary>
+    /// <summary>In formats 6 and 8, a version of a key with the length and checksum of its large value in place of the value.</summary>
     LargeVersion = 11,
+
+    /// <summary>In formats 7 and 8, after the quotas: the state of replication.</summary>
+    Replica = 12,
+
+    /// <summary>After that state: a part of a revision that has not arrived completely.</summary>
+    StagedChanges = 13,
 }

@@ -26,9 +26,15 @@ public sealed class SnapshotManifest
     public const uint QuotaFormat = 5;
 
     /// <summary>
-    /// The format once key-value separation is enabled (large values are stored apart, in value files), regardless of other features.
+    /// The format once key-value separation is enabled (large values are stored apart, in value files), whatever earlier features it has.
     /// </summary>
     public const uint ApartFormat = 6;
+
+    /// <summary>The format once the cluster has been a replica, or was fenced by one.</summary>
+    public const uint ReplicaFormat = 7;
+
+    /// <summary>The same with key-value separation.</summary>
+    public const uint SeparatedReplicaFormat = 8;
 
     /// <summary>The maximum size of a chunk: 1 MiB, so that none blocks a stream between nodes for long.</summary>
     public const int ChunkBytesMax = 1 << 20;
@@ -60,7 +66,7 @@ public sealed class SnapshotManifest
         Length = length;
         ChunkBytes = chunkBytes;
         Chunks = chunks;
-        LeavesValuesApart = format == ApartFormat;
+        LeavesValuesApart = format is ApartFormat or SeparatedReplicaFormat;
         bytes = Encode(slot, format);
         Id = new SnapshotId(slot, SnapshotHash.Compute(bytes));
     }
@@ -117,10 +123,10 @@ public sealed class SnapshotManifest
                 $"A snapshot's manifest of {source.Length} bytes is damaged or truncated: it states the hash {stated} and has {actual}.");
         }
 
-        if (format > ApartFormat)
+        if (format > SeparatedReplicaFormat)
         {
             throw new UnsupportedFormatException(
-                $"A snapshot has format version {format}. This program knows versions up to {ApartFormat}. "
+                $"A snapshot has format version {format}. This program knows versions up to {SeparatedReplicaFormat}. "
                 + "Use the version that wrote it.");
         }
 

@@ -119,6 +119,15 @@ public enum StoreError
 
     /// <summary>A value that the read needs is damaged on this learner's disk, and no running learner has it.</summary>
     ValueLost = 38,
+
+    /// <summary>The cluster is a replica, and accepts no writes of applications.</summary>
+    ReadOnlyReplica = 39,
+
+    /// <summary>The replica's copy is incomplete, or it cannot serve a linearizable read.</summary>
+    ReplicaUnavailable = 40,
+
+    /// <summary>The client node must wait until the replica has its source's revision, and then repeat the linearizable read.</summary>
+    NeedsSourceRevision = 41,
 }
 
 /// <summary>The errors for failed authentication and authorization.</summary>

@@ -17,6 +17,12 @@ public sealed record StoreMetadata(long Revision, long CompactRevision)
     /// <summary>The prefix quotas, sorted by prefix.</summary>
     public IReadOnlyList<PrefixQuota> Quotas { get; init; } = [];
 
+    /// <summary>The relation to the cluster that this one replicates.</summary>
+    public ReplicaState Replica { get; init; } = ReplicaState.Initial;
+
+    /// <summary>On a replica: the encoded parts of a revision that has not arrived completely.</summary>
+    public IReadOnlyList<ReadOnlyMemory<byte>> StagedChanges { get; init; } = [];
+
     /// <summary>The progress of the sweep, which incrementally frees compacted revisions; null when it is complete.</summary>
     public SweepPosition? Sweep { get; init; }
 }

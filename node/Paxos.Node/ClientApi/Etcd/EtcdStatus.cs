@@ -122,6 +122,8 @@ internal static class EtcdStatus
         StoreError.InvalidAuthChange => Invalid("invalid auth management"),
 
         StoreError.ValueLost => new Status(StatusCode.DataLoss, $"etcdserver: {failed.Message}"),
+        StoreError.ReadOnlyReplica => Precondition(failed.Message),
+        StoreError.ReplicaUnavailable => new Status(StatusCode.Unavailable, $"etcdserver: {failed.Message}"),
         StoreError.NoRoomToSort => Exhausted(failed.Message),
 
         // The operation was done, but its result is no longer known: to the caller this is a write without a response.

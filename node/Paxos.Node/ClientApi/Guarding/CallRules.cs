@@ -49,6 +49,8 @@ internal static class CallRules
         ("paxos.v1.Rescue", CallRule.RootWithoutQuorum, "Plan Export"),
         ("paxos.v1.Backups", CallRule.RootWithoutQuorum, "GetArchive"),
         ("paxos.v1.Backups", CallRule.Root, "BackUp"),
+        ("paxos.v1.Replica", CallRule.ByStore, "GetStatus Exchange"),
+        ("paxos.v1.Replica", CallRule.Root, "Fence Promote Reinitialize"),
         ("paxos.Restoring", CallRule.Root, "Advance"),
         ("paxos.v1.Usage", CallRule.ByStore, "ListKeys ListVersions GetUsage GetTop ListQuotas"),
         ("paxos.v1.Usage", CallRule.Root, "SetQuota"),

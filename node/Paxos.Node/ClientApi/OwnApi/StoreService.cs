@@ -128,6 +128,8 @@ internal sealed class StoreService(
         StoreError.Compacted or StoreError.FutureRevision => new Status(StatusCode.OutOfRange, failed.Message),
         StoreError.ResultForgotten => new Status(StatusCode.Aborted, failed.Message),
         StoreError.QuotaExceeded => new Status(StatusCode.ResourceExhausted, $"The cluster {failed.Message}. Nothing was stored."),
+        StoreError.ReadOnlyReplica => new Status(StatusCode.FailedPrecondition, $"Nothing was stored, because {failed.Message}."),
+        StoreError.ReplicaUnavailable => new Status(StatusCode.Unavailable, $"Nothing was done, because {failed.Message}."),
         StoreError.ValueLost => new Status(StatusCode.DataLoss, failed.Message),
         StoreError.PrefixFull => new Status(
             StatusCode.ResourceExhausted, "A key prefix has reached its quota; see 'paxosctl quota list'. Nothing was stored."),

@@ -63,6 +63,8 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
     /// <summary>Reserves store capacity for writes that enlarge the store.</summary>
     public WriteGate Writes { get; init; } = new(timeProvider);
 
+    public ReplicaGate Replica { get; init; } = new(hasSource: false);
+
     /// <summary>The configured time after which a silent leader is replaced.</summary>
     public TimeSpan ElectionTimeout { get; init; }
 

@@ -30,9 +30,10 @@ internal sealed record ApiConventions(
 /// role (which sends it to the leader or a learner), and maps the result or failure to the API's statuses. Thread-safe.
 /// </summary>
 /// <remarks>
-/// Two steps are conditional. A write that enlarges the store first reserves space under the store's size limit, and may wait for it. An
-/// operation refused as unauthenticated is retried once, after this node has refreshed its cached auth state (<c>access</c>). Every
-/// <c>deadline</c> here is a duration from now, not a point in time.
+/// Three steps are conditional. A write that enlarges the store first reserves space under the store's size limit, and may wait for it. An
+/// operation refused as unauthenticated is retried once, after this node has refreshed its cached auth state (<c>access</c>). A
+/// linearizable read at a replica is repeated once the replica has caught up with its source.
+/// Every <c>deadline</c> here is a duration from now, not a point in time.
 /// </remarks>
 internal class StoreGateway(
     ClientRequests requests,
@@ -116,8 +117,12 @@ internal class StoreGateway(
     /// <summary>Runs an operation without recording it. A refusal by the store is returned as a <see cref="FailedResult"/>.</summary>
     /// <exception cref="RpcException">The client role could not finish the request.</exception>
     /// <exception cref="OperationCanceledException">The token was cancelled; the operation may still happen.</exception>
-    public async Task<OperationResult> TryRunAsync(
-        Credentials credentials, Operation operation, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken)
+    public Task<OperationResult> TryRunAsync(
+        Credentials credentials, Operation operation, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken) =>
+        TryRunAsync(credentials, operation, new Route(kind), deadline, cancellationToken);
+
+    private async Task<OperationResult> TryRunAsync(
+        Credentials credentials, Operation operation, Route route, TimeSpan deadline, CancellationToken cancellationToken)
     {
         if (conventions.WaitsForStart && !requests.IsOpen)
         {
@@ -125,18 +130,31 @@ internal class StoreGateway(
             deadline = await requests.WaitForStartAsync(deadline, cancellationToken);
         }
 
-        if (CheckOperation(operation, kind) is { } violation)
+        if (CheckOperation(operation, route.Kind) is { } violation)
         {
             return violation;
         }
 
         var start = timeProvider.GetTimestamp();
+        if (route.Kind == RequestKind.Write && requests.Replica.HoldsWrites && credentials != Credentials.Node)
+        {
+            return await requests.Replica.WaitToWriteAsync(deadline, cancellationToken)
+                ?? await TryRunAsync(credentials, operation, route, TimeLeft(deadline, start), cancellationToken);
+        }
+
         var result = TryAddCaller(credentials, operation) is { } withCaller
-            ? DecodeAndAdmit(credentials, withCaller, await SendAsync(credentials, withCaller, kind, deadline, cancellationToken))
+            ? DecodeAndAdmit(credentials, withCaller, await SendAsync(credentials, withCaller, route, deadline, cancellationToken))
             : credentials.Refusal;
         if (IsUnauthenticated(result))
         {
-            result = await RefreshAuthAndRetryAsync(credentials, operation, kind, TimeLeft(deadline, start), cancellationToken);
+            result = await RefreshAuthAndRetryAsync(credentials, operation, route, TimeLeft(deadline, start), cancellationToken);
+        }
+
+        if (result is FailedResult { Error: StoreError.NeedsSourceRevision })
+        {
+            var caughtUp = route with { IsCaughtUp = true };
+            return await requests.Replica.WaitToReadAsync(TimeLeft(deadline, start), cancellationToken)
+                ?? await TryRunAsync(credentials, operation, caughtUp, TimeLeft(deadline, start), cancellationToken);
         }
 
         if (CallerStatus.Find(result) is { } refusal)
@@ -175,14 +193,14 @@ internal class StoreGateway(
 
         // A CalledOperation is an operation together with its caller's identity, here the node itself.
         var secrets = new CalledOperation(Caller.Node, new SecretsOperation(name));
-        if (ToResult(await SendAsync(Credentials.Node, secrets, kind, deadline, cancellationToken)) is AccessResult result)
+        if (ToResult(await SendAsync(Credentials.Node, secrets, new(kind), deadline, cancellationToken)) is AccessResult result)
         {
             return result;
         }
 
         // The learner predates auth, so no user exists: users can be added only once all nodes support them (rule U3 in protocol.md).
         var statistics = Cast<StatisticsResult>(
-            ToResult(await SendAsync(Credentials.Node, new StatisticsOperation(), kind, deadline, cancellationToken)));
+            ToResult(await SendAsync(Credentials.Node, new StatisticsOperation(), new(kind), deadline, cancellationToken)));
         return new AccessResult(statistics.Revision, AccessState.Initial, ClusterTime: 0);
     }
 
@@ -248,31 +266,32 @@ internal class StoreGateway(
 
     // This node's cached auth state may be stale. An operation refused as unauthenticated changed nothing, so it is safe to retry.
     private async Task<OperationResult> RefreshAuthAndRetryAsync(
-        Credentials credentials, Operation operation, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken)
+        Credentials credentials, Operation operation, Route route, TimeSpan deadline, CancellationToken cancellationToken)
     {
         var start = timeProvider.GetTimestamp();
         var readKind = credentials == Credentials.Node
-            || (kind == RequestKind.SerializableRead && operation is StatisticsOperation or AuthorizeOperation)
+            || (route.Kind == RequestKind.SerializableRead && operation is StatisticsOperation or AuthorizeOperation)
                 ? RequestKind.SerializableRead
                 : RequestKind.LinearizableRead;
         using var clusterWait = credentials.Trace?.Measure(CallWait.Cluster);
         await ReadSecretsAsync(string.Empty, readKind, deadline, cancellationToken);
         return TryAddCaller(credentials, operation) is { } withCaller
             ? DecodeAndAdmit(
-                credentials, withCaller, await SendAsync(credentials, withCaller, kind, TimeLeft(deadline, start), cancellationToken))
+                credentials, withCaller, await SendAsync(credentials, withCaller, route, TimeLeft(deadline, start), cancellationToken))
             : credentials.Refusal;
     }
 
     // Not async, to save its overhead: the store capacity that a write needs (Growth, in bytes) is nearly always reserved immediately.
     private Task<ClientResponse> SendAsync(
-        Credentials credentials, Operation withCaller, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken)
+        Credentials credentials, Operation withCaller, Route route, TimeSpan deadline, CancellationToken cancellationToken)
     {
-        var operation = OperationCodec.Encode(withCaller);
+        var encoded = OperationCodec.Encode(withCaller);
+        var operation = route.IsCaughtUp ? OperationCodec.MarkAsCaughtUp(encoded) : encoded;
         var requester = Requester.Of(credentials.Connection, withCaller, credentials.Trace);
         var capacity = requester.Growth > 0 ? requests.Writes.TakeAsync(requester.Growth, withCaller, deadline, cancellationToken) : null;
         return capacity is null or { IsCompletedSuccessfully: true, Result: null }
-            ? requests.SendAsync(operation, kind, deadline, requester, cancellationToken)
-            : SendWhenReservedAsync(capacity, operation, kind, requester, deadline, cancellationToken);
+            ? requests.SendAsync(operation, route.Kind, deadline, requester, cancellationToken)
+            : SendWhenReservedAsync(capacity, operation, route.Kind, requester, deadline, cancellationToken);
     }
 
     private async Task<ClientResponse> SendWhenReservedAsync(
@@ -389,4 +408,7 @@ internal class StoreGateway(
         ViewResult view => view.Revision,
         _ => 0,
     };
+
+    /// <param name="IsCaughtUp">Whether the replica has reached its source's revision since the read began.</param>
+    private readonly record struct Route(RequestKind Kind, bool IsCaughtUp = false);
 }

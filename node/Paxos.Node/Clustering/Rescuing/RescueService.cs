@@ -131,6 +131,11 @@ internal sealed class RescueService(
                 + $"Give the peer port of {request.Learner} as --endpoints.");
         }
 
+        if (state.ReadStore().Metadata.Replica.IsCopying)
+        {
+            throw Refusal("The cluster is a replica whose copy of its source is incomplete. Create a new replica instead.");
+        }
+
         var head = new SnapshotHead { ClusterId = Convert.ToUInt64(plan.ClusterId, 16), RescuedSlot = state.AppliedTo.Number };
         await SnapshotSender.SendAsync(state.ReadStore(), head, target, context.CancellationToken);
     }

@@ -11,6 +11,7 @@ namespace Paxos.Node.Disk.Linux;
 internal static partial class LibC
 {
     public const int ReadOnly = 0;
+    public const uint MemoryFileCloseOnExec = 1;
 
     public const int ReadWrite = 2;
 
@@ -56,6 +57,10 @@ internal static partial class LibC
     /// <summary><c>open(2)</c>: a descriptor, or -1.</summary>
     [LibraryImport("libc", EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
     public static partial int Open(string path, int flags, uint mode);
+
+    /// <summary><c>memfd_create(2)</c>: a descriptor, or -1.</summary>
+    [LibraryImport("libc", EntryPoint = "memfd_create", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
+    public static partial int CreateMemoryFile(string name, uint flags);
 
     /// <summary><c>pread(2)</c>: bytes read, 0 at the end, or -1.</summary>
     [LibraryImport("libc", EntryPoint = "pread", SetLastError = true)]

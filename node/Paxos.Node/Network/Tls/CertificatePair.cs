@@ -46,12 +46,13 @@ internal sealed class CertificatePair(
         }
 
         // The previous context is not disposed, because handshakes in flight still use it.
-        var context = SslStreamCertificateContext.Create(WithPrivateKey(leaf, contents[1]), intermediates, offline: true);
+        var context = SslStreamCertificateContext.Create(WithPrivateKey(leaf, File, contents[1]), intermediates, offline: true);
         current = new LoadedCertificate(
             context, leaf.SerialNumber, leaf.Fingerprint(), leaf.NotBefore.ToUniversalTime(), leaf.NotAfter.ToUniversalTime());
     }
 
-    private X509Certificate2 WithPrivateKey(X509Certificate2 leaf, FileContent key)
+    /// <exception cref="TlsFileException">The key is unreadable, or does not match.</exception>
+    public static X509Certificate2 WithPrivateKey(X509Certificate2 leaf, SettingFile file, FileContent key)
     {
         const string Expected = "a private key in PEM (-----BEGIN PRIVATE KEY-----)";
         var text = key.ToText(Expected);
@@ -71,7 +72,7 @@ internal sealed class CertificatePair(
                 throw new TlsFileException($"{key.File} is encrypted. Decrypt it with 'openssl pkey'.");
             }
 
-            throw new TlsFileException($"{key.File} is not the RSA or ECDSA key of '{leaf.Subject}', the first certificate in {File}. "
+            throw new TlsFileException($"{key.File} is not the RSA or ECDSA key of '{leaf.Subject}', the first certificate in {file}. "
                 + "Use a matching certificate and key.");
         }
     }

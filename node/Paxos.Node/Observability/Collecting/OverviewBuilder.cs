@@ -21,6 +21,7 @@ internal static class OverviewBuilder
             StoreLimitBytes = reports.Select(report => report.StoreLimitBytes).Where(bytes => bytes > 0).DefaultIfEmpty().Min(),
             BackupTime = reports.Select(report => report.BackupTime).DefaultIfEmpty().Max(),
             HasArchive = reports.Any(report => report.HasArchive),
+            Replica = reports.Select(report => report.Replica).OfType<ReplicaSummary>().MinBy(replica => replica.LagMilliseconds),
             FullestQuota = reports.Select(report => report.FullestQuota).DefaultIfEmpty().Max(),
         };
         var periods = reports.SelectMany(report => report.Periods).ToLookup(period => period.Number);

@@ -58,6 +58,14 @@ internal sealed class OwnReports(
             BackupTime = current.Archive?.BackupAt?.ToUnixTimeMilliseconds() ?? 0,
             HasArchive = current.Archive is not null,
             FullestQuota = current.Learner?.Quotas.Fullest ?? 0,
+            Replica = current.Replica is not { ReadOnly: true } replica ? null : new()
+            {
+                Healthy = replica.Healthy,
+                Sentence = replica.Sentence,
+                LagMilliseconds = replica.LagMilliseconds,
+                ComparedTime = replica.ComparedAt?.ToUnixTimeMilliseconds() ?? 0,
+                ComparedRevision = replica.ComparedRevision,
+            },
         };
     }
 

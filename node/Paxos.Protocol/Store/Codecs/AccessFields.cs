@@ -38,6 +38,12 @@ internal static class AccessFields
 
     public static UserRole UserRole(this ref ByteReader reader) => new(reader.Text(), reader.List(Grant));
 
+    public static ByteWriter BackupAccess(this ByteWriter writer, BackupAccess access) =>
+        writer.AccessState(access.State).List(access.Roles, UserRole).List(access.Users, User);
+
+    public static BackupAccess BackupAccess(this ref ByteReader reader) =>
+        new(reader.AccessState(), reader.List(UserRole), reader.List(User));
+
     public static ByteWriter AccessResult(this ByteWriter writer, AccessResult result) =>
         writer.SignedVarint(result.Revision).AccessState(result.State).SignedVarint(result.ClusterTime)
             .Names(result.Names).List(result.Roles, UserRole).List(result.Users, User);

@@ -12,6 +12,8 @@ namespace Paxos.Protocol.Store.Codecs;
 /// </summary>
 public static class OperationCodec
 {
+    private const byte CaughtUpMark = 254;
+
     /// <summary>The bytes of <paramref name="operation"/>.</summary>
     public static ReadOnlyMemory<byte> Encode(Operation operation) => Encode(operation, new ByteWriter()).Finish();
 
@@ -49,13 +51,13 @@ public static class OperationCodec
         StatisticsOperation it => writer.Byte(it.OmitsHistory ? (byte)26 : (byte)19),
         // Bumps the revision after a restore.
         AdvanceOperation it => writer.Byte(20).SignedVarint(it.Revision),
-        LoadBackupOperation { Access: { } access } it => EncodeBackup(it, writer.Byte(25))
-            .AccessState(access.State).List(access.Roles, AccessFields.UserRole).List(access.Users, AccessFields.User),
+        LoadBackupOperation { Access: { } access } it => EncodeBackup(it, writer.Byte(25)).BackupAccess(access),
         LoadBackupOperation { SecondsLeft.Count: > 0 } it =>
             EncodeBackup(it, writer.Byte(28)).List(it.SecondsLeft, static (writer, seconds) => writer.SignedVarint(seconds)),
         LoadBackupOperation it => EncodeBackup(it, writer.Byte(21)),
         SetQuotaOperation it => writer.Byte(29).Quota(it.Quota),
         QuotasOperation => writer.Byte(30),
+        ReplicaOperation it => writer.Byte(31).ReplicaOperation(it),
         _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
     };
 
@@ -77,6 +79,13 @@ public static class OperationCodec
         reader.ExpectEnd();
         return Caller.Wrap(caller, operation);
     }
+
+    /// <summary>Marks an encoded read as sent after the replica had reached its source's revision (rule Y4 in protocol.md).</summary>
+    public static ReadOnlyMemory<byte> MarkAsCaughtUp(ReadOnlyMemory<byte> read) => (byte[])[CaughtUpMark, .. read.Span];
+
+    /// <summary>The reverse of <see cref="MarkAsCaughtUp"/>.</summary>
+    internal static (bool IsCaughtUp, ReadOnlyMemory<byte> Read) Unmark(ReadOnlyMemory<byte> source) =>
+        source.Span is [CaughtUpMark, ..] ? (true, source[1..]) : (false, source);
 
     /// <summary>Whether the bytes begin as those of a <see cref="CalledOperation"/>.</summary>
     internal static bool HasCaller(ReadOnlyMemory<byte> source) => source.Span is [22, ..];
@@ -111,10 +120,7 @@ public static class OperationCodec
             22 => throw new EncodingException("Only the outermost operation may name a caller. An inner one does."),
             23 => DecodeChanges(ref reader) with { KnownAccessVersion = reader.SignedVarint() },
             24 => reader.AccessOperation(),
-            25 => DecodeBackup(ref reader) with
-            {
-                Access = new(reader.AccessState(), reader.List(AccessFields.UserRole), reader.List(AccessFields.User)),
-            },
+            25 => DecodeBackup(ref reader) with { Access = reader.BackupAccess() },
             26 => new StatisticsOperation(OmitsHistory: true),
             27 => depth == 0
                 ? reader.ViewOperation(static (ref reader) => Decode(ref reader, depth: 1))
@@ -122,7 +128,8 @@ public static class OperationCodec
             28 => DecodeBackup(ref reader) with { SecondsLeft = reader.List(static (ref reader) => reader.SignedVarint()) },
             29 => new SetQuotaOperation(reader.Quota()),
             30 => new QuotasOperation(),
-            _ => throw new EncodingException($"An operation's kind must be 1 to 30. It is {kind}."),
+            31 => reader.ReplicaOperation(),
+            _ => throw new EncodingException($"An operation's kind must be 1 to 31. It is {kind}."),
         };
     }
 

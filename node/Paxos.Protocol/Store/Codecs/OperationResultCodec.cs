@@ -53,6 +53,7 @@ public static class OperationResultCodec
         QuotasResult it => writer.Byte(22).QuotasResult(it),
         SurveyResult it => writer.Byte(23).SurveyResult(it),
         VersionsResult it => writer.Byte(24).VersionsResult(it),
+        ReplicaResult it => writer.Byte(26).ReplicaResult(it),
         _ => throw new UnreachableException($"Unknown result type: {result.GetType().Name}."),
     };
 
@@ -104,7 +105,8 @@ public static class OperationResultCodec
             22 => reader.QuotasResult(),
             23 => reader.SurveyResult(),
             24 => reader.VersionsResult(),
-            _ => throw new EncodingException($"A result's kind must be 1 to 25, and kind 20 cannot be nested. It is {kind}."),
+            26 => reader.ReplicaResult(),
+            _ => throw new EncodingException($"A result's kind must be 1 to 26, and kind 20 cannot be nested. It is {kind}."),
         };
     }
 

@@ -58,7 +58,7 @@ internal sealed class AccessCheck(AccessTable table, LeaseTable leases)
 
     private static bool AllowsNode(Operation operation) => operation is StatisticsOperation or SecretsOperation or ChangesOperation
         or AlarmOperation or CompactOperation or TimeToLiveOperation { HasKeys: false } or LoadBackupOperation
-        or RangeOperation { HasCountOnly: true };
+        or RangeOperation { HasCountOnly: true } or ReplicaOperation;
 
     private static bool AllowsWatch(Rights granted, ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> rangeEnd) =>
         granted.Readable.Contains(key.IsEmpty ? FirstKey : key, rangeEnd);

@@ -80,7 +80,7 @@ internal sealed class AccessEditor(AccessTable table, long revision, long cluste
         ? null
         : new FailedResult(StoreError.AccessLimit, $"The {what} must be at most {maximum}. They would be {count}. {remedy}.");
 
-    private static bool HasRange(KeyGrant grant, KeyRange range) =>
+    public static bool HasRange(KeyGrant grant, KeyRange range) =>
         grant.Range.From.Span.SequenceEqual(range.From.Span) && grant.Range.RangeEnd.Span.SequenceEqual(range.RangeEnd.Span);
 
     private static User WithoutRole(User user, string role) => user with { Roles = [.. user.Roles.Where(existing => existing != role)] };

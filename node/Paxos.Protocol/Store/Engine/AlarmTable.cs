@@ -55,7 +55,7 @@ internal sealed class AlarmTable
         // Always allowed: administrators must be able to log in and diagnose, leases stay renewable as in etcd, and loading a backup itself
         // raises the Corrupt alarm until it is complete.
         if (operation is AlarmOperation or StatisticsOperation or HashOperation or RenewLeaseOperation or LoadBackupOperation
-            or AccessOperation)
+            or AccessOperation or (ReplicaOperation and not (BeginCopy or CopyKeys or ApplyChanges)))
         {
             return null;
         }
@@ -75,7 +75,8 @@ internal sealed class AlarmTable
 
     private static bool MayGrowStore(Operation operation) => operation switch
     {
-        PutOperation or AppendOperation or CompareAndSetOperation or GrantLeaseOperation => true,
+        PutOperation or AppendOperation or CompareAndSetOperation or GrantLeaseOperation or CopyKeys => true,
+        ApplyChanges replicated => replicated.Changes.Any(change => !change.IsTombstone),
         TransactionOperation transaction => transaction.Then.Any(MayGrowStore) || transaction.Else.Any(MayGrowStore),
         _ => false,
     };

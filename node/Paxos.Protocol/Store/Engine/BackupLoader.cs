@@ -1,5 +1,3 @@
-using Paxos.Protocol.Store.Versions;
-
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
@@ -15,10 +13,13 @@ internal sealed class BackupLoader(KeySpace keys, LeaseTable leases, AlarmTable 
     public static bool IsWellFormed(LoadBackupOperation part) =>
         part.Leases.All(lease => lease is { Lease: not 0, TimeToLiveSeconds: <= StoreLimits.LeaseSecondsMax })
         && part.SecondsLeft.All(seconds => seconds is >= 0 and <= StoreLimits.LeaseSecondsMax)
-        && part.Keys.All(entry => !entry.Key.IsEmpty && entry.Key.Length + entry.Value.Length <= StoreLimits.EntryBytesMax
-            && entry.CreateRevision > KeyValueStore.FirstRevision && entry.ModRevision <= part.Revision
-            && (entry.Version == 1 ? entry.CreateRevision == entry.ModRevision
-                : entry.Version > 1 && entry.CreateRevision < entry.ModRevision));
+        && part.Keys.All(entry => IsWellFormed(entry) && entry.ModRevision <= part.Revision);
+
+    /// <summary>Whether a store can have had this key.</summary>
+    public static bool IsWellFormed(KeyValue entry) =>
+        !entry.Key.IsEmpty && entry.Key.Length + entry.Value.Length <= StoreLimits.EntryBytesMax
+        && entry.CreateRevision > KeyValueStore.FirstRevision
+        && (entry.Version == 1 ? entry.CreateRevision == entry.ModRevision : entry.Version > 1 && entry.CreateRevision < entry.ModRevision);
 
     /// <summary>Validates a backup's roles and users; returns the error, or null.</summary>
     public static FailedResult? Check(BackupAccess? access)
@@ -75,7 +76,7 @@ internal sealed class BackupLoader(KeySpace keys, LeaseTable leases, AlarmTable 
 
         foreach (var entry in part.Keys.Where(it => keys.Keys.Find(it.Key.Span) is null && (it.Lease == 0 || leases.Contains(it.Lease))))
         {
-            Add(entry);
+            keys.Load(entry);
         }
 
         if (part.IsLast)
@@ -113,23 +114,5 @@ internal sealed class BackupLoader(KeySpace keys, LeaseTable leases, AlarmTable 
         }
 
         return table;
-    }
-
-    private void Add(KeyValue entry)
-    {
-        // The store is compacted at the backup's revision, but that revision can still be watched. So its versions enter the change log,
-        // with Order as their sub-revision.
-        var isWatchable = entry.ModRevision == keys.Revision;
-        var version = new KeyVersion(entry.CreateRevision, entry.ModRevision, entry.Version, entry.Value)
-        {
-            Lease = entry.Lease,
-            Order = isWatchable ? keys.Changes.Count : 0,
-        };
-        var history = keys.Append(history: null, entry.Key, version);
-        keys.Restore(history);
-        if (isWatchable)
-        {
-            keys.Changes.Add(history.Ids.Newest);
-        }
     }
 }

@@ -114,6 +114,43 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
         }
     }
 
+    /// <summary>Adds a missing key from a copy of another store at the current revision.</summary>
+    public void Load(KeyValue entry)
+    {
+        // The store is compacted at the copy's revision, but that revision can still be watched. So its versions enter the change log,
+        // with Order as their sub-revision.
+        var isWatchable = entry.ModRevision == Revision;
+        var version = new KeyVersion(entry.CreateRevision, entry.ModRevision, entry.Version, entry.Value)
+        {
+            Lease = entry.Lease,
+            Order = isWatchable ? Changes.Count : 0,
+        };
+        var history = Append(history: null, entry.Key, version);
+        Restore(history);
+        if (isWatchable)
+        {
+            Changes.Add(history.Ids.Newest);
+        }
+    }
+
+    /// <summary>Repeats a change of another store, with its version and create revision.</summary>
+    public void Repeat(KeyValue change)
+    {
+        var history = Keys.Find(change.Key.Span);
+        var leaseBefore = history?.Newest.Lease ?? 0;
+        var subRevision = BeginChange();
+        var version = new KeyVersion(change.CreateRevision, Revision, change.Version, change.Value)
+        {
+            Lease = change.Lease,
+            Order = subRevision,
+        };
+        Write(Append(history, change.Key, version));
+        if (leaseBefore != change.Lease)
+        {
+            leases.Move(change.Key, leaseBefore, change.Lease);
+        }
+    }
+
     /// <summary>Writes a key.</summary>
     /// <param name="history">Its history in <see cref="Keys"/>; null if it has none.</param>
     /// <param name="value">The value; see <see cref="VersionArena.Add"/>.</param>

@@ -24,6 +24,7 @@ public sealed class KeyValueStore
     private readonly VersionArena arena = new();
     private readonly KeySpace keys;
     private readonly KeyOperations operations;
+    private readonly ReplicaEditor replication;
     private AccessCheck access;
 
     /// <summary>An empty store.</summary>
@@ -33,6 +34,7 @@ public sealed class KeyValueStore
         operations = new KeyOperations(keys, leases);
         Values = new StoreValues(keys, arena);
         access = new AccessCheck(AccessTable.Empty, leases);
+        replication = new ReplicaEditor(this, leases);
     }
 
     /// <summary>The revision of the last change.</summary>
@@ -45,10 +47,13 @@ public sealed class KeyValueStore
     public long ClusterTime { get; private set; }
 
     /// <summary>The cluster time at which the first lease expires, in milliseconds; null if none does.</summary>
-    public long? FirstLeaseEnd => alarms.SuspendsLeaseExpiry ? null : leases.FirstEnd;
+    public long? FirstLeaseEnd => alarms.SuspendsLeaseExpiry || Replica.IsReplica ? null : leases.FirstEnd;
 
     /// <summary>Users and roles.</summary>
     public AccessTable Access => access.Table;
+
+    /// <summary>The relation to the cluster that this one replicates.</summary>
+    public ReplicaState Replica => replication.State;
 
     /// <summary>The quotas of prefixes, with what each uses.</summary>
     public IEnumerable<QuotaUse> Quotas => keys.Quotas.Uses;
@@ -73,7 +78,8 @@ public sealed class KeyValueStore
 
     /// <summary>Whether it was never written to, and has no leases, users or quotas.</summary>
     public bool IsBlank =>
-        Revision == FirstRevision && CompactRevision == 0 && leases.Leases.IsEmpty && Access.State.IsInitial && keys.Quotas.IsEmpty;
+        Revision == FirstRevision && CompactRevision == 0 && leases.Leases.IsEmpty && Access.State.IsInitial && keys.Quotas.IsEmpty
+        && Replica.IsInitial;
 
     /// <summary>The number of executed operations by type, for metrics.</summary>
     public OperationCounts Counts => operations.Counts;
@@ -123,11 +129,13 @@ public sealed class KeyValueStore
     /// Executes an operation, or rejects it if it breaks a rule of <see cref="OperationRules"/> or its caller may not run it, equally on
     /// every learner.
     /// </summary>
-    public OperationResult Apply(Operation operation)
+    public OperationResult Apply(Operation operation) => Apply(operation, untilRevision: long.MaxValue);
+
+    /// <summary>The same for a restore: a replica's command with several revisions stops at <paramref name="untilRevision"/>.</summary>
+    internal OperationResult Apply(Operation operation, long untilRevision)
     {
         (var caller, operation) = Caller.Unwrap(operation);
-        if ((OperationRules.Check(operation) ?? access.FindRefusal(caller, operation, ClusterTime) ?? alarms.FindRejection(operation))
-            is { } failure)
+        if ((OperationRules.Check(operation) ?? FindRefusal(caller, operation)) is { } failure)
         {
             return failure;
         }
@@ -152,6 +160,7 @@ public sealed class KeyValueStore
             SetQuotaOperation(var quota) => keys.Quotas.Set(quota, keys.Keys)
                 ?? (OperationResult)ListQuotas(prefix => prefix.From.Span.SequenceEqual(quota.Prefix.Span)),
             QuotasOperation => ListQuotas(prefix => ReadableBy(caller).Contains(prefix.From, prefix.RangeEnd)),
+            ReplicaOperation step => replication.Run(step, alarms.Active.Count > 0, untilRevision),
             HashOperation hash => Current().Hash(hash.Revision),
             // The size without history. ApartBytes is the part that is stored in value files.
             StatisticsOperation { OmitsHistory: true } =>
@@ -238,9 +247,11 @@ public sealed class KeyValueStore
         }
     });
 
-    /// <summary>Why a caller may not run a well-formed read now; null if it may.</summary>
-    internal FailedResult? FindRefusal(Caller? caller, Operation read) =>
-        access.FindRefusal(caller, read, ClusterTime) ?? alarms.FindRejection(read);
+    /// <summary>Why a caller may not run a well-formed operation now; null if it may.</summary>
+    internal FailedResult? FindRefusal(Caller? caller, Operation operation) =>
+        access.FindRefusal(caller, operation, ClusterTime)
+        ?? ReplicaRules.FindRefusal(Replica, operation)
+        ?? alarms.FindRejection(operation);
 
     /// <summary>The keys that an authorized caller may read. The set is immutable, so any thread may use it.</summary>
     internal RangeSet ReadableBy(Caller? caller) => access.ReadableBy(caller);
@@ -262,6 +273,8 @@ public sealed class KeyValueStore
         alarms.Restore(metadata.Alarms);
         keys.Restore(metadata);
         Restore(metadata.Access);
+        replication.State = metadata.Replica;
+        replication.Changes.Staged = metadata.StagedChanges;
     }
 
     /// <summary>Sets users and roles.</summary>
@@ -276,6 +289,8 @@ public sealed class KeyValueStore
         Alarms = alarms.Active,
         Access = Access,
         Quotas = keys.Quotas.Quotas,
+        Replica = Replica,
+        StagedChanges = replication.Changes.Staged,
         Sweep = keys.Sweep,
     };
 
@@ -414,7 +429,7 @@ public sealed class KeyValueStore
             return new TimeToLiveResult(Revision, query.Lease, -1, 0, []);
         }
 
-        var secondsLeft = Math.Max(lease.EndsAt - ClusterTime, 0) / 1_000;
+        var secondsLeft = Replica.IsReplica ? lease.TimeToLiveSeconds : Math.Max(lease.EndsAt - ClusterTime, 0) / 1_000;
         var attachedKeys = new List<ReadOnlyMemory<byte>>();
         var bytesLeft = query.HasKeys ? StoreLimits.WriteResponseBytesMax : 0;
         foreach (var key in leases.KeysOf(lease.Id))

@@ -33,6 +33,7 @@ public static class OperationRules
         // A revision bump after a restore.
         AdvanceOperation advance => CheckBump(advance.Revision),
         SetQuotaOperation change => QuotaTable.Check(change.Quota),
+        ReplicaOperation step => ReplicaRules.Check(step),
         SurveyOperation survey => CheckSurvey(survey),
         RetainedChangesOperation retained => Check(retained.Changes, limits),
         VersionsOperation versions => CheckNotEmpty(versions.Key) ?? CheckLength("key", versions.Key, SurveyOperation.NameBytesMax),
@@ -49,7 +50,7 @@ public static class OperationRules
     public static bool IsReadOnly(Operation operation) => operation switch
     {
         RangeOperation or LeasesOperation or ChangesOperation or HashOperation or StatisticsOperation or QuotasOperation
-            or AccessQuery => true,
+            or AccessQuery or ReplicaQuery => true,
         CalledOperation called => IsReadOnly(called.Inner),
         TransactionOperation transaction => transaction.Then.All(IsReadOnly) && transaction.Else.All(IsReadOnly),
         _ => false,

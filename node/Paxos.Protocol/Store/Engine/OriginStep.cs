@@ -16,14 +16,14 @@ public static class OriginStep
 
     /// <summary>
     /// The slow part of a restore, which may run on any thread. It clears the alarms, because they name the old cluster's members, and
-    /// resets cluster time to 0.
+    /// resets cluster time to 0. The backup of a replica becomes a cluster that accepts writes.
     /// </summary>
     /// <param name="nextRevision">If above the store's revision, the store is bumped to this revision and compacted.</param>
     /// <param name="keepsTimeLeft">Whether leases keep their remaining time; otherwise each restarts with its full time to live.</param>
     public static void Prepare(KeyValueStore store, long nextRevision, bool keepsTimeLeft)
     {
         var loaded = store.Current();
-        store.Restore(loaded.Metadata with { ClusterTime = 0, Alarms = [] });
+        store.Restore(loaded.Metadata with { ClusterTime = 0, Alarms = [], Replica = ReplicaState.Initial, StagedChanges = [] });
         foreach (var lease in loaded.Leases)
         {
             var millisecondsLeft = keepsTimeLeft ? lease.EndsAt - loaded.Metadata.ClusterTime : lease.TimeToLiveSeconds * 1_000;

@@ -47,6 +47,25 @@ public sealed class StoreImporter
             $"Quota {countBefore + 1} is invalid, a duplicate, or exceeds the maximum number of quotas.");
     }
 
+    /// <summary>Sets the state of replication.</summary>
+    /// <exception cref="Encoding.EncodingException">It is invalid or repeated.</exception>
+    internal void Add(ReplicaState state)
+    {
+        ImportRules.Require(store.Replica.IsInitial && state.Sequence > 0, $"The replica state {state.Sequence} is invalid or repeated.");
+        store.Restore(store.Current().Metadata with { Replica = state });
+    }
+
+    /// <summary>Adds a part of a replica's incomplete revision.</summary>
+    /// <exception cref="Encoding.EncodingException">It is invalid.</exception>
+    internal void AddStaged(ReadOnlyMemory<byte> part)
+    {
+        var metadata = store.Current().Metadata;
+        ImportRules.Require(
+            store.Replica.IsReplica && ReplicaChanges.Decode(part).All(ReplicaRules.IsWellFormed),
+            $"Staged part {metadata.StagedChanges.Count + 1} has an invalid change, or the store is not a replica.");
+        store.Restore(metadata with { StagedChanges = [.. metadata.StagedChanges, part] });
+    }
+
     /// <summary>Sets the authentication state. It must come before the roles and users.</summary>
     /// <exception cref="Encoding.EncodingException">It is invalid or repeated.</exception>
     public void Add(AccessState state)

@@ -55,13 +55,24 @@ function renderEvents({ events = [], missing }) {
     shown.length < events.length && link(addressWith({ events: 'all' }), 'more', `All ${events.length} events`), withoutNodes(missing));
 }
 
+/** @type {(replica: ReplicaSummary) => HTMLElement} */
+function replicaNotice(replica) {
+  const age = shortDuration(Math.max(0, Date.now() - Number(replica.compared_time ?? 0)));
+  const compared = replica.compared_time ? `Last found equal ${age} ago, at revision ${replica.compared_revision}.` : 'Not compared yet.';
+  const lag = shortDuration(Number(replica.lag_milliseconds ?? 0));
+  return build('p', replica.healthy ? 'panel' : 'notice', `Read-only replica: ${replica.sentence}. Lag: ${lag}. ${compared}`);
+}
+
 /** @type {(status: Status | null, overview: Overview | null) => void} */
 function renderNotices(status, overview) {
   const share = overview?.fullest_quota ?? 0;
+  const replica = overview?.replica;
+  const warnings = (status?.warnings ?? []).filter((warning) => !replica || !warning.startsWith('Replication: '));
   draw(
     'notices',
+    replica !== undefined && replicaNotice(replica),
     share >= quotaWarnedAt && build(
       'p', 'notice', `A prefix uses ${Math.floor(100 * share)}% of its quota. Writes beyond the quota are refused, and other prefixes are not affected. `,
       link(addressWith({ tab: 'usage' }), '', 'See which one')),
-    ...(status?.warnings ?? []).map((warning) => build('p', 'notice', warning)));
+    ...warnings.map((warning) => build('p', 'notice', warning)));
 }

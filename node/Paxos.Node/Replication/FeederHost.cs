@@ -1,0 +1,143 @@
+using Grpc.Core;
+using Paxos.Node.ClientApi.Etcd;
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.ClientApi.Users;
+using Paxos.Node.EventLoop;
+using Paxos.Node.Replication.Source;
+using Paxos.Node.Telemetry;
+using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Replicating;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.Replication;
+
+/// <summary>Runs the routines of a client node's <see cref="Feeder"/>: makes their calls to the own store and to the source.</summary>
+internal sealed class FeederHost(
+    SharedFeeder feeder,
+    SourceClient source,
+    ReadBarrier barrier,
+    EtcdStore store,
+    ClientRequests requests,
+    INodeStatusSource status,
+    NodeFailure failure,
+    TimeProvider time) : BackgroundService
+{
+    private static readonly TimeSpan StartPollInterval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan RefreshInterval = TimeSpan.FromSeconds(2);
+
+    // Only one routine watches.
+    private SourceWatch? watch;
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        try
+        {
+            while (!requests.IsOpen || status.Last.ClusterNumber == 0)
+            {
+                await Task.Delay(StartPollInterval, time, stoppingToken);
+            }
+
+            feeder.ClusterId = status.Last.ClusterNumber;
+            var routines = feeder.Use(it => it.Routines).Select(routine => RunAsync(routine, stoppingToken));
+            await await Task.WhenAny([.. routines, RefreshAsync(stoppingToken), barrier.RunAsync(stoppingToken)]);
+        }
+#pragma warning disable CA1031 // Terminates the process.
+        catch (Exception bug)
+#pragma warning restore CA1031
+        {
+            if (!stoppingToken.IsCancellationRequested)
+            {
+                failure.ExitForBug(bug);
+            }
+        }
+    }
+
+    // Only a command in the log can make the cluster a replica, so an idle cluster is not read again.
+    private async Task RefreshAsync(CancellationToken cancellationToken)
+    {
+        for (var slot = 0UL; ; await Task.Delay(RefreshInterval, time, cancellationToken))
+        {
+            if (slot != status.Last.AppliedSlot || feeder.Use(it => it.Known) is null)
+            {
+                slot = status.Last.AppliedSlot;
+                feeder.Use(it => it.Refresh());
+            }
+        }
+    }
+
+    private async Task RunAsync(FeederRoutine routine, CancellationToken cancellationToken)
+    {
+        for (var hasWatch = false; !cancellationToken.IsCancellationRequested;)
+        {
+            var (call, holdsWrites) = feeder.Use(it => (routine.Next(), it.HoldsWrites));
+            if (!holdsWrites)
+            {
+                requests.Replica.ReleaseWrites();
+            }
+
+            if (hasWatch && call is not (ReadSourceChanges or StoreCall))
+            {
+                hasWatch = false;
+                await watch!.DisposeAsync();
+            }
+
+            await (call switch
+            {
+                Pause pause => feeder.WaitAsync(pause, cancellationToken),
+                StoreCall own => RunAsync(own, cancellationToken),
+                _ => RunAsync((SourceCall)call).WaitAsync(cancellationToken),
+            });
+            hasWatch |= call is OpenSourceWatch { Failure: null };
+        }
+    }
+
+    private async Task RunAsync(StoreCall call, CancellationToken cancellationToken)
+    {
+        var isQuery = call.Operation is ReplicaQuery;
+        if (call.Operation is StartReplica && store.FindOlderMembers(FeatureVersions.Replicas).FirstOrDefault() is { } older)
+        {
+            call.Failure = new(ReplicaCondition.NoFeeder, $"{older.Name} must be upgraded from version {older.Version}");
+            return;
+        }
+
+        try
+        {
+            var kind = isQuery ? RequestKind.LinearizableRead : RequestKind.Write;
+            var deadline = StoreGateway.DeadlineMaximum + (isQuery ? requests.Allowance : requests.WriteAllowance);
+            call.Outcome = await store.TryRunAsync(Credentials.Node, call.Operation, kind, deadline, cancellationToken);
+
+            // An older learner cannot hold a replica, so the setting must not keep its cluster from writing.
+            if (call is { Operation: ReadReplicaState, Outcome: FailedResult { Error: StoreError.Malformed } })
+            {
+                var old = await store.RunAsync<StatisticsResult>(Credentials.Node, new StatisticsOperation(), kind, cancellationToken);
+                call.Outcome = new ReplicaResult(old.Revision, old.Keys, ReplicaState.Initial, true, IsBlank: old.Revision == 1, false);
+            }
+        }
+        catch (RpcException error)
+        {
+            call.Failure = new(ReplicaCondition.NoFeeder, error.Status.Detail);
+        }
+    }
+
+    private async Task RunAsync(SourceCall call)
+    {
+        call.Failure = await (call is ProbeSource ? source.ProbeAsync(call.Target, WorkAsync) : source.RunAsync(call.Target, WorkAsync));
+
+        async Task WorkAsync(SourceConnection connection)
+        {
+            switch (call)
+            {
+                case OpenSourceWatch open:
+                    watch = new SourceWatch(connection, call.Target, open.From);
+                    break;
+                case ReadSourceChanges read:
+                    read.Result = await watch!.TakeAsync(connection, feeder.Options.CommandBytes);
+                    break;
+                default:
+                    await new SourceCalls(connection, call.Target).RunAsync(call);
+                    break;
+            }
+        }
+    }
+}

@@ -1,0 +1,79 @@
+using Grpc.Core;
+using Paxos.Node.ClientApi.Etcd;
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.ClientApi.Users;
+using Paxos.Node.Replication.Source;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Replicating;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.Replication;
+
+/// <summary>For a replica's linearizable reads: asks the source for its revision, and waits until the replica has it.</summary>
+internal sealed class ReadBarrier(SharedFeeder feeder, SourceClient source, EtcdStore store, ClientRequests requests, TimeProvider time)
+{
+    private const int PollMillisecondsMax = 50;
+
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            await requests.Replica.ServeRoundAsync(() => CatchUpAsync(cancellationToken), cancellationToken);
+        }
+    }
+
+    private async Task<string?> CatchUpAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            var own = await ReadAsync(cancellationToken);
+            if (own.State.Stage is ReplicaStage.Primary or ReplicaStage.Fenced)
+            {
+                return null;
+            }
+
+            var wanted = 0L;
+            var target = new SourceIdentity(own.State.Source, own.State.SourceId, feeder.ClusterId);
+            var asking = source.ProbeAsync(target, async connection => wanted = await ReadRevisionAsync(connection, target));
+            return (await asking.WaitAsync(cancellationToken))?.Detail ?? await WaitAsync(own.Revision, wanted, cancellationToken);
+        }
+        catch (RpcException failure)
+        {
+            return failure.Status.Detail;
+        }
+    }
+
+    // A source that replicates a third cluster must catch up too, which a range makes it do. One that replicates this cluster must not
+    // be asked to, or each would wait for the other.
+    private static async Task<long> ReadRevisionAsync(SourceConnection connection, SourceIdentity target)
+    {
+        var probe = await connection.IdentifyAsync(target);
+        var isCascade = probe.Replica.IsReplica && probe.Replica.SourceId != target.OwnId;
+        return isCascade ? (await connection.ReadHeaderAsync(target)).Revision : probe.Revision;
+    }
+
+    private async Task<string?> WaitAsync(long revision, long wanted, CancellationToken cancellationToken)
+    {
+        var start = time.GetTimestamp();
+        for (var pause = 0; revision < wanted; pause = Math.Min((2 * pause) + 1, PollMillisecondsMax))
+        {
+            if (time.GetElapsedTime(start) > StoreGateway.DeadlineMaximum + requests.Allowance)
+            {
+                return $"it is at revision {revision} of {wanted}";
+            }
+
+            await Task.Delay(TimeSpan.FromMilliseconds(pause), time, cancellationToken);
+            revision = (await ReadAsync(cancellationToken)).Revision;
+        }
+
+        return null;
+    }
+
+    private async Task<ReplicaResult> ReadAsync(CancellationToken cancellationToken)
+    {
+        var result = await store.RunAsync<ReplicaResult>(
+            Credentials.Node, new ReadReplicaState(), RequestKind.LinearizableRead, cancellationToken);
+        feeder.Use(it => it.Observe(result));
+        return result;
+    }
+}

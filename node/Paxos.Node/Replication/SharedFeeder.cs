@@ -1,0 +1,110 @@
+using Paxos.Node.Settings;
+using Paxos.Node.Telemetry;
+using Paxos.Protocol;
+using Paxos.Protocol.Replicating;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.Replication;
+
+/// <summary>The thread-safe wrapper of the <see cref="Feeder"/>. It also adds the feeder's verdict to the status and the log.</summary>
+internal sealed partial class SharedFeeder : IStatusContributor
+{
+    private readonly Lock gate = new();
+    private readonly List<(Pause Pause, TaskCompletionSource Ended)> pauses = [];
+    private readonly Feeder feeder;
+    private readonly TimeProvider time;
+    private readonly ILogger<SharedFeeder> logger;
+    private readonly long startedAt;
+    private ReplicaCondition logged = ReplicaCondition.Primary;
+
+    public SharedFeeder(NodeOptions options, TimeProvider time, ILogger<SharedFeeder> logger)
+    {
+        this.time = time;
+        this.logger = logger;
+        startedAt = time.GetTimestamp();
+        Options = new FeederOptions(options.Name, string.Join(',', options.Replica.Urls))
+        {
+            EntryBytesMax = Math.Min(options.MaxRequestBytes, StoreLimits.EntryBytesMax),
+        };
+        feeder = new Feeder(Options);
+    }
+
+    public FeederOptions Options { get; }
+
+    /// <summary>0 until the node has joined its cluster.</summary>
+    public ulong ClusterId { get; set; }
+
+    /// <summary>Gives the feeder an input, and ends the pauses whose condition holds afterwards.</summary>
+    public T Use<T>(Func<Feeder, T> input)
+    {
+        lock (gate)
+        {
+            var now = new Instant((long)time.GetElapsedTime(startedAt).TotalMilliseconds);
+            feeder.Update(now, time.GetUtcNow().ToUnixTimeMilliseconds(), ClusterId);
+            var output = input(feeder);
+            foreach (var (_, ended) in pauses.Where(it => it.Pause.Until()))
+            {
+                ended.TrySetResult();
+            }
+
+            return output;
+        }
+    }
+
+    public void Use(Action<Feeder> input) => Use(it =>
+    {
+        input(it);
+        return true;
+    });
+
+    public async Task WaitAsync(Pause pause, CancellationToken cancellationToken)
+    {
+        var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        Use(_ => pauses.Add((pause, ended)));
+        await ended.Task.WaitAsync(TimeSpan.FromMilliseconds(pause.Milliseconds), time, cancellationToken)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        Use(_ => pauses.RemoveAll(it => it.Ended == ended));
+    }
+
+    public NodeStatus AddTo(NodeStatus status)
+    {
+        var (known, health, holdsWrites) = Use(it => (it.Known, it.Health, it.HoldsWrites));
+        var state = known?.State ?? ReplicaState.Initial;
+        if (health.Condition != logged && !holdsWrites)
+        {
+            logged = health.Condition;
+            LogCondition(health.IsHealthy ? LogLevel.Information : LogLevel.Warning, health.Condition, health.Sentence);
+        }
+
+        if (!state.IsReplica && Options.Source.Length == 0)
+        {
+            return status;
+        }
+
+        var compared = state.Report.Compared;
+        return status with
+        {
+            Warnings = health.IsHealthy ? status.Warnings : [.. status.Warnings, $"Replication: {health.Sentence}."],
+            Service = state.IsReplica && status.Service.State < ClusterHealthState.ReadsOnly
+                ? status.Service with { Sentence = $"{status.Service.Sentence}; it is a read-only replica ({health.Condition})" }
+                : status.Service,
+            Replica = new ReplicaStatus
+            {
+                ReadOnly = state.IsReplica || holdsWrites,
+                State = health.Condition,
+                Healthy = health.IsHealthy,
+                Sentence = health.Sentence,
+                Source = state.IsReplica ? state.Source : Options.Source,
+                Revision = known?.Revision ?? 0,
+                SourceRevision = state.IsReplica ? Math.Max(known!.Revision, state.Report.SourceRevision) : 0,
+                LagMilliseconds = health.LagMilliseconds,
+                ComparedAt = compared.At == 0 ? null : DateTimeOffset.FromUnixTimeMilliseconds(compared.At),
+                ComparedRevision = compared.Revision,
+                Feeder = state.Feeder,
+            },
+        };
+    }
+
+    [LoggerMessage(EventId = 3801, Message = "Replication is in the state {State}: {Sentence}.")]
+    private partial void LogCondition(LogLevel level, ReplicaCondition state, string sentence);
+}

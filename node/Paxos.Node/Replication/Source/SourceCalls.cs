@@ -1,0 +1,159 @@
+using System.Diagnostics;
+using Google.Protobuf;
+using Grpc.Core;
+using Paxos.Node.ClientApi.Etcd;
+using Paxos.Node.Protos.Etcd;
+using Paxos.Node.Settings;
+using Paxos.Protocol.Replicating;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.Replication.Source;
+
+/// <summary>Translates the feeder's calls, except for its watch, into the source's API.</summary>
+internal sealed class SourceCalls(SourceConnection source, SourceIdentity target)
+{
+    private const int ConcurrentLeaseReads = 128;
+
+    public async Task RunAsync(SourceCall call)
+    {
+        // Another cluster may have taken the address, and must not be fenced. The read also brings a lagging member up to date.
+        if (call is SetSourceAlarm or CommandSource or ReadSourceLeases or ReadSourceUsers or ReadSourceMembers)
+        {
+            await source.IdentifyAsync(target);
+        }
+
+        await (call switch
+        {
+            ProbeSource it => SetAsync(it, ProbeAsync()),
+            ReadSourceRange it => SetAsync(it, ReadRangeAsync(it)),
+            CountSourceKeys it => SetAsync(it, CountAsync(it.Revision)),
+            ReadSourceLeases it => SetAsync(it, source.Kind == SourceKind.Paxos ? ReadGrantsAsync() : ReadLeasesAsync(it.Known)),
+            ReadUsersVersion it => SetAsync(it, new SourceUsers(source, target).ReadVersionAsync()),
+            ReadSourceUsers it => SetAsync(it, new SourceUsers(source, target).ReadAsync()),
+            ReadSourceQuotas it => SetAsync(it, ReadQuotasAsync()),
+            ReadSourceMembers it => SetAsync(it, ReadMembersAsync()),
+            SetSourceAlarm it => SetAlarmAsync(it),
+            CommandSource it => source.ExchangeAsync<ReplicaResult>(it.Operation, target),
+            _ => throw new UnreachableException($"Unknown call: {call.GetType().Name}."),
+        });
+    }
+
+    private static async Task SetAsync<TResult>(SourceCall<TResult> call, Task<TResult> result) => call.Result = await result;
+
+    private async Task<SourceProbe> ProbeAsync()
+    {
+        var probe = await source.IdentifyAsync(target);
+        var maintenance = new Maintenance.MaintenanceClient(source.Channel);
+
+        // Listing alarms is a write to etcd's log, so the status says first whether there are any.
+        if (probe.Kind != SourceKind.Etcd || (await source.CallAsync(call => maintenance.StatusAsync(new(), call))).Errors.Count == 0)
+        {
+            return probe;
+        }
+
+        var listed = await source.CallAsync(call => maintenance.AlarmAsync(new(), call));
+        return probe with { Alarms = [.. listed.Alarms.Where(it => it.Alarm == AlarmType.Corrupt).Select(it => it.MemberID)] };
+    }
+
+    private async Task<SourcePage> ReadRangeAsync(ReadSourceRange read)
+    {
+        var request = new RangeRequest
+        {
+            Key = ByteString.CopyFrom(read.Range.From.Span),
+            RangeEnd = ByteString.CopyFrom(read.Range.RangeEnd.Span),
+            Revision = read.Revision,
+            Limit = read.Limit,
+        };
+        try
+        {
+            var response = await RangeAsync(request);
+            return new SourcePage([.. response.Kvs.Select(WatchReader.ToEntry)], response.More);
+        }
+        catch (RpcException failure) when (failure.Status.Detail == EtcdStatus.Compacted.Detail)
+        {
+            return new SourcePage([], More: false) { IsCompacted = true };
+        }
+        catch (RpcException failure) when (IsTooLarge(failure.Status))
+        {
+            return new SourcePage([], More: false) { IsTooLarge = true };
+        }
+
+        // The texts of .NET's limit for receiving and of Go's for sending.
+        static bool IsTooLarge(Status status) => status.StatusCode == StatusCode.ResourceExhausted
+            && (status.Detail.Contains("maximum configured message size", StringComparison.Ordinal)
+                || status.Detail.Contains("larger than max", StringComparison.Ordinal));
+    }
+
+    private async Task<long> CountAsync(long revision)
+    {
+        var all = SourceConnection.ZeroKey;
+        return (await RangeAsync(new RangeRequest { Key = all, RangeEnd = all, Revision = revision, CountOnly = true })).Count;
+    }
+
+    private async Task<RangeResponse> RangeAsync(RangeRequest request)
+    {
+        var response = await source.CallAsync(call => source.Kv.RangeAsync(request, call), SourceConnection.LongTimeout);
+        source.Check(response.Header, target);
+        return response;
+    }
+
+    // Pages overlap by one lease, because the id after the last may not exist as a number.
+    private async Task<IReadOnlyList<LeaseGrant>> ReadGrantsAsync()
+    {
+        var leases = new List<LeaseGrant>();
+        for (var isComplete = false; !isComplete;)
+        {
+            var from = leases is [.., var last] ? last.Id : long.MinValue;
+            var page = (await source.ExchangeAsync<ReplicaResult>(new ReadLeaseGrants(from), target)).Leases;
+            leases.AddRange(leases.Count == 0 ? page : page.Where(lease => lease.Id != from));
+            isComplete = page.Count < ReadLeaseGrants.CountMax;
+        }
+
+        return leases;
+    }
+
+    private async Task<IReadOnlyList<LeaseGrant>> ReadLeasesAsync(IReadOnlySet<long> known)
+    {
+        var client = new Protos.Etcd.Lease.LeaseClient(source.Channel);
+        var listed = await source.CallAsync(call => client.LeaseLeasesAsync(new(), call), SourceConnection.LongTimeout);
+        source.Check(listed.Header, target);
+        var ids = listed.Leases.ToLookup(lease => known.Contains(lease.ID), lease => lease.ID);
+        var leases = ids[true].Select(id => new LeaseGrant(id, Seconds: 0)).ToList();
+        foreach (var chunk in ids[false].Chunk(ConcurrentLeaseReads))
+        {
+            var reads = chunk.Select(id => source.CallAsync(call => client.LeaseTimeToLiveAsync(new() { ID = id }, call)));
+
+            // A lease that has ended since the listing has no granted time.
+            leases.AddRange((await Task.WhenAll(reads)).Where(it => it.GrantedTTL > 0).Select(it => new LeaseGrant(it.ID, it.GrantedTTL)));
+        }
+
+        return leases;
+    }
+
+    private async Task<IReadOnlyList<PrefixQuota>> ReadQuotasAsync() => source.Kind == SourceKind.Paxos
+        ? [.. (await source.ExchangeAsync<QuotasResult>(new QuotasOperation(), target)).Quotas.Select(use => use.Quota)]
+        : [];
+
+    private async Task<string> ReadMembersAsync()
+    {
+        if (source.Kind != SourceKind.Etcd)
+        {
+            return "";
+        }
+
+        var listed = await source.CallAsync(call => new Cluster.ClusterClient(source.Channel).MemberListAsync(new(), call));
+        var urls = listed.Members.SelectMany(member => member.ClientURLs).Where(ReplicaSettings.IsUrl);
+        return string.Join(',', urls.Distinct().Take(2 * ReplicaSettings.UrlsMax));
+    }
+
+    private Task<AlarmResponse> SetAlarmAsync(SetSourceAlarm alarm)
+    {
+        var request = new AlarmRequest
+        {
+            Action = alarm.IsRaised ? AlarmRequest.Types.AlarmAction.Activate : AlarmRequest.Types.AlarmAction.Deactivate,
+            MemberID = alarm.MemberId,
+            Alarm = AlarmType.Corrupt,
+        };
+        return source.CallAsync(call => new Maintenance.MaintenanceClient(source.Channel).AlarmAsync(request, call));
+    }
+}

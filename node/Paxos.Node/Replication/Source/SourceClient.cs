@@ -1,0 +1,157 @@
+using Grpc.Core;
+using Paxos.Node.Protos.Etcd;
+using Paxos.Node.Settings;
+using Paxos.Protocol.Replicating;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.Replication.Source;
+
+/// <summary>Keeps a connection to the member of the source that responded first, until a probe fails on it. Thread-safe.</summary>
+internal sealed class SourceClient(ReplicaOptions options) : IDisposable
+{
+    // Writers wait for it if a stopped member's host drops packets. It allows for a handshake at round trips of 600 ms.
+    private static readonly TimeSpan StopCheckTimeout = TimeSpan.FromSeconds(2.5);
+
+    private readonly string configured = string.Join(',', options.Urls);
+    private readonly System.Threading.Lock gate = new();
+    private Task<SourceConnection>? current;
+
+    /// <returns>Why the work failed; null if it did not.</returns>
+    public async Task<ReplicaProblem?> RunAsync(SourceIdentity target, Func<SourceConnection, Task> work) =>
+        await RunAsync(Connect(target), work);
+
+    /// <summary>Runs a read that tests the member. If an open connection fails it, all members are tried.</summary>
+    public async Task<ReplicaProblem?> ProbeAsync(SourceIdentity target, Func<SourceConnection, Task> read)
+    {
+        var connecting = Connect(target);
+        var wasOpen = connecting.IsCompletedSuccessfully;
+        if (await RunAsync(connecting, read) is not { } problem)
+        {
+            return null;
+        }
+
+        Close(connecting);
+        return wasOpen ? await RunAsync(target, read) : problem;
+    }
+
+    /// <summary>Finds the URLs at which a member of the source still runs, with or without a leader.</summary>
+    /// <param name="members">The URLs that its members advertise.</param>
+    public async Task<IReadOnlyList<string>> FindRespondingAsync(SourceIdentity target, string members)
+    {
+        var given = ListUrls(target).Select(candidate => candidate.Url).ToList();
+
+        // A remote member's loopback address would be this machine's.
+        var advertised = Split(members).Where(url => !new Uri(url).IsLoopback || given.Exists(it => new Uri(it).IsLoopback));
+        var checks = given.Union(advertised).Select(async url => await RespondsAsync(url, target.ClusterId) ? url : null);
+        return [.. (await Task.WhenAll(checks)).OfType<string>()];
+    }
+
+    /// <summary>Closes the connection. A later call opens a new one.</summary>
+    public void Dispose() => Close(current);
+
+    private static IEnumerable<string> Split(string urls) => urls.Split(',').Where(ReplicaSettings.IsUrl).Select(url => url.TrimEnd('/'));
+
+    private static async Task<ReplicaProblem?> RunAsync(Task<SourceConnection> connecting, Func<SourceConnection, Task> work)
+    {
+        SourceConnection? connection = null;
+        try
+        {
+            connection = await connecting;
+            await work(connection);
+            return null;
+        }
+        catch (Exception failure) when (SourceException.IsExpected(failure))
+        {
+            return SourceException.Describe(failure, connection?.Url ?? "");
+        }
+    }
+
+    private Task<SourceConnection> Connect(SourceIdentity target)
+    {
+        lock (gate)
+        {
+            if (current is { IsCompletedSuccessfully: true, Result.Urls: var urls } && urls != configured && !UsesState(target, urls))
+            {
+                Close(current);
+            }
+
+            return current = current is { IsFaulted: false } ? current : Task.Run(() => RaceAsync(target));
+        }
+    }
+
+    private void Close(Task<SourceConnection>? connecting)
+    {
+        lock (gate)
+        {
+            current = current == connecting ? null : current;
+        }
+
+        connecting?.ContinueWith(
+            it => it.Result.Dispose(), CancellationToken.None, TaskContinuationOptions.OnlyOnRanToCompletion, TaskScheduler.Default);
+    }
+
+    // Until the source's cluster id is known, only one list is used, so that the source is not a matter of chance.
+    private bool UsesState(SourceIdentity target, string urls) => urls == target.Urls && (configured.Length == 0 || target.ClusterId != 0);
+
+    private IEnumerable<(string Url, string Urls)> ListUrls(SourceIdentity target) =>
+        new[] { configured, UsesState(target, target.Urls) ? target.Urls : "" }
+            .SelectMany(Split, (urls, url) => (Url: url, Urls: urls))
+            .DistinctBy(candidate => candidate.Url);
+
+    private async Task<SourceConnection> RaceAsync(SourceIdentity target)
+    {
+        var attempts = ListUrls(target).Select(candidate => OpenAsync(candidate.Url, candidate.Urls, target)).ToList();
+        await foreach (var attempt in Task.WhenEach(attempts))
+        {
+            if (attempt.Exception?.InnerException is not SourceException)
+            {
+                attempts.FindAll(other => other != attempt).ForEach(Close);
+                return await attempt;
+            }
+        }
+
+        // A member that refuses says more than one that is down.
+        throw attempts.Select(attempt => (SourceException)attempt.Exception!.InnerException!).MaxBy(it => it.Problem.Condition)
+            ?? new SourceException(new(ReplicaCondition.SourceUnreachable, "no URL of it is known"));
+    }
+
+    private async Task<SourceConnection> OpenAsync(string url, string urls, SourceIdentity target)
+    {
+        SourceConnection? connection = null;
+        try
+        {
+            connection = new SourceConnection(url, urls, options);
+            await connection.IdentifyAsync(target);
+            return connection;
+        }
+        catch (Exception failure) when (SourceException.IsExpected(failure))
+        {
+            connection?.Dispose();
+            throw new SourceException(SourceException.Describe(failure, url));
+        }
+    }
+
+    // The member list needs neither a leader nor, in most versions, a login. A refusal also shows that a member runs.
+    private async Task<bool> RespondsAsync(string url, ulong clusterId)
+    {
+        var hasRefused = false;
+        try
+        {
+            using var connection = new SourceConnection(url, url, options);
+            var cluster = new Cluster.ClusterClient(connection.Channel);
+            try
+            {
+                return (await cluster.MemberListAsync(new(), deadline: DateTime.UtcNow + StopCheckTimeout)).Header?.ClusterId == clusterId;
+            }
+            catch (RpcException failure) when (SourceException.IsAboutLogin(failure.Status))
+            {
+                hasRefused = true;
+                return (await connection.CallAsync(call => cluster.MemberListAsync(new(), call))).Header?.ClusterId == clusterId;
+            }
+        }
+        catch (Exception failure) when (SourceException.IsExpected(failure))
+        {
+            return hasRefused || SourceException.Describe(failure, url).Condition == ReplicaCondition.SourceDenied;
+        }
+    }
+}

@@ -1,0 +1,52 @@
+using System.Security.Authentication;
+using Google.Protobuf;
+using Grpc.Core;
+using Paxos.Node.Network.Tls;
+using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.Replication.Source;
+
+/// <summary>A call to the source has failed, and the kind of problem is known.</summary>
+internal sealed class SourceException(ReplicaProblem problem) : Exception(problem.Detail)
+{
+    // The text is replicated with every heartbeat.
+    private const int DetailLengthMax = 400;
+
+    public ReplicaProblem Problem => problem;
+
+    /// <summary>Whether the source, the network or a file can cause an exception. Any other is a bug.</summary>
+    public static bool IsExpected(Exception failure) => failure is SourceException or RpcException or HttpRequestException or IOException
+        or OperationCanceledException or ObjectDisposedException or InvalidDataException or InvalidProtocolBufferException
+        or EncodingException or TlsFileException;
+
+    /// <summary>Whether the source has refused the user or the token.</summary>
+    public static bool IsAboutLogin(Status status) => status.StatusCode is StatusCode.Unauthenticated or StatusCode.PermissionDenied
+        || status.Detail is "etcdserver: user name is empty" or "etcdserver: revision of auth store is old"
+            or "etcdserver: user name not found"
+        || status.Detail.StartsWith("auth: ", StringComparison.Ordinal)
+        || status.Detail.StartsWith("etcdserver: authentication failed", StringComparison.Ordinal);
+
+    public static ReplicaProblem Describe(Exception failure, string url)
+    {
+        if (failure is SourceException known)
+        {
+            return known.Problem;
+        }
+
+        var cause = (failure as RpcException)?.Status.DebugException ?? failure;
+        var text = cause switch
+        {
+            OperationCanceledException or RpcException { StatusCode: StatusCode.DeadlineExceeded } => "no response in time",
+            ObjectDisposedException => "the connection was closed",
+            RpcException refusal => refusal.Status.Detail,
+            _ => cause.GetBaseException().Message,
+        };
+
+        // In TLS 1.3 a server refuses a client's certificate after the handshake, with an alert.
+        var isDenied = failure is TlsFileException || (failure is RpcException { Status: var status } && IsAboutLogin(status))
+            || cause.InnerException is AuthenticationException || text.Contains(" alert ", StringComparison.Ordinal);
+        var printable = string.Concat(text.Take(DetailLengthMax).Select(character => char.IsControl(character) ? ' ' : character));
+        return new(isDenied ? ReplicaCondition.SourceDenied : ReplicaCondition.SourceUnreachable, $"{url}: {printable}");
+    }
+}

@@ -1,0 +1,68 @@
+using Paxos.Protocol.Store;
+
+namespace Paxos.Protocol.Replicating;
+
+/// <summary>Copies the keys, and then applies the changes of a watch on all keys. The store's revision is the only checkpoint.</summary>
+internal sealed class ChangeStream(FeederContext context) : FeederWorker(context, FeederTask.Changes)
+{
+    private const long StallMillisecondsMin = 5_000;
+    private const long StallMillisecondsMax = 120_000;
+
+    // It doubles, because an etcd may need long for the first response from a large history.
+    private long stallMilliseconds = StallMillisecondsMin;
+
+    // The source's oldest revision, if the last watch was cancelled because of it.
+    private long compactRevision;
+
+    private protected override IEnumerable<FeederCall> Work()
+    {
+        if (!Tenure.MayFollow)
+        {
+            return [Wait(IdleMilliseconds, () => Tenure.MayFollow)];
+        }
+
+        return State.Stage == ReplicaStage.Copying ? new InitialCopy(Context, this).Run() : Follow();
+    }
+
+    private IEnumerable<FeederCall> Follow()
+    {
+        // The last applied revision is read again, so that the store notices a source that has rewritten it.
+        yield return new OpenSourceWatch(compactRevision == Context.Revision + 1 ? compactRevision : Context.Revision);
+        compactRevision = 0;
+        var continues = false;
+        var heardAt = Context.Now;
+        while (State.Fault is null)
+        {
+            var read = new ReadSourceChanges();
+            yield return read;
+            compactRevision = read.Result.CompactRevision;
+            if (compactRevision > 0)
+            {
+                yield return compactRevision > Context.Revision + 1 ? Stop(ReplicaCondition.SourceCompacted, compactRevision) : Wait(0);
+                yield break;
+            }
+
+            var revisionBefore = Context.Revision;
+            if (read.Result.Changes.Count > 0)
+            {
+                yield return Entries.FindTooLarge(read.Result.Changes, Context.Options.EntryBytesMax) is { } tooLarge
+                    ? Fail(ReplicaCondition.TooLarge, tooLarge)
+                    : Write(new ApplyChanges(read.Result.Changes, continues, read.Result.IsComplete));
+                continues = !read.Result.IsComplete;
+                heardAt = Context.Now;
+            }
+
+            if (Context.Revision > revisionBefore || Context.Revision >= Tenure.Report.SourceRevision)
+            {
+                ClearProblem();
+                heardAt = Context.Now;
+                stallMilliseconds = StallMillisecondsMin;
+            }
+            else if (Context.Now.Since(heardAt) > stallMilliseconds)
+            {
+                stallMilliseconds = Math.Min(2 * stallMilliseconds, StallMillisecondsMax);
+                yield return Fail(ReplicaCondition.SourceUnreachable, $"the watch has not delivered revision {Context.Revision + 1}");
+            }
+        }
+    }
+}

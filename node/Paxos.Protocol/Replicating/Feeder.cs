@@ -1,0 +1,48 @@
+using Paxos.Protocol.Store;
+
+namespace Paxos.Protocol.Replicating;
+
+/// <summary>
+/// A client node's part in replicating another cluster; see replica.md. The host runs all <see cref="Routines"/> side by side, one call of
+/// each at a time, and gives one input at a time.
+/// </summary>
+public sealed class Feeder
+{
+    private readonly FeederContext context;
+    private readonly FeederElection election;
+
+    /// <summary>A feeder that has not read the store yet.</summary>
+    public Feeder(FeederOptions options)
+    {
+        context = new FeederContext(options);
+        election = new FeederElection(context);
+        Routines = [election, new SourceMonitor(context), new ChangeStream(context), new Switchover(context), new StoreComparison(context)];
+    }
+
+    /// <summary>The routines.</summary>
+    public IReadOnlyList<FeederRoutine> Routines { get; }
+
+    /// <summary>The newest result of the store; null before the first.</summary>
+    public ReplicaResult? Known => context.Known;
+
+    /// <summary>The verdict on the replication.</summary>
+    public ReplicaHealth Health => ReplicaHealth.Of(context, election);
+
+    /// <summary>Whether writes must wait, because one would keep a new cluster from becoming a replica.</summary>
+    public bool HoldsWrites => context.Options.Source.Length > 0 && context.Known is not { IsBlank: false };
+
+    /// <summary>Sets what the host knows. It precedes every other input.</summary>
+    /// <param name="date">Unix time in milliseconds.</param>
+    public void Update(Instant now, long date, ulong clusterId)
+    {
+        context.Now = now;
+        context.Date = date;
+        context.ClusterId = clusterId;
+    }
+
+    /// <summary>Takes a result that the host has obtained for another purpose.</summary>
+    public void Observe(ReplicaResult result) => context.Observe(result);
+
+    /// <summary>Says that the cluster may have been fenced. A cluster that accepts writes does not poll, so that it can be idle.</summary>
+    public void Refresh() => election.IsStale = true;
+}

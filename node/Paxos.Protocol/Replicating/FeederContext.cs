@@ -1,0 +1,46 @@
+using Paxos.Protocol.Store;
+
+namespace Paxos.Protocol.Replicating;
+
+/// <summary>What the routines of one client node share.</summary>
+internal sealed class FeederContext(FeederOptions options)
+{
+    public FeederOptions Options => options;
+
+    public Instant Now { get; set; }
+
+    /// <summary>Unix time in milliseconds.</summary>
+    public long Date { get; set; }
+
+    public ulong ClusterId { get; set; }
+
+    /// <summary>The newest result of the store; null before the first.</summary>
+    public ReplicaResult? Known { get; private set; }
+
+    /// <summary>When the replicated state was last seen to change.</summary>
+    public Instant ChangedAt { get; private set; }
+
+    /// <summary>How long the last command took, which allows for a slow cluster.</summary>
+    public long WriteMilliseconds { get; set; }
+
+    /// <summary>Null unless this node is the feeder.</summary>
+    public Tenure? Tenure { get; set; }
+
+    public ReplicaState State => Known?.State ?? ReplicaState.Initial;
+
+    public long Revision => Known?.Revision ?? 0;
+
+    public SourceIdentity Source => new(State.Source, State.SourceId, ClusterId);
+
+    public void Observe(ReplicaResult result)
+    {
+        if (result.State.Sequence < State.Sequence)
+        {
+            return;
+        }
+
+        ChangedAt = result.State.Sequence > State.Sequence ? Now : ChangedAt;
+        Known = result with { Leases = [], Digest = null };
+        Tenure = Tenure?.Epoch == State.Epoch ? Tenure : null;
+    }
+}

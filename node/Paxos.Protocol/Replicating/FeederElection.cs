@@ -1,0 +1,125 @@
+using Paxos.Protocol.Store;
+
+namespace Paxos.Protocol.Replicating;
+
+/// <summary>
+/// Runs on every client node: reads the replica's state, makes a new cluster a replica, and takes over from a feeder that is silent or
+/// cannot reach the source. On the feeder it writes the heartbeat.
+/// </summary>
+internal sealed class FeederElection(FeederContext context) : FeederRoutine(context)
+{
+    public const long HeartbeatMilliseconds = 1_000;
+
+    private const long TakeoverMillisecondsMin = 3_000;
+    private const long TakeoverMillisecondsMax = 60_000;
+    private const long RecheckMilliseconds = 10_000;
+
+    private Instant readableSince;
+
+    /// <summary>Whether the state of a cluster that accepts writes should be read again.</summary>
+    public bool IsStale { get; set; }
+
+    /// <summary>Why this node cannot use its store; null if it can.</summary>
+    public ReplicaProblem? Problem { get; private set; }
+
+    /// <summary>Whether the configured source was seen to be a replica of this cluster.</summary>
+    public bool NamesOwnReplica { get; private set; }
+
+    /// <summary>
+    /// The silence after which the feeder is replaced. It allows for slow writes, or nodes would depose each other forever.
+    /// </summary>
+    public long TakeoverMilliseconds => Math.Min(TakeoverMillisecondsMin + (4 * Context.WriteMilliseconds), TakeoverMillisecondsMax);
+
+    private protected override IEnumerable<FeederCall> Run() => Context.Tenure is { } tenure ? SendHeartbeat(tenure) : StandBy();
+
+    private protected override IEnumerable<FeederCall> Recover(FeederCall failed, ReplicaProblem problem)
+    {
+        if (failed is StoreCall)
+        {
+            Problem = problem;
+            readableSince = Context.Now;
+        }
+
+        var sequence = State.Sequence;
+        if (failed is StoreCall && Context.Options.Source.Length == 0 && !State.IsReplica)
+        {
+            return [WaitAsPrimary(IdleMilliseconds)];
+        }
+
+        return [new Pause(failed is StoreCall || State.IsReplica ? HeartbeatMilliseconds : RecheckMilliseconds, HasChanged)];
+
+        bool HasChanged() => sequence == 0 && State.IsReplica;
+    }
+
+    private IEnumerable<FeederCall> SendHeartbeat(Tenure tenure)
+    {
+        var report = tenure.CreateReport();
+        yield return new StoreCall(new ReportProgress(tenure.Probe?.Urls ?? State.Source, report) { Epoch = tenure.Epoch });
+        Problem = null;
+        yield return new Pause(HeartbeatMilliseconds, () => Context.Tenure != tenure || HasNews());
+
+        bool HasNews() => tenure.Problem?.Condition != report.Problem?.Condition || tenure.Report.Compared != report.Compared
+            || tenure.Report.AwaitsPromotion != report.AwaitsPromotion;
+    }
+
+    private IEnumerable<FeederCall> StandBy()
+    {
+        IsStale = false;
+        var askedAt = Context.Now;
+        yield return new StoreCall(new ReadReplicaState());
+        Problem = null;
+        foreach (var call in State.IsReplica ? ConsiderTakeover(askedAt) : CheckSetting())
+        {
+            yield return call;
+        }
+    }
+
+    private IEnumerable<FeederCall> CheckSetting()
+    {
+        if (Context.Options.Source.Length == 0 || !State.IsInitial || NamesOwnReplica)
+        {
+            yield return WaitAsPrimary(IdleMilliseconds);
+        }
+        else if (Context.Known!.IsBlank)
+        {
+            yield return new StoreCall(new StartReplica(Context.Options.Source));
+        }
+        else
+        {
+            var probe = new ProbeSource();
+            yield return probe;
+            NamesOwnReplica = probe.Result.Replica.IsReplica && probe.Result.Replica.SourceId == Context.ClusterId;
+            yield return WaitAsPrimary(RecheckMilliseconds);
+        }
+    }
+
+    private Pause WaitAsPrimary(long milliseconds) => new(milliseconds, () => IsStale || State.IsReplica);
+
+    private IEnumerable<FeederCall> ConsiderTakeover(Instant askedAt)
+    {
+        var seen = State;
+        var isSilent = Math.Min(askedAt.Since(Context.ChangedAt), askedAt.Since(readableSince)) >= TakeoverMilliseconds;
+        if (seen.Feeder.Length > 0 && seen.Feeder != Context.Options.Name && !isSilent)
+        {
+            if (!seen.Report.IsCutOff)
+            {
+                yield return new Pause(HeartbeatMilliseconds, () => State.Epoch != seen.Epoch);
+                yield break;
+            }
+
+            yield return new ProbeSource();
+
+            // The source may have been away for both, so the feeder gets time to notice that it is back.
+            yield return new Pause(TakeoverMilliseconds, () => State.Epoch != seen.Epoch);
+            yield return new StoreCall(new ReadReplicaState());
+            if (!State.Report.IsCutOff)
+            {
+                yield break;
+            }
+        }
+
+        var claim = new StoreCall(new ClaimFeeder(Context.Options.Name, seen.Epoch));
+        yield return claim;
+        Context.Tenure = State.Epoch == claim.Result.State.Epoch ? new Tenure(Context) : null;
+    }
+}

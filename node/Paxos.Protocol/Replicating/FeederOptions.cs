@@ -1,0 +1,27 @@
+using Paxos.Protocol.Store;
+
+namespace Paxos.Protocol.Replicating;
+
+/// <summary>The settings of a client node's feeder.</summary>
+/// <param name="Name">The node's name.</param>
+/// <param name="Source">The URLs of the setting <c>replica-of</c>, separated by commas; empty without it.</param>
+public sealed record FeederOptions(string Name, string Source)
+{
+    /// <summary>The largest key with its value. The promoted cluster would refuse to update a larger one.</summary>
+    public int EntryBytesMax { get; init; } = StoreLimits.EntryBytesMax;
+
+    /// <summary>The size of a command, unless one entry is larger.</summary>
+    public int CommandBytes { get; init; } = 1 << 20;
+
+    /// <summary>The maximum number of keys that one range requests from the source.</summary>
+    public int PageKeys { get; init; } = 2_000;
+
+    /// <summary>
+    /// How many past revisions the first copy includes, so that quiet watches can resume at the replica. The limit protects etcd, which
+    /// reads all remaining history for every 1,000 revisions that it sends.
+    /// </summary>
+    public long HistoryRevisions { get; init; } = 50_000;
+
+    /// <summary>The time between two comparisons.</summary>
+    public long ComparisonPauseMilliseconds { get; init; } = 600_000;
+}

@@ -1,0 +1,99 @@
+using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Engine;
+
+namespace Paxos.Protocol.Replicating;
+
+/// <summary>Copies the source's keys at one revision, page by page through the log. A new feeder continues behind the last key.</summary>
+internal sealed class InitialCopy(FeederContext context, FeederWorker worker)
+{
+    private const int FirstPageKeys = 16;
+    private const int CommandsPerPage = 4;
+
+    public IEnumerable<FeederCall> Run() => context.State.BaseRevision == context.Revision ? CopyPages() : Begin();
+
+    private IEnumerable<FeederCall> Begin()
+    {
+        var probe = new ProbeSource();
+        yield return probe;
+        var lowest = context.Revision == KeyValueStore.FirstRevision ? KeyValueStore.FirstRevision : context.State.BaseRevision;
+        var high = probe.Result.Revision;
+        if (high < lowest)
+        {
+            yield return worker.Fail(ReplicaCondition.SourceRestored, ReplicaHealth.DescribeLowRevision(high, lowest));
+        }
+
+        // Search for the oldest readable revision. A later attempt takes no history, to have the most time until the next compaction.
+        var low = Math.Max(lowest, high - (context.State.BaseRevision == 0 ? context.Options.HistoryRevisions : 1));
+        for (var revision = low; low < high; revision = (low + high) / 2)
+        {
+            var read = new ReadSourceRange(new(Entries.FirstKey, default), revision, Limit: 1);
+            yield return read;
+            (low, high) = read.Result.IsCompacted ? (revision + 1, high) : (low, revision);
+        }
+
+        yield return worker.Write(new BeginCopy(probe.Result.ClusterId, low));
+        worker.ClearProblem();
+    }
+
+    private IEnumerable<FeederCall> CopyPages()
+    {
+        var from = Entries.FirstKey;
+        for (var next = from; !next.IsEmpty;)
+        {
+            from = next;
+            var copied = new StoreCall(new ReadKeyDigest(from, long.MaxValue));
+            yield return copied;
+            next = copied.Result.Digest!.Next;
+        }
+
+        for (var limit = (long)Math.Min(FirstPageKeys, context.Options.PageKeys); !from.IsEmpty;)
+        {
+            var read = new ReadSourceRange(new(from, KeyRange.Unbounded), context.Revision, limit);
+            yield return read;
+            var page = read.Result;
+            if (page.IsTooLarge && limit > 1)
+            {
+                limit = Math.Max(1, limit / 16);
+                continue;
+            }
+
+            foreach (var call in CopyPage(page))
+            {
+                yield return call;
+            }
+
+            // The source has no limit in bytes, so the number of keys follows their size.
+            var fitting = limit * CommandsPerPage * context.Options.CommandBytes / Math.Max(1, page.Keys.Sum(Entries.BytesOf));
+            limit = Math.Clamp(fitting, 1, Math.Min(2 * limit, context.Options.PageKeys));
+            from = page is { More: true, Keys: [.., var last] } ? (byte[])[.. last.Key.Span, 0] : [];
+        }
+
+        yield return worker.MoveTo(ReplicaStage.Replaying);
+    }
+
+    private IEnumerable<FeederCall> CopyPage(SourcePage page)
+    {
+        if (page.IsCompacted)
+        {
+            yield return worker.Stop(ReplicaCondition.SourceCompacted, context.Revision);
+        }
+
+        var tooLarge = page.IsTooLarge
+            ? $"a value of the source has more than {StoreLimits.EntryBytesMax} bytes: shrink it, and run 'paxosctl replica reinit'"
+            : Entries.FindTooLarge(page.Keys, context.Options.EntryBytesMax);
+        if (tooLarge is not null)
+        {
+            yield return worker.Fail(ReplicaCondition.TooLarge, tooLarge);
+        }
+
+        foreach (var part in Entries.Split(page.Keys, Entries.BytesOf, context.Options.CommandBytes))
+        {
+            var keysBefore = context.Known!.Keys;
+            yield return worker.Write(new CopyKeys(part));
+            if (context.Known.Keys > keysBefore)
+            {
+                worker.ClearProblem();
+            }
+        }
+    }
+}

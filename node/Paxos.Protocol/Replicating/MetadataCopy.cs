@@ -1,0 +1,117 @@
+using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Engine;
+
+namespace Paxos.Protocol.Replicating;
+
+/// <summary>Copies what a watch does not report: leases, users and quotas.</summary>
+internal sealed class MetadataCopy(FeederContext context, FeederWorker worker)
+{
+    private const long DayMilliseconds = 86_400_000;
+    private const int LeaseBytes = 64;
+
+    private Tenure Tenure => worker.Tenure;
+
+    /// <param name="isFinal">Whether the source is fenced. Every time to live is read again then, because ids can be reused.</param>
+    public IEnumerable<FeederCall> CopyLeases(bool isFinal)
+    {
+        var own = new SortedDictionary<long, long>();
+        for (long? from = long.MinValue; from is not null;)
+        {
+            var page = new StoreCall(new ReadLeaseGrants(from.Value));
+            yield return page;
+            foreach (var lease in page.Result.Leases)
+            {
+                own[lease.Id] = lease.Seconds;
+            }
+
+            from = page.Result.Leases.Count == ReadLeaseGrants.CountMax ? page.Result.Leases[^1].Id : null;
+        }
+
+        var read = new ReadSourceLeases(own.Where(lease => !isFinal && lease.Value > 0).Select(lease => lease.Key).ToHashSet());
+        yield return read;
+        var changes = new List<LeaseGrant>();
+        foreach (var lease in read.Result)
+        {
+            own.Remove(lease.Id, out var seconds);
+            if (lease.Seconds > 0 && Math.Max(lease.Seconds, StoreLimits.LeaseSecondsMin) != seconds)
+            {
+                changes.Add(lease);
+            }
+        }
+
+        changes.AddRange(own.Keys.Select(id => new LeaseGrant(id, Seconds: 0)));
+        foreach (var part in Entries.Split(changes, _ => LeaseBytes, context.Options.CommandBytes))
+        {
+            yield return worker.Write(new CopyLeases(part, isFinal));
+        }
+    }
+
+    /// <param name="needsPasswords">Whether to copy even an unchanged version, if that may hide a changed password.</param>
+    public IEnumerable<FeederCall> CopyUsers(bool needsPasswords)
+    {
+        var check = new ReadUsersVersion();
+        yield return check;
+        var (version, isExact) = check.Result;
+        var isDue = needsPasswords || Math.Abs(context.Date - Tenure.Report.UsersCopiedAt) > DayMilliseconds;
+        if (Tenure.Report.UsersCopiedAt != 0 && version == Tenure.Report.UsersVersion && (isExact || !isDue))
+        {
+            yield break;
+        }
+
+        var read = new ReadSourceUsers();
+        yield return read;
+        var access = Normalize(read.Result);
+        if (BackupLoader.Check(access) is { } refusal)
+        {
+            yield return worker.Fail(ReplicaCondition.TooLarge, $"the users cannot be copied. {refusal.Message} Change them at the source");
+        }
+
+        foreach (var page in ToPages(access))
+        {
+            yield return worker.Write(page);
+        }
+
+        Tenure.Report = Tenure.Report with { UsersVersion = version, UsersCopiedAt = context.Date };
+    }
+
+    public IEnumerable<FeederCall> CopyQuotas()
+    {
+        var read = new ReadSourceQuotas();
+        yield return read;
+        if (Tenure.Quotas?.Select(Describe).SequenceEqual(read.Result.Select(Describe)) != true)
+        {
+            Tenure.Quotas = null;
+            yield return worker.Write(new CopyQuotas(read.Result));
+            Tenure.Quotas = read.Result;
+        }
+
+        static (string, long, bool) Describe(PrefixQuota it) => (Convert.ToHexString(it.Prefix.Span), it.BytesMax, it.IsManaged);
+    }
+
+    private static BackupAccess Normalize(BackupAccess access)
+    {
+        var revision = Math.Max(access.State.Revision, AccessState.Initial.Revision + 1);
+        return new BackupAccess(
+            access.State.IsEnabled ? new(revision, revision, access.State.TokenKey) : AccessState.Initial with { Revision = revision },
+            [.. access.Roles.OrderBy(role => role.Name, StringComparer.Ordinal)],
+            [.. access.Users.OrderBy(user => user.Name, StringComparer.Ordinal)]);
+    }
+
+    // Roles and users share pages, so that a usual table changes in one command.
+    private IEnumerable<CopyUsers> ToPages(BackupAccess access)
+    {
+        object[] entries = [.. access.Roles, .. access.Users];
+        var parts = Entries.Split(entries, it => it is User user ? user.Bytes : ((UserRole)it).Bytes, context.Options.CommandBytes)
+            .DefaultIfEmpty([])
+            .ToList();
+        var afterRole = "";
+        var afterUser = "";
+        foreach (var part in parts)
+        {
+            var page = new BackupAccess(access.State, [.. part.OfType<UserRole>()], [.. part.OfType<User>()]);
+            yield return new CopyUsers(page, afterRole, afterUser, IsLast: part == parts[^1]);
+            afterRole = page.Roles is [.., var role] ? role.Name : afterRole;
+            afterUser = page.Users is [.., var user] ? user.Name : afterUser;
+        }
+    }
+}

@@ -1,0 +1,121 @@
+using Paxos.Protocol.Store;
+
+namespace Paxos.Protocol.Replicating;
+
+/// <summary>The verdict on a replication, which every status prints and on which a fence is refused.</summary>
+/// <param name="Sentence">The condition as text, with the next step.</param>
+public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
+{
+    private const long LagMillisecondsMax = 10_000;
+    private const int CopyRestartsMax = 2;
+    private const string Reinitialize = "run 'paxosctl replica reinit' to copy the source again";
+
+    /// <summary>See <see cref="FeederReport.LagMilliseconds"/>.</summary>
+    public long LagMilliseconds { get; init; }
+
+    /// <summary>Whether nobody has to act.</summary>
+    public bool IsHealthy => Condition < ReplicaCondition.Lagging;
+
+    internal static ReplicaHealth Of(FeederContext context, FeederElection election)
+    {
+        var state = context.State;
+        if (!state.IsReplica)
+        {
+            return OfPrimary(context, election);
+        }
+
+        // A report is read up to two heartbeats after it was made. Beyond that, the silence is lag.
+        var silence = context.Now.Since(context.ChangedAt);
+        var lag = state.Report.LagMilliseconds + Math.Max(0, silence - (2 * FeederElection.HeartbeatMilliseconds));
+        var problem = silence > 3 * election.TakeoverMilliseconds
+            ? new ReplicaProblem(ReplicaCondition.NoFeeder, $"no feeder has reported for {silence / 1_000} s")
+            : state.Report.Problem;
+        var health = state switch
+        {
+            { Fault: { } fault } => Of(fault, context.Revision),
+            _ when election.Problem is { } own => Of(own, state),
+            { Stage: not ReplicaStage.Fenced } when problem is not null => Of(problem, state),
+            _ => OfStage(context.Known!, lag),
+        };
+        return health with { LagMilliseconds = lag };
+    }
+
+    internal static string DescribeLowRevision(long revision, long needed) =>
+        $"a new copy needs the source at revision {needed} or later, because a store's revision never decreases, and it is at {revision}: "
+        + "wait for more writes, or recreate the replica with empty data folders";
+
+    private static ReplicaHealth OfPrimary(FeederContext context, FeederElection election)
+    {
+        var source = context.Options.Source;
+        if (source.Length == 0 || !context.State.IsInitial || election.NamesOwnReplica)
+        {
+            return new(ReplicaCondition.Primary, "the cluster is not a replica, and accepts writes");
+        }
+
+        if (context.Known is { IsBlank: false })
+        {
+            return new(
+                ReplicaCondition.Ignored,
+                $"replica-of is ignored, because the store has data of its own: to replicate {source}, start all nodes with empty data "
+                + "folders; otherwise remove the setting");
+        }
+
+        return Of(election.Problem ?? new(ReplicaCondition.NoFeeder, "the node has not read the store yet"), context.State);
+    }
+
+    private static ReplicaHealth Of(ReplicaFault fault, long revision)
+    {
+        var finding = fault.Condition switch
+        {
+            ReplicaCondition.SourceCompacted => $"the source has compacted its history before revision {fault.Revision}",
+            ReplicaCondition.SourceRestored => $"the source has lost or rewritten revision {fault.Revision}, as after a restore",
+            _ => $"the replica and its source differ at revision {fault.Revision}",
+        };
+        return new(
+            fault.Condition,
+            $"{finding}. The replica keeps its data at revision {revision}: {Reinitialize}, "
+            + "or 'paxosctl replica promote --force' if the replica's data is the better");
+    }
+
+    private static ReplicaHealth Of(ReplicaProblem problem, ReplicaState state)
+    {
+        var detail = problem.Detail.TrimEnd('.');
+        var ifLost = state.IsCopying ? "" : "; if the source is lost, run 'paxosctl replica promote --force'";
+        return new(problem.Condition, problem.Condition switch
+        {
+            ReplicaCondition.SourceUnreachable => $"the source is unavailable ({detail}): check it, the network and replica-of{ifLost}",
+            ReplicaCondition.SourceDenied => $"the replica has no access to its source ({detail}): check replica-ca-file, "
+                + "replica-cert-file and replica-password-file, and that the user has the role root",
+            ReplicaCondition.SourceReplaced => $"{detail}: correct replica-of, or {Reinitialize}",
+            ReplicaCondition.SourceIsSelf => $"{detail}: set replica-of to the client URLs of another cluster",
+            ReplicaCondition.NoSpace => $"the source's data does not fit: raise the replica's limit. The replica {detail}",
+            ReplicaCondition.NoFeeder => $"nothing is replicated ({detail}): check this cluster with 'paxosctl status'",
+            _ => detail,
+        });
+    }
+
+    private static ReplicaHealth OfStage(ReplicaResult known, long lag) => known.State switch
+    {
+        { IsCopying: true, CopyRestarts: > CopyRestartsMax and var restarts } => new(
+            ReplicaCondition.SourceCompacted,
+            $"the source's compactions have overtaken the copy {restarts} times: let the source keep its history for longer"),
+        { Stage: ReplicaStage.Copying } it => new(ReplicaCondition.Copying, $"copying {it.Source}: {known.Keys} keys so far"),
+        { Stage: ReplicaStage.Replaying } it => new(
+            ReplicaCondition.Copying, $"copying the users, leases and history of {it.Source}: at revision {known.Revision}"),
+        { Stage: ReplicaStage.Checking } it => new(
+            ReplicaCondition.Checking, $"checking before the fence: {it.Report.ComparingKeys} of {known.Keys} keys are compared"),
+        { Stage: ReplicaStage.Fencing } => new(ReplicaCondition.Fencing, "fencing the source, and copying its last changes"),
+        { Stage: ReplicaStage.Fenced } it => new(
+            ReplicaCondition.Fenced,
+            $"the source is fenced, and both are equal at revision {known.Revision}. Neither accepts writes: "
+            + (it.Report.Kind == SourceKind.Etcd ? "stop etcd and " : "")
+            + "run 'paxosctl replica promote', or 'paxosctl replica fence --undo'"),
+        { Stage: ReplicaStage.Unfencing } => new(ReplicaCondition.Unfencing, "lifting the fence"),
+        { Report.AwaitsPromotion: true } it => new(
+            ReplicaCondition.AwaitingPromotion,
+            $"this cluster is fenced by {it.Source}: run 'paxosctl replica promote' or 'paxosctl replica fence --undo' there"),
+        _ when lag > LagMillisecondsMax => new(
+            ReplicaCondition.Lagging, $"the replica is {lag / 1_000} s behind its source: check the network, and the load of both"),
+        var it => new(ReplicaCondition.Streaming, $"replicating {it.Source}"),
+    };
+}

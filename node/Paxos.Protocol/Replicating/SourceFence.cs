@@ -1,0 +1,55 @@
+using Paxos.Protocol.Store;
+
+namespace Paxos.Protocol.Replicating;
+
+/// <summary>
+/// How each kind of source is fenced. An etcd gets an alarm CORRUPT, whose member id names the replica and the term. So a late request to
+/// clear an old alarm cannot lift a newer fence. A cluster of this store is demoted.
+/// </summary>
+internal static class SourceFence
+{
+    private const ulong TermMask = (1 << 20) - 1;
+
+    public static SourceCall Raise(SourceKind kind, ulong ownId, ReplicaState state) => kind == SourceKind.Etcd
+        ? new SetSourceAlarm(AlarmId(ownId, state.Term), IsRaised: true)
+        : new CommandSource(new DemoteSource(ownId, state.OwnUrls, state.Term));
+
+    public static SourceCall Lift(SourceKind kind, ulong ownId, long term) => kind == SourceKind.Etcd
+        ? new SetSourceAlarm(AlarmId(ownId, term), IsRaised: false)
+        : new CommandSource(new ResumeSource(ownId, term));
+
+    /// <summary>The terms in which this cluster has fenced the source.</summary>
+    public static IEnumerable<long> FindTerms(SourceProbe source, ulong ownId) =>
+        source.Replica is { IsReplica: true, DemotedTerm: > 0 and var term } && source.Replica.SourceId == ownId
+            ? [term]
+            : source.Alarms.Where(alarm => IsOwn(alarm, ownId)).Select(alarm => (long)(alarm & TermMask));
+
+    /// <summary>Whether the source is the successor that has fenced this cluster, and has not accepted writes since.</summary>
+    public static bool AwaitsPromotion(SourceProbe source, ReplicaState own) =>
+        source.Replica.IsReplica && source.Replica.DemotedTerm < own.DemotedTerm;
+
+    /// <summary>Whether etcd is corrupt, or fenced by another replica that may be promoted.</summary>
+    public static bool HasForeignAlarm(SourceProbe source, ulong ownId) => source.Alarms.Any(alarm => !IsOwn(alarm, ownId));
+
+    /// <summary>Why the source cannot be fenced now; empty if it can.</summary>
+    public static string FindObstacle(SourceProbe source, ulong ownId)
+    {
+        if (source.Kind == SourceKind.OlderPaxos)
+        {
+            return "the source is older than 0.6.0, and cannot be fenced: upgrade all of its nodes";
+        }
+
+        if (source.Replica.IsReplica)
+        {
+            return $"the source is itself a replica of {source.Replica.Source}: promote it first";
+        }
+
+        return HasForeignAlarm(source, ownId)
+            ? "the source has the alarm CORRUPT, by damage or by another replica's fence: repair it, or undo that fence"
+            : "";
+    }
+
+    private static ulong AlarmId(ulong ownId, long term) => (ownId & ~TermMask) | (ulong)term;
+
+    private static bool IsOwn(ulong alarm, ulong ownId) => (alarm & ~TermMask) == (ownId & ~TermMask);
+}

@@ -1,0 +1,68 @@
+using Paxos.Protocol.Store;
+
+namespace Paxos.Protocol.Replicating;
+
+/// <summary>Probes the source: measures the lag, and notices a source that was restored or a fence that is not as it should be.</summary>
+internal sealed class SourceMonitor(FeederContext context) : FeederWorker(context, FeederTask.Monitor)
+{
+    public const long IntervalMilliseconds = 500;
+
+    // The readers of a demoted cluster wait until it follows its successor.
+    private const long PromotionPollMilliseconds = 50;
+
+    private protected override long RetryMillisecondsMax => 1_000;
+
+    private protected override IEnumerable<FeederCall> Work()
+    {
+        var before = Context.Known!;
+        var startedAt = Context.Now;
+        var probe = new ProbeSource();
+        yield return probe;
+        var source = probe.Result;
+        var awaitsPromotion = SourceFence.AwaitsPromotion(source, State);
+        if (!awaitsPromotion && source.Revision < before.Revision && State is { Fault: null, Stage: not ReplicaStage.Copying })
+        {
+            Tenure.Probe = null;
+            yield return Stop(ReplicaCondition.SourceRestored, before.Revision);
+        }
+
+        ClearProblem();
+        Tenure.Probe = source;
+        Tenure.AddSample(source.Revision, startedAt);
+        Tenure.Report = Tenure.Report with
+        {
+            Kind = State.HoldsFence ? Tenure.Report.Kind : source.Kind,
+            SourceRevision = Math.Max(source.Revision, Tenure.Report.SourceRevision),
+            AwaitsPromotion = awaitsPromotion,
+            FenceObstacle = SourceFence.FindObstacle(source, Context.ClusterId),
+            Problem = null,
+            IsCutOff = false,
+        };
+        if (!awaitsPromotion && CorrectFence(before.State, source) is { } correction)
+        {
+            yield return correction;
+        }
+
+        yield return Wait(awaitsPromotion ? PromotionPollMilliseconds : IntervalMilliseconds);
+    }
+
+    private protected override FeederCall? OnProblem(ReplicaProblem problem)
+    {
+        Tenure.Probe = null;
+        Tenure.Report = Tenure.Report with { IsCutOff = true };
+        return null;
+    }
+
+    private FeederCall? CorrectFence(ReplicaState before, SourceProbe source)
+    {
+        var terms = SourceFence.FindTerms(source, Context.ClusterId).ToList();
+        if (before.Stage == ReplicaStage.Fenced && State.HoldsFence && before.Term == State.Term && !terms.Contains(State.Term))
+        {
+            return MoveTo(ReplicaStage.Unfencing, "it was lifted at the source");
+        }
+
+        // A delayed request can fence the source after its term was abandoned.
+        var abandoned = terms.Find(term => term < State.Term || (term == State.Term && !State.HoldsFence));
+        return abandoned > State.DemotedTerm ? SourceFence.Lift(source.Kind, Context.ClusterId, abandoned) : null;
+    }
+}

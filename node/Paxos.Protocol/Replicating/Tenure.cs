@@ -1,0 +1,77 @@
+using Paxos.Protocol.Store;
+
+namespace Paxos.Protocol.Replicating;
+
+/// <summary>What a client node learns while it is the feeder of one epoch.</summary>
+internal sealed class Tenure
+{
+    private const int SamplesMax = 1_024;
+
+    private readonly FeederContext context;
+
+    // Revisions of the source that the replica has not reached yet, with the time at which each was requested.
+    private readonly Queue<(long Revision, Instant At)> unreached = new();
+    private Instant currentAt;
+
+    public Tenure(FeederContext context)
+    {
+        this.context = context;
+        Epoch = context.State.Epoch;
+        Report = context.State.Report with { IsCutOff = false };
+        currentAt = context.Now.Plus(Report.CurrentAt == 0 ? 0 : -Math.Max(Report.LagMilliseconds, context.Date - Report.CurrentAt));
+    }
+
+    public long Epoch { get; }
+
+    /// <summary>The next report, except for what <see cref="CreateReport"/> computes.</summary>
+    public FeederReport Report { get; set; }
+
+    /// <summary>The result of the last probe; null before the first, and after one that failed.</summary>
+    public SourceProbe? Probe { get; set; }
+
+    /// <summary>The current problem of each routine that has one.</summary>
+    public SortedDictionary<FeederTask, ReplicaProblem> Problems { get; } = [];
+
+    /// <summary>The quotas that were last copied; null before the first copy.</summary>
+    public IReadOnlyList<PrefixQuota>? Quotas { get; set; }
+
+    /// <summary>Until the first probe, the previous feeder's problem stays visible.</summary>
+    public ReplicaProblem? Problem => Problems.Values.FirstOrDefault() ?? Report.Problem;
+
+    /// <summary>Whether anything may be copied from the source.</summary>
+    public bool MayFollow => Probe is not null && !Report.AwaitsPromotion && context.State.Fault is null;
+
+    public void AddSample(long revision, Instant requestedAt)
+    {
+        if (unreached.Count < SamplesMax)
+        {
+            unreached.Enqueue((revision, requestedAt));
+        }
+    }
+
+    public FeederReport CreateReport()
+    {
+        var isFollowing = context.State is { Fault: null, Stage: not ReplicaStage.Copying };
+        while (isFollowing && unreached.TryPeek(out var sample) && sample.Revision <= context.Revision)
+        {
+            currentAt = unreached.Dequeue().At;
+        }
+
+        // A fenced source does not change, even if it is stopped.
+        currentAt = context.State.Stage == ReplicaStage.Fenced ? context.Now : currentAt;
+        var age = context.Now.Since(currentAt);
+
+        // The time between two probes is not lag.
+        var lag = Math.Max(0, age - SourceMonitor.IntervalMilliseconds);
+        return Report with { Problem = Problem, LagMilliseconds = lag, CurrentAt = context.Date - age };
+    }
+}
+
+/// <summary>The routines of the feeder. If several have a problem, the first one's is reported.</summary>
+internal enum FeederTask
+{
+    Monitor,
+    Changes,
+    Switchover,
+    Comparison,
+}

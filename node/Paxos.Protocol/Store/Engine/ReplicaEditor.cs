@@ -1,0 +1,226 @@
+using System.Diagnostics;
+
+namespace Paxos.Protocol.Store.Engine;
+
+/// <summary>
+/// Executes a <see cref="ReplicaOperation"/>, and owns the <see cref="ReplicaState"/>. A command that does not fit the state is ignored, so
+/// every one may be late or repeated. Each method returns the next state, or null to ignore its command.
+/// </summary>
+internal sealed class ReplicaEditor
+{
+    private readonly KeyValueStore store;
+    private readonly KeySpace keys;
+    private readonly ReplicaLeases leases;
+
+    public ReplicaEditor(KeyValueStore store, LeaseTable leaseTable)
+    {
+        this.store = store;
+        keys = store.KeySpace;
+        leases = new ReplicaLeases(leaseTable);
+        Changes = new ReplicaChanges(keys, leases);
+    }
+
+    public ReplicaState State { get; set; } = ReplicaState.Initial;
+
+    public ReplicaChanges Changes { get; }
+
+    /// <param name="untilRevision">For a restore: later revisions are left out.</param>
+    public ReplicaResult Run(ReplicaOperation operation, bool hasAlarm, long untilRevision)
+    {
+        var isAccepted = operation is ReplicaQuery;
+        if (!isAccepted && (State.IsReplica ? RunAsReplica(operation, untilRevision) : RunAsPrimary(operation)) is { } next)
+        {
+            Changes.Staged = next.Epoch == State.Epoch && next.Fault is null ? Changes.Staged : [];
+            State = next with { Sequence = State.Sequence + 1 };
+            isAccepted = true;
+        }
+
+        return new ReplicaResult(store.Revision, store.KeyCount, State, isAccepted, store.IsBlank, hasAlarm)
+        {
+            Leases = operation is ReadLeaseGrants page ? leases.List(page.From) : [],
+            Digest = operation is ReadKeyDigest query ? KeyDigests.Read(keys.Keys, query) : null,
+        };
+    }
+
+    private static ReplicaState AbandonFence(ReplicaState state, string failure) => state.Stage switch
+    {
+        ReplicaStage.Checking => state with { Stage = ReplicaStage.Streaming, FenceFailure = failure },
+        ReplicaStage.Fencing or ReplicaStage.Fenced => state with { Stage = ReplicaStage.Unfencing, FenceFailure = failure },
+        _ => state,
+    };
+
+    private ReplicaState? RunAsPrimary(ReplicaOperation operation) => operation switch
+    {
+        StartReplica it when store.IsBlank => Enter(ReplicaStage.Copying) with { Source = it.Source },
+        DemoteSource it when it.Term > State.Term => Enter(ReplicaStage.Streaming) with
+        {
+            Source = it.SuccessorUrls,
+            SourceId = it.SuccessorId,
+            Term = it.Term,
+            DemotedTerm = it.Term,
+            Report = new() { Kind = SourceKind.Paxos, AwaitsPromotion = true },
+        },
+        ResumeSource it when it.Term > State.Term => State with { Term = it.Term },
+        _ => null,
+    };
+
+    private ReplicaState? RunAsReplica(ReplicaOperation operation, long untilRevision) => operation switch
+    {
+        FeederCommand it when it.Epoch == State.Epoch => Run(it, untilRevision),
+        ClaimFeeder it when it.Epoch == State.Epoch => Claim(it.Name),
+        RequestFence it when State is { Stage: ReplicaStage.Streaming, Fault: null } =>
+            State with { Stage = ReplicaStage.Checking, OwnUrls = it.OwnUrls, FenceFailure = "" },
+        RequestUnfence => AbandonFence(State, "it was undone"),
+
+        // A revision is skipped, so that every watch learns that its history is compacted.
+        ReinitializeReplica it when it.Term == State.Term && !State.HoldsFence =>
+            Enter(ReplicaStage.Copying) with { SourceId = 0, DemotedTerm = 0, BaseRevision = store.Revision + 2 },
+        PromoteReplica it when it.Term == State.Term && State.Stage == ReplicaStage.Fenced => Promote(),
+        ForcePromotion it when !State.IsCopying && it.Revision > store.Revision => Force(it.Revision),
+        ResumeSource it when it.SuccessorId == State.SourceId && it.Term == State.DemotedTerm => Promote(),
+        _ => null,
+    };
+
+    private ReplicaState? Run(FeederCommand command, long untilRevision) => command switch
+    {
+        ReportProgress it => State with { Source = it.Source, Report = it.Report },
+        ChangeStage it => it.From == State.Stage && it.Term == State.Term ? Change(it) : null,
+        _ when State.Fault is not null => null,
+        StopReplication it => Stop(it.Fault),
+        BeginCopy it => Begin(it),
+        CopyKeys it => Copy(it),
+        ApplyChanges it => State.Stage == ReplicaStage.Copying ? null : Apply(it, untilRevision),
+        CopyLeases it => Copy(it),
+        CopyUsers it => Copy(it),
+        CopyQuotas it => Copy(it),
+        _ => throw new UnreachableException($"Unknown operation type: {command.GetType().Name}."),
+    };
+
+    // The new epoch deposes the feeder.
+    private ReplicaState Enter(ReplicaStage stage) => new()
+    {
+        Stage = stage,
+        Source = State.Source,
+        SourceId = State.SourceId,
+        Term = State.Term,
+        DemotedTerm = State.DemotedTerm,
+        Epoch = State.Epoch + 1,
+    };
+
+    // Interrupted checks are not resumed, or the source could be fenced hours after anybody asked for it.
+    private ReplicaState Claim(string name)
+    {
+        var isInterrupted = State.Stage == ReplicaStage.Checking && State.Feeder.Length > 0;
+        var next = State with { Feeder = name, Epoch = State.Epoch + 1 };
+        return isInterrupted ? AbandonFence(next, "its checks were interrupted") : next;
+    }
+
+    private ReplicaState Promote()
+    {
+        leases.Restart(store.ClusterTime);
+        return Enter(ReplicaStage.Primary) with { Report = new() { Kind = State.Report.Kind } };
+    }
+
+    private ReplicaState Force(long revision)
+    {
+        keys.Advance(revision);
+        return Promote();
+    }
+
+    private ReplicaState? Change(ChangeStage change)
+    {
+        if (State.IsCopying && State.BaseRevision > store.Revision)
+        {
+            return null;
+        }
+
+        // The copy lacks the deletions of its own revision, so no watch may start there.
+        if (change.From == ReplicaStage.Replaying && keys.CompactRevision == State.BaseRevision && store.Revision > State.BaseRevision)
+        {
+            keys.Compact(State.BaseRevision + 1);
+        }
+
+        var failure = change.Failure.Length > 0 ? change.Failure : State.FenceFailure;
+        return State with { Stage = change.To, Term = change.NextTerm, FenceFailure = failure, Report = change.Report };
+    }
+
+    private ReplicaState Stop(ReplicaFault fault) => State.IsCopying
+        ? Enter(ReplicaStage.Copying) with
+        {
+            BaseRevision = Math.Max(State.BaseRevision, store.Revision + 2),
+            CopyRestarts = State.CopyRestarts + 1,
+        }
+        : AbandonFence(State with { Fault = fault }, "the replication has stopped");
+
+    private ReplicaState? Begin(BeginCopy copy)
+    {
+        // The old keys are deleted at the next revision, which must be below the copy's to be compacted away.
+        var isEmpty = store.Revision == KeyValueStore.FirstRevision;
+        if (State.Stage != ReplicaStage.Copying || copy.Revision < store.Revision + (isEmpty ? 0 : 2))
+        {
+            return null;
+        }
+
+        keys.Keys.From(default).Where(history => history.IsLive).ToList().ForEach(keys.Delete);
+        if (copy.Revision > KeyValueStore.FirstRevision)
+        {
+            keys.Advance(copy.Revision);
+        }
+
+        while (store.IsSweeping)
+        {
+            store.Sweep();
+        }
+
+        return State with { SourceId = copy.SourceId, BaseRevision = copy.Revision };
+    }
+
+    private ReplicaState? Copy(CopyKeys page)
+    {
+        if (State.Stage != ReplicaStage.Copying || page.Keys.Any(entry => entry.ModRevision > store.Revision))
+        {
+            return null;
+        }
+
+        foreach (var entry in page.Keys.Where(entry => keys.Keys.Find(entry.Key.Span) is null))
+        {
+            leases.Ensure(entry.Lease);
+            keys.Load(entry);
+        }
+
+        return State;
+    }
+
+    private ReplicaState Apply(ApplyChanges command, long untilRevision)
+    {
+        var breaksFence = State.Stage == ReplicaStage.Fenced && command.Changes.Any(change => change.ModRevision > store.Revision);
+        if (Changes.Apply(command, untilRevision) is { } fault)
+        {
+            return Stop(fault);
+        }
+
+        return breaksFence ? AbandonFence(State, "the source has changed since") : State;
+    }
+
+    private ReplicaState Copy(CopyLeases command)
+    {
+        leases.Copy(command);
+        return State;
+    }
+
+    private ReplicaState Copy(CopyUsers command)
+    {
+        store.Restore(ReplicaUsers.Copy(store.Access, command));
+        return State;
+    }
+
+    private ReplicaState Copy(CopyQuotas command)
+    {
+        foreach (var quota in keys.Quotas.Quotas.Select(old => old with { BytesMax = 0 }).Concat(command.Quotas))
+        {
+            keys.Quotas.Set(quota, keys.Keys);
+        }
+
+        return State;
+    }
+}
