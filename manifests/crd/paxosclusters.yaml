@@ -6535,7 +6535,7 @@ spec:
                     type: string
                     format: date-time
               replica:
-                description: "The state of replication from another cluster. Present with spec.replicaOf, and after a switchover."
+                description: "The state of replication from another cluster. Present with spec.replicaOf, and on a fenced source."
                 type: object
                 properties:
                   state:

@@ -69,7 +69,10 @@ internal static class StatusText
     {
         if (findings.Status.Service is { } sentence)
         {
-            var role = findings.Status.Replica?.ReadOnly == true ? " It is a read-only replica." : "";
+            // The summary is the leader's, which knows of replication only if it is a client node too.
+            var role = findings.Status.Replica?.ReadOnly == true && !sentence.Contains("read-only replica", StringComparison.Ordinal)
+                ? " It is a read-only replica."
+                : "";
             return $"The cluster {sentence.TrimEnd('.')}.{role}";
         }
 

@@ -16,6 +16,10 @@ public static class NodeReplica
     /// <summary>Whether a reported state proves that a cluster accepts writes although it names a source.</summary>
     public static bool IsPrimary(string? state) => state is "Primary" or "Ignored";
 
+    /// <summary>Nodes describe the state without a capital letter and a full stop.</summary>
+    public static string ToSentence(string? text) =>
+        string.IsNullOrEmpty(text) ? "" : $"{char.ToUpperInvariant(text[0])}{text[1..].TrimEnd('.')}.";
+
     public static IReadOnlyList<NodeSecret> SecretsOf(ClusterSpec spec)
     {
         var source = spec.ReplicaOf;

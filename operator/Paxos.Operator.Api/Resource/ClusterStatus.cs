@@ -32,7 +32,7 @@ public sealed record ClusterStatus
     [Field("What this cluster was restored from, or that spec.bootstrap was ignored. Absent if it never had spec.bootstrap.")]
     public RestoreStatus? Restore { get; init; }
 
-    [Field("The state of replication from another cluster. Present with spec.replicaOf, and after a switchover.")]
+    [Field("The state of replication from another cluster. Present with spec.replicaOf, and on a fenced source.")]
     public ReplicationStatus? Replica { get; init; }
 
     [Field("Whether the cluster has been bootstrapped. After that, an acceptor with an empty disk can only join it, and never forms a new "

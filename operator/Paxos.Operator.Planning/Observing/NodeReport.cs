@@ -60,7 +60,7 @@ public sealed partial record NodeReport
     /// <summary>Null unless the node is a learner with an archive.</summary>
     public ArchiveReport? Archive { get; init; }
 
-    /// <summary>Null unless the node is a client node of a cluster that names a source, or has been a replica.</summary>
+    /// <summary>Null unless the node is a client node of a cluster that names a source, or is a replica.</summary>
     public ReplicaReport? Replica { get; init; }
 
     /// <summary>The file system of its data folder; null for a diskless node, and before version 0.6.0.</summary>

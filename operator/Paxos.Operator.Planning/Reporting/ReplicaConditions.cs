@@ -25,7 +25,8 @@ public static class ReplicaConditions
             return view.Replica.MayBeReadOnly ? previous : null;
         }
 
-        var status = new ReplicationStatus { State = report.State, Message = report.Sentence, Source = report.Source };
+        var message = NodeReplica.ToSentence(report.Sentence);
+        var status = new ReplicationStatus { State = report.State, Message = message, Source = report.Source };
         if (!report.ReadOnly)
         {
             return status;

@@ -40,7 +40,8 @@ internal static class Application
     public static async Task<string> PutAsync(
         this TestCluster cluster, ClientTls? tls, string key, string? user = null, string password = "")
     {
-        var address = (await cluster.PodsAsync()).First(pod => pod.IsClient).Address;
+        var address = (await cluster.PodsAsync())
+            .First(pod => pod.IsClient && pod.Name.StartsWith($"{cluster.Name}-", StringComparison.Ordinal)).Address;
         using var client = new StoreClient(address, 6001, StoreClient.LongTimeout, tls);
         var options = new CallOptions([], DateTime.UtcNow + TimeSpan.FromMinutes(1));
         try

@@ -94,7 +94,7 @@ public sealed class ReplicaTests
         simulation.PlanAndReport();
         Assert.Equal(("Replica", 500), (simulation.Cluster.Status.Phase, simulation.Cluster.Status.Replica!.Revision));
 
-        simulation.Replicas["client1"] = Streaming with { State = "Copying", Sentence = "It copies." };
+        simulation.Replicas["client1"] = Streaming with { State = "Copying", Sentence = "it copies" };
         simulation.Expect(Healthy, "Unknown", "Copying: It copies.");
     }
 
