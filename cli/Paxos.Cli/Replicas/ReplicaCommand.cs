@@ -37,12 +37,9 @@ internal static class ReplicaCommand
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {
             var replica = new ReplicaConnection(context);
-            var info = await replica.ReadAsync(cancellationToken);
-            if (parsed.GetValue(wait) is { } limit)
-            {
-                info = await replica.WaitAsync(ReplicaGoal.Copy, info, limit, cancellationToken);
-            }
-
+            var info = await (parsed.GetValue(wait) is { } limit
+                ? replica.WaitForCopyAsync(limit, cancellationToken)
+                : replica.ReadAsync(cancellationToken));
             ReplicaOutput.PrintStatus(context, info);
             if (!info.Healthy)
             {

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Grpc.Core;
-using Paxos.Api.Text;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
@@ -19,7 +18,8 @@ internal sealed class ReplicaConnection(CommandContext context)
     private static readonly TimeSpan OutageMax = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(50);
 
-    private volatile bool wasConnected;
+    // Endpoints that have never responded are probably wrong, so they are retried only for 'status --wait'.
+    private volatile bool expectsResponse;
 
     private delegate AsyncUnaryCall<ReplicaInfo> ReplicaCall(Replica.ReplicaClient client, CallOptions options);
 
@@ -33,6 +33,15 @@ internal sealed class ReplicaConnection(CommandContext context)
 
     public Task<ReplicaInfo> ReinitializeAsync(ReinitializeRequest request, CancellationToken cancellationToken) =>
         ChangeAsync((client, options) => client.ReinitializeAsync(request, options), request.DryRun, cancellationToken);
+
+    /// <summary>Waits for a healthy replica, whose nodes may still be starting.</summary>
+    public async Task<ReplicaInfo> WaitForCopyAsync(TimeSpan limit, CancellationToken cancellationToken)
+    {
+        var clock = Stopwatch.StartNew();
+        expectsResponse = true;
+        var info = await ReadAsync(limit < OutageMax ? limit : OutageMax, cancellationToken);
+        return await WaitAsync(ReplicaGoal.Copy, info, limit - clock.Elapsed, cancellationToken);
+    }
 
     /// <summary>Polls from the state <paramref name="info"/> on, and shows the progress.</summary>
     /// <exception cref="CommandFailure">The goal cannot be reached, or the wait ended before it was.</exception>
@@ -49,8 +58,7 @@ internal sealed class ReplicaConnection(CommandContext context)
 
             if (clock.Elapsed >= limit)
             {
-                throw CommandFailure.Unreachable(
-                    $"Not done after {DurationText.FormatAge(limit)}. {ReplicaText.State(info)} {goal.Advice}");
+                throw CommandFailure.Unreachable($"The time of --wait is over. {ReplicaText.State(info)} {goal.Advice}");
             }
 
             progress.Update();
@@ -93,7 +101,7 @@ internal sealed class ReplicaConnection(CommandContext context)
                 context.TimeoutOr(OutageMax),
                 cancellationToken);
         }
-        catch (CommandFailure failure) when (failure.ExitCode == PaxosctlExitCode.Unreachable && wasConnected && !isDryRun)
+        catch (CommandFailure failure) when (failure.ExitCode == PaxosctlExitCode.Unreachable && expectsResponse && !isDryRun)
         {
             throw CommandFailure.Unreachable($"{failure.Message} {UncertainText}");
         }
@@ -103,7 +111,6 @@ internal sealed class ReplicaConnection(CommandContext context)
         }
     }
 
-    // Endpoints that have never responded are probably wrong, so they are not retried.
     private async Task<ReplicaInfo> RetryAsync(Func<Task<Response>> send, TimeSpan retryTime, CancellationToken cancellationToken)
     {
         var clock = Stopwatch.StartNew();
@@ -115,7 +122,7 @@ internal sealed class ReplicaConnection(CommandContext context)
                 return response.Info ?? throw CommandFailure.Rejected(response.Refusal);
             }
             catch (CommandFailure failure)
-                when (failure.ExitCode == PaxosctlExitCode.Unreachable && wasConnected && clock.Elapsed < retryTime)
+                when (failure.ExitCode == PaxosctlExitCode.Unreachable && expectsResponse && clock.Elapsed < retryTime)
             {
                 await Task.Delay(RetryInterval, cancellationToken);
             }
@@ -140,7 +147,7 @@ internal sealed class ReplicaConnection(CommandContext context)
         {
             if (channel.IsHandshakeDone)
             {
-                wasConnected = true;
+                expectsResponse = true;
             }
         }
     }
