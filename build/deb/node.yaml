@@ -212,6 +212,26 @@ autoCompactionRetention: 1h
 # was written after the restore point. Must be a whole number from 0 to 2147483647.
 # bumpRevision: 1000000000
 
+# The client URLs of an etcd or of a cluster of this store, which a new cluster replicates; ignored if the store has
+# data of its own or was promoted. Client nodes read this setting, and those from here to replica-password-file. A
+# list; each item must be http://host:port or https://host:port, such as https://etcd1:2379. Default: none.
+# replicaOf:
+
+# The CAs of the source's certificates, as PEM. Must be a text that is not empty. Default: the system's CAs.
+# replicaCaFile:
+
+# The client certificate that is presented to the source, as PEM. Must be a text that is not empty. Default: none.
+# replicaCertFile:
+
+# The key of that certificate. Must be a text that is not empty. Default: none.
+# replicaKeyFile:
+
+# The user that logs in at the source; it needs the role root. Must be a text that is not empty.
+# replicaUser: root
+
+# A file with that user's password. Must be a text that is not empty. Default: no login.
+# replicaPasswordFile:
+
 # The certificate of the client ports and the web port, which then speak TLS: PEM, with any intermediates after it.
 # Must be a text that is not empty. Default: none.
 # certFile:

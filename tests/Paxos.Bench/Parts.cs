@@ -4,6 +4,7 @@ using Paxos.Bench.Goals;
 using Paxos.Bench.Growing;
 using Paxos.Bench.Output;
 using Paxos.Bench.Overload;
+using Paxos.Bench.Replicating;
 using Paxos.Bench.Rounds;
 using Paxos.Bench.Slowness;
 using Paxos.Bench.Stages;
@@ -16,7 +17,10 @@ namespace Paxos.Bench;
 internal sealed class Parts(BenchArguments arguments, TextWriter progress)
 {
     private static readonly string[] Comparing =
-        ["loads", "zones", "regions", "cloud", "pods", "requests", "paired", "memory", "failover", "absence", "lists", "flood", "large"];
+    [
+        "loads", "zones", "regions", "cloud", "pods", "requests", "paired", "memory", "failover", "absence", "lists", "flood", "large",
+        "replica", "replica-size",
+    ];
 
     private readonly OverloadParts overload = new(arguments, progress);
 
@@ -25,7 +29,7 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
     [
         "documented", "loads", "zones", "regions", "cloud", "pods", "requests", "memory", "failover", "absence", "lists", "flood",
         "fan-out", "greedy", "growth", "catch-up", "snapshots", "keys", "archive", "restore", "page", "usage", "large", "sizing",
-        "acceptors", "security", "operator", "stages",
+        "replica", "replica-size", "acceptors", "security", "operator", "stages",
     ];
 
     /// <summary>The versions of the other programs in a part, each after a semicolon.</summary>
@@ -77,6 +81,10 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
                 return Goals(await new Archiving(arguments.Rounds * 3, progress).MeasureAsync());
             case "restore":
                 return Goals(await new Restoring(arguments.Mebibytes, progress).MeasureAsync());
+            case "replica":
+                return Goals(await new ReplicaLag(arguments, Seconds(60), progress).MeasureAsync());
+            case "replica-size":
+                return Goals(await new ReplicaSize(arguments, progress).MeasureAsync());
             case "page":
                 return Goals(await PageCosts.MeasureAsync());
             case "usage":

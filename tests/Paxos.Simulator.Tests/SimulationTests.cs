@@ -49,6 +49,7 @@ public sealed class SimulationTests
     [Theory]
     [InlineData(Seed)]
     [InlineData((2 * SeedRun.KindSeeds) + Seed)]
+    [InlineData((12 * SeedRun.KindSeeds) + Seed)]
     public void The_same_seed_gives_the_same_trace_in_another_process(ulong seed)
     {
         var (exitCode, output) = SimulatorProgram.Run("--seed", $"{seed}");

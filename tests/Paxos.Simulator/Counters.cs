@@ -341,6 +341,20 @@ internal sealed class Counters
     /// <summary>Read indexes that named such a slot, or one that was not chosen yet.</summary>
     public long EarlyReads { get; set; }
 
+    /// <summary>Revisions of replicas that were compared with their source's.</summary>
+    public long ReplicatedRevisions { get; set; }
+
+    /// <summary>Promotions without force.</summary>
+    public long Switchovers { get; set; }
+
+    /// <summary>Commands that took effect although their callers had timed out.</summary>
+    public long LateCommands { get; set; }
+
+    /// <summary>Restarts from a snapshot in the middle of a revision.</summary>
+    public long StagedSnapshots { get; set; }
+
+    public long ReplicaBadDays { get; set; }
+
     /// <summary>Adds another run's counts to these.</summary>
     public void Add(Counters other)
     {
@@ -363,7 +377,7 @@ internal sealed class Counters
         [
             Properties[0].Name, nameof(AcceptorChanges), nameof(AccessChanges), nameof(Slices), nameof(QuotaChanges), nameof(ValuesRead),
             nameof(SlowRequests), nameof(LeasesJudged), nameof(Restores), nameof(EventsJudged), nameof(CreditWaits),
-            nameof(EarlySlots), "",
+            nameof(EarlySlots), nameof(ReplicatedRevisions), "",
         ];
         var expected = Properties
             .SkipWhile(property => property.Name != firsts[(int)kind])

@@ -38,4 +38,7 @@ internal enum RunKind
 
     /// <summary>Three nodes are apart from each other, so the leader forwards its votes and has many slots in flight.</summary>
     Distance,
+
+    /// <summary>Replica clusters follow an etcd or each other, through switchovers and bad days.</summary>
+    Replicas,
 }

@@ -92,10 +92,11 @@ assembly_of() {
   echo "tests/$1/bin/Release/net10.0/$1.dll"
 }
 
-# Each kind of simulation has a million seeds. Arguments: how many times 88 seeds, and the tier.
+# Each kind of simulation has a million seeds. Arguments: how many times 104 seeds, and the tier.
 start_seeds() {
   local kind first=$((1 + (PAXOS_SEED - 1) % 900000))
-  for kind in faults:10 changes:10 users:4 views:2 quotas:2 values:4 slow:4 leases:4 archive:8 watches:16 flow:8 distance:16; do
+  for kind in faults:10 changes:10 users:4 views:2 quotas:2 values:4 slow:4 leases:4 archive:8 watches:16 flow:8 distance:16 \
+    replicas:16; do
     start "$2-simulator-${kind%:*}" "$DOTNET" "$(assembly_of Paxos.Simulator)" --seeds $(($1 * ${kind#*:})) --first-seed "$first"
     first=$((first + 1000000))
   done

@@ -6,7 +6,7 @@ namespace Paxos.Protocol.Replicating;
 internal sealed class ChangeStream(FeederContext context) : FeederWorker(context, FeederTask.Changes)
 {
     private const long StallMillisecondsMin = 5_000;
-    private const long StallMillisecondsMax = 120_000;
+    private const long StallMillisecondsMax = 60_000;
 
     // It doubles, because an etcd may need long for the first response from a large history.
     private long stallMilliseconds = StallMillisecondsMin;

@@ -20,6 +20,9 @@ internal sealed class FeederContext(FeederOptions options)
     /// <summary>When the replicated state was last seen to change.</summary>
     public Instant ChangedAt { get; private set; }
 
+    /// <summary>Whether a report has arrived since this process first read the state. An earlier one may be of any age.</summary>
+    public bool HasSeenReport { get; private set; }
+
     /// <summary>How long the last command took, which allows for a slow cluster.</summary>
     public long WriteMilliseconds { get; set; }
 
@@ -39,6 +42,7 @@ internal sealed class FeederContext(FeederOptions options)
             return;
         }
 
+        HasSeenReport |= Known is not null && result.State.Report != State.Report;
         ChangedAt = result.State.Sequence > State.Sequence ? Now : ChangedAt;
         Known = result with { Leases = [], Digest = null };
         Tenure = Tenure?.Epoch == State.Epoch ? Tenure : null;

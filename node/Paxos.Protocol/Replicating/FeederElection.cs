@@ -28,7 +28,7 @@ internal sealed class FeederElection(FeederContext context) : FeederRoutine(cont
     /// <summary>
     /// The silence after which the feeder is replaced. It allows for slow writes, or nodes would depose each other forever.
     /// </summary>
-    public long TakeoverMilliseconds => Math.Min(TakeoverMillisecondsMin + (4 * Context.WriteMilliseconds), TakeoverMillisecondsMax);
+    public long TakeoverMilliseconds => Math.Min(TakeoverMillisecondsMin + (4 * State.Report.WriteMilliseconds), TakeoverMillisecondsMax);
 
     private protected override IEnumerable<FeederCall> Run() => Context.Tenure is { } tenure ? SendHeartbeat(tenure) : StandBy();
 

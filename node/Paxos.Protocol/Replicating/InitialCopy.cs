@@ -22,16 +22,15 @@ internal sealed class InitialCopy(FeederContext context, FeederWorker worker)
             yield return worker.Fail(ReplicaCondition.SourceRestored, ReplicaHealth.DescribeLowRevision(high, lowest));
         }
 
-        // Search for the oldest readable revision. A later attempt takes no history, to have the most time until the next compaction.
+        // A later attempt takes no history, to have the most time until the next compaction.
         var low = Math.Max(lowest, high - (context.State.BaseRevision == 0 ? context.Options.HistoryRevisions : 1));
-        for (var revision = low; low < high; revision = (low + high) / 2)
+        var oldest = new OldestRevisionSearch(low, high);
+        foreach (var call in oldest.Run())
         {
-            var read = new ReadSourceRange(new(Entries.FirstKey, default), revision, Limit: 1);
-            yield return read;
-            (low, high) = read.Result.IsCompacted ? (revision + 1, high) : (low, revision);
+            yield return call;
         }
 
-        yield return worker.Write(new BeginCopy(probe.Result.ClusterId, low));
+        yield return worker.Write(new BeginCopy(probe.Result.ClusterId, oldest.Found));
         worker.ClearProblem();
     }
 

@@ -3,7 +3,7 @@ using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Protocol.Replicating;
 
-/// <summary>Copies what a watch does not report: leases, users and quotas.</summary>
+/// <summary>Copies what a watch does not report: leases, users, quotas and compactions.</summary>
 internal sealed class MetadataCopy(FeederContext context, FeederWorker worker)
 {
     private const long DayMilliseconds = 86_400_000;
@@ -52,8 +52,9 @@ internal sealed class MetadataCopy(FeederContext context, FeederWorker worker)
         var check = new ReadUsersVersion();
         yield return check;
         var (version, isExact) = check.Result;
-        var isDue = needsPasswords || Math.Abs(context.Date - Tenure.Report.UsersCopiedAt) > DayMilliseconds;
-        if (Tenure.Report.UsersCopiedAt != 0 && version == Tenure.Report.UsersVersion && (isExact || !isDue))
+        var own = context.State.Users;
+        var isDue = needsPasswords || Math.Abs(context.Date - own.At) > DayMilliseconds;
+        if (own.At != 0 && version == own.Version && (isExact || !isDue))
         {
             yield break;
         }
@@ -66,12 +67,13 @@ internal sealed class MetadataCopy(FeederContext context, FeederWorker worker)
             yield return worker.Fail(ReplicaCondition.TooLarge, $"the users cannot be copied. {refusal.Message} Change them at the source");
         }
 
-        foreach (var page in ToPages(access))
+        // Users that changed during the download belong to no known version, and are copied again.
+        check = new ReadUsersVersion();
+        yield return check;
+        foreach (var page in ToPages(access, check.Result.Version == version ? new(version, context.Date) : default))
         {
             yield return worker.Write(page);
         }
-
-        Tenure.Report = Tenure.Report with { UsersVersion = version, UsersCopiedAt = context.Date };
     }
 
     public IEnumerable<FeederCall> CopyQuotas()
@@ -88,6 +90,23 @@ internal sealed class MetadataCopy(FeederContext context, FeederWorker worker)
         static (string, long, bool) Describe(PrefixQuota it) => (Convert.ToHexString(it.Prefix.Span), it.BytesMax, it.IsManaged);
     }
 
+    // Applications such as Kubernetes compact only the source, so the replica's history would otherwise grow without end.
+    public IEnumerable<FeederCall> CopyCompaction()
+    {
+        var own = Math.Max(context.Known!.CompactRevision, KeyValueStore.FirstRevision);
+        var revision = context.Revision;
+        var oldest = new OldestRevisionSearch(own, revision + 1);
+        foreach (var call in oldest.Run())
+        {
+            yield return call;
+        }
+
+        if (oldest.Found > own && oldest.Found <= revision)
+        {
+            yield return worker.Write(new CopyCompaction(oldest.Found));
+        }
+    }
+
     private static BackupAccess Normalize(BackupAccess access)
     {
         var revision = Math.Max(access.State.Revision, AccessState.Initial.Revision + 1);
@@ -98,7 +117,7 @@ internal sealed class MetadataCopy(FeederContext context, FeederWorker worker)
     }
 
     // Roles and users share pages, so that a usual table changes in one command.
-    private IEnumerable<CopyUsers> ToPages(BackupAccess access)
+    private IEnumerable<CopyUsers> ToPages(BackupAccess access, CopiedUsers copied)
     {
         object[] entries = [.. access.Roles, .. access.Users];
         var parts = Entries.Split(entries, it => it is User user ? user.Bytes : ((UserRole)it).Bytes, context.Options.CommandBytes)
@@ -109,7 +128,7 @@ internal sealed class MetadataCopy(FeederContext context, FeederWorker worker)
         foreach (var part in parts)
         {
             var page = new BackupAccess(access.State, [.. part.OfType<UserRole>()], [.. part.OfType<User>()]);
-            yield return new CopyUsers(page, afterRole, afterUser, IsLast: part == parts[^1]);
+            yield return new CopyUsers(page, afterRole, afterUser, IsLast: part == parts[^1], copied);
             afterRole = page.Roles is [.., var role] ? role.Name : afterRole;
             afterUser = page.Users is [.., var user] ? user.Name : afterUser;
         }

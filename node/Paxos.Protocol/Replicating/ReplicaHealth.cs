@@ -27,6 +27,11 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
         // A report is read up to two heartbeats after it was made. Beyond that, the silence is lag.
         var silence = context.Now.Since(context.ChangedAt);
         var lag = state.Report.LagMilliseconds + Math.Max(0, silence - (2 * FeederElection.HeartbeatMilliseconds));
+        if (!context.HasSeenReport && state.Report.CurrentAt > 0)
+        {
+            lag = Math.Max(lag, context.Date - state.Report.CurrentAt);
+        }
+
         var problem = silence > 3 * election.TakeoverMilliseconds
             ? new ReplicaProblem(ReplicaCondition.NoFeeder, $"no feeder has reported for {silence / 1_000} s")
             : state.Report.Problem;
@@ -88,7 +93,7 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
                 + "replica-cert-file and replica-password-file, and that the user has the role root",
             ReplicaCondition.SourceReplaced => $"{detail}: correct replica-of, or {Reinitialize}",
             ReplicaCondition.SourceIsSelf => $"{detail}: set replica-of to the client URLs of another cluster",
-            ReplicaCondition.NoSpace => $"the source's data does not fit: raise the replica's limit. The replica {detail}",
+            ReplicaCondition.NoSpace => $"the source's data does not fit, and keys can be deleted only there. The replica {detail}",
             ReplicaCondition.NoFeeder => $"nothing is replicated ({detail}): check this cluster with 'paxosctl status'",
             _ => detail,
         });

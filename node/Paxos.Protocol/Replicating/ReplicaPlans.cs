@@ -67,7 +67,8 @@ public static class ReplicaPlans
         var blocker = state switch
         {
             { Fault: not null } => "the replication has stopped: see 'paxosctl replica status'",
-            { Stage: not ReplicaStage.Fenced } => "the source is not fenced, and may have newer writes: run 'paxosctl replica fence' first",
+            { Stage: not ReplicaStage.Fenced } =>
+                "the source is not fenced, and may have newer writes: run 'paxosctl replica fence' first, or use --force if it is lost",
             _ when respondingMembers.Count > 0 =>
                 $"etcd still responds at {string.Join(',', respondingMembers)}, and would keep renewing leases: stop all of its members",
             _ => "",

@@ -60,7 +60,7 @@ internal sealed class Switchover : FeederWorker
     {
         var startedAt = Context.Now;
         var target = Tenure.Probe!.Revision;
-        foreach (var call in CopyMetadata())
+        foreach (var call in CopyMetadata().Concat(metadata.CopyCompaction()))
         {
             yield return call;
         }
@@ -85,6 +85,13 @@ internal sealed class Switchover : FeederWorker
             yield return MoveTo(ReplicaStage.Streaming, obstacle);
         }
 
+        // The comparison must cover what was written before the request.
+        yield return Wait(CatchUpMillisecondsMax, HasCaughtUp);
+        if (!HasCaughtUp())
+        {
+            yield return GiveUp();
+        }
+
         var members = new ReadSourceMembers();
         foreach (var call in StoreComparison.CompareAll(Context, this).Concat(CopyMetadata()).Append(members))
         {
@@ -104,7 +111,9 @@ internal sealed class Switchover : FeederWorker
             }
         }
 
-        yield return MoveTo(ReplicaStage.Streaming, Tenure.Problem?.Detail ?? "the replica did not come within a second of the source");
+        yield return GiveUp();
+
+        StoreCall GiveUp() => MoveTo(ReplicaStage.Streaming, Tenure.Problem?.Detail ?? "the replica lags by more than a second");
 
         bool HasCaughtUp() => Context.Revision >= probe.Result.Revision;
     }
@@ -153,7 +162,7 @@ internal sealed class Switchover : FeederWorker
         var check = new ReadUsersVersion();
         yield return check;
         ClearProblem();
-        if (check.Result.Version != Tenure.Report.UsersVersion)
+        if (check.Result.Version != State.Users.Version)
         {
             yield return MoveTo(ReplicaStage.Fencing);
         }

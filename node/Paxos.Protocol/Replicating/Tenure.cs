@@ -62,8 +62,13 @@ internal sealed class Tenure
         var age = context.Now.Since(currentAt);
 
         // The time between two probes is not lag.
-        var lag = Math.Max(0, age - SourceMonitor.IntervalMilliseconds);
-        return Report with { Problem = Problem, LagMilliseconds = lag, CurrentAt = context.Date - age };
+        return Report with
+        {
+            LagMilliseconds = Math.Max(0, age - SourceMonitor.IntervalMilliseconds),
+            CurrentAt = context.Date - age,
+            Problem = Problem,
+            WriteMilliseconds = context.WriteMilliseconds,
+        };
     }
 }
 

@@ -8,7 +8,7 @@ public sealed record CalledOperation(Caller Caller, Operation Inner) : Operation
 /// <param name="Name">The user; empty for a node.</param>
 public sealed record Caller(CallerKind Kind, string Name)
 {
-    /// <summary>The client node itself. It may not write keys.</summary>
+    /// <summary>The client node itself. It may not write keys, except as a replica's feeder.</summary>
     public static Caller Node { get; } = new(CallerKind.Node, string.Empty);
 
     /// <summary>For a token: the auth revision at which the user's password was last set, as of login (<see cref="User.Stamp"/>).</summary>

@@ -85,10 +85,13 @@ public sealed record CopyLeases(IReadOnlyList<LeaseGrant> Leases, bool IsFinal) 
 /// Replaces a page of the roles and users, which are ordered by name, roles first. The page starts behind the given names.
 /// </summary>
 /// <param name="IsLast">Whether the page reaches to the end, and enables or disables authentication.</param>
-public sealed record CopyUsers(BackupAccess Page, string AfterRole, string AfterUser, bool IsLast) : FeederCommand;
+public sealed record CopyUsers(BackupAccess Page, string AfterRole, string AfterUser, bool IsLast, CopiedUsers Copied) : FeederCommand;
 
 /// <summary>Replaces all quotas of prefixes.</summary>
 public sealed record CopyQuotas(IReadOnlyList<PrefixQuota> Quotas) : FeederCommand;
+
+/// <summary>Compacts the history that the source has compacted, unless the replica has done so itself.</summary>
+public sealed record CopyCompaction(long Revision) : FeederCommand;
 
 /// <summary>A lease with its granted time to live, or 0 where that is not known.</summary>
 public readonly record struct LeaseGrant(long Id, long Seconds);
@@ -103,6 +106,9 @@ public sealed record KeyDigest(ReadOnlyMemory<byte> Next, long Keys, long Bytes,
 public sealed record ReplicaResult(long Revision, long Keys, ReplicaState State, bool IsAccepted, bool IsBlank, bool HasAlarm)
     : OperationResult
 {
+    /// <summary>The oldest readable revision; 0 before the first compaction.</summary>
+    public long CompactRevision { get; init; }
+
     /// <summary>For <see cref="ReadLeaseGrants"/>, ordered by id.</summary>
     public IReadOnlyList<LeaseGrant> Leases { get; init; } = [];
 

@@ -27,6 +27,9 @@ public sealed record ReplicaState
     /// <summary>How often the initial copy had to start again.</summary>
     public long CopyRestarts { get; init; }
 
+    /// <summary>Which of the source's users the replica has; the default if that is not known.</summary>
+    public CopiedUsers Users { get; init; }
+
     /// <summary>The number of the newest fence in which this cluster took part. It invalidates delayed requests of older fences.</summary>
     public long Term { get; init; }
 
@@ -105,6 +108,9 @@ public enum SourceKind
     OlderPaxos = 2,
 }
 
+/// <summary>The version of the source's users, and the date at which they were copied.</summary>
+public readonly record struct CopiedUsers(ulong Version, long At);
+
 /// <summary>A finding that stops the replication, and the revision at which it was made.</summary>
 public sealed record ReplicaFault(ReplicaCondition Condition, long Revision);
 
@@ -145,11 +151,8 @@ public sealed record FeederReport
     /// <summary>The client URLs of etcd's members at the last fence, separated by commas.</summary>
     public string Members { get; init; } = "";
 
-    /// <summary>The version of the source's users that the replica has.</summary>
-    public ulong UsersVersion { get; init; }
-
-    /// <summary>The date at which the users were last copied.</summary>
-    public long UsersCopiedAt { get; init; }
+    /// <summary>How long the feeder's last command took, so that a slow cluster does not take it for dead.</summary>
+    public long WriteMilliseconds { get; init; }
 
     /// <summary>The last complete comparison.</summary>
     public CompletedComparison Compared { get; init; }

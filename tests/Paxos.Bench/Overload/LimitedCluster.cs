@@ -32,7 +32,7 @@ internal sealed class LimitedCluster : IAsyncDisposable
     /// <param name="limitOf">The limit in MiB of a process with these roles; etcd's members have none.</param>
     /// <exception cref="NotSupportedException">No cgroup can be made.</exception>
     public static async Task<LimitedCluster> StartAsync(
-        string name, BenchArguments arguments, bool isApart, int quotaMebibytes, Func<string, int> limitOf)
+        string name, BenchArguments arguments, bool isApart, int quotaMebibytes, Func<string, int> limitOf, params string[] settings)
     {
         var cluster = new LimitedCluster();
         try
@@ -50,7 +50,7 @@ internal sealed class LimitedCluster : IAsyncDisposable
                 name,
                 isApart ? new ClusterShape().Place() : PaxosCluster.PlaceCombined(),
                 node => cluster.Limit(limitOf(node.Roles), program),
-                $"quotaMebibytes: {quotaMebibytes}");
+                [$"quotaMebibytes: {quotaMebibytes}", .. settings]);
             return cluster;
         }
         catch

@@ -150,7 +150,7 @@ public sealed class SnapshotFolderTests
 
         var failure = Assert.Throws<DataFolderException>(() => Recovered(disk));
 
-        Assert.Contains("format version 9. This program knows versions up to 6", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("format version 9. This program knows versions up to 8", failure.Message, StringComparison.Ordinal);
         Assert.Equal([name], disk.List());
     }
 

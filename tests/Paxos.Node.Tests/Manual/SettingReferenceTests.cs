@@ -17,6 +17,7 @@ public sealed class SettingReferenceTests
         ["watch-progress-notify-interval"] = "Watches and requests",
         ["gossip-probe-interval-milliseconds"] = "Gossip",
         ["archive"] = "Archive and restore",
+        ["replica-of"] = "Replica cluster",
         ["cert-file"] = "TLS and users",
         ["log-level"] = "Log and configuration",
     };

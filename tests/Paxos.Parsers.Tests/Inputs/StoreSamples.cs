@@ -51,6 +51,24 @@ internal static class StoreSamples
             new LoadBackupOperation(9, [new(1, 60)], [new KeyValue(Bytes("a"), Bytes("v"), 2, 3, 2) { Lease = 1 }], IsLast: false),
             new LoadBackupOperation(9, [], [new KeyValue(Bytes("b"), Bytes("v"), 4, 9, 3)], IsLast: true) { Access = Access },
         ],
+        [
+            new StartReplica("s"),
+            .. new FeederCommand[]
+            {
+                new BeginCopy(1, 9), new CopyKeys([new(Bytes("a"), Bytes("v"), 2, 3, 2) { Lease = 1 }]),
+                new ChangeStage(ReplicaStage.Copying, 0, ReplicaStage.Streaming, 0, "", new()), new CopyLeases([new(1, 60)], false),
+                new ApplyChanges([new(Bytes("a"), default, 0, 10, 0), new(Bytes("b"), Bytes("v"), 11, 11, 1)], false, false),
+                new ApplyChanges([new(Bytes("b"), default, 0, 11, 0), new(Bytes("c"), Bytes("v"), 12, 12, 1)], true, false),
+                new ReportProgress("s", new() { Problem = new(ReplicaCondition.NoSpace, "full") }), new CopyCompaction(10),
+                new CopyQuotas([new(Bytes("a"), 1_000)]), new CopyUsers(Access, "", "", IsLast: true, new(1, 1)),
+            }.Select(command => command with { Epoch = 1 }),
+        ],
+        [
+            Put("a"), new DemoteSource(2, "s", 1), new ClaimFeeder("n", 1), new RequestFence("u"), new RequestUnfence(),
+            new ReadKeyDigest(All, 1), new ReadLeaseGrants(0), new StopReplication(new(ReplicaCondition.Diverged, 2)) { Epoch = 2 },
+            new PromoteReplica(1), new ResumeSource(2, 1), new DemoteSource(2, "s", 2), new ForcePromotion(20),
+            new DemoteSource(2, "s", 3), new ReinitializeReplica(3), new BeginCopy(1, 30) { Epoch = 7 },
+        ],
     ];
 
     /// <summary>Operations that come by every part of a state.</summary>

@@ -169,9 +169,9 @@ public sealed class SnapshotCodecTests
         }
 
         // Another program's manifest is intact, and says what it is.
-        var newer = Assert.Throws<UnsupportedFormatException>(() => SnapshotManifest.Decode(OfFormat(7)));
+        var newer = Assert.Throws<UnsupportedFormatException>(() => SnapshotManifest.Decode(OfFormat(9)));
         var older = Assert.Throws<UnsupportedFormatException>(() => SnapshotManifest.Decode(OfFormat(1)));
-        Assert.Contains("has format version 7. This program knows versions up to 6", newer.Message, StringComparison.Ordinal);
+        Assert.Contains("has format version 9. This program knows versions up to 8", newer.Message, StringComparison.Ordinal);
         Assert.Contains("has format version 1, which is too old", older.Message, StringComparison.Ordinal);
 
         byte[] OfFormat(byte version)

@@ -54,6 +54,12 @@ public sealed class AccessCheckTests
         new AddRoleOperation("third"), new DeleteRoleOperation("app"), Grant(KeyAccess.Read, "a"),
         new RevokePermissionOperation("app", Keys("\0", "\0")), new GetUserOperation("root"), new GetRoleOperation("other"),
         new ListUsersOperation(), new ListRolesOperation(), new SetQuotaOperation(new(Bytes("a"), 1_000)),
+        new ReadReplicaState(), new ReadLeaseGrants(0), new ReadKeyDigest(default, 1), new StartReplica(""), new ClaimFeeder("", 0),
+        new RequestFence(""), new RequestUnfence(), new ReinitializeReplica(0), new PromoteReplica(0), new ForcePromotion(99),
+        new DemoteSource(1, "", 1), new ResumeSource(1, 1), new ReportProgress("", new()), new StopReplication(new(default, 0)),
+        new ChangeStage(default, 0, ReplicaStage.Fenced, 0, "", new()), new BeginCopy(1, 99), new CopyKeys([]), new CopyQuotas([]),
+        new ApplyChanges([], false, true), new CopyLeases([new(1, 0)], true), new CopyCompaction(2),
+        new CopyUsers(new(new(2, 0, default), [], []), "", "", IsLast: true, default),
     ];
 
     private static IEnumerable<Operation> All => [.. ForUsers.Select(row => row.Operation), .. ForRoot, new SecretsOperation("ann")];

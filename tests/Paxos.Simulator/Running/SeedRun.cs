@@ -17,7 +17,7 @@ internal static class SeedRun
 #endif
 
     /// <summary>What the run of a seed is about.</summary>
-    public static RunKind KindOf(ulong seed) => (RunKind)Math.Min((ulong)RunKind.Distance, (Math.Max(1, seed) - 1) / KindSeeds);
+    public static RunKind KindOf(ulong seed) => (RunKind)Math.Min((ulong)RunKind.Replicas, (Math.Max(1, seed) - 1) / KindSeeds);
 
     /// <summary>Runs a seed.</summary>
     /// <param name="seed">It decides everything.</param>
@@ -44,6 +44,7 @@ internal static class SeedRun
             RunKind.Archive => new Archiving.ArchiveRun(seed, options, trace),
             RunKind.Watches => new Watching.WatchRun(seed, options, trace),
             RunKind.Flow => new Flow.FlowRun(seed, trace),
+            RunKind.Replicas => new Replicating.ReplicaRun(seed, options, trace),
             _ => new FaultRun(seed, options, trace),
         };
         var (checker, violation) = FindViolation(simulation);

@@ -46,7 +46,8 @@ internal static class ReplicaFields
     public static ByteWriter ReplicaResult(this ByteWriter writer, ReplicaResult result)
     {
         writer.SignedVarint(result.Revision).SignedVarint(result.Keys).ReplicaState(result.State);
-        writer.Boolean(result.IsAccepted).Boolean(result.IsBlank).Boolean(result.HasAlarm).Grants(result.Leases);
+        writer.Boolean(result.IsAccepted).Boolean(result.IsBlank).Boolean(result.HasAlarm);
+        writer.SignedVarint(result.CompactRevision).Grants(result.Leases);
         return result.Digest is { } digest
             ? writer.Boolean(true).Bytes(digest.Next.Span).SignedVarint(digest.Keys).SignedVarint(digest.Bytes).Fixed32(digest.Hash)
             : writer.Boolean(false);
@@ -55,6 +56,7 @@ internal static class ReplicaFields
     public static ReplicaResult ReplicaResult(this ref ByteReader reader) =>
         new(reader.SignedVarint(), reader.SignedVarint(), reader.ReplicaState(), reader.Boolean(), reader.Boolean(), reader.Boolean())
         {
+            CompactRevision = reader.SignedVarint(),
             Leases = reader.Grants(),
             Digest = reader.Boolean() ? new(reader.Bytes(), reader.SignedVarint(), reader.SignedVarint(), reader.Fixed32()) : null,
         };
@@ -62,7 +64,7 @@ internal static class ReplicaFields
     public static ByteWriter ReplicaState(this ByteWriter writer, ReplicaState state)
     {
         writer.SignedVarint(state.Sequence).Byte((byte)state.Stage).Text(state.Source).Fixed64(state.SourceId);
-        writer.SignedVarint(state.BaseRevision).SignedVarint(state.CopyRestarts);
+        writer.SignedVarint(state.BaseRevision).SignedVarint(state.CopyRestarts).Copied(state.Users);
         writer.SignedVarint(state.Term).SignedVarint(state.DemotedTerm).Text(state.OwnUrls).Text(state.FenceFailure);
         writer.Text(state.Feeder).SignedVarint(state.Epoch).Report(state.Report);
         return state.Fault is { } fault ? writer.Boolean(true).Fault(fault) : writer.Boolean(false);
@@ -76,6 +78,7 @@ internal static class ReplicaFields
         SourceId = reader.Fixed64(),
         BaseRevision = reader.SignedVarint(),
         CopyRestarts = reader.SignedVarint(),
+        Users = reader.Copied(),
         Term = reader.SignedVarint(),
         DemotedTerm = reader.SignedVarint(),
         OwnUrls = reader.Text(),
@@ -96,8 +99,9 @@ internal static class ReplicaFields
         CopyKeys it => writer.Byte(5).KeyValues(it.Keys),
         ApplyChanges it => writer.Byte(6).KeyValues(it.Changes).Boolean(it.Continues).Boolean(it.IsComplete),
         CopyLeases it => writer.Byte(7).Grants(it.Leases).Boolean(it.IsFinal),
-        CopyUsers it => writer.Byte(8).BackupAccess(it.Page).Text(it.AfterRole).Text(it.AfterUser).Boolean(it.IsLast),
+        CopyUsers it => writer.Byte(8).BackupAccess(it.Page).Text(it.AfterRole).Text(it.AfterUser).Boolean(it.IsLast).Copied(it.Copied),
         CopyQuotas it => writer.Byte(9).List(it.Quotas, static (writer, quota) => writer.Quota(quota)),
+        CopyCompaction it => writer.Byte(10).SignedVarint(it.Revision),
         _ => throw new UnreachableException($"Unknown operation type: {command.GetType().Name}."),
     };
 
@@ -110,9 +114,10 @@ internal static class ReplicaFields
         5 => new CopyKeys(reader.KeyValues()),
         6 => new ApplyChanges(reader.KeyValues(), reader.Boolean(), reader.Boolean()),
         7 => new CopyLeases(reader.Grants(), reader.Boolean()),
-        8 => new CopyUsers(reader.BackupAccess(), reader.Text(), reader.Text(), reader.Boolean()),
+        8 => new CopyUsers(reader.BackupAccess(), reader.Text(), reader.Text(), reader.Boolean(), reader.Copied()),
         9 => new CopyQuotas(reader.List(static (ref reader) => reader.Quota())),
-        var kind => throw new EncodingException($"The kind of a feeder's command must be 1 to 9. It is {kind}."),
+        10 => new CopyCompaction(reader.SignedVarint()),
+        var kind => throw new EncodingException($"The kind of a feeder's command must be 1 to 10. It is {kind}."),
     };
 
     private static ByteWriter Report(this ByteWriter writer, FeederReport report)
@@ -120,7 +125,7 @@ internal static class ReplicaFields
         writer.Byte((byte)report.Kind).SignedVarint(report.SourceRevision);
         writer.SignedVarint(report.LagMilliseconds).SignedVarint(report.CurrentAt);
         writer.Boolean(report.IsCutOff).Boolean(report.AwaitsPromotion).Text(report.FenceObstacle).Text(report.Members);
-        writer.Fixed64(report.UsersVersion).SignedVarint(report.UsersCopiedAt);
+        writer.SignedVarint(report.WriteMilliseconds);
         writer.SignedVarint(report.Compared.At).SignedVarint(report.Compared.Revision).SignedVarint(report.Compared.Keys);
         writer.SignedVarint(report.ComparingKeys);
         return report.Problem is { } it ? writer.Boolean(true).Byte((byte)it.Condition).Text(it.Detail) : writer.Boolean(false);
@@ -136,12 +141,15 @@ internal static class ReplicaFields
         AwaitsPromotion = reader.Boolean(),
         FenceObstacle = reader.Text(),
         Members = reader.Text(),
-        UsersVersion = reader.Fixed64(),
-        UsersCopiedAt = reader.SignedVarint(),
+        WriteMilliseconds = reader.SignedVarint(),
         Compared = new(reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint()),
         ComparingKeys = reader.SignedVarint(),
         Problem = reader.Boolean() ? new(Known((ReplicaCondition)reader.Byte()), reader.Text()) : null,
     };
+
+    private static ByteWriter Copied(this ByteWriter writer, CopiedUsers users) => writer.Fixed64(users.Version).SignedVarint(users.At);
+
+    private static CopiedUsers Copied(this ref ByteReader reader) => new(reader.Fixed64(), reader.SignedVarint());
 
     private static ReplicaStage Stage(this ref ByteReader reader) => Known((ReplicaStage)reader.Byte());
 

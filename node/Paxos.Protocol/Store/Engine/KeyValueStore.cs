@@ -354,7 +354,7 @@ public sealed class KeyValueStore
         return new CompareAndSetResult(true, Revision, null);
     }
 
-    private OperationResult Compact(long revision)
+    internal OperationResult Compact(long revision)
     {
         if (revision <= CompactRevision)
         {

@@ -37,6 +37,7 @@ internal sealed class ReplicaEditor
 
         return new ReplicaResult(store.Revision, store.KeyCount, State, isAccepted, store.IsBlank, hasAlarm)
         {
+            CompactRevision = store.CompactRevision,
             Leases = operation is ReadLeaseGrants page ? leases.List(page.From) : [],
             Digest = operation is ReadKeyDigest query ? KeyDigests.Read(keys.Keys, query) : null,
         };
@@ -93,6 +94,7 @@ internal sealed class ReplicaEditor
         CopyLeases it => Copy(it),
         CopyUsers it => Copy(it),
         CopyQuotas it => Copy(it),
+        CopyCompaction it => store.Compact(it.Revision) is CompactedResult ? State : null,
         _ => throw new UnreachableException($"Unknown operation type: {command.GetType().Name}."),
     };
 
@@ -211,7 +213,7 @@ internal sealed class ReplicaEditor
     private ReplicaState Copy(CopyUsers command)
     {
         store.Restore(ReplicaUsers.Copy(store.Access, command));
-        return State;
+        return State with { Users = command.IsLast ? command.Copied : default };
     }
 
     private ReplicaState Copy(CopyQuotas command)

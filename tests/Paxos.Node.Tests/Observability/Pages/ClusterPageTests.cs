@@ -60,6 +60,22 @@ public sealed class ClusterPageTests(BrowserFixture browser) : IClassFixture<Bro
         await other.UntilShownAsync("#lines", "learner2 starts");
     }
 
+    [LongFact]
+    public async Task A_replica_shows_its_lag_its_last_comparison_and_the_loss_of_its_source()
+    {
+        await using var source = await CombinedCluster.StartAsync(1);
+        await source.Clients[0].PutAsync("key", "value");
+        await using var replica = await CombinedCluster.StartAsync(1, $"replicaOf: [http://127.0.0.1:{source.Nodes[0].ClientPort}]");
+        await using var page = await ClusterPage.OpenAsync(browser, replica.Nodes[0]);
+
+        await page.UntilShownAsync("#notices", "at revision 2.");
+        await page.UntilShownAsync("#notices", "Lag: ");
+        await page.AssertUsableAsync("replica");
+
+        await source.Nodes[0].KillAsync();
+        await page.UntilShownAsync("#notices .notice", "the source is unavailable");
+    }
+
     [Fact]
     public async Task Keys_stay_text_whatever_they_are_and_the_page_says_when_its_node_is_dead()
     {

@@ -18,6 +18,20 @@ internal static class StatusSamples
         Version = "0.1.0",
         ClusterId = "00c0ffee12345678",
         Epoch = 1,
+        Replica = new()
+        {
+            ReadOnly = true,
+            State = Protocol.Store.ReplicaCondition.Streaming,
+            Healthy = true,
+            Sentence = "replicating https://etcd1:2379",
+            Source = "https://etcd1:2379",
+            Revision = 41,
+            SourceRevision = 42,
+            LagMilliseconds = 20,
+            ComparedAt = Start,
+            ComparedRevision = 40,
+            Feeder = "client1",
+        },
         Archive = new()
         {
             Url = "s3://backups/orders/",
@@ -120,6 +134,7 @@ internal static class StatusSamples
         Name = "acceptor2",
         Tls = null,
         Archive = null,
+        Replica = null,
         PageIsOpen = true,
         Roles = ["acceptor"],
         Leader = null,

@@ -1,0 +1,183 @@
+using Paxos.Protocol.Sessions;
+using Paxos.Protocol.Snapshots;
+using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Engine;
+using Paxos.Protocol.Tests.Snapshots;
+using static Paxos.Testing.Store.StoreTexts;
+
+namespace Paxos.Protocol.Tests.Store;
+
+/// <summary>The store of a replica, which starts with the key a under lease 7, at revision 10.</summary>
+public sealed class ReplicaTests
+{
+    private KeyValueStore store = new();
+
+    public ReplicaTests()
+    {
+        store.Apply(new StartReplica("http://source:2379"));
+        Feed(new BeginCopy(SourceId: 1, Revision: 10));
+        Feed(new CopyKeys([Created("a", 5) with { Lease = 7 }]));
+        Feed(new CopyLeases([new(7, 10)], IsFinal: false));
+        MoveTo(ReplicaStage.Streaming);
+    }
+
+    [Fact]
+    [Trait("Rule", "Y1")]
+    public void Every_write_is_refused_with_the_sources_address_and_no_lease_expires()
+    {
+        Operation[] writes =
+        [
+            Put("b", "1"), Delete("a"), CompareAndSet("b", "1", 0), new AppendOperation(default), Transaction([], [], Delete("a")),
+            new GrantLeaseOperation(8, 5), new RenewLeaseOperation(7), new RevokeLeaseOperation(7), new AddRoleOperation("app"),
+            new SetQuotaOperation(new(Bytes("a"), 1)), new AdvanceOperation(99), new LoadBackupOperation(99, [], [], IsLast: true),
+        ];
+
+        store.PassTime(1_000_000);
+
+        Assert.All(writes, write => Assert.Contains("replica of http://source:2379", Refusal(write).Message, StringComparison.Ordinal));
+        Assert.Equal((10, 1), (store.Revision, store.KeyCount));
+    }
+
+    [Fact]
+    [Trait("Rule", "Y2")]
+    public void A_deposed_feeder_changes_nothing()
+    {
+        var epoch = store.Replica.Epoch;
+        store.Apply(new ClaimFeeder("other", epoch));
+
+        store.Apply(new ApplyChanges([Created("b", 11)], Continues: false, IsComplete: true) { Epoch = epoch });
+        store.Apply(new ClaimFeeder("late", epoch));
+
+        Assert.Equal((10, "other"), (store.Revision, store.Replica.Feeder));
+    }
+
+    [Theory]
+    [Trait("Rule", "Y3")]
+    [InlineData("a", 5, 12, 2)]
+    [InlineData("a", 5, 11, 3)]
+    [InlineData("a", 6, 11, 2)]
+    [InlineData("a", 11, 11, 1)]
+    [InlineData("missing", 0, 11, 0)]
+    public void A_revision_with_a_change_that_does_not_fit_is_not_applied_in_part(string key, long created, long revision, long version)
+    {
+        Apply(Created("b", revision), new KeyValue(Bytes(key), default, created, revision, version));
+        Apply(Created("b", 11));
+
+        Assert.Equal(new ReplicaFault(ReplicaCondition.Diverged, 11), store.Replica.Fault);
+        Assert.Equal((10, 1), (store.Revision, store.KeyCount));
+    }
+
+    [Theory]
+    [InlineData(false, SnapshotManifest.ReplicaFormat)]
+    [InlineData(true, SnapshotManifest.SeparatedReplicaFormat)]
+    public void A_revision_in_parts_appears_with_its_last_part_also_after_a_restart(bool separatesValues, uint format)
+    {
+        Feed(new ApplyChanges([Created("b", 11), Created("c", 11)], Continues: false, IsComplete: false));
+        var source = SnapshotSamples.Source(new StateMachine(1, store, new SessionTable())) with { LeavesValuesApart = separatesValues };
+        var (manifest, chunks) = SnapshotSamples.Encode(source);
+        store = SnapshotSamples.Decode(SnapshotManifest.Decode(manifest.Bytes), chunks).Machine.Store;
+        Assert.Equal((10, separatesValues), (store.Revision, store.KeepsValuesApart));
+
+        Feed(new ApplyChanges([new KeyValue(Bytes("b"), default, 0, 11, 0)], Continues: true, IsComplete: true));
+
+        Assert.Equal(format, BitConverter.ToUInt32(manifest.Bytes.Span[8..]));
+        Assert.Equal(["c", "b"], store.ChangedAfter(10).Select(Text));
+        Assert.Equal((11, 2), (store.Revision, store.KeyCount));
+    }
+
+    [Theory]
+    [Trait("Rule", "Y4")]
+    [InlineData(ReplicaStage.Streaming, StoreError.NeedsSourceRevision)]
+    [InlineData(ReplicaStage.Fencing, StoreError.NeedsSourceRevision)]
+    [InlineData(ReplicaStage.Unfencing, StoreError.NeedsSourceRevision)]
+    [InlineData(ReplicaStage.Fenced, null)]
+    public void A_linearizable_read_needs_the_source_unless_it_is_fenced(ReplicaStage stage, StoreError? error)
+    {
+        MoveTo(stage);
+
+        Assert.Equal(error, ReplicaRules.FindLinearizableRefusal(store.Replica, Range("a"), isCaughtUp: false)?.Error);
+        Assert.Null(ReplicaRules.FindLinearizableRefusal(store.Replica, Range("a"), isCaughtUp: true));
+    }
+
+    [Fact]
+    [Trait("Rule", "Y5")]
+    public void An_undo_defeats_a_late_promotion_and_a_late_demotion()
+    {
+        var source = new KeyValueStore();
+        MoveTo(ReplicaStage.Fenced);
+        store.Apply(new RequestUnfence());
+        source.Apply(new ResumeSource(SuccessorId: 2, Term: 1));
+
+        store.Apply(new PromoteReplica(Term: 1));
+        source.Apply(new DemoteSource(SuccessorId: 2, "", Term: 1));
+
+        Assert.Equal((true, false), (store.Replica.IsReplica, source.Replica.IsReplica));
+    }
+
+    [Fact]
+    [Trait("Rule", "Y6")]
+    public void A_promotion_gives_leases_their_whole_time_and_keys_whose_lease_etcd_has_lost_stay()
+    {
+        Apply(Created("orphan", 11) with { Lease = 8 });
+        Feed(new CopyLeases([new(8, 0)], IsFinal: true));
+        MoveTo(ReplicaStage.Fenced);
+        store.PassTime(50_000);
+
+        store.Apply(new PromoteReplica(Term: 1));
+
+        Assert.Equal(60_000, store.FirstLeaseEnd);
+        store.PassTime(1_000_000_000);
+        Assert.Equal(["a"], store.ChangedAfter(11).Select(Text));
+        Assert.False(((ReplicaResult)store.Apply(new StartReplica("again"))).IsAccepted);
+    }
+
+    [Fact]
+    public void A_restore_stops_within_a_command_and_accepts_writes()
+    {
+        var command = new ApplyChanges([Created("b", 11), Created("c", 12)], Continues: false, IsComplete: true);
+        store.Apply(command with { Epoch = store.Replica.Epoch }, untilRevision: 11);
+
+        OriginStep.Prepare(store, nextRevision: 11, keepsTimeLeft: false);
+
+        Assert.Equal(12, Assert.IsType<WrittenResult>(store.Apply(Put("d", "1"))).Revision);
+    }
+
+    [Fact]
+    public void A_new_copy_frees_the_old_keys_and_ends_all_watches()
+    {
+        store.Apply(new ReinitializeReplica(Term: 1));
+        Assert.Equal(StoreError.ReplicaUnavailable, Refusal(Range("a")).Error);
+
+        Feed(new BeginCopy(SourceId: 2, Revision: 12));
+        Feed(new CopyLeases([new(7, 0)], IsFinal: false));
+        MoveTo(ReplicaStage.Streaming);
+
+        Assert.Equal(0, store.Bytes);
+        Assert.Equal(StoreError.Compacted, Refusal(Changes("a", "", from: 11)).Error);
+    }
+
+    [Fact]
+    public void Copied_users_keep_their_tokens_unless_their_password_has_changed()
+    {
+        Copy("old");
+        var before = store.Access;
+
+        Copy("new");
+
+        Assert.Equal(before.Users["ann"].Stamp, store.Access.Users["ann"].Stamp);
+        Assert.True(store.Access.Users["bob"].Stamp > before.Users["bob"].Stamp);
+
+        void Copy(string hash) => Feed(new CopyUsers(
+            new(new(2, 0, default), [], [new("ann", Bytes("same"), 2, []), new("bob", Bytes(hash), 2, [])]), "", "", true, default));
+    }
+
+    private static KeyValue Created(string key, long revision) => new(Bytes(key), Bytes("value"), revision, revision, 1);
+
+    private FailedResult Refusal(Operation operation) => Assert.IsType<FailedResult>(store.Apply(operation));
+
+    private void Feed(FeederCommand command) => Assert.IsType<ReplicaResult>(store.Apply(command with { Epoch = store.Replica.Epoch }));
+
+    private void Apply(params KeyValue[] changes) => Feed(new ApplyChanges(changes, Continues: false, IsComplete: true));
+
+    private void MoveTo(ReplicaStage stage) => Feed(new ChangeStage(store.Replica.Stage, store.Replica.Term, stage, 1, "", new()));
+}

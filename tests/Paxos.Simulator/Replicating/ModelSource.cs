@@ -1,0 +1,138 @@
+using System.IO.Hashing;
+using Paxos.Protocol.Replicating;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Simulator.Replicating;
+
+/// <summary>Serves one client node's calls to its source, as etcd or this store would.</summary>
+internal sealed class ModelSource(ReplicaWorld world)
+{
+    private const int ResponseBytesMax = 1_500;
+
+    private readonly Queue<KeyValue> received = new();
+    private long nextRevision;
+    private int incarnation;
+    private bool isStalled;
+
+    /// <summary>Whether a read of the watch would return at once.</summary>
+    public bool HasChanges(SourceCall call) =>
+        received.Count > 0 || (!isStalled && world.At(call.Target.Urls).Store.Revision >= nextRevision);
+
+    public ReplicaProblem? Serve(SourceCall call)
+    {
+        var source = world.At(call.Target.Urls);
+        if (source.IsStopped || (call is ReadSourceChanges && incarnation != source.Incarnation))
+        {
+            return new(ReplicaCondition.SourceUnreachable, "connection refused");
+        }
+
+        return source.Refusal ?? call.Target.Check(source.Id, source.Name) ?? call switch
+        {
+            ProbeSource it => Set(it, Probe(source)),
+            ReadSourceRange it => ReadRange(source, it),
+            CountSourceKeys it => source.Run(StoreContent.AllKeys(it.Revision)) is RangeResult all ? Set(it, all.Count) : Refused(),
+            ReadSourceChanges it => Set(it, TakeChanges(source)),
+            ReadSourceLeases it => Set(it, [.. source.Store.Current().Leases.Select(lease =>
+                new LeaseGrant(lease.Id, source.IsEtcd && it.Known.Contains(lease.Id) ? 0 : lease.TimeToLiveSeconds))]),
+            ReadUsersVersion it => Set(it, (VersionOfUsers(source), !source.HidesPasswords)),
+            ReadSourceUsers it when source.Store.Access is var table =>
+                Set(it, new(table.State, [.. table.Roles.Values.Reverse()], [.. table.Users.Values.Reverse()])),
+            ReadSourceQuotas it => Set(it, [.. source.Store.Quotas.Select(use => use.Quota)]),
+            ReadSourceMembers it => Set(it, source.Name),
+            _ => Change(source, call),
+        };
+    }
+
+    private static ReplicaProblem Refused() => new(ReplicaCondition.SourceUnreachable, "refused");
+
+    private static ReplicaProblem? Set<T>(SourceCall<T> call, T result)
+    {
+        call.Result = result;
+        return null;
+    }
+
+    private static SourceProbe Probe(StoreCluster source) =>
+        new(source.Id, source.Store.Revision, source.IsEtcd ? SourceKind.Etcd : SourceKind.Paxos, source.Name)
+        {
+            Alarms = [.. source.Alarms],
+            Replica = source.State,
+        };
+
+    private static ulong VersionOfUsers(StoreCluster source) => source.HidesPasswords
+        ? XxHash3.HashToUInt64(System.Text.Encoding.UTF8.GetBytes(StoreContent.Users(source.Store, withPasswords: false)))
+        : (ulong)source.Store.Access.State.Version;
+
+    // Only the initial copy can ask for more than the host receives at once.
+    private static ReplicaProblem? ReadRange(StoreCluster source, ReadSourceRange read) =>
+        source.Run(new RangeOperation(read.Range.From, read.Range.RangeEnd, read.Limit, read.Revision, 0)) switch
+        {
+            RangeResult { More: true } page when page.KeyValues.Sum(it => it.Value.Length + 90) > ResponseBytesMax =>
+                Set(read, new([], More: false) { IsTooLarge = true }),
+            RangeResult page => Set(read, new(page.KeyValues, page.More)),
+            FailedResult { Error: StoreError.Compacted } => Set(read, new([], More: false) { IsCompacted = true }),
+            _ => Refused(),
+        };
+
+    private ReplicaProblem? Change(StoreCluster source, SourceCall call)
+    {
+        switch (call)
+        {
+            case OpenSourceWatch open:
+                received.Clear();
+                nextRevision = open.From;
+                incarnation = source.Incarnation;
+                isStalled = false;
+                break;
+            case SetSourceAlarm alarm:
+                _ = alarm.IsRaised ? source.Alarms.Add(alarm.MemberId) : source.Alarms.Remove(alarm.MemberId);
+                world.Note(source.Name, $"alarm {alarm.MemberId:x} {alarm.IsRaised}");
+                break;
+            default:
+                source.Run(((CommandSource)call).Operation);
+                break;
+        }
+
+        return null;
+    }
+
+    private SourceChanges TakeChanges(StoreCluster source)
+    {
+        isStalled |= world.Random.Chance(world.LossRate / 4);
+        if (received.Count == 0 && !isStalled)
+        {
+            var result = source.Run(new ChangesOperation(default, KeyRange.Unbounded, nextRevision) { ReturnsPrevious = true });
+            if (result is FailedResult { Error: StoreError.Compacted })
+            {
+                return new([], IsComplete: true) { CompactRevision = source.Store.CompactRevision };
+            }
+
+            Receive(source, result as ChangesResult ?? new(0, nextRevision, []));
+        }
+
+        var changes = new List<KeyValue>();
+        var count = world.Random.Next(1, Math.Max(3, world.Options.CommandBytes / 20));
+        while (changes.Count < count && received.TryDequeue(out var change))
+        {
+            changes.Add(change);
+        }
+
+        return new(changes, IsComplete: received.Count == 0 || received.Peek().ModRevision != changes[^1].ModRevision);
+    }
+
+    private void Receive(StoreCluster source, ChangesResult result)
+    {
+        var lost = result.Changes.FirstOrDefault(change => change.Current.ModRevision == source.LossyRevision);
+        foreach (var (current, previous) in result.Changes.Where(change => change != lost))
+        {
+            // etcd lets a transaction put a key and then delete it.
+            if (source.IsEtcd && current.IsTombstone && previous is not null && current.ModRevision % 3 == 0)
+            {
+                received.Enqueue(previous with { ModRevision = current.ModRevision, Version = previous.Version + 1 });
+            }
+
+            received.Enqueue(current);
+        }
+
+        nextRevision = result.Next;
+    }
+}

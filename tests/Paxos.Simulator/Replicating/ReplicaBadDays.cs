@@ -1,0 +1,180 @@
+using Paxos.Protocol.Store;
+
+namespace Paxos.Simulator.Replicating;
+
+/// <summary>
+/// What can befall a healthy replica. Each must show as the right condition on every node, block a switch, and end when its cause is
+/// removed or its advice is followed.
+/// </summary>
+internal sealed class ReplicaBadDays(ReplicaWorld world, ReplicaClients clients, ReplicaAdmin admin, StoreCluster replica)
+{
+    private readonly StoreCluster source = world.Judge.Owner;
+
+    public void RunOne()
+    {
+        world.Counters.ReplicaBadDays++;
+        var day = world.Pick<Action>(
+            RefuseCalls, CutOffFeeder, LoseFeeder, CompactPast, Restore, Replace, LoseChange, Fill, WriteTooLarge, DisarmFence, RestartAll);
+        world.Note("day", day.Method.Name);
+        day();
+        admin.Settle();
+    }
+
+    public void LoseSource()
+    {
+        source.IsStopped = true;
+        Write(3);
+        Await(ReplicaCondition.SourceUnreachable);
+        world.Judge.IsSuspended = true;
+        admin.Promote(replica, isForced: true);
+        world.RunUntil("the forced promotion", 2, () => replica.AcceptsWrites);
+        var isBumped = replica.Store.CompactRevision > source.Store.Revision;
+        ReplicaWorld.Expect(isBumped, "replica-promotion", () => "a forced promotion reuses revisions of the source.");
+    }
+
+    private void RefuseCalls()
+    {
+        source.Refusal = new(world.Pick(ReplicaCondition.SourceUnreachable, ReplicaCondition.SourceDenied), "refused");
+        Write(3);
+        world.Agenda.Run(30_000);
+        Await(source.Refusal.Condition);
+        var lag = replica.Nodes.Min(node => node.Health.LagMilliseconds);
+        ReplicaWorld.Expect(lag > 20_000, "replica-status", () => $"the lag is {lag} ms after 30 s without the source.");
+        source.Refusal = null;
+    }
+
+    private void RestartAll()
+    {
+        replica.Nodes.ForEach(node => node.Restart(afterMilliseconds: 60_000));
+        world.Agenda.Run(30_000);
+        source.IsStopped = true;
+        world.Agenda.Run(30_000);
+        for (var look = 0; look < 50; look++)
+        {
+            world.Agenda.Run(200);
+            var isHealthy = replica.Nodes.Exists(node => node.Health.Condition == ReplicaCondition.Streaming);
+            ReplicaWorld.Expect(!isHealthy, "replica-status", () => "a report from before a long outage passes for current.");
+        }
+
+        source.IsStopped = false;
+    }
+
+    private void CutOffFeeder() => WithoutFeeder(node => node.IsCutOff = true);
+
+    private void LoseFeeder() => WithoutFeeder(node => node.Restart(afterMilliseconds: 1_000_000));
+
+    private void WithoutFeeder(Action<FeederNode> disable)
+    {
+        var node = replica.Nodes.Single(it => it.Name == replica.State.Feeder);
+        disable(node);
+        Write(3);
+        world.RunUntil("another feeder", 20, () => replica.Nodes.Count == 1 || replica.Store.Revision == source.Store.Revision);
+        node.IsCutOff = false;
+        node.Restart(0);
+    }
+
+    private void CompactPast()
+    {
+        Write(4);
+        source.Run(new CompactOperation(source.Store.Revision));
+        AwaitUnchanged(ReplicaCondition.SourceCompacted);
+    }
+
+    // The restored source stays behind the replica, or passes it with the same versions and other values.
+    private void Restore()
+    {
+        Write(1);
+        var backup = source.Clone();
+        Write(4);
+        admin.Settle();
+        world.Judge.IsSuspended = true;
+        source.Store = backup;
+        source.Incarnation++;
+        Write(world.Pick(0, 8));
+        AwaitUnchanged(ReplicaCondition.SourceRestored, ReplicaCondition.Diverged);
+    }
+
+    private void Replace()
+    {
+        source.Id = world.Random.NextBits();
+        Write(3);
+        AwaitUnchanged(ReplicaCondition.SourceReplaced);
+    }
+
+    // As etcd before 3.5.18 could, the watch loses a change: a whole revision, or one key of it, which may never change again.
+    private void LoseChange()
+    {
+        source.Run(new TransactionOperation([], [clients.Put("x1"), clients.Put("x2")], []));
+        admin.Settle();
+        Write(1);
+        world.Judge.IsSuspended = true;
+        source.LossyRevision = source.Store.Revision + 1;
+        var lost = world.Pick<Operation>(new DeleteRangeOperation(ReplicaClients.Bytes("x1"), default), clients.Put("x1"));
+        var isWhole = world.Random.Chance(0.3);
+        source.Run(isWhole ? lost : new TransactionOperation([], [lost, clients.Put("x2")], []));
+        var isChangedAgain = world.Random.Chance(0.4);
+        source.Run(clients.Put(isChangedAgain ? "x1" : "x3"));
+        if (world.Random.Chance(0.5))
+        {
+            admin.Fence(replica);
+        }
+
+        Await(ReplicaCondition.Diverged);
+        var revisionMax = source.LossyRevision - (isWhole ? 1 : 0);
+        var hasStopped = replica.Store.Revision <= revisionMax || !(isWhole || isChangedAgain);
+        ReplicaWorld.Expect(hasStopped, "replica-history", () => "Y3: a revision is applied that does not fit.");
+        world.RunUntil("writes at the source", 10, () => source.AcceptsWrites);
+        source.LossyRevision = 0;
+    }
+
+    private void Fill()
+    {
+        replica.Run(new AlarmOperation(1, AlarmKind.StoreFull, IsRaised: true), asNode: true);
+        Write(3);
+        Await(ReplicaCondition.NoSpace);
+        replica.Run(new AlarmOperation(1, AlarmKind.StoreFull, IsRaised: false), asNode: true);
+    }
+
+    private void WriteTooLarge()
+    {
+        source.Run(clients.Put("large") with { Value = new byte[world.Options.EntryBytesMax] });
+        Await(ReplicaCondition.TooLarge);
+        world.Clusters.ForEach(cluster => cluster.Nodes.ForEach(node => node.Restart(0, 2 * world.Options.EntryBytesMax)));
+    }
+
+    private void DisarmFence()
+    {
+        admin.FenceAndWait(replica);
+        source.Alarms.Clear();
+        world.RunUntil("the end of a disarmed fence", 10, () => !source.IsEtcd || !replica.State.HoldsFence);
+    }
+
+    private void Write(int count)
+    {
+        for (var index = 0; index < count; index++)
+        {
+            source.Run(clients.Put("day"));
+        }
+    }
+
+    private void AwaitUnchanged(params ReplicaCondition[] conditions)
+    {
+        var before = StoreContent.Keys(replica.Store);
+        Await(conditions);
+        ReplicaWorld.Expect(before == StoreContent.Keys(replica.Store), "replica-history", () => $"{replica} has lost its last good data.");
+    }
+
+    private void Await(params ReplicaCondition[] conditions)
+    {
+        world.RunUntil($"the condition {conditions[0]}", 60, IsShown);
+        for (var second = 0; second < 8; second++)
+        {
+            world.Agenda.Run(1_000);
+            var isBlocked = admin.Fence(replica).IsRefused && admin.Promote(replica).IsRefused;
+            ReplicaWorld.Expect(
+                IsShown() && isBlocked, "replica-status", () => $"{conditions[0]} does not last, or blocks nothing: {replica}");
+        }
+
+        bool IsShown() => replica.Nodes.TrueForAll(node => conditions.Contains(node.Health.Condition));
+    }
+}

@@ -1,0 +1,98 @@
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Sessions;
+using Paxos.Protocol.Snapshots;
+using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Codecs;
+using Paxos.Protocol.Store.Engine;
+
+namespace Paxos.Simulator.Replicating;
+
+/// <summary>A cluster as one linearizable store with its client nodes. An etcd is the same store behind etcd's alarm and watch.</summary>
+internal sealed class StoreCluster(ReplicaWorld world, string name)
+{
+    private static readonly Caller Root = new(CallerKind.Name, AccessTable.Root);
+
+    public string Name => name;
+
+    public ulong Id { get; set; } = world.Random.NextBits();
+
+    public bool IsEtcd { get; init; }
+
+    /// <summary>Whether it hides changes of passwords, as etcd 3.4 does.</summary>
+    public bool HidesPasswords { get; init; }
+
+    public KeyValueStore Store { get; set; } = new();
+
+    public ReplicaState State => Store.Replica;
+
+    public List<FeederNode> Nodes { get; } = [];
+
+    /// <summary>etcd's alarms CORRUPT.</summary>
+    public SortedSet<ulong> Alarms { get; } = [];
+
+    /// <summary>What every call from another cluster gets; null if they are served.</summary>
+    public ReplicaProblem? Refusal { get; set; }
+
+    public bool IsStopped { get; set; }
+
+    /// <summary>Counts the restarts, each of which ends all watches.</summary>
+    public int Incarnation { get; set; }
+
+    /// <summary>A revision of which watches get only the changes after the first.</summary>
+    public long LossyRevision { get; set; }
+
+    /// <summary>A blank cluster does not count, because its client nodes hold writes back.</summary>
+    public bool AcceptsWrites => !State.IsReplica && Alarms.Count == 0 && (!Store.IsBlank || world.Clusters[0] == this);
+
+    /// <summary>Runs an operation as root, or as a node, through the encodings of the log.</summary>
+    public OperationResult Run(Operation operation, bool asNode = false)
+    {
+        if (OperationRules.IsReadOnly(operation))
+        {
+            return Transmit(Store.Read(Caller.Wrap(asNode ? Caller.Node : Root, operation)));
+        }
+
+        Store.PassTime(world.Agenda.Now, untilRevision: Alarms.Count > 0 ? 0 : long.MaxValue);
+        world.Judge.Check(this);
+        var before = State;
+        var result = Store.Apply(OperationCodec.Decode(OperationCodec.Encode(Caller.Wrap(asNode ? Caller.Node : Root, operation))));
+        Store.Sweep();
+        if (operation is not ReportProgress)
+        {
+            world.Note(name, $"{operation.GetType().Name}: {result.GetType().Name} {Store.Revision} {State.Stage} term {State.Term} "
+                + $"epoch {State.Epoch} {State.FenceFailure}");
+        }
+
+        world.Judge.OnCommand(this, operation, before, result);
+        if (world.Random.Chance(operation is ApplyChanges { IsComplete: false } ? 0.2 : 0.005))
+        {
+            Store = Clone();
+        }
+
+        return Transmit(result);
+    }
+
+    /// <summary>The store as a learner would load it from a snapshot.</summary>
+    public KeyValueStore Clone()
+    {
+        world.Counters.StagedSnapshots += Store.Snapshot().Metadata.StagedChanges.Count > 0 ? 1 : 0;
+        var acceptors = Configuration.Form([new ConfiguredAcceptor(name, new DiskId(1, 1))]);
+        var source = new SnapshotSource(acceptors, Slot.First, ChainHash.Empty, 0, Store.Snapshot(), new SessionTable().Freeze());
+        var encoder = new SnapshotEncoder(source, chunkBytes: 4_096);
+        var chunks = new List<SnapshotChunk>();
+        while (encoder.Manifest is null)
+        {
+            if (encoder.NextChunk(int.MaxValue) is { } chunk)
+            {
+                chunks.Add(new SnapshotChunk(chunk));
+            }
+        }
+
+        return new ReplayedState(encoder.Manifest, chunks).Store;
+    }
+
+    public override string ToString() => $"{name} at {Store.Revision}, {State.Stage}, {Alarms.Count} alarms, '{State.FenceFailure}': "
+        + string.Join("; ", Nodes.Select(node => node.Health.Sentence).Distinct());
+
+    private static OperationResult Transmit(OperationResult result) => OperationResultCodec.Decode(OperationResultCodec.Encode(result));
+}
