@@ -138,8 +138,7 @@ internal static class StackState
         DockerCli docker, string stack, CancellationToken cancellationToken)
     {
         // Hosts are identified by their ids, because several can have the same name.
-        var lines = await docker.ReadLinesAsync(
-            cancellationToken, "stack", "ps", "--no-resolve", "--no-trunc", "--format", "{{json .}}", stack);
+        var lines = await ListTasksAsync(docker, stack, cancellationToken);
         var tasks = new Dictionary<string, TaskState>(StringComparer.Ordinal);
         foreach (var line in lines)
         {
@@ -155,5 +154,19 @@ internal static class StackState
         }
 
         return tasks;
+    }
+
+    private static async Task<IReadOnlyList<string>> ListTasksAsync(DockerCli docker, string stack, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await docker.ReadLinesAsync(
+                cancellationToken, "stack", "ps", "--no-resolve", "--no-trunc", "--format", "{{json .}}", stack);
+        }
+        catch (CommandFailure failure) when (failure.Message.Contains("nothing found in stack", StringComparison.Ordinal))
+        {
+            // Docker treats a stack without tasks as an error, as when all its services are scaled to 0.
+            return [];
+        }
     }
 }

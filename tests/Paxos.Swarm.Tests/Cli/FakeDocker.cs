@@ -50,7 +50,7 @@ internal sealed class FakeDocker : IDisposable
               sed -i 's|^{|{"UpdateStatus":{"State":"paused"},|' "services/$last"
             fi ;;
           "service logs") echo "$last says why" ;;
-          "stack ps") cat tasks/* ;;
+          "stack ps") cat tasks/* | grep . || { echo "nothing found in stack: $last" >&2; exit 1; } ;;
           "stack deploy")
             cat > deployed.yml
             nodes=$(sed -n '/^services:/,/^networks:/s/^  \([a-z]*[0-9]*\):$/\1/p' deployed.yml)

@@ -119,5 +119,22 @@ public sealed class ScaleAndStatusTests : IDisposable
         Assert.Contains("paxosctl: no client node reports the members: ", outcome.Error, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_stack_without_any_task_has_a_status()
+    {
+        var port = FreePorts.Take();
+        var cluster = FakeDocker.Documented(port);
+        docker.Run(cluster);
+        foreach (var service in StackGenerator.Generate(cluster).Services)
+        {
+            docker.Write($"tasks/paxos_{service.Name}", "");
+        }
+
+        var outcome = await RunAsync($"swarm status --endpoints 127.0.0.1:{port}");
+
+        Assert.Equal(0, outcome.ExitCode);
+        Assert.Matches("paxos_acceptor1 +None", outcome.Output);
+    }
+
     private Task<Outcome> RunAsync(string verb) => CommandLine.RunAsync(docker.Program, "", verb.Split(' '));
 }
