@@ -20,7 +20,7 @@ public sealed record FeederOptions(string Name, string Source)
     /// How many past revisions the first copy includes, so that quiet watches can resume at the replica. The limit protects etcd, which
     /// reads all remaining history for every 1,000 revisions that it sends.
     /// </summary>
-    public long HistoryRevisions { get; init; } = 50_000;
+    public long HistoryRevisions { get; init; } = 10_000;
 
     /// <summary>The time between two comparisons.</summary>
     public long ComparisonPauseMilliseconds { get; init; } = 600_000;

@@ -69,9 +69,11 @@ internal sealed class StoreComparison(FeederContext context) : FeederWorker(cont
 
         position.From = digest.Next;
         position.Keys += digest.Keys;
-        worker.Tenure.Report = digest.Next.IsEmpty
-            ? worker.Tenure.Report with { Compared = new(context.Date, revision, position.Keys), ComparingKeys = 0 }
-            : worker.Tenure.Report with { ComparingKeys = position.Keys };
+        worker.Tenure.Report = worker.Tenure.Report with
+        {
+            Compared = digest.Next.IsEmpty ? new(context.Date, revision, position.Keys) : worker.Tenure.Report.Compared,
+            ComparingKeys = digest.Next.IsEmpty && isPaced ? 0 : position.Keys,
+        };
         if (isPaced)
         {
             yield return worker.Wait(digest.Bytes / BytesPerMillisecond);

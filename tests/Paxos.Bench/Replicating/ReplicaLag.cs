@@ -4,7 +4,6 @@ using Grpc.Core;
 using Paxos.Bench.Goals;
 using Paxos.Bench.Overload;
 using Paxos.Bench.Systems;
-using Paxos.Cli.Local;
 using Paxos.Processes;
 using static Paxos.Bench.Output.Table;
 using static Paxos.Bench.Replicating.ReplicaControl;
@@ -99,8 +98,8 @@ internal sealed class ReplicaLag(BenchArguments arguments, int seconds, TextWrit
         await Command.RunAsync(".", control, "--endpoints", $"{to.Endpoints[0]}", "replica", "fence", "--yes");
         if (from is EtcdCluster)
         {
-            from.ProcessIds.ToList().ForEach(id => NativeMethods.SendSignal(id, NativeMethods.SigTerm));
-            await Wait.UntilAsync("etcd stops", () => from.Members.All(member => member.ProcessId is null));
+            // As the manual says: after SIGTERM, etcd would wait for its watches.
+            await Task.WhenAll(from.Members.Select(member => member.KillAsync()));
         }
 
         await Command.RunAsync(".", control, "--endpoints", $"{to.Endpoints[0]}", "replica", "promote", "--yes");

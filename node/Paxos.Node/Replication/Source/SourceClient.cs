@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Grpc.Core;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
@@ -12,9 +13,13 @@ internal sealed class SourceClient(ReplicaOptions options) : IDisposable
     // Writers wait for it if a stopped member's host drops packets. It allows for a handshake at round trips of 600 ms.
     private static readonly TimeSpan StopCheckTimeout = TimeSpan.FromSeconds(2.5);
 
+    // Each refused login costs every member of the source a password hash.
+    private static readonly TimeSpan RefusalPause = TimeSpan.FromSeconds(5);
+
     private readonly string configured = string.Join(',', options.Urls);
     private readonly System.Threading.Lock gate = new();
     private Task<SourceConnection>? current;
+    private (SourceException? Failure, long At) lastRefusal;
 
     /// <returns>Why the work failed; null if it did not.</returns>
     public async Task<ReplicaProblem?> RunAsync(SourceIdentity target, Func<SourceConnection, Task> work) =>
@@ -100,6 +105,11 @@ internal sealed class SourceClient(ReplicaOptions options) : IDisposable
 
     private async Task<SourceConnection> RaceAsync(SourceIdentity target)
     {
+        if (lastRefusal.Failure is { } refusal && Stopwatch.GetElapsedTime(lastRefusal.At) < RefusalPause)
+        {
+            throw new SourceException(refusal.Problem);
+        }
+
         var attempts = ListUrls(target).Select(candidate => OpenAsync(candidate.Url, candidate.Urls, target)).ToList();
         await foreach (var attempt in Task.WhenEach(attempts))
         {
@@ -111,8 +121,10 @@ internal sealed class SourceClient(ReplicaOptions options) : IDisposable
         }
 
         // A member that refuses says more than one that is down.
-        throw attempts.Select(attempt => (SourceException)attempt.Exception!.InnerException!).MaxBy(it => it.Problem.Condition)
+        var failure = attempts.Select(attempt => (SourceException)attempt.Exception!.InnerException!).MaxBy(it => it.Problem.Condition)
             ?? new SourceException(new(ReplicaCondition.SourceUnreachable, "no URL of it is known"));
+        lastRefusal = (failure.Problem.Condition == ReplicaCondition.SourceDenied ? failure : null, Stopwatch.GetTimestamp());
+        throw failure;
     }
 
     private async Task<SourceConnection> OpenAsync(string url, string urls, SourceIdentity target)

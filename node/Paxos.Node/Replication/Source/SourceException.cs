@@ -18,7 +18,7 @@ internal sealed class SourceException(ReplicaProblem problem) : Exception(proble
     /// <summary>Whether the source, the network or a file can cause an exception. Any other is a bug.</summary>
     public static bool IsExpected(Exception failure) => failure is SourceException or RpcException or HttpRequestException or IOException
         or OperationCanceledException or ObjectDisposedException or InvalidDataException or InvalidProtocolBufferException
-        or EncodingException or TlsFileException;
+        or EncodingException or FormatException or TlsFileException;
 
     /// <summary>Whether the source has refused the user or the token.</summary>
     public static bool IsAboutLogin(Status status) => status.StatusCode is StatusCode.Unauthenticated or StatusCode.PermissionDenied
