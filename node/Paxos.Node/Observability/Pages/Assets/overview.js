@@ -67,7 +67,7 @@ function replicaNotice(replica) {
 function renderNotices(status, overview) {
   const share = overview?.fullest_quota ?? 0;
   const replica = overview?.replica;
-  const warnings = (status?.warnings ?? []).filter((warning) => !replica || !warning.startsWith('Replication: '));
+  const warnings = (status?.warnings ?? []).map(String).filter((warning) => !replica || !warning.startsWith('Replication: '));
   draw(
     'notices',
     replica !== undefined && replicaNotice(replica),
