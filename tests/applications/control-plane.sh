@@ -163,10 +163,15 @@ has_pods() {
   [[ $(kube -n shop get pods --no-headers | wc -l) == "$1" ]]
 }
 
-paxos() {
+# Arguments: a client port, and a command of paxosctl.
+paxos_at() {
   local files=$work/cp1/$PKI/etcd
-  "$(build_program "$PWD" paxosctl)" --endpoints https://10.99.0.2:2379 --cacert "$files/ca.crt" --cert "$files/healthcheck-client.crt" \
-    --key "$files/healthcheck-client.key" "$@"
+  "$(build_program "$PWD" paxosctl)" --endpoints "https://10.99.0.2:$1" --cacert "$files/ca.crt" --cert "$files/healthcheck-client.crt" \
+    --key "$files/healthcheck-client.key" "${@:2}"
+}
+
+paxos() {
+  paxos_at 2379 "$@"
 }
 
 # Argument: how many.
@@ -214,6 +219,54 @@ has_cached_reports() {
   [[ $(kube get --request-timeout 60s --raw '/apis/example.com/v1/reports?resourceVersion=0' | grep -o '"kind":"Report"' | wc -l) == "$1" ]]
 }
 
+# A member of the replica runs beside each member of etcd. Arguments: the machine, and the member's client port.
+start_replica() {
+  local flags files=$work/cp$1/$PKI/etcd
+  mapfile -t flags < <({ flags_of "$1" etcd && echo "--initial-cluster=$(members_up_to 3)"; } \
+    | sed "s/:2379/:$2/g; s/:238/:248/g; s|lib/etcd|lib/paxos|")
+  PAXOS_REPLICA_OF=https://10.99.0.1:2379,https://10.99.0.2:2379,https://10.99.0.3:2379 PAXOS_REPLICA_CA_FILE=$files/ca.crt \
+    PAXOS_REPLICA_CERT_FILE=$files/healthcheck-client.crt PAXOS_REPLICA_KEY_FILE=$files/healthcheck-client.key \
+    launch "replica$1" ip netns exec "cp$1" "$NODE" etcd "${flags[@]}"
+}
+
+write_config_maps() {
+  until [[ -e $work/enough ]]; do
+    yes '{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"generateName": "load-"}}' | head -n 50 \
+      | kube create --validate=false --output name -f - >> "$work/written"
+  done
+}
+
+# Argument: how many.
+has_written() {
+  [[ $(wc -l < "$work/written") -ge $1 ]]
+}
+
+# The API server counts, for each resource, how often it has filled its cache by a list.
+cache_fills() {
+  kube get --raw /metrics | grep '^apiserver_watch_cache_initializations_total'
+}
+
+has_watched_each_once() {
+  kube get configmaps --output name | sort > "$work/stored"
+  sort "$work/watcher.log" | diff - "$work/stored" && ! grep -vxFf "$work/stored" "$work/written"
+}
+
+# The address moves by a restart of the API server's member with etcd's port.
+switch_to_replica() {
+  local machine before
+  launch watcher kubectl --kubeconfig "$work/cp1/etc/kubernetes/super-admin.conf" --cache-dir "$work/cache" get configmaps --watch -o name
+  launch writer write_config_maps
+  for machine in "${ALL[@]}"; do
+    start_replica "$machine" 2479
+  done
+  eventually paxos_at 2479 replica status --wait 1m && eventually has_written 200 && before=$(cache_fills) || return
+  paxos_at 2479 replica fence --yes && end cp1 cp2 cp3 && paxos_at 2479 replica promote --yes || return
+  end replica1 && start_replica 1 2379 && eventually has_written $(($(wc -l < "$work/written") + 500)) || return
+  touch "$work/enough" && wait "${processes[writer]}"
+  unset 'processes[writer]'
+  eventually has_watched_each_once && diff <(echo "$before") <(cache_fills) && end watcher server
+}
+
 check "kubeadm makes three machines" make_machines
 check "the control plane runs on etcd" begin_on_etcd
 check "it moves in with all its objects and versions" move_to node
@@ -224,4 +277,7 @@ if [[ $IS_LONG == 1 ]]; then
   check "its caches fill from a store larger than the members' memory" caches_fill_from_large_store
 fi
 check "it moves back to etcd" move_to etcd
+if [[ $IS_LONG == 1 ]]; then
+  check "under load it switches to a replica, loses no event, and lists nothing again" switch_to_replica
+fi
 end_checks

@@ -86,12 +86,13 @@ internal sealed class CallRecorder
         Answers = answers,
     });
 
-    // With these two texts a node promises that nothing was stored. A connection that broke promises nothing, one that never was does.
+    // With these texts a node promises that nothing was stored. A connection that broke promises nothing, one that never was does.
     private static bool IsRefusal(Exception failure) => failure
-        is RpcException { Status.Detail: "etcdserver: no leader" or "etcdserver: too many requests" }
+        is RpcException { Status.Detail: "etcdserver: no leader" or "etcdserver: too many requests" or "etcdserver: corrupt cluster" }
         or RpcException { Status.DebugException: HttpRequestException { HttpRequestError: HttpRequestError.ConnectionError } }
         or RpcException { Status.DebugException: SocketException { SocketErrorCode: SocketError.ConnectionRefused } }
-        or CommandFailure { MayHaveHappened: false };
+        or CommandFailure { MayHaveHappened: false }
+        || (failure is RpcException { Status.Detail: var detail } && detail.Contains("is a read-only replica", StringComparison.Ordinal));
 
     private static string NameOf(Exception failure)
     {

@@ -72,7 +72,7 @@ internal sealed partial class ClientLoad : IAsyncDisposable
     public static ClientLoad Start(
         string prefix, IReadOnlyList<IRoute> routes, int writers, int readers, TimeSpan pause, ulong seed = 1, Sharing sharing = default)
     {
-        var load = new ClientLoad(prefix, routes, pause, seed, sharing == Sharing.Nobody);
+        var load = new ClientLoad(prefix, routes, pause, seed, sharing is Sharing.Nobody or Sharing.Replica);
         var objects = load.Requests.Family("objects");
         var group = load.Requests.Family("group");
         Enumerable.Range(1, writers).ToList().ForEach(number => load.Repeat($"writer{number}", load.WriteAsync));
@@ -81,7 +81,7 @@ internal sealed partial class ClientLoad : IAsyncDisposable
         Follow(load.Witness);
         Follow(new Follower("objects", load.Recorder, objects, hasPrevious: false));
         Follow(new Follower("group", load.Recorder, group, hasPrevious: true));
-        if (sharing != Sharing.Loads)
+        if (sharing is Sharing.Clients or Sharing.Nobody)
         {
             load.Repeat("compactor", load.CompactAsync);
         }
@@ -168,4 +168,7 @@ internal enum Sharing
 
     /// <summary>Other loads, at the same time. None of them compacts, for that would take events from the others.</summary>
     Loads,
+
+    /// <summary>Only a replica cluster. As with <see cref="Nobody"/>, but without compactions, because they are not replicated.</summary>
+    Replica,
 }

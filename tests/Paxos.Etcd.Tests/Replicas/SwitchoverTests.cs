@@ -1,0 +1,110 @@
+using Paxos.Etcd.Tests.Commands;
+using Paxos.Processes;
+
+namespace Paxos.Etcd.Tests.Replicas;
+
+/// <summary>Switchover and failover between two of our clusters.</summary>
+public sealed class SwitchoverTests
+{
+    [Fact]
+    public async Task Two_clusters_switch_back_and_forth_without_a_copy()
+    {
+        await using var east = new PaxosSite();
+        await using var west = new PaxosSite();
+        await east.StartAsync();
+        await east.RunAsync("put turn 0");
+        await west.ReplicateAsync(east);
+        await using var watch = new RunningCommand(east.Urls, "watch turn --rev 2");
+
+        await SwitchAsync(east, west, turn: 1);
+        await SwitchAsync(west, east, turn: 2);
+
+        Assert.Equal("PUT turn 0 PUT turn 1 PUT turn 2", await watch.Output.ReadAsync(9));
+    }
+
+    [LongFact]
+    public async Task Clusters_of_both_layouts_that_name_each_other_switch_with_tls_users_and_quotas()
+    {
+        await using var separate = new PaxosSite(new ClusterShape(1, 3, 1, 2).Place(), hasTls: true);
+        await using var combined = new PaxosSite(nodes: 3, hasTls: true);
+        await separate.StartAsync();
+        await separate.RunAsync("put turn 0", "quota set small/ 1KiB");
+        await separate.EnableUsersAsync();
+        await combined.ReplicateAsync(separate);
+        separate.SetSource(combined);
+        await separate.RestartAsync();
+        await separate.UntilStateAsync("Primary");
+
+        await SwitchAsync(separate, combined, turn: 1);
+        await combined.AssertRefusesAsync($"put small/a {new string('x', 2000)}", "space exceeded");
+        await combined.RunAsync("user add late:secret", "user grant-role late root");
+        await Task.WhenAll(separate.RestartAsync(), combined.RestartAsync());
+        await SwitchAsync(combined, separate, turn: 2);
+
+        Assert.Equal("2", await separate.GetAsync("turn --user late:secret"));
+    }
+
+    [LongFact]
+    public async Task A_fenced_source_refuses_writes_across_a_restart_until_the_undo()
+    {
+        await using var east = new PaxosSite();
+        await using var west = new PaxosSite();
+        await east.StartAsync();
+        await east.RunAsync("put a 1");
+        await west.ReplicateAsync(east);
+
+        await west.RunAsync($"replica fence --yes --client-urls http://localhost:{west.Ports[0]}");
+        await east.RestartAsync();
+
+        await east.UntilStateAsync("AwaitingPromotion");
+        await east.AssertRefusesAsync("put a 2", $"read-only replica of http://localhost:{west.Ports[0]}");
+        await east.AssertRefusesAsync("replica promote --yes", "fence");
+        await west.AssertRefusesAsync("put a 2", "read-only replica");
+        await west.RunAsync("replica fence --undo --yes");
+        await east.RunAsync("put a 3");
+        await west.AssertEqualsAsync(east);
+    }
+
+    [LongFact]
+    public async Task After_a_disaster_only_force_promotes_and_the_old_source_follows_once_it_is_emptied()
+    {
+        await using var east = new PaxosSite();
+        await using var west = new PaxosSite();
+        await east.StartAsync();
+        await east.RunAsync("put colour green");
+        await west.ReplicateAsync(east);
+        await west.KillAsync();
+        await east.RunAsync("put colour lost");
+        await east.KillAsync();
+        await west.StartAsync();
+        await west.AssertRefusesAsync("replica promote --yes", "not fenced");
+
+        Assert.Matches("after revision 2 are lost", await west.RunAsync("replica promote --force --yes"));
+        await west.RunAsync("replica promote --force --yes", "put after disaster");
+
+        Assert.Equal("green", await west.GetAsync("colour"));
+        Assert.InRange(await west.RevisionAsync(), 1_000_000_003, 1_000_000_010);
+        await west.AssertRefusesAsync("watch colour --rev 4", "compacted");
+        east.SetSource(west);
+        await east.StartAsync();
+        await east.UntilStateAsync("Ignored");
+        await east.Cluster.Nodes[0].StartBlankAsync();
+        await east.UntilStateAsync("Streaming");
+        await SwitchAsync(west, east, turn: 1);
+    }
+
+    private static async Task SwitchAsync(Site source, Site replica, int turn)
+    {
+        var lease = await source.GrantAsync(600);
+        var revision = await source.RevisionAsync();
+
+        await replica.RunAsync("replica status --wait 50s", "replica fence --yes", "replica promote --yes");
+
+        await replica.RunAsync($"put turn {turn} --lease {lease}");
+        Assert.Equal(revision + 1, await replica.RevisionAsync());
+        await source.AssertRefusesAsync("put turn late", "read-only replica");
+        await source.AssertRefusesAsync($"lease keep-alive --once {lease}", "read-only replica");
+        await source.AssertEqualsAsync(replica);
+        await source.UntilStateAsync("Streaming");
+    }
+}
