@@ -25,7 +25,7 @@ public sealed class SwitchoverTests
     [LongFact]
     public async Task Clusters_of_both_layouts_that_name_each_other_switch_with_tls_users_and_quotas()
     {
-        await using var separate = new PaxosSite(new ClusterShape(1, 3, 1, 2).Place(), hasTls: true);
+        await using var separate = new PaxosSite(new ClusterShape(1, 1, 1, 2).Place(), hasTls: true);
         await using var combined = new PaxosSite(nodes: 3, hasTls: true);
         await separate.StartAsync();
         await separate.RunAsync("put turn 0", "quota set small/ 1KiB");

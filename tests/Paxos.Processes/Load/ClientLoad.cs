@@ -169,6 +169,6 @@ internal enum Sharing
     /// <summary>Other loads, at the same time. None of them compacts, for that would take events from the others.</summary>
     Loads,
 
-    /// <summary>Only a replica cluster. As with <see cref="Nobody"/>, but without compactions, because they are not replicated.</summary>
+    /// <summary>Only a replica cluster. As with <see cref="Nobody"/>, but without compactions, which could overtake the replica.</summary>
     Replica,
 }
