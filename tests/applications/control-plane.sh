@@ -260,7 +260,8 @@ switch_to_replica() {
     start_replica "$machine" 2479
   done
   eventually paxos_at 2479 replica status --wait 1m && eventually has_written 200 && before=$(cache_fills) || return
-  paxos_at 2479 replica fence --yes && end cp1 cp2 cp3 && paxos_at 2479 replica promote --yes || return
+  paxos_at 2479 replica fence --yes && kill -KILL "${processes[cp1]}" "${processes[cp2]}" "${processes[cp3]}" || return
+  end cp1 cp2 cp3 && paxos_at 2479 replica promote --yes || return
   end replica1 && start_replica 1 2379 && eventually has_written $(($(wc -l < "$work/written") + 500)) || return
   touch "$work/enough" && wait "${processes[writer]}"
   unset 'processes[writer]'

@@ -83,7 +83,8 @@ internal static class ReplicaText
     /// <param name="plan">The response to its dry run.</param>
     public static string[] Losses(ReplicaInfo plan) => plan.PromotionBlocker.Length == 0 ? [] :
     [
-        $"--force overrides this: {Sentence(plan.PromotionBlocker)}",
+        // The node's next step follows a colon, and no longer applies.
+        Sentence(plan.PromotionBlocker.Split(": ")[0]),
         $"Writes at the source after revision {plan.Revision} are lost. It was last seen at revision {plan.SourceRevision}, "
             + $"and the lag is {Lag(plan)}.",
         "Recent changes of leases and users may be lost too, so a lock may get a second holder.",
