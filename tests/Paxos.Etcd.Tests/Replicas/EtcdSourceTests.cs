@@ -74,6 +74,11 @@ public sealed class EtcdSourceTests
         }
 
         await replica.RunAsync("compaction 10");
+        await etcd.RunAsync("compaction 20");
+        await Wait.UntilAsync(
+            "the source's compaction arrives",
+            async () => (await replica.TryAsync("get count --rev 19")).Error.Contains("compacted", StringComparison.Ordinal),
+            interval: TimeSpan.FromMilliseconds(250));
         await replica.AssertEqualsAsync(etcd);
     }
 

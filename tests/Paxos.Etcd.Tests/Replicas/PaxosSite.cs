@@ -17,6 +17,7 @@ internal sealed class PaxosSite : Site
     {
         Cluster = new ProcessCluster(Folder, [.. layout.Select(node => new NodePlace(node, "127.0.0.1", NodeUnderTest.Path))], hasTls);
         Cluster.SetVariables(Variables);
+        Variables["PAXOS_CLIENT_CERT_AUTH"] = hasTls ? "true" : "false";
     }
 
     public ProcessCluster Cluster { get; }

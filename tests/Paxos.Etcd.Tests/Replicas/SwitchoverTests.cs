@@ -77,7 +77,7 @@ public sealed class SwitchoverTests
         await east.RunAsync("put colour lost");
         await east.KillAsync();
         await west.StartAsync();
-        await west.AssertRefusesAsync("replica promote --yes", "not fenced");
+        await west.AssertRefusesAsync("replica promote --yes", "--force");
 
         Assert.Matches("after revision 2 are lost", await west.RunAsync("replica promote --force --yes"));
         await west.RunAsync("replica promote --force --yes", "put after disaster");
