@@ -97,7 +97,8 @@ public sealed class SwitchHistoryTests(ITestOutputHelper output)
         var sourceLeader = source is PaxosSite ours ? await ours.Cluster.LeaderAsync() : null;
         var info = new ReplicaInfo();
         using var paxosctl = NodeRun.Start(new(
-            Path.Combine(AppContext.BaseDirectory, "paxosctl"), ["--endpoints", replica.Urls, "--timeout=60s", "replica", "fence", "--yes"]));
+            Path.Combine(AppContext.BaseDirectory, "paxosctl"),
+            ["--endpoints", replica.Urls, "--timeout=60s", "replica", "fence", "--yes"]));
         try
         {
             await Wait.UntilAsync(
