@@ -67,17 +67,23 @@ internal sealed class ReplicaService(
 
     public override async Task<ReplicaMessage> Exchange(ReplicaMessage request, ServerCallContext context)
     {
+        // Root is checked here and not by the guard, which would write two audit lines a second for each replica.
+        var root = new AuthorizeOperation(Right.Root);
+        store.Cast<OperationResult>(await store.AuthorizeAsync(
+            Credentials.Of(context), root, RequestKind.LinearizableRead, store.DeadlineOf(context), context.CancellationToken));
         RefuseIfOlder(StatusCode.Unimplemented);
         var result = await RunAsync(Decode(request.Payload), context);
         return new() { Payload = ByteString.CopyFrom(OperationResultCodec.Encode(result).Span), ClusterId = store.Cluster.Id };
     }
 
-    private static Operation Decode(ByteString payload)
+    /// <summary>Accepts nothing that reads keys: a new replica has its source's keys before it has the users that protect them.</summary>
+    internal static Operation Decode(ByteString payload)
     {
         try
         {
             var operation = OperationCodec.Decode(payload.Memory);
-            return operation is ReplicaQuery or ExportAccessOperation or QuotasOperation or DemoteSource or ResumeSource
+            return operation is ReadReplicaState or ReadLeaseGrants or ExportAccessOperation or QuotasOperation
+                or DemoteSource or ResumeSource
                 ? operation
                 : throw new EncodingException($"It is a {operation.GetType().Name}.");
         }

@@ -143,10 +143,20 @@ public sealed class ReplicaTests
     }
 
     [Fact]
+    [Trait("Rule", "Y1")]
+    public void An_incomplete_copy_shows_no_key_and_no_password_hash()
+    {
+        store.Apply(new ReinitializeReplica(Term: 1));
+
+        Assert.All<Operation>(
+            [Range("a"), Changes("a", "", 10), new TimeToLiveOperation(7, true), new HashOperation(0), new ExportAccessOperation(0)],
+            read => Assert.Equal(StoreError.ReplicaUnavailable, Refusal(read).Error));
+    }
+
+    [Fact]
     public void A_new_copy_frees_the_old_keys_and_ends_all_watches()
     {
         store.Apply(new ReinitializeReplica(Term: 1));
-        Assert.Equal(StoreError.ReplicaUnavailable, Refusal(Range("a")).Error);
 
         Feed(new BeginCopy(SourceId: 2, Revision: 12));
         Feed(new CopyLeases([new(7, 0)], IsFinal: false));

@@ -37,8 +37,8 @@ public static class ReplicaRules
     /// <summary>Why a replica refuses an operation (rule Y1 in protocol.md); null if it does not.</summary>
     internal static FailedResult? FindRefusal(ReplicaState state, Operation operation)
     {
-        if (!state.IsReplica || operation is ReplicaOperation or AccessQuery or StatisticsOperation or QuotasOperation or AlarmOperation
-            or CompactOperation or TimeToLiveOperation { HasKeys: false })
+        if (!state.IsReplica || operation is ReplicaOperation or StatisticsOperation or QuotasOperation or AlarmOperation
+            or CompactOperation or TimeToLiveOperation { HasKeys: false } or (AccessQuery and not ExportAccessOperation))
         {
             return null;
         }
