@@ -10,7 +10,7 @@ source tests/swarm/tools.sh
 readonly UPGRADED=$work/upgraded.yaml
 readonly LARGER=$work/larger.yaml
 # The secrets that the golden stacks name and that their user has to make.
-readonly EXTERNAL_SECRETS=(key orders-key orders-s3 old-s3 s3-ca old-ca)
+readonly EXTERNAL_SECRETS=(key orders-key orders-s3 old-s3 s3-ca old-ca etcd-ca etcd-client etcd-user)
 
 # Checks a stack with the engine's client and its manager. The host is drained, so nothing starts.
 accepts() {
