@@ -31,6 +31,7 @@ needs_of() {
       ;;
     packages)
       printf '%s\n' "$linker" "${engine[@]}" 'xxhsum xxhash' {docker-registry,kube-apiserver,kubectl,helm}' artifacts'
+      echo 'libdeflate-gzip libdeflate-tools'
       for name in python3 unzip zip mmdebstrap skopeo mandoc zsh fish; do
         echo "$name $name"
       done

@@ -6,7 +6,7 @@ checksums_hold() (
 )
 
 archives_are_small() {
-  ls -l "$PACKAGES"/*.tar.gz && [[ -z $(find "$PACKAGES" -name '*.tar.gz' ! -size -41000000c) ]]
+  ls -l "$PACKAGES"/*.tar.gz && [[ -z $(find "$PACKAGES" -name '*.tar.gz' ! -size -40000000c) ]]
 }
 
 # Runs a command in the read-only folder of the archive, as a user without an account. Arguments: the home, and the command.
@@ -104,7 +104,7 @@ archive_has_bill_of_materials() (
 
 test_archive() {
   check "the checksums hold" checksums_hold
-  check "each archive is below 41 MB" archives_are_small
+  check "each archive is below 40 MB" archives_are_small
   check "the packages have the licences of their libraries" packages_have_licences
   check "the archive's bill of materials names its libraries and files" archive_has_bill_of_materials
   check "build/package leaves a folder with other files alone" keeps_foreign_output
