@@ -45,9 +45,11 @@ internal sealed class ChangeStream(FeederContext context) : FeederWorker(context
             var revisionBefore = Context.Revision;
             if (read.Result.Changes.Count > 0)
             {
-                yield return Entries.FindTooLarge(read.Result.Changes, Context.Options.EntryBytesMax) is { } tooLarge
-                    ? Fail(ReplicaCondition.TooLarge, tooLarge)
-                    : Write(new ApplyChanges(read.Result.Changes, continues, read.Result.IsComplete));
+                foreach (var call in Apply(read.Result, continues))
+                {
+                    yield return call;
+                }
+
                 continues = !read.Result.IsComplete;
                 heardAt = Context.Now;
             }
@@ -64,5 +66,23 @@ internal sealed class ChangeStream(FeederContext context) : FeederWorker(context
                 yield return Fail(ReplicaCondition.SourceUnreachable, $"the watch has not delivered revision {Context.Revision + 1}");
             }
         }
+    }
+
+    private IEnumerable<FeederCall> Apply(SourceChanges read, bool continues)
+    {
+        if (Entries.FindTooLarge(read.Changes, Context.Options.EntryBytesMax) is not { } large)
+        {
+            yield return Write(new ApplyChanges(read.Changes, continues, read.IsComplete));
+            yield break;
+        }
+
+        // The earlier revisions are applied first, so that a forced promotion does not lose them.
+        var earlier = read.Changes.TakeWhile(change => change.ModRevision < large.ModRevision).ToList();
+        if (earlier.Count > 0)
+        {
+            yield return Write(new ApplyChanges(earlier, continues, IsComplete: true));
+        }
+
+        yield return Fail(ReplicaCondition.TooLarge, Entries.DescribeTooLarge(large, Context.Options.EntryBytesMax));
     }
 }

@@ -10,12 +10,13 @@ internal static class Entries
 
     public static long BytesOf(KeyValue entry) => (long)entry.Key.Length + entry.Value.Length + StoreLimits.KeyOverheadBytes;
 
-    /// <summary>Describes the first entry that is too large; null if none is.</summary>
-    public static string? FindTooLarge(IEnumerable<KeyValue> entries, int bytesMax) =>
-        entries.FirstOrDefault(entry => entry.Key.Length + entry.Value.Length > bytesMax) is { } large
-            ? $"revision {large.ModRevision} has a key and value of {large.Key.Length + large.Value.Length} bytes, and the limit is "
-                + $"{bytesMax}: raise max-request-bytes, or shrink the value and run 'paxosctl replica reinit'"
-            : null;
+    /// <summary>The first entry that is too large; null if none is.</summary>
+    public static KeyValue? FindTooLarge(IEnumerable<KeyValue> entries, int bytesMax) =>
+        entries.FirstOrDefault(entry => entry.Key.Length + entry.Value.Length > bytesMax);
+
+    public static string DescribeTooLarge(KeyValue entry, int bytesMax) =>
+        $"revision {entry.ModRevision} has a key and value of {entry.Key.Length + entry.Value.Length} bytes, and the limit is "
+        + $"{bytesMax}: raise max-request-bytes, or shrink the value and run 'paxosctl replica reinit'";
 
     /// <summary>Divides items into parts of at most <paramref name="bytesMax"/>, or of one item.</summary>
     public static IEnumerable<List<T>> Split<T>(IEnumerable<T> items, Func<T, long> bytesOf, long bytesMax)

@@ -77,12 +77,16 @@ internal sealed class InitialCopy(FeederContext context, FeederWorker worker)
             yield return worker.Stop(ReplicaCondition.SourceCompacted, context.Revision);
         }
 
-        var tooLarge = page.IsTooLarge
-            ? $"a value of the source has more than {StoreLimits.EntryBytesMax} bytes: shrink it, and run 'paxosctl replica reinit'"
-            : Entries.FindTooLarge(page.Keys, context.Options.EntryBytesMax);
-        if (tooLarge is not null)
+        if (page.IsTooLarge)
         {
-            yield return worker.Fail(ReplicaCondition.TooLarge, tooLarge);
+            yield return worker.Fail(
+                ReplicaCondition.TooLarge,
+                $"a value of the source has more than {StoreLimits.EntryBytesMax} bytes: shrink it, and run 'paxosctl replica reinit'");
+        }
+
+        if (Entries.FindTooLarge(page.Keys, context.Options.EntryBytesMax) is { } large)
+        {
+            yield return worker.Fail(ReplicaCondition.TooLarge, Entries.DescribeTooLarge(large, context.Options.EntryBytesMax));
         }
 
         foreach (var part in Entries.Split(page.Keys, Entries.BytesOf, context.Options.CommandBytes))

@@ -25,8 +25,8 @@ internal static class SourceFence
             : source.Alarms.Where(alarm => IsOwn(alarm, ownId)).Select(alarm => (long)(alarm & TermMask));
 
     /// <summary>Whether the source is the successor that has fenced this cluster, and has not accepted writes since.</summary>
-    public static bool AwaitsPromotion(SourceProbe source, ReplicaState own) =>
-        source.Replica.IsReplica && source.Replica.DemotedTerm < own.DemotedTerm;
+    public static bool AwaitsPromotion(SourceProbe source, ulong ownId, ReplicaState own) =>
+        source.Replica.IsReplica && source.Replica.SourceId == ownId && source.Replica.DemotedTerm < own.DemotedTerm;
 
     /// <summary>Whether etcd is corrupt, or fenced by another replica that may be promoted.</summary>
     public static bool HasForeignAlarm(SourceProbe source, ulong ownId) => source.Alarms.Any(alarm => !IsOwn(alarm, ownId));

@@ -19,7 +19,7 @@ internal sealed class SourceMonitor(FeederContext context) : FeederWorker(contex
         var probe = new ProbeSource();
         yield return probe;
         var source = probe.Result;
-        var awaitsPromotion = SourceFence.AwaitsPromotion(source, State);
+        var awaitsPromotion = SourceFence.AwaitsPromotion(source, Context.ClusterId, State);
         if (!awaitsPromotion && source.Revision < before.Revision && State is { Fault: null, Stage: not ReplicaStage.Copying })
         {
             Tenure.Probe = null;

@@ -137,8 +137,11 @@ internal sealed class ReplicaBadDays(ReplicaWorld world, ReplicaClients clients,
 
     private void WriteTooLarge()
     {
+        Write(3);
         source.Run(clients.Put("large") with { Value = new byte[world.Options.EntryBytesMax] });
+        var lastGood = source.Store.Revision - 1;
         Await(ReplicaCondition.TooLarge);
+        ReplicaWorld.Expect(replica.Store.Revision == lastGood, "replica-history", () => $"{replica} lacks the good revision {lastGood}.");
         world.Clusters.ForEach(cluster => cluster.Nodes.ForEach(node => node.Restart(0, 2 * world.Options.EntryBytesMax)));
     }
 
