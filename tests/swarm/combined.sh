@@ -74,8 +74,8 @@ has_stopped() {
 drains() {
   local number
   for number; do
-    docker node update --availability drain "host$number" && within 60 has_stopped "$number" \
-      && docker node update --availability active "host$number" && within 60 node_is_ready "$number" "$number" || return 1
+    update_host --availability drain "host$number" && within 60 has_stopped "$number" \
+      && update_host --availability active "host$number" && within 60 node_is_ready "$number" "$number" || return 1
   done
 }
 

@@ -27,7 +27,7 @@ accepts_golden_stacks() {
   local host file name
   docker swarm init --advertise-addr 127.0.0.1 > /dev/null 2>&1
   host=$(docker info --format '{{.Swarm.NodeID}}')
-  docker node update --availability drain "$host" > /dev/null
+  update_host --availability drain "$host"
   for name in "${EXTERNAL_SECRETS[@]}"; do
     echo unused | docker secret create "$name" - > /dev/null
   done
@@ -36,7 +36,7 @@ accepts_golden_stacks() {
     check "the engine accepts the stack '$name'" accepts "golden-$name" "$file"
   done
   docker secret rm "${EXTERNAL_SECRETS[@]}" > /dev/null
-  docker node update --availability active "$host" > /dev/null
+  update_host --availability active "$host"
 }
 
 pages() {

@@ -26,7 +26,7 @@ RESOURCE
 }
 
 starts() {
-  docker node update --label-add side=one host1 && docker node update --label-add side=two host2 && deploys host1 host1 host2
+  update_host --label-add side=one host1 && update_host --label-add side=two host2 && deploys host1 host1 host2
 }
 
 # Arguments: the acceptor, its old and its new host, and the epoch.
@@ -43,12 +43,12 @@ moves_back() {
 }
 
 takes_labels() {
-  docker node update --label-add="$STACK".acceptor{1,2}=true host1 && docker node update --label-add "$STACK.acceptor3=true" host2 \
+  update_host --label-add="$STACK".acceptor{1,2}=true host1 && update_host --label-add "$STACK.acceptor3=true" host2 \
     && without_restart deploys
 }
 
 moves_by_label() {
-  docker node update --label-rm "$STACK.acceptor1" host1 && docker node update --label-add "$STACK.acceptor1=true" host2 \
+  update_host --label-rm "$STACK.acceptor1" host1 && update_host --label-add "$STACK.acceptor1=true" host2 \
     && deploys && has_moved acceptor1 host1 host2 3
 }
 

@@ -80,6 +80,17 @@ control() {
   "$PROGRAMS/paxosctl/paxosctl" "$@"
 }
 
+# Docker's client reads a host and writes it back, which conflicts with the manager's own changes, as after a drain.
+update_host() {
+  local output
+  for _ in 1 2 3 4 5; do
+    output=$(docker node update "$@" 2>&1) && return
+    [[ $output == *'update out of sequence'* ]] || break
+  done
+  echo "$output" >&2
+  return 1
+}
+
 # Overwrites the file $resource. Arguments: further fields of the spec.
 write_resource() {
   cat > "$resource" << RESOURCE
