@@ -112,7 +112,7 @@ public sealed class AcceptorChangeTests(ITestOutputHelper output)
         await AssertRefusedAsync("ValidNames", "acceptor1 is named more than once", admin.ChangeAsync(0, [.. Three, "acceptor1"]));
         await AssertRefusedAsync("ValidNames", "acceptor4 cannot be", admin.ChangeAsync(0, Three, ["acceptor4"]));
         await AssertRefusedAsync("ChangesSomething", "acceptor3 already", admin.ChangeAsync(0, Three));
-        await AssertRefusedAsync("BlankDisk", "no acceptor named acceptor4 answers", admin.ChangeAsync(0, moved));
+        await AssertRefusedAsync("BlankDisk", "no acceptor named acceptor4 responds", admin.ChangeAsync(0, moved));
         await AssertRefusedAsync("BlankDisk", "acceptor3 still votes", admin.ChangeAsync(0, Three, ["acceptor3"]));
 
         cluster.NewAcceptor("acceptor4").Start();
