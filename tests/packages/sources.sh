@@ -42,6 +42,8 @@ image_from_url_serves() {
 }
 
 operator_from_url_has_notices() {
+  # Docker would ask a registry for an image that the earlier check has failed to make.
+  docker image inspect "$RUN:sdk" > /dev/null || return 1
   has_packaged_configuration paxos-operator --file operator/Dockerfile --network none --build-arg "SDK=$RUN:sdk" \
     --build-arg "RUNTIME=$RUN:debian" && has_notices paxos-operator "$RUN:paxos-operator"
 }
