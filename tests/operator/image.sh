@@ -80,8 +80,11 @@ control() {
   "$kubectl" --kubeconfig "$work/kubeconfig" --cache-dir "$work/kubectl" "$@"
 }
 
+# kubectl fails to wait for a condition while there is none. The first ones come with the accepted names.
 defines() {
-  control apply -f manifests/crd/paxosclusters.yaml && control wait --for=condition=Established crd/paxosclusters.paxos.dev
+  control apply -f manifests/crd/paxosclusters.yaml \
+    && control wait '--for=jsonpath={.status.acceptedNames.kind}=PaxosCluster' crd/paxosclusters.paxos.dev \
+    && control wait --for=condition=Established crd/paxosclusters.paxos.dev
 }
 
 with_server() {

@@ -26,6 +26,7 @@ operator_creates_cluster() {
   load_image paxos-operator "$PLATFORM" \
     && docker run --detach --name "$RUN-operator" --read-only --cap-drop ALL --network host --volume "$work/kubeconfig:/kubeconfig:ro" \
       "$RUN:paxos-operator-$PLATFORM" --kubeconfig /kubeconfig --health-port "$(free_port)" \
+    && at_home "$KUBECTL" wait '--for=jsonpath={.status.acceptedNames.kind}=PaxosCluster' crd/paxosclusters.paxos.dev \
     && at_home "$KUBECTL" wait --for=condition=Established crd/paxosclusters.paxos.dev \
     && at_home "$KUBECTL" apply -f "$UNPACKED/samples/minimal.yaml" \
     && within 60 prints "image: paxos-node:$VERSION" at_home "$KUBECTL" get pod/minimal-acceptor1-0 --output yaml
