@@ -21,7 +21,34 @@ internal sealed class ChangeStream(FeederContext context) : FeederWorker(context
             return [Wait(IdleMilliseconds, () => Tenure.MayFollow)];
         }
 
-        return State.Stage == ReplicaStage.Copying ? new InitialCopy(Context, this).Run() : Follow();
+        return State.Stage == ReplicaStage.Copying ? new InitialCopy(Context, this).Run() : RecheckTooLarge().Concat(Follow());
+    }
+
+    // A replica may stay in this state for days, so its retries must not write the same changes to the log and the archive.
+    private IEnumerable<FeederCall> RecheckTooLarge()
+    {
+        if (Tenure.Problems.GetValueOrDefault(FeederTask.Changes)?.Condition != ReplicaCondition.TooLarge)
+        {
+            yield break;
+        }
+
+        var revision = Context.Revision + 1;
+        yield return new OpenSourceWatch(revision);
+        for (var deadline = Context.Now.Plus(StallMillisecondsMax); !Context.Now.HasReached(deadline);)
+        {
+            var read = new ReadSourceChanges();
+            yield return read;
+            var (changes, isComplete) = read.Result;
+            if (Entries.FindTooLarge(changes, Context.Options.EntryBytesMax) is { } large && large.ModRevision == revision)
+            {
+                yield return Refuse(large);
+            }
+
+            if (read.Result.CompactRevision > 0 || (changes is [.., var last] && (isComplete || last.ModRevision > revision)))
+            {
+                yield break;
+            }
+        }
     }
 
     private IEnumerable<FeederCall> Follow()
@@ -83,6 +110,8 @@ internal sealed class ChangeStream(FeederContext context) : FeederWorker(context
             yield return Write(new ApplyChanges(earlier, continues, IsComplete: true));
         }
 
-        yield return Fail(ReplicaCondition.TooLarge, Entries.DescribeTooLarge(large, Context.Options.EntryBytesMax));
+        yield return Refuse(large);
     }
+
+    private Pause Refuse(KeyValue large) => Fail(ReplicaCondition.TooLarge, Entries.DescribeTooLarge(large, Context.Options.EntryBytesMax));
 }

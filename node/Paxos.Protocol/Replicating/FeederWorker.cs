@@ -32,6 +32,7 @@ internal abstract class FeederWorker(FeederContext context, FeederTask task) : F
     public void ClearProblem()
     {
         Tenure.Problems.Remove(task);
+        Tenure.Succeeded.Add(task);
         retryMilliseconds = RetryMillisecondsMin;
     }
 

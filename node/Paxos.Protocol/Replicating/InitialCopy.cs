@@ -22,8 +22,8 @@ internal sealed class InitialCopy(FeederContext context, FeederWorker worker)
             yield return worker.Fail(ReplicaCondition.SourceRestored, ReplicaHealth.DescribeLowRevision(high, lowest));
         }
 
-        // A later attempt takes no history, to have the most time until the next compaction.
-        var low = Math.Max(lowest, high - (context.State.BaseRevision == 0 ? context.Options.HistoryRevisions : 1));
+        // A later attempt takes no history, which may be compacted soon, or have the value that was too large.
+        var low = Math.Max(lowest, high - (context.State.BaseRevision == 0 ? context.Options.HistoryRevisions : 0));
         var oldest = new OldestRevisionSearch(low, high);
         foreach (var call in oldest.Run())
         {
@@ -37,12 +37,14 @@ internal sealed class InitialCopy(FeederContext context, FeederWorker worker)
     private IEnumerable<FeederCall> CopyPages()
     {
         var from = Entries.FirstKey;
+        var copiedKeys = 0;
         for (var next = from; !next.IsEmpty;)
         {
             from = next;
             var copied = new StoreCall(new ReadKeyDigest(from, long.MaxValue));
             yield return copied;
             next = copied.Result.Digest!.Next;
+            copiedKeys = (int)copied.Result.Digest.Keys;
         }
 
         for (var limit = (long)Math.Min(FirstPageKeys, context.Options.PageKeys); !from.IsEmpty;)
@@ -56,10 +58,13 @@ internal sealed class InitialCopy(FeederContext context, FeederWorker worker)
                 continue;
             }
 
-            foreach (var call in CopyPage(page))
+            // The store's last page is read again to find its end. Writing it again would fill the log while a problem lasts.
+            foreach (var call in CopyPage(page with { Keys = [.. page.Keys.Skip(copiedKeys)] }))
             {
                 yield return call;
             }
+
+            copiedKeys = Math.Max(0, copiedKeys - page.Keys.Count);
 
             // The source has no limit in bytes, so the number of keys follows their size.
             var fitting = limit * CommandsPerPage * context.Options.CommandBytes / Math.Max(1, page.Keys.Sum(Entries.BytesOf));
@@ -91,12 +96,8 @@ internal sealed class InitialCopy(FeederContext context, FeederWorker worker)
 
         foreach (var part in Entries.Split(page.Keys, Entries.BytesOf, context.Options.CommandBytes))
         {
-            var keysBefore = context.Known!.Keys;
             yield return worker.Write(new CopyKeys(part));
-            if (context.Known.Keys > keysBefore)
-            {
-                worker.ClearProblem();
-            }
+            worker.ClearProblem();
         }
     }
 }

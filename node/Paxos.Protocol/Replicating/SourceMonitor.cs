@@ -35,9 +35,9 @@ internal sealed class SourceMonitor(FeederContext context) : FeederWorker(contex
             SourceRevision = Math.Max(source.Revision, Tenure.Report.SourceRevision),
             AwaitsPromotion = awaitsPromotion,
             FenceObstacle = SourceFence.FindObstacle(source, Context.ClusterId),
-            Problem = null,
             IsCutOff = false,
         };
+        Tenure.ReviewInheritedProblem();
         if (!awaitsPromotion && CorrectFence(before.State, source) is { } correction)
         {
             yield return correction;

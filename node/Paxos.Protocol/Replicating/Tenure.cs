@@ -32,14 +32,29 @@ internal sealed class Tenure
     /// <summary>The current problem of each routine that has one.</summary>
     public SortedDictionary<FeederTask, ReplicaProblem> Problems { get; } = [];
 
+    /// <summary>The routines that have succeeded at least once.</summary>
+    public SortedSet<FeederTask> Succeeded { get; } = [];
+
     /// <summary>The quotas that were last copied; null before the first copy.</summary>
     public IReadOnlyList<PrefixQuota>? Quotas { get; set; }
 
-    /// <summary>Until the first probe, the previous feeder's problem stays visible.</summary>
+    /// <summary>This feeder's problem, or else the one that it has inherited from the previous feeder.</summary>
     public ReplicaProblem? Problem => Problems.Values.FirstOrDefault() ?? Report.Problem;
 
     /// <summary>Whether anything may be copied from the source.</summary>
     public bool MayFollow => Probe is not null && !Report.AwaitsPromotion && context.State.Fault is null;
+
+    /// <summary>Drops the inherited problem after a successful probe, unless a routine that copies may still run into it.</summary>
+    public void ReviewInheritedProblem()
+    {
+        var stage = context.State.Stage;
+        var hasCopied = Succeeded.Contains(FeederTask.Changes)
+            && (stage == ReplicaStage.Copying || Succeeded.Contains(FeederTask.Switchover));
+        if (hasCopied || !MayFollow || stage > ReplicaStage.Streaming)
+        {
+            Report = Report with { Problem = null };
+        }
+    }
 
     public void AddSample(long revision, Instant requestedAt)
     {

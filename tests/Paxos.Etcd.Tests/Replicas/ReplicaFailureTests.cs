@@ -157,6 +157,27 @@ public sealed class ReplicaFailureTests(ITestOutputHelper output) : ReplicaOfEtc
     }
 
     [LongFact]
+    public async Task A_value_that_no_setting_admits_holds_back_no_earlier_revision()
+    {
+        await Source.KillAsync();
+        await Source.StartAsync("--max-request-bytes=8000000");
+        await Replica.ReplicateAsync(Source);
+        await Replica.KillAsync();
+        await Source.RunAsync("put last good");
+        using var client = new StoreClient("127.0.0.1", Source.Ports[0], TimeLimits.Response);
+        var put = new PutRequest { Key = ByteString.CopyFromUtf8("huge"), Value = ByteString.CopyFrom(new byte[5_000_000]) };
+        await new KV.KVClient(client.Channel).PutAsync(put, deadline: DateTime.UtcNow + TimeLimits.Response);
+
+        await Replica.StartAsync();
+
+        await AssertStateAsync("TooLarge", "reinit");
+        Assert.Equal("good", await Replica.GetAsync("last --consistency s"));
+        await Source.RunAsync("put other key", "put huge small");
+        await Replica.RunAsync("replica reinit --yes");
+        await AssertRecoversAsync();
+    }
+
+    [LongFact]
     public async Task A_store_with_data_ignores_the_setting()
     {
         await Replica.StartAsync();

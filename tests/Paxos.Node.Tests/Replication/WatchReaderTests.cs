@@ -34,6 +34,25 @@ public sealed class WatchReaderTests
         Assert.Equal(Protocol.Store.ReplicaCondition.SourceDenied, Assert.IsType<SourceException>(failure).Problem.Condition);
     }
 
+    [Theory]
+    [InlineData(7, 1, 5_000_000)]
+    [InlineData(7, 5_000_000, 0)]
+    [InlineData(6, 1, 5_000_000)]
+    public async Task A_change_above_the_limit_fails_only_after_all_earlier_ones(long revision, int keyBytes, int valueBytes)
+    {
+        var response = Events(5, 6, revision);
+        response.Events[2].Kv.Key = ByteString.CopyFrom(new byte[keyBytes]);
+        response.Events[2].Kv.Value = ByteString.CopyFrom(new byte[valueBytes]);
+        response.Events[2].Kv.CreateRevision = 3;
+
+        var (items, failure) = await ReadAsync(Frame(response));
+
+        Assert.Equal([(5, true), (6, revision > 6)], items.Select(item => (item.Change!.ModRevision, item.IsLast)));
+        var problem = Assert.IsType<SourceException>(failure).Problem;
+        Assert.Equal(Protocol.Store.ReplicaCondition.TooLarge, problem.Condition);
+        Assert.StartsWith($"revision {revision} has", problem.Detail, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task No_damaged_byte_causes_an_exception_that_would_end_the_node()
     {

@@ -132,6 +132,7 @@ internal sealed class ReplicaBadDays(ReplicaWorld world, ReplicaClients clients,
         replica.Run(new AlarmOperation(1, AlarmKind.StoreFull, IsRaised: true), asNode: true);
         Write(3);
         Await(ReplicaCondition.NoSpace);
+        ReplaceFailingFeeder();
         replica.Run(new AlarmOperation(1, AlarmKind.StoreFull, IsRaised: false), asNode: true);
     }
 
@@ -142,7 +143,38 @@ internal sealed class ReplicaBadDays(ReplicaWorld world, ReplicaClients clients,
         var lastGood = source.Store.Revision - 1;
         Await(ReplicaCondition.TooLarge);
         ReplicaWorld.Expect(replica.Store.Revision == lastGood, "replica-history", () => $"{replica} lacks the good revision {lastGood}.");
+        if (world.Random.Chance(0.5))
+        {
+            Write(1);
+            admin.Reinitialize(replica);
+            world.RunUntil("a copy with the large value", 60, () => replica.Store.Revision > lastGood);
+            Await(ReplicaCondition.TooLarge);
+        }
+
+        var logged = replica.LoggedEntries;
+        world.Agenda.Run(25_000);
+        ReplicaWorld.Expect(replica.LoggedEntries == logged, "replica-history", () => $"retries fill the log of {replica}");
+        ReplaceFailingFeeder();
+        if (world.Random.Chance(0.5))
+        {
+            Write(world.Pick(1, 3));
+            source.Run(clients.Put("large"));
+            admin.Reinitialize(replica);
+            world.RunUntil("a copy without the large value", 60, () => replica.Store.Revision == source.Store.Revision);
+        }
+
         world.Clusters.ForEach(cluster => cluster.Nodes.ForEach(node => node.Restart(0, 2 * world.Options.EntryBytesMax)));
+    }
+
+    // The lag makes a replica unhealthy too, but its advice would be wrong.
+    private void ReplaceFailingFeeder()
+    {
+        replica.Nodes.Single(it => it.Name == replica.State.Feeder).Restart(world.Pick(0, 10_000));
+        for (var look = 0; look < 2_000; look++)
+        {
+            world.Agenda.Run(10);
+            ReplicaWorld.Expect(replica.State.Report.Problem is not null, "replica-status", () => "a new feeder hides a lasting problem.");
+        }
     }
 
     private void DisarmFence()

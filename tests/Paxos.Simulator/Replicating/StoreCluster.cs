@@ -41,6 +41,9 @@ internal sealed class StoreCluster(ReplicaWorld world, string name)
     /// <summary>A revision of which watches get only the changes after the first.</summary>
     public long LossyRevision { get; set; }
 
+    /// <summary>How many of a source's keys and changes were written to the log, with those that the store already had.</summary>
+    public long LoggedEntries { get; private set; }
+
     /// <summary>A blank cluster does not count, because its client nodes hold writes back.</summary>
     public bool AcceptsWrites => !State.IsReplica && Alarms.Count == 0 && (!Store.IsBlank || world.Clusters[0] == this);
 
@@ -57,6 +60,7 @@ internal sealed class StoreCluster(ReplicaWorld world, string name)
         var before = State;
         var result = Store.Apply(OperationCodec.Decode(OperationCodec.Encode(Caller.Wrap(asNode ? Caller.Node : Root, operation))));
         Store.Sweep();
+        LoggedEntries += (operation as ApplyChanges)?.Changes.Count ?? (operation as CopyKeys)?.Keys.Count ?? 0;
         if (operation is not ReportProgress)
         {
             world.Note(name, $"{operation.GetType().Name}: {result.GetType().Name} {Store.Revision} {State.Stage} term {State.Term} "

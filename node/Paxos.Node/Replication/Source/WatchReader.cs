@@ -23,6 +23,7 @@ internal sealed class WatchReader(Stream stream, Action<ResponseHeader?> checkHe
     public const int PrefixBytes = 5;
 
     private const int FieldBytesMax = StoreLimits.EntryBytesMax + 1_024;
+    private const int SkipBytes = 64 << 10;
 
     private readonly byte[] scratch = new byte[PrefixBytes];
     private long remaining;
@@ -42,7 +43,7 @@ internal sealed class WatchReader(Stream stream, Action<ResponseHeader?> checkHe
             KeyValue? held = null;
             while (remaining > 0)
             {
-                if (await ReadFieldAsync(message, cancellationToken) is not { } change)
+                if (await ReadFieldAsync(message, cancellationToken) is not var (change, bytes))
                 {
                     continue;
                 }
@@ -56,7 +57,7 @@ internal sealed class WatchReader(Stream stream, Action<ResponseHeader?> checkHe
                     yield return new WatchItem(held, change.ModRevision != held.ModRevision, message.Header.Revision);
                 }
 
-                held = change;
+                held = bytes <= FieldBytesMax ? change : throw TooLarge(change.ModRevision, bytes);
             }
 
             if (held is not null || message.CompactRevision > 0)
@@ -73,11 +74,24 @@ internal sealed class WatchReader(Stream stream, Action<ResponseHeader?> checkHe
         }
     }
 
-    // An event is returned, and any other field goes into the message.
-    private async ValueTask<KeyValue?> ReadFieldAsync(WatchResponse message, CancellationToken cancellationToken)
+    private static SourceException TooLarge(long revision, ulong bytes) => new(new(
+        ReplicaCondition.TooLarge,
+        $"revision {revision} has a change of {bytes} bytes, and this store's limit is {StoreLimits.EntryBytesMax}: "
+        + "shrink the value, and run 'paxosctl replica reinit'"));
+
+    // An event is returned with its size, and any other field goes into the message.
+    private async ValueTask<(KeyValue Change, ulong Bytes)?> ReadFieldAsync(WatchResponse message, CancellationToken cancellationToken)
     {
         var tag = (uint)await ReadVarintAsync(cancellationToken);
         var number = await ReadVarintAsync(cancellationToken);
+        if (WireFormat.GetTagFieldNumber(tag) == WatchResponse.EventsFieldNumber && number > FieldBytesMax)
+        {
+            // Only its revision is read, which tells whether the change before it has completed an earlier one.
+            await SeekAsync(Protos.Etcd.Event.KvFieldNumber, cancellationToken);
+            var revision = await SeekAsync(Protos.Etcd.KeyValue.ModRevisionFieldNumber, cancellationToken);
+            return (ToEntry(new() { ModRevision = (long)revision }), number);
+        }
+
         var bytes = WireFormat.GetTagWireType(tag) switch
         {
             WireFormat.WireType.Varint => [],
@@ -87,7 +101,8 @@ internal sealed class WatchReader(Stream stream, Action<ResponseHeader?> checkHe
         switch (WireFormat.GetTagFieldNumber(tag))
         {
             case WatchResponse.EventsFieldNumber:
-                return ToEntry(Protos.Etcd.Event.Parser.ParseFrom(bytes).Kv ?? throw new InvalidDataException("an event has no key"));
+                var pair = Protos.Etcd.Event.Parser.ParseFrom(bytes).Kv ?? throw new InvalidDataException("an event has no key");
+                return (ToEntry(pair), number);
             case WatchResponse.HeaderFieldNumber:
                 message.Header = ResponseHeader.Parser.ParseFrom(bytes);
                 break;
@@ -105,19 +120,31 @@ internal sealed class WatchReader(Stream stream, Action<ResponseHeader?> checkHe
         return null;
     }
 
+    // Skips to a field, and returns its value or its length.
+    private async ValueTask<ulong> SeekAsync(int field, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            var tag = (uint)await ReadVarintAsync(cancellationToken);
+            var number = await ReadVarintAsync(cancellationToken);
+            if (WireFormat.GetTagFieldNumber(tag) == field)
+            {
+                return number;
+            }
+
+            while (number > 0 && WireFormat.GetTagWireType(tag) == WireFormat.WireType.LengthDelimited)
+            {
+                var skipped = await ReadBytesAsync(Math.Min(number, SkipBytes), cancellationToken);
+                number -= (ulong)skipped.Length;
+            }
+        }
+    }
+
     private async ValueTask<byte[]> ReadBytesAsync(ulong length, CancellationToken cancellationToken)
     {
-        if (length > (ulong)remaining)
+        if (length > (ulong)Math.Min(remaining, FieldBytesMax))
         {
-            throw new InvalidDataException($"a field of {length} bytes exceeds its watch response");
-        }
-
-        if (length > FieldBytesMax)
-        {
-            throw new SourceException(new(
-                ReplicaCondition.TooLarge,
-                $"a change of the source has {length} bytes, and this store's limit is {StoreLimits.EntryBytesMax}: "
-                + "shrink the value, and run 'paxosctl replica reinit'"));
+            throw new InvalidDataException($"a field of {length} bytes is too long for its watch response");
         }
 
         var bytes = new byte[length];
