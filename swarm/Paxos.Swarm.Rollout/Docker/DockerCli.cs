@@ -16,6 +16,10 @@ internal sealed class DockerCli(string program)
     /// <summary>The environment variable that names another program than <c>docker</c>.</summary>
     public const string Variable = "PAXOS_DOCKER";
 
+    private const int AttemptsMax = 5;
+
+    private static readonly TimeSpan ConflictPause = TimeSpan.FromMilliseconds(100);
+
     /// <summary>The default timeout of a command. Most commands return immediately.</summary>
     private static readonly TimeSpan CommandTimeout = TimeSpan.FromSeconds(60);
 
@@ -27,30 +31,17 @@ internal sealed class DockerCli(string program)
     public async Task<string> RunAsync(
         IReadOnlyList<string> arguments, CancellationToken cancellationToken, string? input = null, TimeSpan? timeout = null)
     {
-        var timeLimit = timeout ?? CommandTimeout;
-        var startInfo = new ProcessStartInfo(program, arguments)
+        for (var attempt = 1; ; attempt++)
         {
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            StandardInputEncoding = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false),
-        };
-        using var process = Start(startInfo);
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        deadline.CancelAfter(timeLimit);
-        try
-        {
-            var output = process.StandardOutput.ReadToEndAsync(deadline.Token);
-            var error = process.StandardError.ReadToEndAsync(deadline.Token);
-            await WriteAsync(process, input);
-            await process.WaitForExitAsync(deadline.Token);
-            return process.ExitCode == 0 ? await output : throw CreateFailure(arguments, (await error).Trim());
-        }
-        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
-        {
-            process.Kill();
-            throw CommandFailure.Unreachable(
-                $"'docker {string.Join(' ', arguments)}' did not finish within {timeLimit.TotalSeconds:0} s.");
+            var (exitCode, output, error) = await RunOnceAsync(arguments, input, timeout ?? CommandTimeout, cancellationToken);
+
+            // Swarm refuses an update if the object has changed since the docker CLI read it, even if only its status has.
+            if (exitCode == 0 || attempt == AttemptsMax || !error.Contains("update out of sequence", StringComparison.Ordinal))
+            {
+                return exitCode == 0 ? output : throw CreateFailure(arguments, error.Trim());
+            }
+
+            await Task.Delay(attempt * ConflictPause, cancellationToken);
         }
     }
 
@@ -93,6 +84,35 @@ internal sealed class DockerCli(string program)
         return versions.Select(version => int.TryParse(version.Split('.')[0], CultureInfo.InvariantCulture, out var major) ? major : 0)
             .DefaultIfEmpty()
             .Min();
+    }
+
+    private async Task<(int ExitCode, string Output, string Error)> RunOnceAsync(
+        IReadOnlyList<string> arguments, string? input, TimeSpan timeLimit, CancellationToken cancellationToken)
+    {
+        var startInfo = new ProcessStartInfo(program, arguments)
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+            StandardInputEncoding = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false),
+        };
+        using var process = Start(startInfo);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        deadline.CancelAfter(timeLimit);
+        try
+        {
+            var output = process.StandardOutput.ReadToEndAsync(deadline.Token);
+            var error = process.StandardError.ReadToEndAsync(deadline.Token);
+            await WriteAsync(process, input);
+            await process.WaitForExitAsync(deadline.Token);
+            return (process.ExitCode, await output, await error);
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            process.Kill();
+            throw CommandFailure.Unreachable(
+                $"'docker {string.Join(' ', arguments)}' did not finish within {timeLimit.TotalSeconds:0} s.");
+        }
     }
 
     private Process Start(ProcessStartInfo startInfo)

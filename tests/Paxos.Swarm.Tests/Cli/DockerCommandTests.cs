@@ -131,6 +131,23 @@ public sealed class DockerCommandTests : IDisposable
         Assert.Contains("paxosctl swarm status --stack paxos", outcome.Output, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("node-update", "2", 0)]
+    [InlineData("stack-deploy", "2", 0)]
+    [InlineData("node-update", "100", 1)]
+    public async Task A_command_is_repeated_a_few_times_after_a_version_conflict(string command, string conflicts, int exitCode)
+    {
+        await using var client = await FakeClientNode.StartAsync();
+        docker.Run(FakeDocker.Documented(client.Port), afterDeployment: true);
+        docker.Write($"conflicts-{command}", conflicts);
+
+        var outcome = await RunAsync($"swarm deploy -f {docker.WriteResource(client.Port)}");
+
+        Assert.Equal(exitCode, outcome.ExitCode);
+        Assert.Equal(exitCode == 0, docker.Deployed.Contains("acceptor1", StringComparison.Ordinal));
+        Assert.Equal(exitCode != 0, outcome.Error.Contains("update out of sequence", StringComparison.Ordinal));
+    }
+
     // Another build under the same tag, or a name server that is away, must not matter to a node that starts again.
     [Fact]
     public async Task A_local_image_is_pinned_by_its_id_and_keeps_its_name_in_a_label()

@@ -23,6 +23,10 @@ internal sealed class FakeDocker : IDisposable
           cat fails >&2
           exit 1
         fi
+        if [[ -e conflicts-$1-$2 && $(grep -c "^$1 $2" calls) -le $(< "conflicts-$1-$2") ]]; then
+          echo "Error response from daemon: rpc error: code = Unknown desc = update out of sequence" >&2
+          exit 1
+        fi
         last=${*: -1}
         case "$1 $2" in
           "info --format") [[ $3 == *Logging* ]] && echo json-file || cat swarm ;;
