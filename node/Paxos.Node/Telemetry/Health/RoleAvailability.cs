@@ -73,8 +73,10 @@ internal sealed record RoleAvailability(Role Role, int Needed, int Working, IRea
         return new RoleAvailability(role, needed, working, missing);
     }
 
+    // Beside a lost disk, the other roles of a process know no cluster and report Forming. The disk's condition is the cause.
     private static ReportedCondition? FindBlockingCondition(Member? member, Role role) => ClusterFacts.IsRunning(member)
         ? ReportedCondition.Parse(member!.Hints.Condition)
+            .OrderBy(condition => condition.Name == nameof(NodeCondition.Forming))
             .Where(condition => condition.BlockedRoles(member.Roles).Has(role)).Cast<ReportedCondition?>().FirstOrDefault()
         : new ReportedCondition("");
 }

@@ -100,11 +100,14 @@ public sealed class HealthEvaluatorTests
         Assert.Equal(sentence, HealthEvaluator.Evaluate(facts).Sentence);
     }
 
-    [Fact]
-    public void Different_reasons_have_different_remedies()
+    [Theory]
+    [InlineData("Quarantined")]
+    [InlineData("Forming, Quarantined")]
+    [InlineData("Forming, Blank")]
+    public void Different_reasons_have_different_remedies(string condition)
     {
         var facts = Change(Healthy, "acceptor1", member => member with { State = MemberState.Dead });
-        facts = Change(facts, "acceptor2", member => member with { Hints = member.Hints with { Condition = "Quarantined" } });
+        facts = Change(facts, "acceptor2", member => member with { Hints = member.Hints with { Condition = condition } });
 
         Assert.Equal(
             "does not serve: no majority, 1 of 3 acceptors, 2 needed; start acceptor1, or bring back the data folder of acceptor2",
