@@ -42,6 +42,9 @@ internal sealed class ArchiveContext(ArchiverHost host, ArchiveOptions options, 
     /// <summary>The learner's position at the start of the current step.</summary>
     public LearnerPosition Position { get; set; } = null!;
 
+    /// <summary>The committed record at the start of the current step.</summary>
+    public ArchiveRecord Committed { get; set; } = null!;
+
     public ArchiveProgress Progress
     {
         get => progress;

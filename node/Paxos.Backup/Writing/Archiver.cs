@@ -12,8 +12,8 @@ namespace Paxos.Backup.Writing;
 /// </summary>
 /// <remarks>
 /// It has no thread or clock of its own, and may be killed at any time. The learner's thread calls <c>Tick</c> to exchange notes. The
-/// archiving thread calls <c>Step</c>, which adopts the newest committed record, works as uploader or standby, proposes the resulting
-/// changes to the record, and saves the committed record to disk.
+/// archiving thread calls <c>Step</c>, which adopts the newest committed record, saves it to disk, works as uploader or standby, and
+/// proposes the resulting changes to the record.
 /// </remarks>
 public sealed class Archiver : IDisposable
 {
@@ -35,7 +35,6 @@ public sealed class Archiver : IDisposable
     private volatile LearnerPosition? position;
     private volatile bool isReinitializing;
     private Uploader? uploader;
-    private ArchiveRecord? committed;
     private ArchiveRecord saved;
     private long? savedAt;
     private Origin? restoredFrom;
@@ -122,6 +121,9 @@ public sealed class Archiver : IDisposable
 
         context.Position = current;
         AdoptCommittedRecord();
+
+        // Saved before any upload: a timeline that is forgotten in a crash would stay in the archive, and make restores ambiguous.
+        Save(isLast);
         if (current.StoreBytes > 0 && current.Snapshot == Slot.None && context.Tail.End == Slot.None)
         {
             // An early snapshot lets the archive start at the first write, however long it takes to elect an uploader.
@@ -143,7 +145,6 @@ public sealed class Archiver : IDisposable
         finally
         {
             ProposeRecordChanges();
-            Save(isLast);
         }
     }
 
@@ -159,7 +160,7 @@ public sealed class Archiver : IDisposable
     {
         var record = register.Current;
         var isUploader = record.Uploader == context.Position.Name;
-        if (!ReferenceEquals(record, committed) && !(uploader is not null && record.Author == register.Author))
+        if (!ReferenceEquals(record, context.Committed) && !(uploader is not null && record.Author == register.Author))
         {
             backups.Abandon();
             uploader = isUploader ? new Uploader(context, log, backups) : null;
@@ -168,7 +169,7 @@ public sealed class Archiver : IDisposable
             context.Progress = Progress with { Record = record, IsUploader = isUploader, IsKnown = isKnown, Bases = [], Checks = [] };
         }
 
-        committed = record;
+        context.Committed = record;
         restoredFrom ??= context.Position.RestoredFrom ?? saved.RestoredFrom;
         context.Record = context.Record with { RestoredFrom = context.Record.RestoredFrom ?? restoredFrom };
         if (!isUploader && !Progress.IsKnown && register.IsConfirmed)
@@ -209,7 +210,7 @@ public sealed class Archiver : IDisposable
     // the other learners have had time to report a different uploader (IsConfirmed).
     private void ProposeRecordChanges()
     {
-        var record = committed!;
+        var record = context.Committed;
         register.Confirm(uploader is { IsConfirmed: true } && Progress.IsKnown && context.Record.Timeline == record.Timeline);
         if (uploader is not null)
         {
@@ -235,7 +236,7 @@ public sealed class Archiver : IDisposable
 
     private void Save(bool isLast)
     {
-        var record = committed! with { RestoredFrom = committed.RestoredFrom ?? restoredFrom };
+        var record = context.Committed with { RestoredFrom = context.Committed.RestoredFrom ?? restoredFrom };
         var isUrgent = isLast || record.Timeline != saved.Timeline || record.IsEstablished != saved.IsEstablished;
         if (record != saved && (isUrgent || context.Time.HasPassed(savedAt, SaveInterval)))
         {

@@ -12,7 +12,7 @@ internal sealed class Timelines(ArchiveContext context)
 {
     private bool hasSearchedForParent;
 
-    /// <summary>The working copy of the replicated archiving state. The committed copy is <c>context.Register.Current</c>.</summary>
+    /// <summary>The working copy of the replicated archiving state. The committed copy is <c>context.Committed</c>.</summary>
     private ArchiveRecord Record
     {
         get => context.Record;
@@ -47,7 +47,7 @@ internal sealed class Timelines(ArchiveContext context)
     public bool Establish()
     {
         Record = Record with { Marker = Record.Marker ?? CreateFirstMarker() };
-        if (!Record.IsEstablished && context.Register.Current.Marker == Record.Marker)
+        if (!Record.IsEstablished && context.Committed.Marker == Record.Marker)
         {
             context.History.WriteMarker(Record.Marker!);
             Record = Record with { IsEstablished = true };
@@ -66,7 +66,7 @@ internal sealed class Timelines(ArchiveContext context)
             hasSearchedForParent = true;
         }
 
-        return Record.IsEstablished && context.Register.Current.IsEstablished;
+        return Record.IsEstablished && context.Committed.IsEstablished;
     }
 
     /// <summary>

@@ -41,6 +41,9 @@ internal sealed class ModelLearner(ArchiveWorld world, ModelCluster cluster, int
     /// <summary>Since when it runs and applies each slot at once.</summary>
     public long CurrentSince => Math.Max(startAt, lagsUntil);
 
+    /// <summary>When it last lacked a chosen slot, and its revision then.</summary>
+    public (long At, long Revision) LastBehind { get; private set; }
+
     public Origin? RestoredFrom { get; set; }
 
     /// <summary>False once the backlog is too large.</summary>
@@ -89,6 +92,11 @@ internal sealed class ModelLearner(ArchiveWorld world, ModelCluster cluster, int
         lagsUntil = world.Random.Chance(world.Noise.Lag) ? world.Now + world.Random.Next(1_000, 30_000) : lagsUntil;
         Files = Files with { WrittenTo = appliedTo };
         ApplyTo(world.Now < lagsUntil || !cluster.HasQuorum ? appliedTo : cluster.ChosenTo);
+        if (appliedTo < cluster.ChosenTo)
+        {
+            LastBehind = (world.Now, appliedTo == Slot.None ? 1 : cluster[appliedTo].Revision);
+        }
+
         KeepFiles(archiver);
         foreach (var note in archiver.Tick(ReadPosition(), feed.TakeNotes()))
         {
@@ -152,6 +160,16 @@ internal sealed class ModelLearner(ArchiveWorld world, ModelCluster cluster, int
         return true;
     }
 
+    /// <summary>A timeline that a crash makes the cluster forget would stay in the archive as a rival of the next one.</summary>
+    public void CheckTimelineIsSaved()
+    {
+        using var restarted = new Archiver(CreateHost(seed: 1), world.Options);
+        if (Archiver?.Progress.Record.Timeline is { } timeline && timeline != restarted.Progress.Record.Timeline)
+        {
+            throw new ViolationException("restored-history", $"H5: {Title} writes to timeline {timeline:x8} before its disk names it");
+        }
+    }
+
     private static void Repeat(Func<bool> step)
     {
         var count = 0;
@@ -173,12 +191,14 @@ internal sealed class ModelLearner(ArchiveWorld world, ModelCluster cluster, int
         appliedTo = Files.Snapshot?.Manifest.Slot ?? Slot.None;
         feed = new ArchiveFeed { ChangedAt = appliedTo };
         ApplyTo(Files.WrittenTo);
-        var clock = cluster.Clocks[index];
-        var host = new ArchiverHost(this, "archive", () => world.Objects.Open(this), clock, new Prng(world.Random.NextBits()), Warn);
+        var host = CreateHost(world.Random.NextBits());
         var archiver = new Archiver(host, world.Options);
-        process = (archiver, new Retention(archiver, host.Open, world.Options, clock));
+        process = (archiver, new Retention(archiver, host.Open, world.Options, host.Time));
         return archiver;
     }
+
+    private ArchiverHost CreateHost(ulong seed) =>
+        new(this, "archive", () => world.Objects.Open(this), cluster.Clocks[index], new Prng(seed), Warn);
 
     private void Warn(string sentence) => world.Note(Title, sentence);
 

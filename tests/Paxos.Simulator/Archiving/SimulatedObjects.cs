@@ -120,8 +120,11 @@ internal sealed class SimulatedObjects(ArchiveWorld world, bool isFolder)
 
         public bool IsThreadSafe => false;
 
-        public void Write(string name, ArraySegment<byte> content) =>
+        public void Write(string name, ArraySegment<byte> content)
+        {
+            caller?.CheckTimelineIsSaved();
             objects.Change(caller, $"writes {name}", volume => volume.Write(name, [.. content]));
+        }
 
         public byte[]? Read(string name) => objects.Call(caller, volume => volume.Contents.GetValueOrDefault(name)?.ToArray());
 
