@@ -41,9 +41,6 @@ internal sealed class ModelLearner(ArchiveWorld world, ModelCluster cluster, int
     /// <summary>Since when it runs and applies each slot at once.</summary>
     public long CurrentSince => Math.Max(startAt, lagsUntil);
 
-    /// <summary>When it last lacked a chosen slot, and its revision then.</summary>
-    public (long At, long Revision) LastBehind { get; private set; }
-
     public Origin? RestoredFrom { get; set; }
 
     /// <summary>False once the backlog is too large.</summary>
@@ -92,11 +89,6 @@ internal sealed class ModelLearner(ArchiveWorld world, ModelCluster cluster, int
         lagsUntil = world.Random.Chance(world.Noise.Lag) ? world.Now + world.Random.Next(1_000, 30_000) : lagsUntil;
         Files = Files with { WrittenTo = appliedTo };
         ApplyTo(world.Now < lagsUntil || !cluster.HasQuorum ? appliedTo : cluster.ChosenTo);
-        if (appliedTo < cluster.ChosenTo)
-        {
-            LastBehind = (world.Now, appliedTo == Slot.None ? 1 : cluster[appliedTo].Revision);
-        }
-
         KeepFiles(archiver);
         foreach (var note in archiver.Tick(ReadPosition(), feed.TakeNotes()))
         {

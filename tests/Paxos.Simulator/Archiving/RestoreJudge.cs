@@ -152,8 +152,8 @@ internal sealed class RestoreJudge(ArchiveWorld world)
             return;
         }
 
-        // Without a quorum a learner may not have all that is chosen. The lag of such a write counts from its arrival.
-        var least = Math.Min(RevisionAt(cluster, due), learner.LastBehind.At > due ? learner.LastBehind.Revision : long.MaxValue);
+        // Without a quorum a learner may not have all that is chosen.
+        var least = Math.Min(RevisionAt(cluster, due), cluster[learner.Archiver.Position!.AppliedTo].Revision);
         var state = Restore(new() { Running = HistoryOf(cluster, learner) })?.State;
         if (state is null || !Had(cluster, state) || state.Store.Revision < least)
         {

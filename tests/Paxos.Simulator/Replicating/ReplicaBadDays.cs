@@ -166,7 +166,7 @@ internal sealed class ReplicaBadDays(ReplicaWorld world, ReplicaClients clients,
         world.Clusters.ForEach(cluster => cluster.Nodes.ForEach(node => node.Restart(0, 2 * world.Options.EntryBytesMax)));
     }
 
-    // The lag makes a replica unhealthy too, but its advice would be wrong.
+    // This checks the report, because the lag alone would keep the status unhealthy.
     private void ReplaceFailingFeeder()
     {
         replica.Nodes.Single(it => it.Name == replica.State.Feeder).Restart(world.Pick(0, 10_000));
