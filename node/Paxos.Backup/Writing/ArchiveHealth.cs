@@ -9,7 +9,10 @@ public enum ArchiveCondition
     /// <summary>The newest state could be restored now.</summary>
     Healthy,
 
-    /// <summary>The newest state cannot be restored yet, because the learner has just started or the first backup is in progress.</summary>
+    /// <summary>
+    /// The newest state is not known to be restorable yet: the learner has just started, the first backup is in progress, or old writes
+    /// have only just arrived.
+    /// </summary>
     Starting,
 
     Unhealthy,
@@ -31,6 +34,14 @@ public enum VerificationState
     Overdue,
 }
 
+/// <summary>For how long the oldest write that is not archived has waited.</summary>
+/// <param name="SinceApplied">Since this learner applied it.</param>
+/// <param name="SinceProposed">By its timestamp. It includes the time before the write arrived, but depends on wall clocks.</param>
+public readonly record struct ArchiveLag(TimeSpan SinceApplied, TimeSpan SinceProposed)
+{
+    public TimeSpan Total => SinceApplied > SinceProposed ? SinceApplied : SinceProposed;
+}
+
 /// <summary>
 /// The health of continuous archiving. Metrics, the web UI, the summary, conditions and alerts all derive from it (rule H6 in protocol.md).
 /// </summary>
@@ -46,16 +57,19 @@ public sealed record ArchiveHealth(
 
     /// <summary>Evaluates the health. This is a pure function.</summary>
     public static ArchiveHealth Evaluate(
-        ArchiveProgress progress, LearnerPosition? position, TimeSpan lag, ArchiveOptions options, DateTimeOffset now)
+        ArchiveProgress progress, LearnerPosition? position, ArchiveLag lag, ArchiveOptions options, DateTimeOffset now)
     {
         // The replicated archiving state. Its Marker has the timeline's start, and its Tail the newest base backup and the log's end.
         var record = progress.Record;
         var timelineAge = TimeSpan.FromMilliseconds(position?.ClusterTime - record.Marker?.ClusterTime ?? 0);
         var (verification, verificationText) = EvaluateVerification(record, timelineAge, now);
-        var (condition, sentence) = FindProblem(progress, lag, options) switch
+        var (condition, sentence) = FindProblem(progress, lag.SinceApplied, options) switch
         {
             { } problem => (ArchiveCondition.Unhealthy, problem),
             _ when !progress.IsKnown || position is null => (ArchiveCondition.Starting, "The archive has not been read yet."),
+
+            // This is no alarm yet: a learner that catches up gets old writes before the record that shows them as archived.
+            _ when record.Tail.Base is not null && lag.Total > options.LagMax => (ArchiveCondition.Starting, DescribeLateWrites(lag)),
             _ when record.Tail.Base is { } newest => (
                 ArchiveCondition.Healthy,
                 $"The log is archived up to {Moment.Format(record.Tail.Date)}; the newest backup is {newest.Title}."),
@@ -63,7 +77,7 @@ public sealed record ArchiveHealth(
                 (ArchiveCondition.Healthy, "Nothing was written to the store yet, so there is nothing to archive."),
             _ => (ArchiveCondition.Starting, DescribeMissingBase(progress)),
         };
-        return new ArchiveHealth(condition, sentence, lag, verification, verificationText);
+        return new ArchiveHealth(condition, sentence, lag.Total, verification, verificationText);
     }
 
     /// <summary>A warning for a cluster that started empty on an archive with another cluster's backups; otherwise empty.</summary>
@@ -85,6 +99,10 @@ public sealed record ArchiveHealth(
             $"A backup is overdue: the newest is {newest.Title}. Look at the log of {progress.Record.Uploader}.",
         _ => null,
     };
+
+    private static string DescribeLateWrites(ArchiveLag lag) =>
+        $"Writes from {(long)lag.Total.TotalSeconds} s ago have reached this learner late, and are not known to be archived yet. "
+        + "If this lasts, check whether the learner keeps up with the log, and whether the nodes' clocks agree.";
 
     private static string DescribeMissingBase(ArchiveProgress progress) =>
         "The archive has no backup yet from which the newest writes can be restored"

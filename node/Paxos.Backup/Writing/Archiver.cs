@@ -30,8 +30,9 @@ public sealed class Archiver : IDisposable
     private readonly Standby standby;
     private readonly long startedAt;
 
-    // When slots were applied, by the monotonic clock, so that the lag does not depend on the wall clock.
+    // When writes were applied and when they were proposed, by the monotonic clock, so that a step of the wall clock changes no lag.
     private readonly SlotDates applyTimes = new();
+    private readonly SlotDates proposalTimes = new();
     private volatile LearnerPosition? position;
     private volatile bool isReinitializing;
     private Uploader? uploader;
@@ -85,6 +86,10 @@ public sealed class Archiver : IDisposable
         if (now is { StoreBytes: > 0 })
         {
             applyTimes.Add(now.ChangedAt, now.ClusterTime, Uptime);
+            foreach (var writes in now.NewWrites)
+            {
+                proposalTimes.Add(writes.Last, now.ClusterTime, Uptime - writes.Age);
+            }
         }
 
         position = now;
@@ -95,7 +100,8 @@ public sealed class Archiver : IDisposable
     public ArchiveHealth EvaluateHealth()
     {
         var progress = Progress;
-        var lag = Uptime - applyTimes.Find(progress.Record.Tail.End.Next) ?? TimeSpan.Zero;
+        var firstMissing = progress.Record.Tail.End.Next;
+        var lag = new ArchiveLag(MeasureSince(applyTimes, firstMissing), MeasureSince(proposalTimes, firstMissing));
         return ArchiveHealth.Evaluate(progress, position, lag, context.Options, context.Time.GetUtcNow());
     }
 
@@ -154,6 +160,8 @@ public sealed class Archiver : IDisposable
         context.Dispose();
     }
 
+    private TimeSpan MeasureSince(SlotDates times, Slot slot) => Uptime - times.Find(slot) ?? TimeSpan.Zero;
+
     // A newly committed record replaces the working copy and decides the role, unless this uploader wrote it: its working copy is then at
     // least as new. IsKnown means that the record has been checked against the archive since this process started.
     private void AdoptCommittedRecord()
@@ -178,6 +186,7 @@ public sealed class Archiver : IDisposable
         }
 
         applyTimes.ForgetBefore(context.Tail.End);
+        proposalTimes.ForgetBefore(context.Tail.End);
         context.ApplyDates.ForgetBefore(Slot.Min(context.Tail.End, context.Position.Snapshot));
     }
 

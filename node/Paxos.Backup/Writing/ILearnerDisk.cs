@@ -1,3 +1,4 @@
+using Paxos.Protocol.Learning;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Snapshots;
 
@@ -54,6 +55,9 @@ public sealed record LearnerPosition(string Name, ulong ClusterId, Slot AppliedT
 {
     /// <summary>The last slot that needs archiving. The archivers' own coordination entries do not count.</summary>
     public required Slot ChangedAt { get; init; }
+
+    /// <summary>The writes that were applied since the last position, with their age.</summary>
+    public IReadOnlyList<AppliedWrites> NewWrites { get; init; } = [];
 
     /// <summary>The log's monotonic clock, in milliseconds.</summary>
     public required long ClusterTime { get; init; }

@@ -3,8 +3,8 @@ using Paxos.Protocol.Log;
 namespace Paxos.Backup.Writing;
 
 /// <summary>
-/// Remembers when a learner applied each log slot. Continuous archiving uses it to measure its lag, and to date log entries that have no
-/// timestamp. Thread-safe.
+/// Remembers when each log slot was applied, or proposed. Continuous archiving uses it to measure its lag, and to date log entries that
+/// have no timestamp. Thread-safe.
 /// </summary>
 /// <remarks>
 /// Only samples are kept. A slot's date is that of the next sample, minus the cluster time (the log's monotonic clock) between the two.
@@ -52,7 +52,8 @@ public sealed class SlotDates
             }
 
             var (_, sampleClusterTime, date) = samples[index];
-            var lowerBound = index == 0 ? 0 : Math.Min(samples[index - 1].Date.ToUnixTimeMilliseconds(), date.ToUnixTimeMilliseconds());
+            var previous = index == 0 ? DateTimeOffset.UnixEpoch : samples[index - 1].Date;
+            var lowerBound = Math.Min(previous.ToUnixTimeMilliseconds(), date.ToUnixTimeMilliseconds());
             var estimate = date.ToUnixTimeMilliseconds() - Math.Max(0, sampleClusterTime - (clusterTime ?? sampleClusterTime));
             return DateTimeOffset.FromUnixTimeMilliseconds(Math.Max(lowerBound, estimate));
         }

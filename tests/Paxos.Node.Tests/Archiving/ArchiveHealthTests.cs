@@ -48,6 +48,67 @@ public sealed class ArchiveHealthTests : IDisposable
     }
 
     [Fact]
+    public void A_write_that_arrives_late_is_overdue_at_once_and_an_alarm_only_if_it_stays_unarchived()
+    {
+        ArchiveEverything();
+        learner.Write(1);
+        learner.Wait(TimeSpan.FromMinutes(2));
+
+        learner.Tick(archiver);
+        var atArrival = archiver.EvaluateHealth();
+        learner.Wait(learner.Options.LagMax + TimeSpan.FromSeconds(1));
+        var later = archiver.EvaluateHealth();
+        learner.Drain(archiver);
+
+        Assert.Equal((ArchiveCondition.Starting, TimeSpan.FromMinutes(2)), (atArrival.Condition, atArrival.Lag));
+        Assert.Contains("120 s", atArrival.Sentence, StringComparison.Ordinal);
+        Assert.Equal(ArchiveCondition.Unhealthy, later.Condition);
+        Assert.Equal((ArchiveCondition.Healthy, TimeSpan.Zero), (archiver.EvaluateHealth().Condition, archiver.EvaluateHealth().Lag));
+    }
+
+    [Theory]
+    [InlineData(10)]
+    [InlineData(5_000)]
+    public void A_backlog_that_arrives_at_once_is_as_old_as_its_first_write(int seconds)
+    {
+        ArchiveEverything();
+        learner.Write(seconds);
+
+        learner.Tick(archiver);
+
+        Assert.Equal(TimeSpan.FromSeconds(seconds - 1), archiver.EvaluateHealth().Lag);
+    }
+
+    [Fact]
+    public void A_new_write_after_a_long_silence_has_no_lag()
+    {
+        ArchiveEverything();
+        learner.Wait(TimeSpan.FromMinutes(2));
+        learner.Write(1);
+
+        learner.Tick(archiver);
+
+        Assert.Equal((ArchiveCondition.Healthy, TimeSpan.Zero), (archiver.EvaluateHealth().Condition, archiver.EvaluateHealth().Lag));
+    }
+
+    [Theory]
+    [InlineData(false, 0)]
+    [InlineData(true, 24)]
+    public void Without_a_timestamp_in_the_past_the_lag_counts_from_the_arrival(bool logsDates, int hoursAhead)
+    {
+        ArchiveEverything();
+        learner.LogsDates = logsDates;
+        learner.ClockError = TimeSpan.FromHours(hoursAhead);
+        learner.Write(1);
+
+        learner.Tick(archiver);
+        learner.Wait(TimeSpan.FromMinutes(2));
+
+        var health = archiver.EvaluateHealth();
+        Assert.Equal((ArchiveCondition.Unhealthy, TimeSpan.FromMinutes(2)), (health.Condition, health.Lag));
+    }
+
+    [Fact]
     public void A_verification_that_fails_for_a_missing_key_is_told_until_one_succeeds()
     {
         Assert.Throws<BackupException>(() => learner.Verify(objects.Open(new ArchiveKeys([new byte[32]]))));
@@ -77,6 +138,12 @@ public sealed class ArchiveHealthTests : IDisposable
         learner.Verify(objects.Open());
         Assert.Equal(VerificationState.Good, EvaluateAfter(TimeSpan.FromDays(31)));
         Assert.Equal(VerificationState.Overdue, EvaluateAfter(TimeSpan.FromDays(2)));
+    }
+
+    private void ArchiveEverything()
+    {
+        learner.Wait(learner.Options.Interval);
+        learner.Drain(archiver);
     }
 
     private VerificationState EvaluateAfter(TimeSpan time)

@@ -71,21 +71,28 @@ internal sealed class ScriptedLearner : ILearnerDisk
         }
     }
 
-    /// <summary>A tick of the learner, whose notes are chosen at once, and a step of its archiver.</summary>
+    /// <summary>A tick of the learner, and a step of its archiver.</summary>
     public bool Step(Archiver archiver, bool isLast = false)
+    {
+        Tick(archiver);
+        return archiver.Step(isLast);
+    }
+
+    /// <summary>Shows the archiver what was applied since the last tick. Its notes are chosen at once.</summary>
+    public void Tick(Archiver archiver)
     {
         var (name, feed, _) = processes[archiver];
         var position = new LearnerPosition(
             name, ClusterId, AppliedTo, hash, snapshot?.Manifest.Slot ?? Slot.None, Store.IsBlank ? 0 : Store.Bytes)
         {
             ChangedAt = feed.ChangedAt,
+            NewWrites = feed.TakeWrites(new CommitDate(Clock.GetUtcNow().ToUnixTimeMilliseconds())),
             ClusterTime = clusterTime,
             Keys = Store.KeyCount,
             Learners = [.. processes.Values.Select(process => process.Name)],
             IsAlone = true,
         };
         archiver.Tick(position, feed.TakeNotes()).ToList().ForEach(note => Apply([note]));
-        return archiver.Step(isLast);
     }
 
     public Verification Verify(Archive archive, string? backup = null) =>

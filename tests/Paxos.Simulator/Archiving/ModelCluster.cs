@@ -26,7 +26,6 @@ internal sealed class ModelCluster
     private readonly Configuration configuration;
     private readonly StateMachine machine;
     private readonly List<Command> queued = [];
-    private readonly MedianClock median = new();
     private (SessionId Id, ulong Sequence, long UsedAt)? session;
     private long clusterTime = 1;
     private long keptAliveAt;
@@ -108,6 +107,19 @@ internal sealed class ModelCluster
         Learners.ForEach(learner => learner.Tick());
     }
 
+    /// <summary>The median of the wall clocks, as one node computes it.</summary>
+    public CommitDate ReadDate(int node)
+    {
+        var median = new MedianClock();
+        var now = new Instant(world.Now);
+        foreach (var other in Enumerable.Range(0, Clocks.Count).Where(index => index != node))
+        {
+            median.Observe($"{other}", Clocks[other].Date, roundTripMilliseconds: 0, now);
+        }
+
+        return new CommitDate(median.Read(Clocks[node].Date, now));
+    }
+
     public ModelSnapshot TakeSnapshot()
     {
         var source = new SnapshotSource(configuration, ChosenTo, Log[^1].Hash, 0, machine.Store.Snapshot(), machine.Sessions.Freeze());
@@ -129,7 +141,7 @@ internal sealed class ModelCluster
             return;
         }
 
-        List<Command> commands = [new CommitDate(ReadDate()), .. queued];
+        List<Command> commands = [ReadDate(node: 0), .. queued];
         queued.Clear();
         if (world.Random.Chance(WriteRate))
         {
@@ -145,16 +157,6 @@ internal sealed class ModelCluster
         {
             Choose(Batch.Decode(Batch.Of(clusterTime, commands).Bytes));
         }
-    }
-
-    private long ReadDate()
-    {
-        for (var index = 1; index < Clocks.Count; index++)
-        {
-            median.Observe($"{index}", Clocks[index].Date, roundTripMilliseconds: 0, new Instant(world.Now));
-        }
-
-        return median.Read(Clocks[0].Date, new Instant(world.Now));
     }
 
     private void AddWrite(List<Command> commands)

@@ -24,7 +24,6 @@ internal sealed class ModelLearner(ArchiveWorld world, ModelCluster cluster, int
     private Slot appliedTo;
     private Slot requested;
     private long clusterTime;
-    private long startAt;
     private long lagsUntil;
     private long retryAt;
     private bool isWorking;
@@ -38,8 +37,11 @@ internal sealed class ModelLearner(ArchiveWorld world, ModelCluster cluster, int
     /// <summary>Null while it is down.</summary>
     public Archiver? Archiver => process?.Archiver;
 
+    /// <summary>When its process has started, or will start.</summary>
+    public long StartAt { get; private set; }
+
     /// <summary>Since when it runs and applies each slot at once.</summary>
-    public long CurrentSince => Math.Max(startAt, lagsUntil);
+    public long CurrentSince => Math.Max(StartAt, lagsUntil);
 
     public Origin? RestoredFrom { get; set; }
 
@@ -61,7 +63,7 @@ internal sealed class ModelLearner(ArchiveWorld world, ModelCluster cluster, int
         world.Note(Title, $"is down for {seconds} s");
         process?.Archiver.Dispose();
         process = null;
-        startAt = world.Now + (seconds * 1_000);
+        StartAt = world.Now + (seconds * 1_000);
     }
 
     /// <summary>Uploads the rest first, as at SIGTERM.</summary>
@@ -80,7 +82,7 @@ internal sealed class ModelLearner(ArchiveWorld world, ModelCluster cluster, int
             Crash(world.Random.Next(0, 20));
         }
 
-        if (world.Now < startAt)
+        if (world.Now < StartAt)
         {
             return;
         }
@@ -223,6 +225,7 @@ internal sealed class ModelLearner(ArchiveWorld world, ModelCluster cluster, int
         return new LearnerPosition(Name, cluster.Id, appliedTo, last?.Hash ?? default, snapshot, last?.Revision > 1 ? 100 : 0)
         {
             ChangedAt = feed.ChangedAt,
+            NewWrites = feed.TakeWrites(cluster.ReadDate(index)),
             ClusterTime = clusterTime,
             Keys = 3,
             Learners = [.. cluster.Learners.Where(learner => learner.Archiver is not null).Select(learner => learner.Name)],

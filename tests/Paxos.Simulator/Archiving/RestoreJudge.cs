@@ -147,12 +147,12 @@ internal sealed class RestoreJudge(ArchiveWorld world)
     private void CheckHealth(ModelCluster cluster, ModelLearner learner)
     {
         var due = world.Now - (long)world.Options.LagMax.TotalMilliseconds - SlackMilliseconds;
-        if (learner.Archiver?.EvaluateHealth() is not { IsHealthy: true } || learner.CurrentSince > due || RevisionAt(cluster, due) <= 1)
+        if (learner.Archiver?.EvaluateHealth() is not { IsHealthy: true } || learner.StartAt > due || RevisionAt(cluster, due) <= 1)
         {
             return;
         }
 
-        // Without a quorum a learner may not have all that is chosen.
+        // A learner answers for the writes that it has applied, however late they have reached it.
         var least = Math.Min(RevisionAt(cluster, due), cluster[learner.Archiver.Position!.AppliedTo].Revision);
         var state = Restore(new() { Running = HistoryOf(cluster, learner) })?.State;
         if (state is null || !Had(cluster, state) || state.Store.Revision < least)

@@ -197,6 +197,7 @@ internal enum PlantedBug
     VerifiedDamageIgnored,
     LostSegmentIgnored,
     OldRecordIsHealthy,
+    LagCountsFromArrival,
     ExpiresByWallClock,
     DeletesPartsOfListedBase,
 

@@ -6,6 +6,7 @@ using Paxos.Node.EventLoop;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Events;
+using Paxos.Node.Telemetry.Metering;
 using Paxos.Protocol;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Roles;
@@ -13,7 +14,8 @@ using Paxos.Protocol.Roles;
 namespace Paxos.Node.Backup.Archiving;
 
 /// <summary>Runs continuous archiving and retention for a learner, each on its own thread. Idle if no archive is set.</summary>
-internal sealed partial class ArchiveThread(NodeOptions options, EventLog events, TimeProvider time, ILogger<ArchiveThread> logger)
+internal sealed partial class ArchiveThread(
+    NodeOptions options, EventLog events, NodeMeters meters, TimeProvider time, ILogger<ArchiveThread> logger)
     : IDisposable, ITickObserver, IStatusContributor
 {
     private static readonly TimeSpan IdlePause = TimeSpan.FromMilliseconds(100);
@@ -44,7 +46,7 @@ internal sealed partial class ArchiveThread(NodeOptions options, EventLog events
         var random = new Prng((ulong)Random.Shared.NextInt64());
         var archiver = new Archiver(new ArchiverHost(disk, archive.Access.Location.ToString(), Open, time, random, Warn), archive.Options);
         Archiver = archiver;
-        link = new LearnerLink(learner, archiver, time);
+        link = new LearnerLink(learner, archiver, meters.Clock, time);
         new Thread(() => Upload(archiver, archive)) { Name = "archive", IsBackground = true }.Start();
         new Thread(() => DeleteExpired(archiver, archive)) { Name = "retention", IsBackground = true }.Start();
     }

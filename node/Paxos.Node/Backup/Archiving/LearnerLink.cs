@@ -1,5 +1,6 @@
 using Paxos.Backup.Writing;
 using Paxos.Node.Settings;
+using Paxos.Node.Telemetry.Metering;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Gossip.Swim;
@@ -13,7 +14,7 @@ namespace Paxos.Node.Backup.Archiving;
 /// an uploader and share its progress through Paxos log entries called notes. After each tick, this gives the archiver the learner's
 /// applied position and the newly committed notes, and proposes the notes that it returns. Runs on the event loop only.
 /// </summary>
-internal sealed class LearnerLink(Learner learner, Archiver archiver, TimeProvider time)
+internal sealed class LearnerLink(Learner learner, Archiver archiver, WallClock clock, TimeProvider time)
 {
     // Imitates the round trip through the log, during which a lagging learner would have caught up.
     private static readonly TimeSpan LoopbackDelay = TimeSpan.FromSeconds(1);
@@ -67,6 +68,7 @@ internal sealed class LearnerLink(Learner learner, Archiver archiver, TimeProvid
         return new LearnerPosition(name, cluster.ClusterId, learner.AppliedTo, learner.Hash, learner.WholeSnapshotAt, bytes)
         {
             ChangedAt = learner.ArchiveFeed.ChangedAt,
+            NewWrites = learner.ArchiveFeed.TakeWrites(clock.ReadDate()),
             ClusterTime = store.ClusterTime,
             Keys = store.KeyCount,
             Learners = learners,
