@@ -95,6 +95,19 @@ public sealed class EtcdHistoryTests
         Assert.True(verdict.Kind == VerdictKind.Violation && verdict.Rule == rule, $"{what}: {verdict}");
     }
 
+    // A restore raises the revision by a billion.
+    [Fact]
+    public void A_jump_of_the_revision_costs_no_memory()
+    {
+        string[] lines = [PutA, "A 3 4 put 'k' 'b' = written 10000000 'k'", $"{Watch} | 5 :{A} : 'k' 'b' 5 10000000 2"];
+        var before = GC.GetAllocatedBytesForCurrentThread();
+
+        var verdict = Check(lines);
+
+        Assert.True(verdict.IsLinearizable, $"{verdict}");
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 1 << 20);
+    }
+
     private static Verdict Check(string[] lines) =>
         EtcdCheck.Check(
             HistoryText.Parse(lines.Select(line => line.Replace('\'', '"')).Prepend("history etcd")).Calls, WatchPromise.Uninterrupted);

@@ -62,8 +62,7 @@ internal sealed partial class ModelStore
     public IEnumerable<string> NamesOf(long lease) => KeysOf(lease).Select(key => key.Name);
 
     /// <summary>What a revision has changed, in its order.</summary>
-    public IEnumerable<Change> ChangesAt(long revision) =>
-        changes[(int)(revision - FirstRevision - 1)].Select(key => ChangeOf(key, revision));
+    public IEnumerable<Change> ChangesAt(long revision) => KeysChangedAt(revision).Select(key => ChangeOf(key, revision));
 
     /// <summary>Whether two versions of a key are equal, or both missing.</summary>
     public static bool AreSame(KeyValue? one, KeyValue? other) => one is null || other is null
@@ -87,7 +86,7 @@ internal sealed partial class ModelStore
         var range = keys.Between(asked.Key, asked.RangeEnd).ToHashSet();
         for (var revision = Math.Max(asked.From, FirstRevision + 1); revision < Math.Min(next, Revision + 1); revision++)
         {
-            foreach (var key in changes[(int)(revision - FirstRevision - 1)].Where(range.Contains))
+            foreach (var key in KeysChangedAt(revision).Where(range.Contains))
             {
                 var change = ChangeOf(key, revision);
                 if (!(change.Current.IsTombstone ? asked.SkipsDeletions : asked.SkipsPuts))

@@ -16,14 +16,16 @@ internal sealed partial class ModelStore
 
     private readonly ModelKeys keys = new();
 
-    // The keys that each revision from 2 on has changed, in the order in which it did.
-    private readonly List<ModelKey[]> changes = [];
+    // The keys that each revision from 2 on has changed, in the order in which it did. Skipped revisions have no entry, because a
+    // restore skips a billion.
+    private readonly Dictionary<long, ModelKey[]> changes = [];
 
     // Those that the operation under way has changed.
     private readonly List<ModelKey> changing = [];
+    private long endedRevision = FirstRevision;
 
     /// <summary>The current revision.</summary>
-    public long Revision => FirstRevision + changes.Count + (changing.Count > 0 ? 1 : 0);
+    public long Revision => endedRevision + (changing.Count > 0 ? 1 : 0);
 
     /// <summary>The oldest revision that may be read; 0 before the first compaction.</summary>
     public long CompactRevision { get; private set; }
@@ -70,23 +72,18 @@ internal sealed partial class ModelStore
     public KeyValue? Living(ReadOnlyMemory<byte> key) => keys.Living(key);
 
     /// <summary>Passes over revisions that changed only keys which the model does not have.</summary>
-    public void SkipTo(long revision)
-    {
-        while (Revision < revision)
-        {
-            changes.Add([]);
-        }
-    }
+    public void SkipTo(long revision) => endedRevision = Math.Max(endedRevision, revision);
 
     /// <summary>Takes the last change back. A compaction is none, and neither are leases.</summary>
     public void Undo()
     {
-        foreach (var key in changes[^1])
+        foreach (var key in KeysChangedAt(endedRevision))
         {
             key.Versions.RemoveAt(key.Versions.Count - 1);
         }
 
-        changes.RemoveAt(changes.Count - 1);
+        changes.Remove(endedRevision);
+        endedRevision--;
     }
 
     /// <summary>What a read should be answered as long as nothing was compacted.</summary>
@@ -203,13 +200,16 @@ internal sealed partial class ModelStore
         return new CompactedResult(Revision);
     }
 
+    private ModelKey[] KeysChangedAt(long revision) => changes.GetValueOrDefault(revision, []);
+
     private void Note(ModelKey key) => changing.Add(key);
 
     private void EndRevision()
     {
         if (changing.Count > 0)
         {
-            changes.Add([.. changing]);
+            endedRevision++;
+            changes[endedRevision] = [.. changing];
             changing.Clear();
         }
     }
