@@ -38,6 +38,8 @@ internal static class UserDifferences
     [
         ("a login does not tell that the user has no password", (request, etcd, here) => request is AuthenticateRequest
             && etcd.Contains("no password user", StringComparison.Ordinal) && here.EndsWith("or password", StringComparison.Ordinal)),
+        ("a caller without a login is not the user without a name", (request, etcd, here) => request is AuthUserGetRequest { Name: "" }
+            && etcd == "FailedPrecondition: etcdserver: user name not found" && here == NoUser),
         ("a time to live is checked before the caller", (_, etcd, here) =>
             IsRefusal(etcd) && here == "OutOfRange: etcdserver: too large lease TTL"),
         ("a transaction has several mistakes", (request, etcd, here) => request is TxnRequest && !IsRefusal(etcd) && !IsRefusal(here)),
