@@ -82,6 +82,11 @@ internal static class NodeWaitRule
         {
             { Pod: null } => (Reasons.PodMissing,
                 $"{name} has no pod. kubectl describe statefulset {node.Identity.Workload} shows why, such as a quota."),
+
+            // The usual advice, to force the pod's deletion, would release a former claim that is being deleted.
+            { IsTerminating: true, HasFormerClaim: true } when !StoreCopies.CanSpare(view, node) => (Reasons.DiskUnusable,
+                $"The pod {pod} is stopping, and still has its former disk. No other learner is known to have a copy of the store, "
+                    + "so do not force its deletion. Bring another learner up."),
             { IsTerminating: true } when isRecent => (Reasons.PodTerminating, $"The pod {pod} is stopping."),
             { IsTerminating: true } => (Reasons.PodTerminating,
                 $"The pod {pod} is stuck in Terminating. Only if its host is permanently lost: kubectl delete pod {pod} --force."),

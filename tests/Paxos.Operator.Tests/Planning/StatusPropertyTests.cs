@@ -15,6 +15,7 @@ public sealed partial class StatusPropertyTests
 {
     private const int Rounds = 6;
     private const int FaultsPerRound = 6;
+    private const int SeedOfStoppingPodWithFormerClaim = 412_937;
 
     private static readonly PodState[] States = Enum.GetValues<PodState>();
 
@@ -22,6 +23,7 @@ public sealed partial class StatusPropertyTests
 
     [Theory]
     [MemberData(nameof(Seeds))]
+    [InlineData(NodeLayout.Combined, SeedOfStoppingPodWithFormerClaim)]
     public void The_status_is_true_in_every_state_and_every_wait_ends_without_writes(NodeLayout layout, int seed)
     {
         var random = new Random(seed);
