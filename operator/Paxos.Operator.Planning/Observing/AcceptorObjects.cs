@@ -55,8 +55,9 @@ internal sealed class AcceptorObjects
             return IdentityOf(number) with { ClaimGeneration = templateGeneration };
         }
 
-        // A retired claim that was never bound holds no data, so it can be reused.
-        var isUnusable = newest.IsTerminating || (newest.IsRetired && newest.Claim.Status?.Phase != "Pending");
+        // A retired claim that was never bound holds no data, so it can be reused. Any claim that is not retired is left to
+        // LostDiskRule, even while it is being deleted, because only the leader knows whether its disk has been admitted.
+        var isUnusable = newest.IsRetired && (newest.IsTerminating || newest.Claim.Status?.Phase != "Pending");
         return isUnusable && !isMember
             ? newest.Identity with { ClaimGeneration = newest.Identity.ClaimGeneration + 1 }
             : newest.Identity with { ReplacedDisk = newest.Claim.GetAnnotation(ObjectMetadata.ReplacesAnnotation) };

@@ -16,6 +16,7 @@ public sealed partial class StatusPropertyTests
     private const int Rounds = 6;
     private const int FaultsPerRound = 6;
     private const int SeedOfStoppingPodWithFormerClaim = 412_937;
+    private const int SeedOfClaimDeletedWhileJoining = 412_922;
 
     private static readonly PodState[] States = Enum.GetValues<PodState>();
 
@@ -24,6 +25,7 @@ public sealed partial class StatusPropertyTests
     [Theory]
     [MemberData(nameof(Seeds))]
     [InlineData(NodeLayout.Combined, SeedOfStoppingPodWithFormerClaim)]
+    [InlineData(NodeLayout.Combined, SeedOfClaimDeletedWhileJoining)]
     public void The_status_is_true_in_every_state_and_every_wait_ends_without_writes(NodeLayout layout, int seed)
     {
         var random = new Random(seed);
