@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Paxos.Cli.Local;
 using Paxos.Cli.Streams;
 using Paxos.Node.Tests.Processes;
@@ -35,9 +36,12 @@ public sealed class LocalAcceptorsTests : IAsyncLifetime
 
         var healing = Open(Three).Acceptors.HealAsync(emptied, CancellationToken.None);
         await UntilPrintedAsync("acceptors", " blank ");
+        await UntilPrintedAsync("nodes", " Blank ");
         await ControlAsync("acceptors replace acceptor2");
         Assert.Empty((await healing).Failures);
 
+        // The health summary comes from gossip. Until that knows of the new disk, it would count one voter among the two that remain.
+        await UntilPrintedAsync("nodes", "acceptor2 +acceptor +Alive ");
         await ControlAsync("acceptors remove acceptor3");
         await UntilPrintedAsync("nodes", " Removed ");
         var removed = await Open(Three).Acceptors.HealAsync(await UpAsync(Three), CancellationToken.None);
@@ -52,15 +56,15 @@ public sealed class LocalAcceptorsTests : IAsyncLifetime
         Assert.Equal(3, LocalLayout.CountAcceptorsIn(folder));
     }
 
-    private Task UntilPrintedAsync(string line, string words) => Wait.UntilAsync(
-        $"'{line}' prints '{words}'",
-        async () => (await ControlAsync(line)).Contains(words, StringComparison.Ordinal),
+    private Task UntilPrintedAsync(string line, string pattern) => Wait.UntilAsync(
+        $"'{line}' prints '{pattern}'",
+        async () => Regex.IsMatch(await ControlAsync(line), pattern),
         interval: TimeSpan.FromMilliseconds(50));
 
     private async Task<string> ControlAsync(string line)
     {
         var outcome = await CommandLine.RunAsync(["127.0.0.1", $"{five[^1].ClientPort}", .. line.Split(' ')]);
-        Assert.True(outcome.ExitCode == 0, $"{line}: {outcome.Error}");
+        Assert.True(outcome.ExitCode == 0, $"{line}: {outcome.Error}{outcome.Output}");
         return outcome.Output;
     }
 

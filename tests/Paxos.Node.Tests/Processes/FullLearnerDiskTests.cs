@@ -47,11 +47,24 @@ public sealed class FullLearnerDiskTests(ITestOutputHelper output) : IDisposable
     {
         await using var cluster = Start(ClusterShape.PlaceCombined(1), await ReleasedVersion.BuildNodeAsync("0.5.0"));
         var node = cluster.Nodes[0];
-        await FillAsync(cluster);
+
+        // On a slow machine 0.5.0 takes snapshots while it copies values, and frees space with each. So it gets more to copy than its logs
+        // can free, and hard links keep the space of its value files in use.
+        await FillAsync(cluster, FirstKeys * 2);
+        var files = LargeValues.FilesOf(node);
+        var links = Directory.CreateDirectory(Path.Combine(node.DataFolder, "links")).FullName;
+        await Command.RunAsync("/", "ln", [.. files, links]);
         await DeleteAndCompactAsync(cluster);
         await cluster.UntilAsync("no space is left", () => Task.FromResult(FreeMebibytes == 0));
 
         await node.KillAsync();
+        foreach (var deleted in files.Where(file => !File.Exists(file)))
+        {
+            output.WriteLine($"Restoring {deleted}, as if the node had been killed before it deleted the file.");
+            File.Move(Path.Combine(links, Path.GetFileName(deleted)), deleted);
+        }
+
+        Directory.Delete(links, recursive: true);
         node.Program = NodeUnderTest.Path;
         node.Start();
         await cluster.UntilReadyAsync();
@@ -62,7 +75,7 @@ public sealed class FullLearnerDiskTests(ITestOutputHelper output) : IDisposable
     private async Task FillAndDeleteAsync(IReadOnlyList<LocalNode> layout)
     {
         await using var cluster = Start(layout, NodeUnderTest.Path);
-        await FillAsync(cluster);
+        await FillAsync(cluster, FirstKeys);
         var files = cluster.Of("learner").Select(LargeValues.FilesOf).ToList();
 
         await DeleteAndCompactAsync(cluster);
@@ -88,10 +101,10 @@ public sealed class FullLearnerDiskTests(ITestOutputHelper output) : IDisposable
     }
 
     // The credit for writes shrinks with the free space, so the last few hundred MiB would take a minute. The disks shrink instead.
-    private async Task FillAsync(ProcessCluster cluster)
+    private async Task FillAsync(ProcessCluster cluster, int firstKeys)
     {
         await cluster.UntilReadyAsync();
-        await cluster.UntilAsync("the first keys are written", () => TryWriteAsync(cluster, FirstKeys));
+        await cluster.UntilAsync("the first keys are written", () => TryWriteAsync(cluster, firstKeys));
         await Task.WhenAll(cluster.Of("learner").Select(node => LargeValues.UntilSavedAsync(cluster, node)));
         await cluster.UntilAsync("writes are refused", async () =>
         {
