@@ -41,6 +41,7 @@ if (args.Contains("--version"))
 
 if (HealthCheck.PathFor(args) is { } path)
 {
+    HealthCheck.SkipSystemTrustStore();
     return await HealthCheck.RunAsync(path, args, environment, Console.Out, Console.Error);
 }
 

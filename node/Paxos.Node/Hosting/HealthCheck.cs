@@ -44,6 +44,16 @@ internal static class HealthCheck
         return arguments.Contains(Ready) ? "/readyz" : null;
     }
 
+    /// <summary>
+    /// Hides the system's CAs from this process. A check verifies no certificate, but the runtime would parse them all in its handshake.
+    /// That is most of a check's CPU time, and on a busy host the engine kills a node whose checks time out.
+    /// </summary>
+    public static void SkipSystemTrustStore()
+    {
+        _ = NativeEnvironment.TrySet("SSL_CERT_FILE", "/dev/null");
+        _ = NativeEnvironment.TrySet("SSL_CERT_DIR", "/dev/null");
+    }
+
     /// <summary>Sends the request and prints the response.</summary>
     /// <param name="path">From <see cref="PathFor"/>.</param>
     /// <param name="arguments">The command line, with the same settings as the node's.</param>

@@ -48,14 +48,11 @@ internal static partial class YoungGeneration
 
         // Do not re-execute under a loader or an emulator, which adds its own arguments to the command line.
         var argv = File.ReadAllText(CommandLinePath).Split('\0')[..^1];
-        if (argv.Length == Environment.GetCommandLineArgs().Length && GcVariables.All(name => SetVariable(name, $"{bytes:x}", 1) == 0))
+        if (argv.Length == Environment.GetCommandLineArgs().Length && GcVariables.All(name => NativeEnvironment.TrySet(name, $"{bytes:x}")))
         {
             _ = Execute(GetAuxiliaryValue(ExecutablePathKey), [.. argv, null]);
         }
     }
-
-    [LibraryImport("libc", EntryPoint = "setenv", StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int SetVariable(string name, string value, int overwrite);
 
     [LibraryImport("libc", EntryPoint = "getauxval")]
     private static partial nuint GetAuxiliaryValue(nuint type);

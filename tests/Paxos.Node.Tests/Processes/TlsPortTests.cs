@@ -6,6 +6,7 @@ using Google.Protobuf;
 using Grpc.Net.Client;
 using Paxos.Node.Hosting;
 using Paxos.Node.Protos.Etcd;
+using Paxos.Node.Tests.Disk;
 using Paxos.Node.Tests.Network.Tls;
 using Paxos.Operator.Api.Certificates;
 using Paxos.Processes;
@@ -171,6 +172,23 @@ public sealed class TlsPortTests(TlsNode node) : IClassFixture<TlsNode>, IAsyncL
         var code = await HealthCheck.RunAsync("/healthz", arguments, new Dictionary<string, string>(), output, output);
 
         Assert.Equal((0, "ok\n"), (code, output.ToString()));
+    }
+
+    [RootFact]
+    public async Task The_health_check_does_not_read_the_systems_CAs()
+    {
+        // The machine's own file systems may not record access times.
+        using var disk = MountedDisk.Tmpfs(1_024);
+        var bundle = Path.Combine(disk.Path, "ca-certificates.crt");
+        File.Copy($"{node.Files.Folder}/peer.crt", bundle);
+        File.SetLastAccessTimeUtc(bundle, DateTime.UnixEpoch);
+        await node.GetAsync("web", "healthz");
+
+        var check = await NodeRun.ToEndAsync(
+            "env", [$"SSL_CERT_FILE={bundle}", $"SSL_CERT_DIR={disk.Path}", NodeUnderTest.Path, HealthCheck.Live, .. node.Arguments]);
+
+        Assert.Equal((0, "ok\n"), (check.ExitCode, check.Output));
+        Assert.Equal(DateTime.UnixEpoch, File.GetLastAccessTimeUtc(bundle));
     }
 
     [Fact]
