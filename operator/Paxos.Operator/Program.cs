@@ -1,3 +1,4 @@
+using System.CommandLine;
 using k8s;
 using k8s.Exceptions;
 using Microsoft.Extensions.DependencyInjection;
@@ -15,7 +16,10 @@ KubernetesJson.AddJsonOptions(options =>
     options.Converters.Insert(0, new InterningStringConverter());
     options.TypeInfoResolverChain.Insert(0, ClusterJson.Default);
 });
-return await new OperatorCommand(Environment.GetEnvironmentVariable).Create(RunAsync, CheckAsync).Parse(args).InvokeAsync();
+
+// The host handles signals. The parser's own handler would end the process after 2 s, before a slow API server has released the lease.
+var invocation = new InvocationConfiguration { ProcessTerminationTimeout = null };
+return await new OperatorCommand(Environment.GetEnvironmentVariable).Create(RunAsync, CheckAsync).Parse(args).InvokeAsync(invocation);
 
 static async Task<int> RunAsync(OperatorOptions options, CancellationToken cancellationToken)
 {
@@ -25,9 +29,18 @@ static async Task<int> RunAsync(OperatorOptions options, CancellationToken cance
         return NoConnectionExitCode;
     }
 
-    // Resolve it now, because the services are disposed when the host stops.
+    // Resolve them now, because the services are disposed when the host stops.
     var exitStatus = host.Services.GetRequiredService<ExitStatus>();
-    await host.RunAsync(cancellationToken);
+    var stopping = host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
+    try
+    {
+        await host.RunAsync(cancellationToken);
+    }
+    catch (OperationCanceledException) when (stopping.IsCancellationRequested)
+    {
+        // A signal during the start is a normal shutdown.
+    }
+
     return exitStatus.ExitCode;
 }
 

@@ -42,6 +42,40 @@ public sealed class OperatorAwayTests : TestbedTests
         await RepairsAsync(cluster);
     }
 
+    [LocalFact]
+    public async Task After_SIGTERM_the_lease_is_released_through_a_slow_API_server()
+    {
+        await UntilHolderAsync("first");
+        await Wait.UntilAsync(
+            "the operator knows that it leads",
+            () => Task.FromResult(Local.LogOf(Local.Operator).Contains("has acquired", StringComparison.Ordinal)),
+            TimeLimits.Kubernetes,
+            LookInterval,
+            Local.LogAsync);
+        Local.Proxy.Latency = TimeSpan.FromSeconds(1.5);
+
+        Assert.Equal(0, await Local.Operator.TerminateAsync());
+        Assert.Empty(await HolderAsync() ?? "");
+    }
+
+    [LocalFact(isLong: true)]
+    public async Task SIGTERM_at_any_moment_of_the_start_is_no_failure()
+    {
+        // The signal comes later each time, until ten operators have completed their start before it.
+        var completed = 0;
+        for (var milliseconds = 1; completed < 10; milliseconds += 1 + (milliseconds / 25))
+        {
+            var starting = Local.StartOperator($"after-{milliseconds}-ms");
+            await Task.Delay(milliseconds);
+            var exitCode = await starting.TerminateAsync();
+
+            var log = Local.LogOf(starting);
+            Assert.True(exitCode is 0 or OperatorProcess.TerminatedExitCode, $"{starting.Identity} exited with {exitCode}:\n{log}");
+            Assert.DoesNotContain("Exception", log, StringComparison.Ordinal);
+            completed += log.Split('\n')[0].Contains("Application started", StringComparison.Ordinal) ? 1 : 0;
+        }
+    }
+
     [LocalFact(isLong: true)]
     public async Task Nodes_serve_and_pods_restart_without_operator_and_API_server_and_what_broke_is_repaired_afterwards()
     {

@@ -44,8 +44,16 @@ internal sealed class HealthServer(OperatorSettings settings, OperatorMetrics me
             "/metrics" => RespondMetricsAsync(context),
             _ => RespondNotFoundAsync(context),
         });
-        await app.StartAsync(cancellationToken);
-        application = app;
+        try
+        {
+            await app.StartAsync(cancellationToken);
+            application = app;
+        }
+        catch (OperationCanceledException)
+        {
+            // A signal has cancelled the start. The host stops for it too, and would log this as a failure.
+            await app.DisposeAsync();
+        }
     }
 
     public async Task StopAsync(CancellationToken cancellationToken)

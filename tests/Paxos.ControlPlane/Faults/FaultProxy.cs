@@ -26,6 +26,9 @@ internal sealed class FaultProxy : IAsyncDisposable
 
     public FaultSwitch Faults { get; } = new();
 
+    /// <summary>How long each request waits before it is forwarded.</summary>
+    public TimeSpan Latency { get; set; }
+
     /// <summary>
     /// The logs and pages of pods, for which the API server would ask a real kubelet or pod. They are given by the path from the pod's name
     /// on, such as <c>a-0/log</c>, and the query; null is none.
@@ -101,6 +104,7 @@ internal sealed class FaultProxy : IAsyncDisposable
             // An exception, such as the cancellation of a watch, breaks the client's connection.
             using var end = CancellationTokenSource.CreateLinkedTokenSource(
                 context.RequestAborted, record.Verb == "watch" ? closed : CancellationToken.None);
+            await Task.Delay(Latency, end.Token);
             await ForwardAsync(context, record, end.Token);
         }
     }

@@ -66,6 +66,9 @@ internal sealed class LocalTestbed : Testbed
     /// <summary>All that the pods of a name have written.</summary>
     public string LogOf(string pod) => Read(Path.Combine(folder, "pods", $"{Namespace}.{pod}.log"));
 
+    /// <summary>All that the operators with this one's identity have written.</summary>
+    public string LogOf(OperatorProcess instance) => Read(OperatorProcess.LogOf(folder, instance.Identity));
+
     /// <summary>Starts it, with one operator.</summary>
     /// <param name="isIpv6">Whether pods have addresses of IPv6 alone, instead of IPv4 alone.</param>
     /// <exception cref="NotSupportedException">This machine allows no networks for pods.</exception>
@@ -135,7 +138,8 @@ internal sealed class LocalTestbed : Testbed
     /// <summary>Replaces the operator by another program, as an upgrade of the chart does.</summary>
     public async Task ReplaceOperatorAsync(string next)
     {
-        await Operator.TerminateAsync();
+        // After that exit code the old program would start again, and the wait would never end.
+        Assert.NotEqual(OperatorProcess.LostExitCode, await Operator.TerminateAsync());
         await keeping;
         program = next;
         keeping = KeepAsync();

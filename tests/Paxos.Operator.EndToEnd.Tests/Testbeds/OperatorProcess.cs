@@ -10,6 +10,9 @@ internal sealed class OperatorProcess : IAsyncDisposable
     /// <summary>How it ends after the loss of its lease.</summary>
     public const int LostExitCode = 1;
 
+    /// <summary>How it ends if SIGTERM comes before it handles signals.</summary>
+    public const int TerminatedExitCode = 128 + 15;
+
     private readonly Process process;
     private readonly FileStream log;
     private readonly Task writing;
@@ -49,7 +52,7 @@ internal sealed class OperatorProcess : IAsyncDisposable
     /// <summary>Where an instance writes its log.</summary>
     public static string LogOf(string folder, string identity) => Path.Combine(folder, $"{identity}.log");
 
-    /// <summary>Ends when it has ended, with its exit code.</summary>
+    /// <summary>Ends when it has ended and its log is complete, with its exit code.</summary>
     public Task<int> Ended { get; }
 
     /// <summary>SIGKILL.</summary>
@@ -74,7 +77,6 @@ internal sealed class OperatorProcess : IAsyncDisposable
             await KillAsync();
         }
 
-        await writing;
         await log.DisposeAsync();
         process.Dispose();
     }
@@ -82,6 +84,7 @@ internal sealed class OperatorProcess : IAsyncDisposable
     private async Task<int> EndAsync()
     {
         await process.WaitForExitAsync();
+        await writing;
         return process.ExitCode;
     }
 }
