@@ -16,8 +16,17 @@ internal sealed class Workload(ClientLoad load, ServiceRoute route) : IAsyncDisp
     {
         var route = new ServiceRoute(cluster, tls);
         var workload = new Workload(ClientLoad.Start(prefix, [route], writers: 2, readers: 1, Pause, sharing: sharing), route);
-        await workload.UntilWritingAsync();
-        return workload;
+        try
+        {
+            await workload.UntilWritingAsync();
+            return workload;
+        }
+        catch
+        {
+            // The load would otherwise go on beside all later tests.
+            await workload.DisposeAsync();
+            throw;
+        }
     }
 
     /// <summary>The calls that got an error or no response.</summary>
