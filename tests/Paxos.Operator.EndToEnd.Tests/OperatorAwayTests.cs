@@ -65,6 +65,7 @@ public sealed class OperatorAwayTests : TestbedTests
         var completed = 0;
         for (var milliseconds = 1; completed < 10; milliseconds += 1 + (milliseconds / 25))
         {
+            Assert.True(milliseconds < 10_000, $"Only {completed} operators have logged their start within 10 s.");
             var starting = Local.StartOperator($"after-{milliseconds}-ms");
             await Task.Delay(milliseconds);
             var exitCode = await starting.TerminateAsync();

@@ -24,17 +24,13 @@ public sealed class TakeoverTests(ITestOutputHelper output) : TestbedTests
         var before = (await cluster.PodsAsync()).Select(pod => pod.Uid).ToList();
         await using var workload = await Workload.StartAsync(cluster, "takeover", await cluster.LoadAsync("minimal-trust"));
 
-        // The released nodes are a managed build, which compiles its code during the first calls. Those may time out.
-        var failedBefore = workload.Failures.Order(StringComparer.Ordinal).ToList();
-        output.WriteLine($"Failed before the takeover: {string.Join(", ", failedBefore)}");
-
         await Local.ReplaceOperatorAsync(await Programs.OperatorAsync());
 
         // Only the new operator reports that this archive has never worked.
         output.WriteLine(await cluster.UntilConditionAsync("Degraded", "True", "ArchiveFailing"));
         await cluster.UntilReadyAsync();
         output.WriteLine(await workload.FinishAsync());
-        Assert.Equal(failedBefore, workload.Failures.Order(StringComparer.Ordinal));
+        Assert.Empty(workload.Failures);
         Assert.Equal(before, (await cluster.PodsAsync()).Select(pod => pod.Uid));
     }
 }

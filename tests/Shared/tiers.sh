@@ -74,16 +74,13 @@ build() {
   wait "$programs" && [[ $status -eq 0 ]]
 }
 
-# Starts an xunit suite. One in which no test ends for too long is ended, and the running tests are named.
+# Starts an xunit suite. One in which no test ends for ten minutes is ended, and the running tests are named.
 # Arguments: the tier, the project, and a filter if it has tests of other tiers.
 start_tests() {
-  local name=$1-$2 hang_timeout=10m
-  # The longest test, a move to TLS, replaces twenty pods and takes half a minute for each.
-  ! is_long || hang_timeout=20m
+  local name=$1-$2
   rm -rf "${RESULTS:?}/$name"
   start "$name" "$DOTNET" test "$(assembly_of "$2")" --nologo ${3:+--filter "$3"} --logger 'console;verbosity=quiet' \
-    --blame-hang-timeout "$hang_timeout" --blame-hang-dump-type none \
-    --logger "trx;LogFileName=$name.trx" --results-directory "$RESULTS/$name"
+    --blame-hang-timeout 10m --blame-hang-dump-type none --logger "trx;LogFileName=$name.trx" --results-directory "$RESULTS/$name"
 }
 
 run_tests() {
