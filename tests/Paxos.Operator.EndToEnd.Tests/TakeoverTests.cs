@@ -13,7 +13,9 @@ public sealed class TakeoverTests(ITestOutputHelper output) : TestbedTests
     public async Task A_cluster_of_the_last_release_is_taken_over_without_a_restart_or_a_failed_request()
     {
         var cluster = new TestCluster(Testbed, "minimal");
-        await Local.AddImageAsync($"{Versions.Repository}:{Released}", await Programs.ReleasedAsync(Released, "node"), "paxos-node");
+
+        // Managed nodes compile their code during the first calls, which then time out on a small machine.
+        await Local.AddImageAsync($"{Versions.Repository}:{Released}", await Programs.ReleasedAsync(Released, "native"), "paxos-node");
         await Local.ReplaceOperatorAsync(await Programs.ReleasedAsync(Released, "operator"));
         await cluster.GiveSecretAsync("key", ("keys", new string('7', 64)));
         await cluster.ApplyAsync(Manifests.Sample("minimal.yaml", Versions with { First = Released }) + """

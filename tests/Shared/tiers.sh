@@ -135,16 +135,21 @@ wait_if_long() {
   ! is_long || finish_all
 }
 
+# A test that had to wait for this build could be taken for hung. Argument: which build; see released-node.sh.
+start_last_release() {
+  local version
+  version=$(basename --multiple tests/Paxos.Node.Tests/Released/*/ | sort --version-sort | tail -n 1)
+  start "last-release-$1" sh -c "tests/Shared/released-node.sh $version $1 && echo '1 passed, 0 failed'"
+}
+
 # Whatever the areas have to compile or simulate takes the time that real nodes leave idle.
 start_computing() {
-  local last_release seeds=3
+  local seeds=3
   ! is_long || seeds=300
   priority=(chrt --idle 0 env "${FEW_COLLECTIONS[@]}")
   ! has_tier packages || start packaging tests/packages/prepare.sh
-  if has_tier node; then
-    last_release=$(basename --multiple tests/Paxos.Node.Tests/Released/*/ | sort --version-sort | tail -n 1)
-    start last-release sh -c "tests/Shared/released-node.sh $last_release && echo '1 passed, 0 failed'"
-  fi
+  ! has_tier node || start_last_release node
+  ! { has_tier kubernetes && is_long; } || start_last_release native
   queue_in first
   ! has_tier etcd || start sample-linters tests/samples/lint.sh
   if has_tier node; then

@@ -25,7 +25,7 @@ internal static class Programs
         : (await Built.Value).Node;
 
     /// <summary>A program of a released version, built from this repository's history.</summary>
-    /// <param name="program">node or operator.</param>
+    /// <param name="program">operator, node, or native for the node as it was shipped.</param>
     public static async Task<string> ReleasedAsync(string version, string program) =>
         (await Processes.Command.RunAsync(Repository.Root, "bash", "tests/Shared/released-node.sh", version, program)).Trim();
 
