@@ -215,8 +215,10 @@ caches_fill_from_large_store() {
   end server && restart_members '' && start_server && eventually has_cached_reports 20000
 }
 
+# The list is one line of 400 MB, for which grep would need minutes.
 has_cached_reports() {
-  [[ $(kube get --request-timeout 60s --raw '/apis/example.com/v1/reports?resourceVersion=0' | grep -o '"kind":"Report"' | wc -l) == "$1" ]]
+  local list='/apis/example.com/v1/reports?resourceVersion=0'
+  [[ $(kube get --request-timeout 60s --raw "$list" | tr , '\n' | grep -c '"kind":"Report"') == "$1" ]]
 }
 
 # A member of the replica runs beside each member of etcd. Arguments: the machine, and the member's client port.
