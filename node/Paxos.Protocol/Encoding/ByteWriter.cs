@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Buffers.Binary;
+using System.Runtime.CompilerServices;
 
 namespace Paxos.Protocol.Encoding;
 
@@ -141,6 +142,10 @@ public sealed class ByteWriter(int capacity = 256)
         GetSpan(size);
         return this;
     }
+
+    /// <summary>Writes the byte that says which fields follow.</summary>
+    internal ByteWriter Kind<TKind>(TKind kind)
+        where TKind : struct, Enum => Byte(Unsafe.BitCast<TKind, byte>(kind));
 
     private Span<byte> GetSpan(int size)
     {

@@ -13,12 +13,12 @@ public static class GossipCodec
     /// <summary>Appends <paramref name="message"/>.</summary>
     public static ByteWriter Write(ByteWriter writer, GossipMessage message) => message switch
     {
-        Ping it => writer.Byte(1).Fixed64(it.Sequence).Member(it.Sender).Rumours(it.Rumours),
-        PingRequest it => writer.Byte(2).Text(it.Target).Fixed64(it.Sequence).Member(it.Sender).Rumours(it.Rumours),
-        Ack it => writer.Byte(3).Fixed64(it.Sequence).Member(it.Sender).Rumours(it.Rumours),
-        ProbeNack it => writer.Byte(4).Fixed64(it.Sequence).Member(it.Sender).Rumours(it.Rumours),
-        Exchange it => writer.Byte(5).Member(it.Sender).Rumours(it.Rumours),
-        ExchangeResponse it => writer.Byte(6).Member(it.Sender).Rumours(it.Rumours),
+        Ping it => writer.Kind(GossipKind.Ping).Fixed64(it.Sequence).Member(it.Sender).Rumours(it.Rumours),
+        PingRequest it => writer.Kind(GossipKind.PingRequest).Text(it.Target).Fixed64(it.Sequence).Member(it.Sender).Rumours(it.Rumours),
+        Ack it => writer.Kind(GossipKind.Ack).Fixed64(it.Sequence).Member(it.Sender).Rumours(it.Rumours),
+        ProbeNack it => writer.Kind(GossipKind.ProbeNack).Fixed64(it.Sequence).Member(it.Sender).Rumours(it.Rumours),
+        Exchange it => writer.Kind(GossipKind.Exchange).Member(it.Sender).Rumours(it.Rumours),
+        ExchangeResponse it => writer.Kind(GossipKind.ExchangeResponse).Member(it.Sender).Rumours(it.Rumours),
         _ => throw new UnreachableException($"No encoding for {message.GetType().Name}."),
     };
 
@@ -26,16 +26,16 @@ public static class GossipCodec
     /// <exception cref="EncodingException">The bytes are not a gossip message, or a value is beyond its limit.</exception>
     public static GossipMessage Read(ref ByteReader reader)
     {
-        var kind = reader.Byte();
+        var kind = (GossipKind)reader.Byte();
         return kind switch
         {
-            1 => new Ping(reader.Fixed64(), reader.Member(), reader.Rumours(GossipLimits.RumoursMax)),
-            2 => ReadPingRequest(ref reader),
-            3 => new Ack(reader.Fixed64(), reader.Member(), reader.Rumours(GossipLimits.RumoursMax)),
-            4 => new ProbeNack(reader.Fixed64(), reader.Member(), reader.Rumours(GossipLimits.RumoursMax)),
-            5 => new Exchange(reader.Member(), reader.Rumours(GossipLimits.MembersMax)),
-            6 => new ExchangeResponse(reader.Member(), reader.Rumours(GossipLimits.MembersMax)),
-            _ => throw new EncodingException($"A gossip message's kind must be from 1 to 6. It is {kind}."),
+            GossipKind.Ping => new Ping(reader.Fixed64(), reader.Member(), reader.Rumours(GossipLimits.RumoursMax)),
+            GossipKind.PingRequest => ReadPingRequest(ref reader),
+            GossipKind.Ack => new Ack(reader.Fixed64(), reader.Member(), reader.Rumours(GossipLimits.RumoursMax)),
+            GossipKind.ProbeNack => new ProbeNack(reader.Fixed64(), reader.Member(), reader.Rumours(GossipLimits.RumoursMax)),
+            GossipKind.Exchange => new Exchange(reader.Member(), reader.Rumours(GossipLimits.MembersMax)),
+            GossipKind.ExchangeResponse => new ExchangeResponse(reader.Member(), reader.Rumours(GossipLimits.MembersMax)),
+            _ => throw new EncodingException($"A gossip message's kind must be from 1 to 6. It is {kind:D}."),
         };
     }
 
@@ -56,4 +56,15 @@ public static class GossipCodec
             ? rumours
             : throw new EncodingException($"This gossip message must have at most {countMax} rumours. It has {rumours.Count}.");
     }
+}
+
+/// <summary>The first byte of an encoded gossip message.</summary>
+internal enum GossipKind : byte
+{
+    Ping = 1,
+    PingRequest = 2,
+    Ack = 3,
+    ProbeNack = 4,
+    Exchange = 5,
+    ExchangeResponse = 6,
 }

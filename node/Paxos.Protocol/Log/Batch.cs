@@ -13,10 +13,6 @@ public sealed class Batch : IEquatable<Batch>
     /// <summary>The maximum number of commands; below 4,096, so that the index fits into a session id.</summary>
     public const int CommandsMax = 2_000;
 
-    private const byte NoopKind = 1;
-    private const byte CommandsKind = 2;
-    private const byte KeepAliveKind = 3;
-
     private IReadOnlyList<Command>? commands;
     private ulong digest;
 
@@ -29,7 +25,7 @@ public sealed class Batch : IEquatable<Batch>
     }
 
     /// <summary>The no-op, with which a new leader fills gaps: slots without a vote below the highest slot that has a vote.</summary>
-    public static Batch Noop { get; } = new(new byte[] { NoopKind }, 0, true, []);
+    public static Batch Noop { get; } = new(new byte[] { (byte)BatchKind.Noop }, 0, true, []);
 
     /// <summary>The encoded batch.</summary>
     public ReadOnlyMemory<byte> Bytes { get; }
@@ -66,14 +62,14 @@ public sealed class Batch : IEquatable<Batch>
     public CommitDate? ReadDate()
     {
         var reader = new ByteReader(Bytes);
-        if (reader.Byte() != CommandsKind)
+        if ((BatchKind)reader.Byte() != BatchKind.Commands)
         {
             return null;
         }
 
         reader.SignedVarint();
         reader.Count();
-        return reader.Byte() == KeepAliveKind ? CommitDate.From(reader.Session()) : null;
+        return (CommandKind)reader.Byte() == CommandKind.KeepAlive ? CommitDate.From(reader.Session()) : null;
     }
 
     /// <summary>A batch of <paramref name="commands"/>, at least one and at most <see cref="CommandsMax"/>.</summary>
@@ -82,7 +78,7 @@ public sealed class Batch : IEquatable<Batch>
         ArgumentNullException.ThrowIfNull(commands);
         Invariant.Check(commands.Count is > 0 and <= CommandsMax, $"B1: a batch holds 1 to {CommandsMax} commands, not {commands.Count}");
         var writer = new ByteWriter(commands.Sum(command => 64 + ((command as Execute)?.Payload.Length ?? 0)));
-        writer.Byte(CommandsKind).SignedVarint(clusterTime).List(commands, WriteCommand);
+        writer.Kind(BatchKind.Commands).SignedVarint(clusterTime).List(commands, WriteCommand);
         return new Batch(writer.Finish(), clusterTime, false, commands);
     }
 
@@ -91,16 +87,16 @@ public sealed class Batch : IEquatable<Batch>
     public static Batch Decode(ReadOnlyMemory<byte> bytes)
     {
         var reader = new ByteReader(bytes);
-        var kind = reader.Byte();
+        var kind = (BatchKind)reader.Byte();
         switch (kind)
         {
-            case NoopKind:
+            case BatchKind.Noop:
                 reader.ExpectEnd();
                 return Noop;
-            case CommandsKind:
+            case BatchKind.Commands:
                 return new Batch(bytes, reader.SignedVarint(), false, null);
             default:
-                throw new EncodingException($"A batch's kind must be 1 or 2. It is {kind}.");
+                throw new EncodingException($"A batch's kind must be 1 or 2. It is {kind:D}.");
         }
     }
 
@@ -127,38 +123,38 @@ public sealed class Batch : IEquatable<Batch>
 
     private static ByteWriter WriteCommand(ByteWriter writer, Command command) => command switch
     {
-        OpenSession it => writer.Byte(1).Fixed64(it.Nonce),
-        Execute it => writer.Byte(it.ConcernsUsers ? (byte)8 : (byte)2)
+        OpenSession it => writer.Kind(CommandKind.OpenSession).Fixed64(it.Nonce),
+        Execute it => writer.Kind(it.ConcernsUsers ? CommandKind.ExecuteWithUsers : CommandKind.Execute)
             .Session(it.Session).Varint(it.Sequence).Varint(it.AckedBelow).Bytes(it.Payload.Span),
-        KeepAlive it => writer.Byte(KeepAliveKind).Session(it.Session),
+        KeepAlive it => writer.Kind(CommandKind.KeepAlive).Session(it.Session),
         // Timestamps and archiver messages are encoded as commands of impossible sessions, which older versions skip.
-        CommitDate it => writer.Byte(KeepAliveKind).Session(it.Session),
+        CommitDate it => writer.Kind(CommandKind.KeepAlive).Session(it.Session),
         ArchiveNote it => WriteCommand(writer, new Execute(ArchiveNote.Session, 0, 0, it.Payload)),
-        PassTime => writer.Byte(4),
-        ChangeAcceptors it => writer.Byte(5).Configuration(it.To).Configuration(it.From),
-        EpochStarted it => writer.Byte(6).Fixed32(it.Epoch),
-        // The next three: list the members added through etcd's member API, restore from a backup, enable key-value separation.
-        ExpectMembers it => writer.Byte(7).Expected(it),
-        BeginFrom it => it.Write(writer.Byte(9)),
-        KeepValuesApart => writer.Byte(10),
+        PassTime => writer.Kind(CommandKind.PassTime),
+        ChangeAcceptors it => writer.Kind(CommandKind.ChangeAcceptors).Configuration(it.To).Configuration(it.From),
+        EpochStarted it => writer.Kind(CommandKind.EpochStarted).Fixed32(it.Epoch),
+        ExpectMembers it => writer.Kind(CommandKind.ExpectMembers).Expected(it),
+        BeginFrom it => it.Write(writer.Kind(CommandKind.Restore)),
+        KeepValuesApart => writer.Kind(CommandKind.EnableValueSeparation),
         _ => throw new System.Diagnostics.UnreachableException($"No encoding for {command.GetType().Name}."),
     };
 
     private static Command ReadCommand(ref ByteReader reader)
     {
-        var kind = reader.Byte();
+        var kind = (CommandKind)reader.Byte();
         return kind switch
         {
-            1 => new OpenSession(reader.Fixed64()),
-            2 or 8 => ToCommand(new Execute(reader.Session(), reader.Varint(), reader.Varint(), reader.Bytes())),
-            KeepAliveKind => ToCommand(reader.Session()),
-            4 => new PassTime(),
-            5 => reader.Change(),
-            6 => new EpochStarted(reader.Fixed32()),
-            7 => reader.Expected(),
-            9 => BeginFrom.Read(ref reader),
-            10 => new KeepValuesApart(),
-            _ => throw new EncodingException($"A command's kind must be 1 to 10. It is {kind}."),
+            CommandKind.OpenSession => new OpenSession(reader.Fixed64()),
+            CommandKind.Execute or CommandKind.ExecuteWithUsers =>
+                ToCommand(new Execute(reader.Session(), reader.Varint(), reader.Varint(), reader.Bytes())),
+            CommandKind.KeepAlive => ToCommand(reader.Session()),
+            CommandKind.PassTime => new PassTime(),
+            CommandKind.ChangeAcceptors => reader.Change(),
+            CommandKind.EpochStarted => new EpochStarted(reader.Fixed32()),
+            CommandKind.ExpectMembers => reader.Expected(),
+            CommandKind.Restore => BeginFrom.Read(ref reader),
+            CommandKind.EnableValueSeparation => new KeepValuesApart(),
+            _ => throw new EncodingException($"A command's kind must be 1 to 10. It is {kind:D}."),
         };
     }
 
@@ -187,4 +183,26 @@ public sealed class Batch : IEquatable<Batch>
         reader.ExpectEnd();
         return decoded;
     }
+}
+
+/// <summary>The first byte of an encoded batch.</summary>
+internal enum BatchKind : byte
+{
+    Noop = 1,
+    Commands = 2,
+}
+
+/// <summary>The first byte of an encoded command.</summary>
+internal enum CommandKind : byte
+{
+    OpenSession = 1,
+    Execute = 2,
+    KeepAlive = 3,
+    PassTime = 4,
+    ChangeAcceptors = 5,
+    EpochStarted = 6,
+    ExpectMembers = 7,
+    ExecuteWithUsers = 8,
+    Restore = 9,
+    EnableValueSeparation = 10,
 }

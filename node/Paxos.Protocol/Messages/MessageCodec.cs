@@ -25,8 +25,6 @@ public static class MessageCodec
     /// </summary>
     public const uint ReconfiguredVersion = 2;
 
-    private const byte GossipKind = 100;
-
     /// <summary>The encoding of <paramref name="message"/>.</summary>
     public static byte[] Encode(Message message)
     {
@@ -41,49 +39,51 @@ public static class MessageCodec
     public static Message Decode(ReadOnlyMemory<byte> source)
     {
         var reader = new ByteReader(source);
-        var kind = reader.Byte();
+        var kind = (MessageKind)reader.Byte();
         var message = kind switch
         {
-            < 10 => ReadElection(kind, ref reader),
-            < 30 => ReadAgreement(kind, ref reader),
-            < 50 => ReadLearning(kind, ref reader),
-            < 70 => ReadClient(kind, ref reader),
-            < 90 => ReadSnapshots(kind, ref reader),
-            GossipKind => GossipCodec.Read(ref reader),
+            < MessageKind.Prepare => ReadElection(kind, ref reader),
+            < MessageKind.Learn => ReadAgreement(kind, ref reader),
+            < MessageKind.Submit => ReadLearning(kind, ref reader),
+            < MessageKind.SnapshotStatusRequest => ReadClient(kind, ref reader),
+            < MessageKind.Gossip => ReadSnapshots(kind, ref reader),
+            MessageKind.Gossip => GossipCodec.Read(ref reader),
             _ => null,
-        } ?? throw new EncodingException($"Unknown message type {kind}.");
+        } ?? throw new EncodingException($"Unknown message type {kind:D}.");
         reader.ExpectEnd();
         return message;
     }
 
-    // Forming, finding the cluster, and electing a leader: kinds 1 to 9.
     private static ByteWriter? WriteElection(ByteWriter writer, Message message) => message switch
     {
-        IdentityRequest { Configurations: { } configurations } it => writer.Byte(1).Fixed64(it.Nonce).Configurations(configurations),
-        IdentityRequest it => writer.Byte(1).Fixed64(it.Nonce),
-        IdentityResponse it => WriteIdentity(writer.Byte(2), it),
-        PreElectionRequest it => writer.Byte(3).Fixed64(it.Nonce).Fixed64(it.Owner),
-        PreElectionResponse it => writer.Byte(4).Fixed64(it.Nonce).Disk(it.Acceptor).Boolean(it.Granted).Ballot(it.Promised),
-        Heartbeat it => writer.Byte(5).Ballot(it.Ballot).Slot(it.ChosenTo),
+        IdentityRequest { Configurations: { } configurations } it =>
+            writer.Kind(MessageKind.IdentityRequest).Fixed64(it.Nonce).Configurations(configurations),
+        IdentityRequest it => writer.Kind(MessageKind.IdentityRequest).Fixed64(it.Nonce),
+        IdentityResponse it => WriteIdentity(writer.Kind(MessageKind.IdentityResponse), it),
+        PreElectionRequest it => writer.Kind(MessageKind.PreElectionRequest).Fixed64(it.Nonce).Fixed64(it.Owner),
+        PreElectionResponse it =>
+            writer.Kind(MessageKind.PreElectionResponse).Fixed64(it.Nonce).Disk(it.Acceptor).Boolean(it.Granted).Ballot(it.Promised),
+        Heartbeat it => writer.Kind(MessageKind.Heartbeat).Ballot(it.Ballot).Slot(it.ChosenTo),
         // IsPinned: a user chose the successor, so automatic leader placement must not undo the transfer.
-        NominateSuccessor { IsPinned: true } it => writer.Byte(9).Ballot(it.Ballot).Fixed64(it.Successor),
-        NominateSuccessor it => writer.Byte(6).Ballot(it.Ballot).Fixed64(it.Successor),
-        JournalPositionReport it => writer.Byte(7).Position(it.Position),
-        JournalPositionResponse it => writer.Byte(8).Disk(it.Acceptor).Fixed64(it.IncarnationId).Positions(it.Positions),
+        NominateSuccessor { IsPinned: true } it => writer.Kind(MessageKind.NominatePinnedSuccessor).Ballot(it.Ballot).Fixed64(it.Successor),
+        NominateSuccessor it => writer.Kind(MessageKind.NominateSuccessor).Ballot(it.Ballot).Fixed64(it.Successor),
+        JournalPositionReport it => writer.Kind(MessageKind.JournalPositionReport).Position(it.Position),
+        JournalPositionResponse it =>
+            writer.Kind(MessageKind.JournalPositionResponse).Disk(it.Acceptor).Fixed64(it.IncarnationId).Positions(it.Positions),
         _ => null,
     };
 
-    private static Message? ReadElection(byte kind, ref ByteReader reader) => kind switch
+    private static Message? ReadElection(MessageKind kind, ref ByteReader reader) => kind switch
     {
-        1 => new IdentityRequest(reader.Fixed64(), reader.Remaining == 0 ? null : reader.Configurations()),
-        2 => ReadIdentity(ref reader),
-        3 => new PreElectionRequest(reader.Fixed64(), reader.Fixed64()),
-        4 => new PreElectionResponse(reader.Fixed64(), reader.Disk(), reader.Boolean(), reader.Ballot()),
-        5 => new Heartbeat(reader.Ballot(), reader.Slot()),
-        6 => new NominateSuccessor(reader.Ballot(), reader.Fixed64()),
-        7 => new JournalPositionReport(reader.Position()),
-        8 => new JournalPositionResponse(reader.Disk(), reader.Fixed64(), reader.Positions()),
-        9 => new NominateSuccessor(reader.Ballot(), reader.Fixed64()) { IsPinned = true },
+        MessageKind.IdentityRequest => new IdentityRequest(reader.Fixed64(), reader.Remaining == 0 ? null : reader.Configurations()),
+        MessageKind.IdentityResponse => ReadIdentity(ref reader),
+        MessageKind.PreElectionRequest => new PreElectionRequest(reader.Fixed64(), reader.Fixed64()),
+        MessageKind.PreElectionResponse => new PreElectionResponse(reader.Fixed64(), reader.Disk(), reader.Boolean(), reader.Ballot()),
+        MessageKind.Heartbeat => new Heartbeat(reader.Ballot(), reader.Slot()),
+        MessageKind.NominateSuccessor => new NominateSuccessor(reader.Ballot(), reader.Fixed64()),
+        MessageKind.JournalPositionReport => new JournalPositionReport(reader.Position()),
+        MessageKind.JournalPositionResponse => new JournalPositionResponse(reader.Disk(), reader.Fixed64(), reader.Positions()),
+        MessageKind.NominatePinnedSuccessor => new NominateSuccessor(reader.Ballot(), reader.Fixed64()) { IsPinned = true },
         _ => null,
     };
 
@@ -107,41 +107,41 @@ public static class MessageCodec
                 $"A {identity.State} disk must {(identity.Configuration is null ? "have" : "not have")} a configuration.");
     }
 
-    // Both phases, the leader's confirmation and placement, and trimming: kinds 10 to 29.
     private static ByteWriter? WriteAgreement(ByteWriter writer, Message message) => message switch
     {
-        Prepare it => writer.Byte(10).Ballot(it.Ballot).Slot(it.From),
-        Promise it => writer.Byte(11).Ballot(it.Ballot).Disk(it.Acceptor).Slot(it.TrimmedTo).Slot(it.ChosenTo).Range(it.Covers)
-            .Votes(it.Votes).Ranges(it.Faulty),
-        Nack it => writer.Byte(12).Ballot(it.Rejected).Ballot(it.Promised).Disk(it.Acceptor),
-        Accept it => writer.Byte(13).Ballot(it.Ballot).Slot(it.First).Batches(it.Batches).Slot(it.ChosenTo).Slot(it.TrimTo)
+        Prepare it => writer.Kind(MessageKind.Prepare).Ballot(it.Ballot).Slot(it.From),
+        Promise it =>
+            writer.Kind(MessageKind.Promise).Ballot(it.Ballot).Disk(it.Acceptor).Slot(it.TrimmedTo).Slot(it.ChosenTo).Range(it.Covers)
+                .Votes(it.Votes).Ranges(it.Faulty),
+        Nack it => writer.Kind(MessageKind.Nack).Ballot(it.Rejected).Ballot(it.Promised).Disk(it.Acceptor),
+        Accept it => writer.Kind(MessageKind.Accept).Ballot(it.Ballot).Slot(it.First).Batches(it.Batches).Slot(it.ChosenTo).Slot(it.TrimTo)
             .Varint(it.Counter),
-        Accepted it => writer.Byte(14).Ballot(it.Ballot).Disk(it.Acceptor).Range(it.Slots).Varint(it.Counter),
-        NoSpace it => writer.Byte(15).Ballot(it.Ballot).Disk(it.Acceptor).Varint(it.Counter),
-        Confirm it => writer.Byte(16).Ballot(it.Ballot).Varint(it.Counter).Slot(it.ChosenTo),
-        Confirmed it => writer.Byte(17).Ballot(it.Ballot).Disk(it.Acceptor).Varint(it.Counter),
-        Trim it => writer.Byte(18).Ballot(it.Ballot).Slot(it.ChosenTo).Slot(it.TrimTo),
-        Trimmed it => writer.Byte(19).Ballot(it.Ballot).Disk(it.Acceptor).Slot(it.TrimmedTo),
-        RoundTripRequest => writer.Byte(20),
-        RoundTripResponse it => writer.Byte(21).SignedVarint(it.Milliseconds),
+        Accepted it => writer.Kind(MessageKind.Accepted).Ballot(it.Ballot).Disk(it.Acceptor).Range(it.Slots).Varint(it.Counter),
+        NoSpace it => writer.Kind(MessageKind.NoSpace).Ballot(it.Ballot).Disk(it.Acceptor).Varint(it.Counter),
+        Confirm it => writer.Kind(MessageKind.Confirm).Ballot(it.Ballot).Varint(it.Counter).Slot(it.ChosenTo),
+        Confirmed it => writer.Kind(MessageKind.Confirmed).Ballot(it.Ballot).Disk(it.Acceptor).Varint(it.Counter),
+        Trim it => writer.Kind(MessageKind.Trim).Ballot(it.Ballot).Slot(it.ChosenTo).Slot(it.TrimTo),
+        Trimmed it => writer.Kind(MessageKind.Trimmed).Ballot(it.Ballot).Disk(it.Acceptor).Slot(it.TrimmedTo),
+        RoundTripRequest => writer.Kind(MessageKind.RoundTripRequest),
+        RoundTripResponse it => writer.Kind(MessageKind.RoundTripResponse).SignedVarint(it.Milliseconds),
         _ => null,
     };
 
-    private static Message? ReadAgreement(byte kind, ref ByteReader reader) => kind switch
+    private static Message? ReadAgreement(MessageKind kind, ref ByteReader reader) => kind switch
     {
-        10 => new Prepare(reader.Ballot(), reader.Slot()),
-        11 => new Promise(
+        MessageKind.Prepare => new Prepare(reader.Ballot(), reader.Slot()),
+        MessageKind.Promise => new Promise(
             reader.Ballot(), reader.Disk(), reader.Slot(), reader.Slot(), reader.Range(), reader.Votes(), reader.Ranges()),
-        12 => new Nack(reader.Ballot(), reader.Ballot(), reader.Disk()),
-        13 => ReadAccept(ref reader),
-        14 => new Accepted(reader.Ballot(), reader.Disk(), reader.Range(), reader.Varint()),
-        15 => new NoSpace(reader.Ballot(), reader.Disk(), reader.Varint()),
-        16 => new Confirm(reader.Ballot(), reader.Varint(), reader.Slot()),
-        17 => new Confirmed(reader.Ballot(), reader.Disk(), reader.Varint()),
-        18 => new Trim(reader.Ballot(), reader.Slot(), reader.Slot()),
-        19 => new Trimmed(reader.Ballot(), reader.Disk(), reader.Slot()),
-        20 => new RoundTripRequest(),
-        21 => new RoundTripResponse(reader.SignedVarint()),
+        MessageKind.Nack => new Nack(reader.Ballot(), reader.Ballot(), reader.Disk()),
+        MessageKind.Accept => ReadAccept(ref reader),
+        MessageKind.Accepted => new Accepted(reader.Ballot(), reader.Disk(), reader.Range(), reader.Varint()),
+        MessageKind.NoSpace => new NoSpace(reader.Ballot(), reader.Disk(), reader.Varint()),
+        MessageKind.Confirm => new Confirm(reader.Ballot(), reader.Varint(), reader.Slot()),
+        MessageKind.Confirmed => new Confirmed(reader.Ballot(), reader.Disk(), reader.Varint()),
+        MessageKind.Trim => new Trim(reader.Ballot(), reader.Slot(), reader.Slot()),
+        MessageKind.Trimmed => new Trimmed(reader.Ballot(), reader.Disk(), reader.Slot()),
+        MessageKind.RoundTripRequest => new RoundTripRequest(),
+        MessageKind.RoundTripResponse => new RoundTripResponse(reader.SignedVarint()),
         _ => null,
     };
 
@@ -155,86 +155,95 @@ public static class MessageCodec
                 $"An Accept must have a batch and start at slot 1 or later. It has {accept.Batches.Count} batches from {accept.First}.");
     }
 
-    // Learners: kinds 30 to 49.
     private static ByteWriter? WriteLearning(ByteWriter writer, Message message) => message switch
     {
-        Learn it => writer.Byte(30).Ballot(it.Ballot).Slot(it.First).Batches(it.Batches).Slot(it.Base).Slot(it.ChosenTo).Hash(it.Hash),
-        ProgressRequest => writer.Byte(31),
-        ProgressReport it => writer.Byte(32).Disk(it.Learner).Slot(it.AppliedTo).Hash(it.Hash).SignedVarint(it.ClusterTime)
-            .TrailingState(it.Reconfiguration),
-        FetchRequest it => writer.Byte(33).Range(it.Slots).Byte(it.ResponsesMax),
-        FetchResponse it => writer.Byte(34).Slot(it.First).Batches(it.Batches).Boolean(it.IsLast),
-        VotesRequest it => writer.Byte(35).Fixed64(it.Nonce).Range(it.Slots).Byte(it.ResponsesMax),
-        VotesResponse it => writer.Byte(36).Fixed64(it.Nonce).Disk(it.Acceptor).Slot(it.TrimmedTo).Range(it.Covers).Votes(it.Votes)
-            .Ranges(it.Faulty).Boolean(it.IsLast).TrailingEpoch(it.PromisedEpoch),
-        ForwardedVotes it => writer.Byte(37).Ballot(it.Ballot).Disk(it.Acceptor).Slot(it.First)
+        Learn it =>
+            writer.Kind(MessageKind.Learn).Ballot(it.Ballot).Slot(it.First).Batches(it.Batches).Slot(it.Base).Slot(it.ChosenTo)
+                .Hash(it.Hash),
+        ProgressRequest => writer.Kind(MessageKind.ProgressRequest),
+        ProgressReport it =>
+            writer.Kind(MessageKind.ProgressReport).Disk(it.Learner).Slot(it.AppliedTo).Hash(it.Hash).SignedVarint(it.ClusterTime)
+                .TrailingState(it.Reconfiguration),
+        FetchRequest it => writer.Kind(MessageKind.FetchRequest).Range(it.Slots).Byte(it.ResponsesMax),
+        FetchResponse it => writer.Kind(MessageKind.FetchResponse).Slot(it.First).Batches(it.Batches).Boolean(it.IsLast),
+        VotesRequest it => writer.Kind(MessageKind.VotesRequest).Fixed64(it.Nonce).Range(it.Slots).Byte(it.ResponsesMax),
+        VotesResponse it =>
+            writer.Kind(MessageKind.VotesResponse).Fixed64(it.Nonce).Disk(it.Acceptor).Slot(it.TrimmedTo).Range(it.Covers).Votes(it.Votes)
+                .Ranges(it.Faulty).Boolean(it.IsLast).TrailingEpoch(it.PromisedEpoch),
+        ForwardedVotes it => writer.Kind(MessageKind.ForwardedVotes).Ballot(it.Ballot).Disk(it.Acceptor).Slot(it.First)
             .List(it.Hashes, static (writer, hash) => writer.Hash(hash)),
         _ => null,
     };
 
-    private static Message? ReadLearning(byte kind, ref ByteReader reader) => kind switch
+    private static Message? ReadLearning(MessageKind kind, ref ByteReader reader) => kind switch
     {
-        30 => new Learn(reader.Ballot(), reader.Slot(), reader.Batches(), reader.Slot(), reader.Slot(), reader.Hash()),
-        31 => new ProgressRequest(),
-        32 => new ProgressReport(reader.Disk(), reader.Slot(), reader.Hash(), reader.SignedVarint())
+        MessageKind.Learn => new Learn(reader.Ballot(), reader.Slot(), reader.Batches(), reader.Slot(), reader.Slot(), reader.Hash()),
+        MessageKind.ProgressRequest => new ProgressRequest(),
+        MessageKind.ProgressReport => new ProgressReport(reader.Disk(), reader.Slot(), reader.Hash(), reader.SignedVarint())
         {
             Reconfiguration = reader.TrailingState(),
         },
-        33 => new FetchRequest(reader.Range(), reader.Byte()),
-        34 => new FetchResponse(reader.Slot(), reader.Batches(), reader.Boolean()),
-        35 => new VotesRequest(reader.Fixed64(), reader.Range(), reader.Byte()),
-        36 => new VotesResponse(
+        MessageKind.FetchRequest => new FetchRequest(reader.Range(), reader.Byte()),
+        MessageKind.FetchResponse => new FetchResponse(reader.Slot(), reader.Batches(), reader.Boolean()),
+        MessageKind.VotesRequest => new VotesRequest(reader.Fixed64(), reader.Range(), reader.Byte()),
+        MessageKind.VotesResponse => new VotesResponse(
             reader.Fixed64(), reader.Disk(), reader.Slot(), reader.Range(), reader.Votes(), reader.Ranges(), reader.Boolean())
         {
             PromisedEpoch = reader.TrailingEpoch(),
         },
-        37 => new ForwardedVotes(reader.Ballot(), reader.Disk(), reader.Slot(), reader.List(static (ref it) => it.Hash())),
+        MessageKind.ForwardedVotes =>
+            new ForwardedVotes(reader.Ballot(), reader.Disk(), reader.Slot(), reader.List(static (ref it) => it.Hash())),
         _ => null,
     };
 
-    // Client nodes, with leaders and learners: kinds 50 to 69.
     private static ByteWriter? WriteClient(ByteWriter writer, Message message) => message switch
     {
-        Submit it => writer.Byte(50).Batch(Batch.Of(0, it.Commands)),
-        Rejected it => writer.Byte(51).Byte((byte)it.Reason).Text(it.Leader)
+        Submit it => writer.Kind(MessageKind.Submit).Batch(Batch.Of(0, it.Commands)),
+        Rejected it => writer.Kind(MessageKind.Rejected).Byte((byte)it.Reason).Text(it.Leader)
             .List(it.Commands, static (writer, command) => writer.Command(command)),
-        SubscribeRequest it => writer.Byte(52).Varint(it.Generation).Fixed64(it.IncarnationId)
+        SubscribeRequest it => writer.Kind(MessageKind.SubscribeRequest).Varint(it.Generation).Fixed64(it.IncarnationId)
             .List(it.Sessions, static (writer, session) => writer.Session(session.Session).Varint(session.AckedBelow)),
-        SubscribeResponse it => writer.Byte(53).Varint(it.Generation).Slot(it.AppliedTo).Text(it.Leader).TrailingState(it.Reconfiguration),
-        CommandResponses it => writer.Byte(54).List(
+        SubscribeResponse it =>
+            writer.Kind(MessageKind.SubscribeResponse).Varint(it.Generation).Slot(it.AppliedTo).Text(it.Leader)
+                .TrailingState(it.Reconfiguration),
+        CommandResponses it => writer.Kind(MessageKind.CommandResponses).List(
             it.Responses, static (writer, each) => writer.Command(each.Key).Byte((byte)each.Kind).Bytes(each.Result.Span)),
-        SessionOpened it => writer.Byte(55).Fixed64(it.Nonce).Session(it.Session),
+        SessionOpened it => writer.Kind(MessageKind.SessionOpened).Fixed64(it.Nonce).Session(it.Session),
         Query { Kind: RequestKind.Watch } it =>
-            writer.Byte(56).Varint(it.RequestId).Byte((byte)it.Kind).SignedVarint(it.WaitMilliseconds).Bytes(it.Operation.Span),
-        Query it => writer.Byte(56).Varint(it.RequestId).Byte((byte)it.Kind).Bytes(it.Operation.Span),
-        QueryResponse it => writer.Byte(57).Varint(it.RequestId).Bytes(it.Result.Span),
+            writer.Kind(MessageKind.Query).Varint(it.RequestId).Byte((byte)it.Kind).SignedVarint(it.WaitMilliseconds)
+                .Bytes(it.Operation.Span),
+        Query it => writer.Kind(MessageKind.Query).Varint(it.RequestId).Byte((byte)it.Kind).Bytes(it.Operation.Span),
+        QueryResponse it => writer.Kind(MessageKind.QueryResponse).Varint(it.RequestId).Bytes(it.Result.Span),
         ReadIndexRequest { Confirmation: { } confirmation } it =>
-            writer.Byte(60).Fixed64(it.Nonce).Ballot(confirmation.Promised).Disk(confirmation.Acceptor),
-        ReadIndexRequest it => writer.Byte(58).Fixed64(it.Nonce),
-        ReadIndexResponse it => writer.Byte(59).Fixed64(it.Nonce).Slot(it.Slot),
+            writer.Kind(MessageKind.ConfirmedReadIndexRequest).Fixed64(it.Nonce).Ballot(confirmation.Promised).Disk(confirmation.Acceptor),
+        ReadIndexRequest it => writer.Kind(MessageKind.ReadIndexRequest).Fixed64(it.Nonce),
+        ReadIndexResponse it => writer.Kind(MessageKind.ReadIndexResponse).Fixed64(it.Nonce).Slot(it.Slot),
         _ => null,
     };
 
-    private static Message? ReadClient(byte kind, ref ByteReader reader) => kind switch
+    private static Message? ReadClient(MessageKind kind, ref ByteReader reader) => kind switch
     {
-        50 => reader.Batch() is { IsNoop: false } batch && !batch.Commands.Any(command => command is ReconfigurationCommand or CommitDate)
-            ? new Submit(batch.Commands)
-            : throw new EncodingException("A Submit message must have at least one command, and no leader-only commands."),
-        51 => new Rejected(
+        MessageKind.Submit =>
+            reader.Batch() is { IsNoop: false } batch && !batch.Commands.Any(command => command is ReconfigurationCommand or CommitDate)
+                ? new Submit(batch.Commands)
+                : throw new EncodingException("A Submit message must have at least one command, and no leader-only commands."),
+        MessageKind.Rejected => new Rejected(
             Known((RejectionReason)reader.Byte()), reader.Text(), reader.List(static (ref reader) => reader.Command())),
-        52 => new SubscribeRequest(
+        MessageKind.SubscribeRequest => new SubscribeRequest(
             reader.Varint(),
             reader.Fixed64(),
             reader.List(static (ref reader) => new SubscribedSession(reader.Session(), reader.Varint()))),
-        53 => new SubscribeResponse(reader.Varint(), reader.Slot(), reader.Text()) { Reconfiguration = reader.TrailingState() },
-        54 => new CommandResponses(reader.List(
+        MessageKind.SubscribeResponse =>
+            new SubscribeResponse(reader.Varint(), reader.Slot(), reader.Text()) { Reconfiguration = reader.TrailingState() },
+        MessageKind.CommandResponses => new CommandResponses(reader.List(
             static (ref reader) => new CommandResponse(reader.Command(), Known((CommandResponseKind)reader.Byte()), reader.Bytes()))),
-        55 => new SessionOpened(reader.Fixed64(), reader.Session()),
-        56 => ReadQuery(ref reader),
-        57 => new QueryResponse(reader.Varint(), reader.Bytes()),
-        58 => new ReadIndexRequest(reader.Fixed64()),
-        59 => new ReadIndexResponse(reader.Fixed64(), reader.Slot()),
-        60 => new ReadIndexRequest(reader.Fixed64()) { Confirmation = new Confirmation(reader.Ballot(), reader.Disk()) },
+        MessageKind.SessionOpened => new SessionOpened(reader.Fixed64(), reader.Session()),
+        MessageKind.Query => ReadQuery(ref reader),
+        MessageKind.QueryResponse => new QueryResponse(reader.Varint(), reader.Bytes()),
+        MessageKind.ReadIndexRequest => new ReadIndexRequest(reader.Fixed64()),
+        MessageKind.ReadIndexResponse => new ReadIndexResponse(reader.Fixed64(), reader.Slot()),
+        MessageKind.ConfirmedReadIndexRequest =>
+            new ReadIndexRequest(reader.Fixed64()) { Confirmation = new Confirmation(reader.Ballot(), reader.Disk()) },
         _ => null,
     };
 
@@ -251,35 +260,38 @@ public static class MessageCodec
         return new Query(requestId, kind, reader.Bytes()) { WaitMilliseconds = wait };
     }
 
-    // Snapshots: kinds 70 to 89.
     private static ByteWriter? WriteSnapshots(ByteWriter writer, Message message) => message switch
     {
-        SnapshotStatusRequest it => writer.Byte(70).Ballot(it.Ballot).Varint(it.Sequence),
-        SnapshotStatusResponse it => writer.Byte(71).Ballot(it.Ballot).Varint(it.Sequence).Disk(it.Learner).Slot(it.Slot).Hash(it.Hash)
-            .Boolean(it.IsBehind),
-        StateReport it => writer.Byte(72).Disk(it.Learner).Slot(it.AppliedTo).Hash(it.Hash).Fixed32(it.Format).Snapshot(it.Snapshot),
-        OfferRequest it => writer.Byte(73).Slot(it.Above),
-        OfferResponse it => writer.Byte(74).Bytes(it.Manifest.Span),
-        ChunkRequest it => writer.Byte(75).Snapshot(it.Snapshot).Varint((ulong)it.Index),
-        ChunkResponse it => writer.Byte(76).Snapshot(it.Snapshot).Varint((ulong)it.Index).Bytes(it.Chunk.Span),
-        ValuesRequest it => writer.Byte(77).Fixed64(it.Nonce)
+        SnapshotStatusRequest it => writer.Kind(MessageKind.SnapshotStatusRequest).Ballot(it.Ballot).Varint(it.Sequence),
+        SnapshotStatusResponse it =>
+            writer.Kind(MessageKind.SnapshotStatusResponse).Ballot(it.Ballot).Varint(it.Sequence).Disk(it.Learner).Slot(it.Slot)
+                .Hash(it.Hash).Boolean(it.IsBehind),
+        StateReport it =>
+            writer.Kind(MessageKind.StateReport).Disk(it.Learner).Slot(it.AppliedTo).Hash(it.Hash).Fixed32(it.Format).Snapshot(it.Snapshot),
+        OfferRequest it => writer.Kind(MessageKind.OfferRequest).Slot(it.Above),
+        OfferResponse it => writer.Kind(MessageKind.OfferResponse).Bytes(it.Manifest.Span),
+        ChunkRequest it => writer.Kind(MessageKind.ChunkRequest).Snapshot(it.Snapshot).Varint((ulong)it.Index),
+        ChunkResponse it => writer.Kind(MessageKind.ChunkResponse).Snapshot(it.Snapshot).Varint((ulong)it.Index).Bytes(it.Chunk.Span),
+        ValuesRequest it => writer.Kind(MessageKind.ValuesRequest).Fixed64(it.Nonce)
             .List(it.Names, static (writer, name) => writer.Bytes(name.Key.Span).SignedVarint(name.Revision)),
-        ValuesResponse it => writer.Byte(78).Fixed64(it.Nonce).List(it.Values, static (writer, value) => writer.Bytes(value.Span)),
+        ValuesResponse it =>
+            writer.Kind(MessageKind.ValuesResponse).Fixed64(it.Nonce).List(it.Values, static (writer, value) => writer.Bytes(value.Span)),
         _ => null,
     };
 
-    private static Message? ReadSnapshots(byte kind, ref ByteReader reader) => kind switch
+    private static Message? ReadSnapshots(MessageKind kind, ref ByteReader reader) => kind switch
     {
-        70 => new SnapshotStatusRequest(reader.Ballot(), reader.Varint()),
-        71 => new SnapshotStatusResponse(
+        MessageKind.SnapshotStatusRequest => new SnapshotStatusRequest(reader.Ballot(), reader.Varint()),
+        MessageKind.SnapshotStatusResponse => new SnapshotStatusResponse(
             reader.Ballot(), reader.Varint(), reader.Disk(), reader.Slot(), reader.Hash(), reader.Boolean()),
-        72 => new StateReport(reader.Disk(), reader.Slot(), reader.Hash(), reader.Fixed32(), reader.Snapshot()),
-        73 => new OfferRequest(reader.Slot()),
-        74 => new OfferResponse(reader.Bytes()),
-        75 => new ChunkRequest(reader.Snapshot(), ReadChunkIndex(ref reader)),
-        76 => new ChunkResponse(reader.Snapshot(), ReadChunkIndex(ref reader), reader.Bytes()),
-        77 => new ValuesRequest(reader.Fixed64(), reader.List(static (ref it) => new ValueName(it.Bytes(), it.SignedVarint()))),
-        78 => new ValuesResponse(reader.Fixed64(), reader.List(static (ref it) => it.Bytes())),
+        MessageKind.StateReport => new StateReport(reader.Disk(), reader.Slot(), reader.Hash(), reader.Fixed32(), reader.Snapshot()),
+        MessageKind.OfferRequest => new OfferRequest(reader.Slot()),
+        MessageKind.OfferResponse => new OfferResponse(reader.Bytes()),
+        MessageKind.ChunkRequest => new ChunkRequest(reader.Snapshot(), ReadChunkIndex(ref reader)),
+        MessageKind.ChunkResponse => new ChunkResponse(reader.Snapshot(), ReadChunkIndex(ref reader), reader.Bytes()),
+        MessageKind.ValuesRequest =>
+            new ValuesRequest(reader.Fixed64(), reader.List(static (ref it) => new ValueName(it.Bytes(), it.SignedVarint()))),
+        MessageKind.ValuesResponse => new ValuesResponse(reader.Fixed64(), reader.List(static (ref it) => it.Bytes())),
         _ => null,
     };
 
@@ -292,6 +304,6 @@ public static class MessageCodec
     }
 
     private static ByteWriter WriteGossip(ByteWriter writer, Message message) => message is GossipMessage gossip
-        ? GossipCodec.Write(writer.Byte(GossipKind), gossip)
+        ? GossipCodec.Write(writer.Kind(MessageKind.Gossip), gossip)
         : throw new UnreachableException($"No encoding for {message.GetType().Name}.");
 }

@@ -23,14 +23,14 @@ public static class RecordCodec
     public static void Write(ByteWriter writer, DurableRecord record) => _ = record switch
     {
         // TrailingPrevious appends the preceding configuration, if the acceptors were ever changed.
-        IdentityRecord it => writer.Byte(1).Byte((byte)it.State).Disk(it.Disk).Configuration(it.Configuration)
+        IdentityRecord it => writer.Kind(RecordKind.Identity).Byte((byte)it.State).Disk(it.Disk).Configuration(it.Configuration)
             .TrailingPrevious(it.Previous),
-        PromiseRecord it => writer.Byte(2).FixedBallot(it.Ballot),
-        VoteRecord it => writer.Byte(3).FixedBallot(it.Ballot).Slot(it.Slot).Slot(it.ChosenTo).Batch(it.Batch),
-        ChosenRecord it => writer.Byte(4).Slot(it.Slot).Batch(it.Batch),
-        TrimRecord it => writer.Byte(5).Slot(it.TrimmedTo),
-        DivergedRecord it => writer.Byte(6).Text(it.Learner).Disk(it.Disk).Text(it.Reason),
-        KnownPositionsRecord it => writer.Byte(7).Positions(it.Positions),
+        PromiseRecord it => writer.Kind(RecordKind.Promise).FixedBallot(it.Ballot),
+        VoteRecord it => writer.Kind(RecordKind.Vote).FixedBallot(it.Ballot).Slot(it.Slot).Slot(it.ChosenTo).Batch(it.Batch),
+        ChosenRecord it => writer.Kind(RecordKind.Chosen).Slot(it.Slot).Batch(it.Batch),
+        TrimRecord it => writer.Kind(RecordKind.Trim).Slot(it.TrimmedTo),
+        DivergedRecord it => writer.Kind(RecordKind.Diverged).Text(it.Learner).Disk(it.Disk).Text(it.Reason),
+        KnownPositionsRecord it => writer.Kind(RecordKind.KnownPositions).Positions(it.Positions),
         _ => throw new UnreachableException($"No encoding for {record.GetType().Name}."),
     };
 
@@ -39,17 +39,17 @@ public static class RecordCodec
     public static DurableRecord Decode(ReadOnlyMemory<byte> source)
     {
         var reader = new ByteReader(source);
-        var kind = reader.Byte();
+        var kind = (RecordKind)reader.Byte();
         DurableRecord record = kind switch
         {
-            1 => ReadIdentity(ref reader),
-            2 => new PromiseRecord(reader.FixedBallot()),
-            3 => ReadVote(ref reader),
-            4 => new ChosenRecord(reader.Slot(), reader.Batch()),
-            5 => new TrimRecord(reader.Slot()),
-            6 => new DivergedRecord(reader.Text(), reader.Disk(), reader.Text()),
-            7 => new KnownPositionsRecord(reader.Positions()),
-            _ => throw new EncodingException($"Unknown journal record type {kind}."),
+            RecordKind.Identity => ReadIdentity(ref reader),
+            RecordKind.Promise => new PromiseRecord(reader.FixedBallot()),
+            RecordKind.Vote => ReadVote(ref reader),
+            RecordKind.Chosen => new ChosenRecord(reader.Slot(), reader.Batch()),
+            RecordKind.Trim => new TrimRecord(reader.Slot()),
+            RecordKind.Diverged => new DivergedRecord(reader.Text(), reader.Disk(), reader.Text()),
+            RecordKind.KnownPositions => new KnownPositionsRecord(reader.Positions()),
+            _ => throw new EncodingException($"Unknown journal record type {kind:D}."),
         };
         reader.ExpectEnd();
         return record;
@@ -102,4 +102,16 @@ public static class RecordCodec
         writer.Fixed32(ballot.Epoch).Fixed64(ballot.Round).Fixed64(ballot.Owner);
 
     private static Ballot FixedBallot(this ref ByteReader reader) => new(reader.Fixed32(), reader.Fixed64(), reader.Fixed64());
+}
+
+/// <summary>The first byte of an encoded journal record.</summary>
+internal enum RecordKind : byte
+{
+    Identity = 1,
+    Promise = 2,
+    Vote = 3,
+    Chosen = 4,
+    Trim = 5,
+    Diverged = 6,
+    KnownPositions = 7,
 }

@@ -20,44 +20,47 @@ public static class OperationCodec
     /// <summary>Writes <paramref name="operation"/>.</summary>
     public static ByteWriter Encode(Operation operation, ByteWriter writer) => operation switch
     {
-        AppendOperation it => writer.Byte(1).Bytes(it.Value.Span),
+        AppendOperation it => writer.Kind(OperationKind.Append).Bytes(it.Value.Span),
         PutOperation { Lease: 0, ReturnsPrevious: false, KeepsValue: false, KeepsLease: false } it =>
-            writer.Byte(2).Bytes(it.Key.Span).Bytes(it.Value.Span),
-        PutOperation it => writer.Byte(7).Bytes(it.Key.Span).Bytes(it.Value.Span).SignedVarint(it.Lease)
+            writer.Kind(OperationKind.Put).Bytes(it.Key.Span).Bytes(it.Value.Span),
+        PutOperation it => writer.Kind(OperationKind.PutWithOptions).Bytes(it.Key.Span).Bytes(it.Value.Span).SignedVarint(it.Lease)
             .Options(it.ReturnsPrevious, it.KeepsValue, it.KeepsLease),
-        DeleteRangeOperation it => writer.Byte(it.ReturnsPrevious ? (byte)8 : (byte)3).Bytes(it.Key.Span).Bytes(it.RangeEnd.Span),
+        DeleteRangeOperation it =>
+            writer.Kind(it.ReturnsPrevious ? OperationKind.DeleteRangeWithPrevious : OperationKind.DeleteRange)
+                .Bytes(it.Key.Span).Bytes(it.RangeEnd.Span),
         CompareAndSetOperation it =>
-            writer.Byte(4).Bytes(it.Key.Span).Bytes(it.Value.Span).SignedVarint(it.ExpectedModRevision),
+            writer.Kind(OperationKind.CompareAndSet).Bytes(it.Key.Span).Bytes(it.Value.Span).SignedVarint(it.ExpectedModRevision),
         RangeOperation it => EncodeRange(it, writer),
-        TransactionOperation it => writer.Byte(10).List(it.Comparisons, EncodeComparison)
+        TransactionOperation it => writer.Kind(OperationKind.Transaction).List(it.Comparisons, EncodeComparison)
             .List(it.Then, static (writer, operation) => Encode(operation, writer))
             .List(it.Else, static (writer, operation) => Encode(operation, writer)),
         // A read from a view: an immutable copy of the store, used to stream large responses.
-        ViewOperation it => writer.Byte(27).ViewOperation(it),
-        // A wrapper that adds the authenticated caller.
-        CalledOperation it => Encode(it.Inner, writer.Byte(22).Caller(it.Caller)),
+        ViewOperation it => writer.Kind(OperationKind.View).ViewOperation(it),
+        CalledOperation it => Encode(it.Inner, writer.Kind(OperationKind.WithCaller).Caller(it.Caller)),
         // A watch's read of events. KnownAccessVersion is the version of users and roles that the watcher last saw.
-        ChangesOperation { KnownAccessVersion: 0 } it => EncodeChanges(it, writer.Byte(17)),
-        ChangesOperation it => EncodeChanges(it, writer.Byte(23)).SignedVarint(it.KnownAccessVersion),
-        AccessOperation it => writer.Byte(24).AccessOperation(it),
-        CompactOperation it => writer.Byte(5).SignedVarint(it.Revision),
-        GrantLeaseOperation it => writer.Byte(11).SignedVarint(it.Lease).SignedVarint(it.TimeToLiveSeconds),
-        RenewLeaseOperation it => writer.Byte(12).SignedVarint(it.Lease),
-        RevokeLeaseOperation it => writer.Byte(13).SignedVarint(it.Lease),
-        TimeToLiveOperation it => writer.Byte(14).SignedVarint(it.Lease).Boolean(it.HasKeys),
-        LeasesOperation => writer.Byte(15),
-        AlarmOperation it => writer.Byte(16).Fixed64(it.MemberId).Byte((byte)it.Kind).Boolean(it.IsRaised),
-        HashOperation it => writer.Byte(18).SignedVarint(it.Revision),
-        StatisticsOperation it => writer.Byte(it.OmitsHistory ? (byte)26 : (byte)19),
+        ChangesOperation { KnownAccessVersion: 0 } it => EncodeChanges(it, writer.Kind(OperationKind.Changes)),
+        ChangesOperation it => EncodeChanges(it, writer.Kind(OperationKind.ChangesWithAccessVersion)).SignedVarint(it.KnownAccessVersion),
+        AccessOperation it => writer.Kind(OperationKind.Access).AccessOperation(it),
+        CompactOperation it => writer.Kind(OperationKind.Compact).SignedVarint(it.Revision),
+        GrantLeaseOperation it => writer.Kind(OperationKind.GrantLease).SignedVarint(it.Lease).SignedVarint(it.TimeToLiveSeconds),
+        RenewLeaseOperation it => writer.Kind(OperationKind.RenewLease).SignedVarint(it.Lease),
+        RevokeLeaseOperation it => writer.Kind(OperationKind.RevokeLease).SignedVarint(it.Lease),
+        TimeToLiveOperation it => writer.Kind(OperationKind.TimeToLive).SignedVarint(it.Lease).Boolean(it.HasKeys),
+        LeasesOperation => writer.Kind(OperationKind.Leases),
+        AlarmOperation it => writer.Kind(OperationKind.Alarm).Fixed64(it.MemberId).Byte((byte)it.Kind).Boolean(it.IsRaised),
+        HashOperation it => writer.Kind(OperationKind.Hash).SignedVarint(it.Revision),
+        StatisticsOperation it => writer.Kind(it.OmitsHistory ? OperationKind.StatisticsWithoutHistory : OperationKind.Statistics),
         // Bumps the revision after a restore.
-        AdvanceOperation it => writer.Byte(20).SignedVarint(it.Revision),
-        LoadBackupOperation { Access: { } access } it => EncodeBackup(it, writer.Byte(25)).BackupAccess(access),
+        AdvanceOperation it => writer.Kind(OperationKind.Advance).SignedVarint(it.Revision),
+        LoadBackupOperation { Access: { } access } it =>
+            EncodeBackup(it, writer.Kind(OperationKind.LoadBackupWithAccess)).BackupAccess(access),
         LoadBackupOperation { SecondsLeft.Count: > 0 } it =>
-            EncodeBackup(it, writer.Byte(28)).List(it.SecondsLeft, static (writer, seconds) => writer.SignedVarint(seconds)),
-        LoadBackupOperation it => EncodeBackup(it, writer.Byte(21)),
-        SetQuotaOperation it => writer.Byte(29).Quota(it.Quota),
-        QuotasOperation => writer.Byte(30),
-        ReplicaOperation it => writer.Byte(31).ReplicaOperation(it),
+            EncodeBackup(it, writer.Kind(OperationKind.LoadBackupWithSecondsLeft)).List(it.SecondsLeft, static (writer, seconds) =>
+                writer.SignedVarint(seconds)),
+        LoadBackupOperation it => EncodeBackup(it, writer.Kind(OperationKind.LoadBackup)),
+        SetQuotaOperation it => writer.Kind(OperationKind.SetQuota).Quota(it.Quota),
+        QuotasOperation => writer.Kind(OperationKind.Quotas),
+        ReplicaOperation it => writer.Kind(OperationKind.Replica).ReplicaOperation(it),
         _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
     };
 
@@ -88,48 +91,49 @@ public static class OperationCodec
         source.Span is [CaughtUpMark, ..] ? (true, source[1..]) : (false, source);
 
     /// <summary>Whether the bytes begin as those of a <see cref="CalledOperation"/>.</summary>
-    internal static bool HasCaller(ReadOnlyMemory<byte> source) => source.Span is [22, ..];
+    internal static bool HasCaller(ReadOnlyMemory<byte> source) => source.Span is [(byte)OperationKind.WithCaller, ..];
 
     private static Operation Decode(ref ByteReader reader, int depth)
     {
-        var kind = reader.Byte();
+        var kind = (OperationKind)reader.Byte();
         return kind switch
         {
-            1 => new AppendOperation(reader.Bytes()),
-            2 => new PutOperation(reader.Bytes(), reader.Bytes()),
-            3 => new DeleteRangeOperation(reader.Bytes(), reader.Bytes()),
-            4 => new CompareAndSetOperation(reader.Bytes(), reader.Bytes(), reader.SignedVarint()),
-            5 => new CompactOperation(reader.SignedVarint()),
-            6 => DecodeRange(ref reader),
-            7 => DecodePutWithOptions(ref reader),
-            8 => new DeleteRangeOperation(reader.Bytes(), reader.Bytes()) { ReturnsPrevious = true },
-            9 => DecodeRangeWithOptions(ref reader),
-            10 => DecodeTransaction(ref reader, depth),
-            11 => DecodeGrant(ref reader),
-            12 => new RenewLeaseOperation(reader.SignedVarint()),
-            13 => new RevokeLeaseOperation(reader.SignedVarint()),
-            14 => new TimeToLiveOperation(reader.SignedVarint(), reader.Boolean()),
-            15 => new LeasesOperation(),
+            OperationKind.Append => new AppendOperation(reader.Bytes()),
+            OperationKind.Put => new PutOperation(reader.Bytes(), reader.Bytes()),
+            OperationKind.DeleteRange => new DeleteRangeOperation(reader.Bytes(), reader.Bytes()),
+            OperationKind.CompareAndSet => new CompareAndSetOperation(reader.Bytes(), reader.Bytes(), reader.SignedVarint()),
+            OperationKind.Compact => new CompactOperation(reader.SignedVarint()),
+            OperationKind.Range => DecodeRange(ref reader),
+            OperationKind.PutWithOptions => DecodePutWithOptions(ref reader),
+            OperationKind.DeleteRangeWithPrevious => new DeleteRangeOperation(reader.Bytes(), reader.Bytes()) { ReturnsPrevious = true },
+            OperationKind.RangeWithOptions => DecodeRangeWithOptions(ref reader),
+            OperationKind.Transaction => DecodeTransaction(ref reader, depth),
+            OperationKind.GrantLease => DecodeGrant(ref reader),
+            OperationKind.RenewLease => new RenewLeaseOperation(reader.SignedVarint()),
+            OperationKind.RevokeLease => new RevokeLeaseOperation(reader.SignedVarint()),
+            OperationKind.TimeToLive => new TimeToLiveOperation(reader.SignedVarint(), reader.Boolean()),
+            OperationKind.Leases => new LeasesOperation(),
             // Known() rejects an undefined enum value.
-            16 => new AlarmOperation(reader.Fixed64(), Known((AlarmKind)reader.Byte()), reader.Boolean()),
-            17 => DecodeChanges(ref reader),
-            18 => new HashOperation(reader.SignedVarint()),
-            19 => new StatisticsOperation(),
-            20 => new AdvanceOperation(reader.SignedVarint()),
-            21 => DecodeBackup(ref reader),
-            22 => throw new EncodingException("Only the outermost operation may name a caller. An inner one does."),
-            23 => DecodeChanges(ref reader) with { KnownAccessVersion = reader.SignedVarint() },
-            24 => reader.AccessOperation(),
-            25 => DecodeBackup(ref reader) with { Access = reader.BackupAccess() },
-            26 => new StatisticsOperation(OmitsHistory: true),
-            27 => depth == 0
+            OperationKind.Alarm => new AlarmOperation(reader.Fixed64(), Known((AlarmKind)reader.Byte()), reader.Boolean()),
+            OperationKind.Changes => DecodeChanges(ref reader),
+            OperationKind.Hash => new HashOperation(reader.SignedVarint()),
+            OperationKind.Statistics => new StatisticsOperation(),
+            OperationKind.Advance => new AdvanceOperation(reader.SignedVarint()),
+            OperationKind.LoadBackup => DecodeBackup(ref reader),
+            OperationKind.WithCaller => throw new EncodingException("Only the outermost operation may name a caller. An inner one does."),
+            OperationKind.ChangesWithAccessVersion => DecodeChanges(ref reader) with { KnownAccessVersion = reader.SignedVarint() },
+            OperationKind.Access => reader.AccessOperation(),
+            OperationKind.LoadBackupWithAccess => DecodeBackup(ref reader) with { Access = reader.BackupAccess() },
+            OperationKind.StatisticsWithoutHistory => new StatisticsOperation(OmitsHistory: true),
+            OperationKind.View => depth == 0
                 ? reader.ViewOperation(static (ref reader) => Decode(ref reader, depth: 1))
                 : throw new EncodingException("Only the outermost operation may be a view's. An inner one is."),
-            28 => DecodeBackup(ref reader) with { SecondsLeft = reader.List(static (ref reader) => reader.SignedVarint()) },
-            29 => new SetQuotaOperation(reader.Quota()),
-            30 => new QuotasOperation(),
-            31 => reader.ReplicaOperation(),
-            _ => throw new EncodingException($"An operation's kind must be 1 to 31. It is {kind}."),
+            OperationKind.LoadBackupWithSecondsLeft =>
+                DecodeBackup(ref reader) with { SecondsLeft = reader.List(static (ref reader) => reader.SignedVarint()) },
+            OperationKind.SetQuota => new SetQuotaOperation(reader.Quota()),
+            OperationKind.Quotas => new QuotasOperation(),
+            OperationKind.Replica => reader.ReplicaOperation(),
+            _ => throw new EncodingException($"An operation's kind must be 1 to 31. It is {kind:D}."),
         };
     }
 
@@ -156,7 +160,7 @@ public static class OperationCodec
             MaxModRevision: 0, MinCreateRevision: 0, MaxCreateRevision: 0, SortBy: KeyField.Key,
             IsDescending: false, HasKeysOnly: false, HasCountOnly: false,
         };
-        writer.Byte(isPlain ? (byte)6 : (byte)9).Bytes(range.Key.Span).Bytes(range.RangeEnd.Span)
+        writer.Kind(isPlain ? OperationKind.Range : OperationKind.RangeWithOptions).Bytes(range.Key.Span).Bytes(range.RangeEnd.Span)
             .SignedVarint(range.Limit).SignedVarint(range.Revision).SignedVarint(range.MinModRevision);
         return isPlain
             ? writer

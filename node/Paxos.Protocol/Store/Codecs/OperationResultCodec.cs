@@ -19,41 +19,42 @@ public static class OperationResultCodec
     public static ByteWriter Encode(OperationResult result, ByteWriter writer) => result switch
     {
         WrittenResult { Previous: { } previous } it =>
-            writer.Byte(7).SignedVarint(it.Revision).Bytes(it.Key.Span).KeyValue(previous),
-        WrittenResult it => writer.Byte(1).SignedVarint(it.Revision).Bytes(it.Key.Span),
+            writer.Kind(ResultKind.WrittenWithPrevious).SignedVarint(it.Revision).Bytes(it.Key.Span).KeyValue(previous),
+        WrittenResult it => writer.Kind(ResultKind.Written).SignedVarint(it.Revision).Bytes(it.Key.Span),
         DeletedResult { Previous.Count: > 0 } it =>
-            writer.Byte(8).SignedVarint(it.Revision).SignedVarint(it.Deleted).KeyValues(it.Previous),
-        DeletedResult it => writer.Byte(2).SignedVarint(it.Revision).SignedVarint(it.Deleted),
-        CompareAndSetResult it => writer.Byte(3).Boolean(it.Succeeded).SignedVarint(it.Revision).OptionalKeyValue(it.Current),
-        CompactedResult it => writer.Byte(4).SignedVarint(it.Revision),
+            writer.Kind(ResultKind.DeletedWithPrevious).SignedVarint(it.Revision).SignedVarint(it.Deleted).KeyValues(it.Previous),
+        DeletedResult it => writer.Kind(ResultKind.Deleted).SignedVarint(it.Revision).SignedVarint(it.Deleted),
+        CompareAndSetResult it =>
+            writer.Kind(ResultKind.CompareAndSet).Boolean(it.Succeeded).SignedVarint(it.Revision).OptionalKeyValue(it.Current),
+        CompactedResult it => writer.Kind(ResultKind.Compacted).SignedVarint(it.Revision),
         RangeResult it =>
-            writer.Byte(5).SignedVarint(it.Revision).Boolean(it.More).SignedVarint(it.Count).KeyValues(it.KeyValues),
-        FailedResult it => writer.Byte(6).Byte((byte)it.Error).Text(it.Message),
-        TransactionResult it => writer.Byte(9).Boolean(it.Succeeded).SignedVarint(it.Revision).Boolean(it.IsTruncated)
+            writer.Kind(ResultKind.Range).SignedVarint(it.Revision).Boolean(it.More).SignedVarint(it.Count).KeyValues(it.KeyValues),
+        FailedResult it => writer.Kind(ResultKind.Failed).Byte((byte)it.Error).Text(it.Message),
+        TransactionResult it => writer.Kind(ResultKind.Transaction).Boolean(it.Succeeded).SignedVarint(it.Revision).Boolean(it.IsTruncated)
             .List(it.Results, static (writer, result) => Encode(result, writer)),
-        LeaseResult it => writer.Byte(10).SignedVarint(it.Revision).SignedVarint(it.Lease).SignedVarint(it.TimeToLiveSeconds),
-        RevokedResult it => writer.Byte(11).SignedVarint(it.Revision),
-        TimeToLiveResult it => writer.Byte(12).SignedVarint(it.Revision).SignedVarint(it.Lease)
+        LeaseResult it => writer.Kind(ResultKind.Lease).SignedVarint(it.Revision).SignedVarint(it.Lease).SignedVarint(it.TimeToLiveSeconds),
+        RevokedResult it => writer.Kind(ResultKind.Revoked).SignedVarint(it.Revision),
+        TimeToLiveResult it => writer.Kind(ResultKind.TimeToLive).SignedVarint(it.Revision).SignedVarint(it.Lease)
             .SignedVarint(it.RemainingSeconds).SignedVarint(it.GrantedSeconds)
             .List(it.Keys, static (writer, key) => writer.Bytes(key.Span)),
         LeasesResult it =>
-            writer.Byte(13).SignedVarint(it.Revision).List(it.Leases, static (writer, lease) => writer.SignedVarint(lease)),
-        AlarmResult it => writer.Byte(14).SignedVarint(it.Revision).Alarms(it.Alarms),
+            writer.Kind(ResultKind.Leases).SignedVarint(it.Revision).List(it.Leases, static (writer, lease) => writer.SignedVarint(lease)),
+        AlarmResult it => writer.Kind(ResultKind.Alarm).SignedVarint(it.Revision).Alarms(it.Alarms),
         // Watch events. AccessVersion is the version of users and roles; 0 while authentication is disabled.
-        ChangesResult { AccessVersion: 0 } it => EncodeChanges(it, writer.Byte(15)),
-        ChangesResult it => EncodeChanges(it, writer.Byte(18)).SignedVarint(it.AccessVersion),
-        AccessResult it => writer.Byte(19).AccessResult(it),
-        HashResult it => writer.Byte(16).SignedVarint(it.Revision).SignedVarint(it.HashRevision).SignedVarint(it.CompactRevision)
-            .Fixed32(it.Hash),
-        // ApartBytes is the size of the large values that are stored separately, in value files.
-        StatisticsResult it => (it.ApartBytes == 0 ? writer.Byte(17) : writer.Byte(25).SignedVarint(it.ApartBytes))
-            .SignedVarint(it.Revision).SignedVarint(it.CompactRevision).SignedVarint(it.Keys).SignedVarint(it.Bytes).Alarms(it.Alarms),
-        ViewResult it => EncodeView(it, writer.Byte(20)),
-        SliceResult it => writer.Byte(ViewFields.SliceKind).Fixed32((uint)it.Overhang).Raw(it.Bytes.Span),
-        QuotasResult it => writer.Byte(22).QuotasResult(it),
-        SurveyResult it => writer.Byte(23).SurveyResult(it),
-        VersionsResult it => writer.Byte(24).VersionsResult(it),
-        ReplicaResult it => writer.Byte(26).ReplicaResult(it),
+        ChangesResult { AccessVersion: 0 } it => EncodeChanges(it, writer.Kind(ResultKind.Changes)),
+        ChangesResult it => EncodeChanges(it, writer.Kind(ResultKind.ChangesWithAccessVersion)).SignedVarint(it.AccessVersion),
+        AccessResult it => writer.Kind(ResultKind.Access).AccessResult(it),
+        HashResult it =>
+            writer.Kind(ResultKind.Hash).SignedVarint(it.Revision).SignedVarint(it.HashRevision).SignedVarint(it.CompactRevision)
+                .Fixed32(it.Hash),
+        StatisticsResult { ApartBytes: 0 } it => EncodeStatistics(it, writer.Kind(ResultKind.Statistics)),
+        StatisticsResult it => EncodeStatistics(it, writer.Kind(ResultKind.StatisticsWithSeparatedBytes).SignedVarint(it.ApartBytes)),
+        ViewResult it => EncodeView(it, writer.Kind(ResultKind.View)),
+        SliceResult it => writer.Kind(ResultKind.Slice).Fixed32((uint)it.Overhang).Raw(it.Bytes.Span),
+        QuotasResult it => writer.Kind(ResultKind.Quotas).QuotasResult(it),
+        SurveyResult it => writer.Kind(ResultKind.Survey).SurveyResult(it),
+        VersionsResult it => writer.Kind(ResultKind.Versions).VersionsResult(it),
+        ReplicaResult it => writer.Kind(ResultKind.Replica).ReplicaResult(it),
         _ => throw new UnreachableException($"Unknown result type: {result.GetType().Name}."),
     };
 
@@ -72,41 +73,43 @@ public static class OperationResultCodec
 
     private static OperationResult Decode(ref ByteReader reader, int depth)
     {
-        var kind = reader.Byte();
+        var kind = (ResultKind)reader.Byte();
         return kind switch
         {
-            1 => new WrittenResult(reader.SignedVarint(), reader.Bytes()),
-            2 => new DeletedResult(reader.SignedVarint(), reader.SignedVarint()),
-            3 => new CompareAndSetResult(reader.Boolean(), reader.SignedVarint(), reader.OptionalKeyValue()),
-            4 => new CompactedResult(reader.SignedVarint()),
-            5 => DecodeRange(ref reader),
+            ResultKind.Written => new WrittenResult(reader.SignedVarint(), reader.Bytes()),
+            ResultKind.Deleted => new DeletedResult(reader.SignedVarint(), reader.SignedVarint()),
+            ResultKind.CompareAndSet => new CompareAndSetResult(reader.Boolean(), reader.SignedVarint(), reader.OptionalKeyValue()),
+            ResultKind.Compacted => new CompactedResult(reader.SignedVarint()),
+            ResultKind.Range => DecodeRange(ref reader),
             // Known() rejects an undefined enum value.
-            6 => new FailedResult(Known((StoreError)reader.Byte()), reader.Text()),
-            7 => new WrittenResult(reader.SignedVarint(), reader.Bytes()) { Previous = reader.KeyValue() },
-            8 => new DeletedResult(reader.SignedVarint(), reader.SignedVarint()) { Previous = reader.KeyValues() },
-            9 => DecodeTransaction(ref reader, depth),
-            10 => new LeaseResult(reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint()),
-            11 => new RevokedResult(reader.SignedVarint()),
-            12 => new TimeToLiveResult(
+            ResultKind.Failed => new FailedResult(Known((StoreError)reader.Byte()), reader.Text()),
+            ResultKind.WrittenWithPrevious => new WrittenResult(reader.SignedVarint(), reader.Bytes()) { Previous = reader.KeyValue() },
+            ResultKind.DeletedWithPrevious =>
+                new DeletedResult(reader.SignedVarint(), reader.SignedVarint()) { Previous = reader.KeyValues() },
+            ResultKind.Transaction => DecodeTransaction(ref reader, depth),
+            ResultKind.Lease => new LeaseResult(reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint()),
+            ResultKind.Revoked => new RevokedResult(reader.SignedVarint()),
+            ResultKind.TimeToLive => new TimeToLiveResult(
                 reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint(),
                 reader.List(static (ref reader) => reader.Bytes())),
-            13 => new LeasesResult(reader.SignedVarint(), reader.List(static (ref reader) => reader.SignedVarint())),
-            14 => new AlarmResult(reader.SignedVarint(), reader.Alarms()),
-            15 => DecodeChanges(ref reader),
-            16 => new HashResult(reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint(), reader.Fixed32()),
-            17 or 25 => DecodeStatistics(valueFileBytes: kind == 17 ? 0 : reader.SignedVarint(), ref reader),
-            18 => DecodeChanges(ref reader) with { AccessVersion = reader.SignedVarint() },
-            19 => reader.AccessResult(),
-            20 when depth == 0 => new ViewResult(reader.Fixed64(), reader.SignedVarint(), reader.ScanSizes())
+            ResultKind.Leases => new LeasesResult(reader.SignedVarint(), reader.List(static (ref reader) => reader.SignedVarint())),
+            ResultKind.Alarm => new AlarmResult(reader.SignedVarint(), reader.Alarms()),
+            ResultKind.Changes => DecodeChanges(ref reader),
+            ResultKind.Hash => new HashResult(reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint(), reader.Fixed32()),
+            ResultKind.Statistics => DecodeStatistics(separatedBytes: 0, ref reader),
+            ResultKind.StatisticsWithSeparatedBytes => DecodeStatistics(reader.SignedVarint(), ref reader),
+            ResultKind.ChangesWithAccessVersion => DecodeChanges(ref reader) with { AccessVersion = reader.SignedVarint() },
+            ResultKind.Access => reader.AccessResult(),
+            ResultKind.View when depth == 0 => new ViewResult(reader.Fixed64(), reader.SignedVarint(), reader.ScanSizes())
             {
                 Outline = reader.Boolean() ? Decode(ref reader, depth + 1) : null,
             },
-            ViewFields.SliceKind => DecodeSlice(ref reader),
-            22 => reader.QuotasResult(),
-            23 => reader.SurveyResult(),
-            24 => reader.VersionsResult(),
-            26 => reader.ReplicaResult(),
-            _ => throw new EncodingException($"A result's kind must be 1 to 26, and kind 20 cannot be nested. It is {kind}."),
+            ResultKind.Slice => DecodeSlice(ref reader),
+            ResultKind.Quotas => reader.QuotasResult(),
+            ResultKind.Survey => reader.SurveyResult(),
+            ResultKind.Versions => reader.VersionsResult(),
+            ResultKind.Replica => reader.ReplicaResult(),
+            _ => throw new EncodingException($"A result's kind must be 1 to 26, and kind 20 cannot be nested. It is {kind:D}."),
         };
     }
 
@@ -150,10 +153,14 @@ public static class OperationResultCodec
             .Reserve((int)result.Changes.Sum(change => change.Bytes))
             .List(result.Changes, static (writer, change) => writer.KeyValue(change.Current).OptionalKeyValue(change.Previous));
 
-    private static StatisticsResult DecodeStatistics(long valueFileBytes, ref ByteReader reader) =>
+    private static ByteWriter EncodeStatistics(StatisticsResult result, ByteWriter writer) =>
+        writer.SignedVarint(result.Revision).SignedVarint(result.CompactRevision).SignedVarint(result.Keys).SignedVarint(result.Bytes)
+            .Alarms(result.Alarms);
+
+    private static StatisticsResult DecodeStatistics(long separatedBytes, ref ByteReader reader) =>
         new(reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint(), reader.Alarms())
         {
-            ApartBytes = valueFileBytes,
+            ApartBytes = separatedBytes,
         };
 
     private static ChangesResult DecodeChanges(ref ByteReader reader)

@@ -9,38 +9,39 @@ internal static class ReplicaFields
 {
     public static ByteWriter ReplicaOperation(this ByteWriter writer, ReplicaOperation operation) => operation switch
     {
-        ReadReplicaState => writer.Byte(1),
-        ReadLeaseGrants it => writer.Byte(2).SignedVarint(it.From),
-        ReadKeyDigest it => writer.Byte(3).Bytes(it.From.Span).SignedVarint(it.KeysMax),
-        StartReplica it => writer.Byte(4).Text(it.Source),
-        ClaimFeeder it => writer.Byte(5).Text(it.Name).SignedVarint(it.Epoch),
-        RequestFence it => writer.Byte(6).Text(it.OwnUrls),
-        RequestUnfence => writer.Byte(7),
-        ReinitializeReplica it => writer.Byte(8).SignedVarint(it.Term),
-        PromoteReplica it => writer.Byte(9).SignedVarint(it.Term),
-        ForcePromotion it => writer.Byte(10).SignedVarint(it.Revision),
-        DemoteSource it => writer.Byte(11).Fixed64(it.SuccessorId).Text(it.SuccessorUrls).SignedVarint(it.Term),
-        ResumeSource it => writer.Byte(12).Fixed64(it.SuccessorId).SignedVarint(it.Term),
-        FeederCommand it => writer.Byte(13).FeederCommand(it).SignedVarint(it.Epoch),
+        ReadReplicaState => writer.Kind(ReplicaOperationKind.ReadReplicaState),
+        ReadLeaseGrants it => writer.Kind(ReplicaOperationKind.ReadLeaseGrants).SignedVarint(it.From),
+        ReadKeyDigest it => writer.Kind(ReplicaOperationKind.ReadKeyDigest).Bytes(it.From.Span).SignedVarint(it.KeysMax),
+        StartReplica it => writer.Kind(ReplicaOperationKind.StartReplica).Text(it.Source),
+        ClaimFeeder it => writer.Kind(ReplicaOperationKind.ClaimFeeder).Text(it.Name).SignedVarint(it.Epoch),
+        RequestFence it => writer.Kind(ReplicaOperationKind.RequestFence).Text(it.OwnUrls),
+        RequestUnfence => writer.Kind(ReplicaOperationKind.RequestUnfence),
+        ReinitializeReplica it => writer.Kind(ReplicaOperationKind.ReinitializeReplica).SignedVarint(it.Term),
+        PromoteReplica it => writer.Kind(ReplicaOperationKind.PromoteReplica).SignedVarint(it.Term),
+        ForcePromotion it => writer.Kind(ReplicaOperationKind.ForcePromotion).SignedVarint(it.Revision),
+        DemoteSource it =>
+            writer.Kind(ReplicaOperationKind.DemoteSource).Fixed64(it.SuccessorId).Text(it.SuccessorUrls).SignedVarint(it.Term),
+        ResumeSource it => writer.Kind(ReplicaOperationKind.ResumeSource).Fixed64(it.SuccessorId).SignedVarint(it.Term),
+        FeederCommand it => writer.Kind(ReplicaOperationKind.FeederCommand).FeederCommand(it).SignedVarint(it.Epoch),
         _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
     };
 
-    public static ReplicaOperation ReplicaOperation(this ref ByteReader reader) => reader.Byte() switch
+    public static ReplicaOperation ReplicaOperation(this ref ByteReader reader) => (ReplicaOperationKind)reader.Byte() switch
     {
-        1 => new ReadReplicaState(),
-        2 => new ReadLeaseGrants(reader.SignedVarint()),
-        3 => new ReadKeyDigest(reader.Bytes(), reader.SignedVarint()),
-        4 => new StartReplica(reader.Text()),
-        5 => new ClaimFeeder(reader.Text(), reader.SignedVarint()),
-        6 => new RequestFence(reader.Text()),
-        7 => new RequestUnfence(),
-        8 => new ReinitializeReplica(reader.SignedVarint()),
-        9 => new PromoteReplica(reader.SignedVarint()),
-        10 => new ForcePromotion(reader.SignedVarint()),
-        11 => new DemoteSource(reader.Fixed64(), reader.Text(), reader.SignedVarint()),
-        12 => new ResumeSource(reader.Fixed64(), reader.SignedVarint()),
-        13 => reader.FeederCommand() with { Epoch = reader.SignedVarint() },
-        var kind => throw new EncodingException($"The kind of a replica's operation must be 1 to 13. It is {kind}."),
+        ReplicaOperationKind.ReadReplicaState => new ReadReplicaState(),
+        ReplicaOperationKind.ReadLeaseGrants => new ReadLeaseGrants(reader.SignedVarint()),
+        ReplicaOperationKind.ReadKeyDigest => new ReadKeyDigest(reader.Bytes(), reader.SignedVarint()),
+        ReplicaOperationKind.StartReplica => new StartReplica(reader.Text()),
+        ReplicaOperationKind.ClaimFeeder => new ClaimFeeder(reader.Text(), reader.SignedVarint()),
+        ReplicaOperationKind.RequestFence => new RequestFence(reader.Text()),
+        ReplicaOperationKind.RequestUnfence => new RequestUnfence(),
+        ReplicaOperationKind.ReinitializeReplica => new ReinitializeReplica(reader.SignedVarint()),
+        ReplicaOperationKind.PromoteReplica => new PromoteReplica(reader.SignedVarint()),
+        ReplicaOperationKind.ForcePromotion => new ForcePromotion(reader.SignedVarint()),
+        ReplicaOperationKind.DemoteSource => new DemoteSource(reader.Fixed64(), reader.Text(), reader.SignedVarint()),
+        ReplicaOperationKind.ResumeSource => new ResumeSource(reader.Fixed64(), reader.SignedVarint()),
+        ReplicaOperationKind.FeederCommand => reader.FeederCommand() with { Epoch = reader.SignedVarint() },
+        var kind => throw new EncodingException($"The kind of a replica's operation must be 1 to 13. It is {kind:D}."),
     };
 
     public static ByteWriter ReplicaResult(this ByteWriter writer, ReplicaResult result)
@@ -91,33 +92,38 @@ internal static class ReplicaFields
 
     private static ByteWriter FeederCommand(this ByteWriter writer, FeederCommand command) => command switch
     {
-        ReportProgress it => writer.Byte(1).Text(it.Source).Report(it.Report),
-        ChangeStage it => writer.Byte(2).Byte((byte)it.From).SignedVarint(it.Term).Byte((byte)it.To).SignedVarint(it.NextTerm)
-            .Text(it.Failure).Report(it.Report),
-        StopReplication it => writer.Byte(3).Fault(it.Fault),
-        BeginCopy it => writer.Byte(4).Fixed64(it.SourceId).SignedVarint(it.Revision),
-        CopyKeys it => writer.Byte(5).KeyValues(it.Keys),
-        ApplyChanges it => writer.Byte(6).KeyValues(it.Changes).Boolean(it.Continues).Boolean(it.IsComplete),
-        CopyLeases it => writer.Byte(7).Grants(it.Leases).Boolean(it.IsFinal),
-        CopyUsers it => writer.Byte(8).BackupAccess(it.Page).Text(it.AfterRole).Text(it.AfterUser).Boolean(it.IsLast).Copied(it.Copied),
-        CopyQuotas it => writer.Byte(9).List(it.Quotas, static (writer, quota) => writer.Quota(quota)),
-        CopyCompaction it => writer.Byte(10).SignedVarint(it.Revision),
+        ReportProgress it => writer.Kind(FeederCommandKind.ReportProgress).Text(it.Source).Report(it.Report),
+        ChangeStage it =>
+            writer.Kind(FeederCommandKind.ChangeStage).Byte((byte)it.From).SignedVarint(it.Term).Byte((byte)it.To).SignedVarint(it.NextTerm)
+                .Text(it.Failure).Report(it.Report),
+        StopReplication it => writer.Kind(FeederCommandKind.StopReplication).Fault(it.Fault),
+        BeginCopy it => writer.Kind(FeederCommandKind.BeginCopy).Fixed64(it.SourceId).SignedVarint(it.Revision),
+        CopyKeys it => writer.Kind(FeederCommandKind.CopyKeys).KeyValues(it.Keys),
+        ApplyChanges it => writer.Kind(FeederCommandKind.ApplyChanges).KeyValues(it.Changes).Boolean(it.Continues).Boolean(it.IsComplete),
+        CopyLeases it => writer.Kind(FeederCommandKind.CopyLeases).Grants(it.Leases).Boolean(it.IsFinal),
+        CopyUsers it =>
+            writer.Kind(FeederCommandKind.CopyUsers).BackupAccess(it.Page).Text(it.AfterRole).Text(it.AfterUser)
+                .Boolean(it.IsLast).Copied(it.Copied),
+        CopyQuotas it => writer.Kind(FeederCommandKind.CopyQuotas).List(it.Quotas, static (writer, quota) => writer.Quota(quota)),
+        CopyCompaction it => writer.Kind(FeederCommandKind.CopyCompaction).SignedVarint(it.Revision),
         _ => throw new UnreachableException($"Unknown operation type: {command.GetType().Name}."),
     };
 
-    private static FeederCommand FeederCommand(this ref ByteReader reader) => reader.Byte() switch
+    private static FeederCommand FeederCommand(this ref ByteReader reader) => (FeederCommandKind)reader.Byte() switch
     {
-        1 => new ReportProgress(reader.Text(), reader.Report()),
-        2 => new ChangeStage(reader.Stage(), reader.SignedVarint(), reader.Stage(), reader.SignedVarint(), reader.Text(), reader.Report()),
-        3 => new StopReplication(reader.Fault()),
-        4 => new BeginCopy(reader.Fixed64(), reader.SignedVarint()),
-        5 => new CopyKeys(reader.KeyValues()),
-        6 => new ApplyChanges(reader.KeyValues(), reader.Boolean(), reader.Boolean()),
-        7 => new CopyLeases(reader.Grants(), reader.Boolean()),
-        8 => new CopyUsers(reader.BackupAccess(), reader.Text(), reader.Text(), reader.Boolean(), reader.Copied()),
-        9 => new CopyQuotas(reader.List(static (ref reader) => reader.Quota())),
-        10 => new CopyCompaction(reader.SignedVarint()),
-        var kind => throw new EncodingException($"The kind of a feeder's command must be 1 to 10. It is {kind}."),
+        FeederCommandKind.ReportProgress => new ReportProgress(reader.Text(), reader.Report()),
+        FeederCommandKind.ChangeStage =>
+            new ChangeStage(reader.Stage(), reader.SignedVarint(), reader.Stage(), reader.SignedVarint(), reader.Text(), reader.Report()),
+        FeederCommandKind.StopReplication => new StopReplication(reader.Fault()),
+        FeederCommandKind.BeginCopy => new BeginCopy(reader.Fixed64(), reader.SignedVarint()),
+        FeederCommandKind.CopyKeys => new CopyKeys(reader.KeyValues()),
+        FeederCommandKind.ApplyChanges => new ApplyChanges(reader.KeyValues(), reader.Boolean(), reader.Boolean()),
+        FeederCommandKind.CopyLeases => new CopyLeases(reader.Grants(), reader.Boolean()),
+        FeederCommandKind.CopyUsers =>
+            new CopyUsers(reader.BackupAccess(), reader.Text(), reader.Text(), reader.Boolean(), reader.Copied()),
+        FeederCommandKind.CopyQuotas => new CopyQuotas(reader.List(static (ref reader) => reader.Quota())),
+        FeederCommandKind.CopyCompaction => new CopyCompaction(reader.SignedVarint()),
+        var kind => throw new EncodingException($"The kind of a feeder's command must be 1 to 10. It is {kind:D}."),
     };
 
     private static ByteWriter Report(this ByteWriter writer, FeederReport report)

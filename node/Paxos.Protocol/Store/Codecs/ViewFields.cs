@@ -10,9 +10,6 @@ namespace Paxos.Protocol.Store.Codecs;
 /// </summary>
 internal static class ViewFields
 {
-    /// <summary>The type tag of a <see cref="SliceResult"/>.</summary>
-    public const byte SliceKind = 21;
-
     /// <summary>
     /// The size of a slice's header: the kind, and the overhang (how many bytes of its last entry follow in later slices). It is fixed, so
     /// a slice is written in place.
@@ -21,57 +18,60 @@ internal static class ViewFields
 
     public static void WriteSliceHead(Span<byte> target, int overhang)
     {
-        target[0] = SliceKind;
+        target[0] = (byte)ResultKind.Slice;
         BinaryPrimitives.WriteInt32LittleEndian(target[1..], overhang);
     }
 
     public static ByteWriter ViewOperation(this ByteWriter writer, ViewOperation operation) => operation switch
     {
         // A read that opens a view only if it is slow or its result exceeds BytesMax.
-        BoundedReadOperation it => OperationCodec.Encode(it.Read, writer.Byte(1).Varint((ulong)it.BytesMax).Varint((ulong)it.SliceBytes)),
+        BoundedReadOperation it => OperationCodec.Encode(
+            it.Read, writer.Kind(ViewOperationKind.BoundedRead).Varint((ulong)it.BytesMax).Varint((ulong)it.SliceBytes)),
         // A scan is one range or event list to stream. Field is its protobuf field number in etcd's response.
-        OpenViewOperation it => writer.Byte(2).Varint((ulong)it.SliceBytes)
+        OpenViewOperation it => writer.Kind(ViewOperationKind.OpenView).Varint((ulong)it.SliceBytes)
             .List(it.Scans, static (writer, scan) => OperationCodec.Encode(scan.Source, writer).Byte((byte)scan.Field)),
         // Continues computing the size of the response.
-        MeasureViewOperation it => writer.Byte(3).Fixed64(it.View),
-        ReadSliceOperation it => writer.Byte(4).Fixed64(it.View).Varint((ulong)it.Index),
-        CloseViewOperation it => writer.Byte(5).Fixed64(it.View),
-        SurveyOperation it => writer.Byte(6).Byte((byte)it.Kind).Bytes(it.Prefix.Span).Varint((ulong)it.Limit).Bytes(it.From.Span)
-            .Varint((ulong)it.Depth).Bytes(it.Text.Span),
+        MeasureViewOperation it => writer.Kind(ViewOperationKind.MeasureView).Fixed64(it.View),
+        ReadSliceOperation it => writer.Kind(ViewOperationKind.ReadSlice).Fixed64(it.View).Varint((ulong)it.Index),
+        CloseViewOperation it => writer.Kind(ViewOperationKind.CloseView).Fixed64(it.View),
+        SurveyOperation it =>
+            writer.Kind(ViewOperationKind.Survey).Byte((byte)it.Kind).Bytes(it.Prefix.Span).Varint((ulong)it.Limit).Bytes(it.From.Span)
+                .Varint((ulong)it.Depth).Bytes(it.Text.Span),
         // One key's history between two revisions. IsCut means that the given key is truncated, and is matched as a prefix.
-        VersionsOperation it => writer.Byte(7).Bytes(it.Key.Span).Boolean(it.IsCut).SignedVarint(it.After).SignedVarint(it.Before),
+        VersionsOperation it =>
+            writer.Kind(ViewOperationKind.Versions).Bytes(it.Key.Span).Boolean(it.IsCut).SignedVarint(it.After).SignedVarint(it.Before),
         // Reads watch events from history that is briefly retained after a compaction.
-        RetainedChangesOperation it => OperationCodec.Encode(it.Changes, writer.Byte(8)),
+        RetainedChangesOperation it => OperationCodec.Encode(it.Changes, writer.Kind(ViewOperationKind.RetainedChanges)),
         _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
     };
 
     /// <param name="readInner">Reads a nested operation, which must not be a view operation.</param>
     public static ViewOperation ViewOperation(this ref ByteReader reader, ItemReader<Operation> readInner)
     {
-        switch (reader.Byte())
+        switch ((ViewOperationKind)reader.Byte())
         {
-            case 1:
+            case ViewOperationKind.BoundedRead:
                 var bytesMax = reader.NonNegativeInt();
                 var sliceBytes = reader.NonNegativeInt();
                 return new BoundedReadOperation(readInner(ref reader), bytesMax, sliceBytes);
-            case 2:
+            case ViewOperationKind.OpenView:
                 return ReadOpenView(ref reader, readInner);
-            case 3:
+            case ViewOperationKind.MeasureView:
                 return new MeasureViewOperation(reader.Fixed64());
-            case 4:
+            case ViewOperationKind.ReadSlice:
                 return new ReadSliceOperation(reader.Fixed64(), reader.NonNegativeInt());
-            case 5:
+            case ViewOperationKind.CloseView:
                 return new CloseViewOperation(reader.Fixed64());
-            case 6:
+            case ViewOperationKind.Survey:
                 var survey = new SurveyOperation(ByteReader.Known((SurveyKind)reader.Byte()), reader.Bytes(), reader.NonNegativeInt());
                 return survey with { From = reader.Bytes(), Depth = reader.NonNegativeInt(), Text = reader.Bytes() };
-            case 7:
+            case ViewOperationKind.Versions:
                 return new VersionsOperation(reader.Bytes(), reader.Boolean(), reader.SignedVarint(), reader.SignedVarint());
-            case 8:
+            case ViewOperationKind.RetainedChanges:
                 return new RetainedChangesOperation(
                     readInner(ref reader) as ChangesOperation ?? throw new EncodingException("Only changes are retained."));
             case var kind:
-                throw new EncodingException($"The kind of a view's operation must be 1 to 8. It is {kind}.");
+                throw new EncodingException($"The kind of a view's operation must be 1 to 8. It is {kind:D}.");
         }
     }
 
