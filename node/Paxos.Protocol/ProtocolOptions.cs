@@ -4,7 +4,7 @@ namespace Paxos.Protocol;
 /// Every duration, size and bound of the roles, each with its reason. The timeouts are those for a local network and fast disks; the roles
 /// add what they measure (rule Q2 in protocol.md). Only some durations are offered as settings. Durations are in milliseconds.
 /// </summary>
-public sealed record ProtocolOptions
+public sealed partial record ProtocolOptions
 {
     /// <summary>
     /// The interval of the leader's heartbeats. A shorter one detects a dead leader sooner and costs more messages. Default 100, range 10
@@ -56,8 +56,8 @@ public sealed record ProtocolOptions
     /// <summary>Whether a blank acceptor only joins a formed cluster, and never forms one. Default false.</summary>
     public bool JoinOnly { get; init; }
 
-    /// <summary>Whether a restore source (origin), such as a backup, is configured. The learner then never serves a blank store.</summary>
-    public bool HasOrigin { get; init; }
+    /// <summary>Whether a restore source, such as a backup, is configured. The learner then never serves a blank store.</summary>
+    public bool HasRestoreSource { get; init; }
 
     /// <summary>
     /// A learner that applies nothing new reports its progress to the leader at this interval, and so does the leader to idle learners.

@@ -76,7 +76,7 @@ internal sealed class KubernetesApi(k8s.Kubernetes connection, TimeProvider time
     /// <summary>Sends a request for plain text, such as a log.</summary>
     /// <returns>The text, and whether it was truncated.</returns>
     /// <exception cref="ApiServerException">The server rejected the request, or did not respond in time.</exception>
-    public Task<(string Text, bool IsCut)> ReadTextAsync(ApiRequest request, int bytesMax, CancellationToken cancellationToken) =>
+    public Task<(string Text, bool IsTruncated)> ReadTextAsync(ApiRequest request, int bytesMax, CancellationToken cancellationToken) =>
         SendWithTimeoutAsync(
             request,
             AnyType,

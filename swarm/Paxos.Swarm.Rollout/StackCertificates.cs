@@ -50,7 +50,7 @@ internal sealed class StackCertificates(CommandContext context, PaxosCluster clu
     {
         var spec = cluster.Spec;
         var clientNames = Enumerable.Range(1, Math.Max(spec.Clients.Replicas, ClientNamesMin))
-            .Select(number => NodeNames.NameOf(NodeNames.HolderOf(spec, NodeNames.Client), number));
+            .Select(number => NodeNames.NameOf(NodeNames.PodRoleOf(spec, NodeNames.Client), number));
         var hostNames = hosts.Where(_ => stack.Services.Any(service => service.Ports.Count > 0))
             .SelectMany(host => new[] { host.Name.ToLowerInvariant(), host.Address })
             .Where(name => Ascii.IsValid(name) && Uri.CheckHostName(name) != UriHostNameType.Unknown);

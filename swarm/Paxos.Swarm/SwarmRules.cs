@@ -71,7 +71,7 @@ internal sealed class SwarmRules(PaxosCluster cluster)
         void WarnWithoutHosts(string path, IReadOnlyList<string> hosts, string role, int replicas)
         {
             // Skip a role that has no nodes of its own, because it is combined into another role's nodes.
-            if (hosts.Count == 0 && NodeNames.HolderOf(cluster.Spec, role) == role)
+            if (hosts.Count == 0 && NodeNames.PodRoleOf(cluster.Spec, role) == role)
             {
                 var first = PlacementLabel(cluster, NodeNames.NameOf(role, 1));
                 var labelRange = replicas == 1 ? first : $"{first} to {PlacementLabel(cluster, NodeNames.NameOf(role, replicas))}";
@@ -160,7 +160,7 @@ internal sealed class SwarmRules(PaxosCluster cluster)
     private void CheckSource(ClusterSpec spec)
     {
         var ownAddresses = Enumerable.Range(1, NodeNames.CountOf(spec, NodeNames.Client))
-            .Select(number => $"{NodeNames.NameOf(NodeNames.HolderOf(spec, NodeNames.Client), number)}:{NodeImage.ClientPort}")
+            .Select(number => $"{NodeNames.NameOf(NodeNames.PodRoleOf(spec, NodeNames.Client), number)}:{NodeImage.ClientPort}")
             .SelectMany(address => new[] { address, $"{cluster.Metadata.Name}_{address}" });
         foreach (var endpoint in (spec.ReplicaOf?.Endpoints ?? []).Where(url => ownAddresses.Contains(new Uri(url).Authority)))
         {

@@ -129,7 +129,7 @@ internal sealed class SimulatedProcess
             Seeds,
             PinnedClusterId: 0,
             Membership,
-            DrawCache() with { JoinOnly = isJoinOnly, HasOrigin = world.Origins.ContainsKey(Name) })
+            DrawCache() with { JoinOnly = isJoinOnly, HasRestoreSource = world.Origins.ContainsKey(Name) })
         {
             ValueFiles = Values,
         };

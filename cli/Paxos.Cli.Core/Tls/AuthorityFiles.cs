@@ -37,7 +37,7 @@ internal sealed class AuthorityFiles(string folder, string name)
     public IReadOnlyList<CertificateFacts> Trusted => TlsMaterial.ReadCertificates(SecretFile.Read("The CA", TrustFile));
 
     /// <summary>The next step of a rotation; <see cref="ReplacementStep.Trust"/> if none is in progress.</summary>
-    public ReplacementStep DueStep
+    public ReplacementStep NextRotationStep
     {
         get
         {

@@ -159,10 +159,10 @@ internal sealed class TlsFolder
     public void Replace(AuthorityFiles authority, ReplacementStep step, TimeSpan lifetime)
     {
         using var directoryLock = Lock();
-        if (step != authority.DueStep)
+        if (step != authority.NextRotationStep)
         {
             throw CommandFailure.Rejected("A CA is replaced by the steps trust, issue and drop, in this order. Nothing was changed. "
-                + $"The next one is: {authority.CommandFor(authority.DueStep)}");
+                + $"The next one is: {authority.CommandFor(authority.NextRotationStep)}");
         }
 
         if (step == ReplacementStep.Trust)
@@ -196,7 +196,7 @@ internal sealed class TlsFolder
         if (caTimeLeft <= TimeSpan.Zero)
         {
             throw CommandFailure.Rejected($"The CA in '{signerFile}' expired at {signer.Facts.Validity.NotAfter:u}. "
-                + $"Replace it: {pair.Authority.CommandFor(pair.Authority.DueStep)}");
+                + $"Replace it: {pair.Authority.CommandFor(pair.Authority.NextRotationStep)}");
         }
 
         var issued = signer.Issue(profile, Validity.From(now, lifetime < caTimeLeft ? lifetime : caTimeLeft));

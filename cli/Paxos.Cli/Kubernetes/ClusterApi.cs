@@ -117,13 +117,13 @@ internal sealed class ClusterApi : IDisposable
     }
 
     /// <summary>
-    /// Reads a pod's subresource as text, such as its log or a proxied status page. <c>IsCut</c> is true if the text was truncated at
+    /// Reads a pod's subresource as text, such as its log or a proxied status page. <c>IsTruncated</c> is true if the text was truncated at
     /// <paramref name="bytesMax"/>.
     /// </summary>
     /// <param name="pod">The pod's name, followed by a colon and a port for a web page.</param>
     /// <param name="subresource">Such as <c>log</c>.</param>
     /// <exception cref="ApiServerException">The request failed.</exception>
-    public Task<(string Text, bool IsCut)> PodTextAsync(
+    public Task<(string Text, bool IsTruncated)> PodTextAsync(
         string @namespace,
         string pod,
         string subresource,

@@ -61,8 +61,8 @@ internal sealed class TlsCommand(IReadOnlyList<string> defaultNodes)
         var folder = Path.Exists(root) && !Directory.Exists(root) ? null : OpenExisting(context, root);
         var certificates = Print(context, folder?.Authorities.Select(authority => authority.TrustFile) ?? [root], folder?.Pairs ?? []);
 
-        // DueStep is the next step of a CA rotation. It is Trust, the first step, when no rotation is in progress.
-        foreach (var authority in folder?.Authorities.Where(authority => authority.DueStep != ReplacementStep.Trust) ?? [])
+        // Trust is the first step, and so the next one when no rotation is in progress.
+        foreach (var authority in folder?.Authorities.Where(authority => authority.NextRotationStep != ReplacementStep.Trust) ?? [])
         {
             context.Printer.PrintMessage(TlsOutput.DescribeReplacement(authority));
         }
@@ -151,7 +151,8 @@ internal sealed class TlsCommand(IReadOnlyList<string> defaultNodes)
             if (parsed.GetValue(ca) is null || parsed.GetValue(step) is not { } next || selected.Length > 0 || parsed.GetValue(due))
             {
                 throw CommandFailure.Usage(
-                    $"--ca and --step go together, without --node, --user and --due, as in: {authority.CommandFor(authority.DueStep)}");
+                    "--ca and --step go together, without --node, --user and --due, as in: "
+                    + authority.CommandFor(authority.NextRotationStep));
             }
 
             folder.Replace(authority, next, lifetime);
@@ -175,7 +176,7 @@ internal sealed class TlsCommand(IReadOnlyList<string> defaultNodes)
         foreach (var authority in folder.Authorities.Where(authority => folder.IsDue(authority.Trusted[^1])))
         {
             context.WriteWarning($"warning: the {authority.Name} CA expires at {authority.Trusted[^1].Validity.NotAfter:u}, and its "
-                + $"certificates with it. Replace it: {authority.CommandFor(authority.DueStep)}");
+                + $"certificates with it. Replace it: {authority.CommandFor(authority.NextRotationStep)}");
         }
     }
 }

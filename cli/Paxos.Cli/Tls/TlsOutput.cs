@@ -33,8 +33,7 @@ internal static class TlsOutput
         var targets = authority.Name == "nodes" ? "every node" : "every node and every application";
         var file = Path.GetFileName(authority.TrustFile);
 
-        // DueStep is the next step of the rotation, so the step before it has just finished.
-        return authority.DueStep switch
+        return authority.NextRotationStep switch
         {
             ReplacementStep.Issue => $"Step 1 of 3 is done: {file} has the old and the new CA. Copy it to {targets}. When /status.json of "
                 + $"each node lists {authority.Trusted[^1].Fingerprint} as trusted:\n  {authority.CommandFor(ReplacementStep.Issue)}",

@@ -39,8 +39,7 @@ internal sealed class LearnerSpace
     {
         leaderKnownSince = learner.Leader.Length > 0 ? leaderKnownSince ?? now : null;
 
-        // WantsValuesApart: the learner wants to enable key-value separation, which moves large values to value files on disk.
-        var maySeparateValues = learner.WantsValuesApart && leaderKnownSince is { } since && KnowsNoOlderNode(
+        var maySeparateValues = learner.WantsValueSeparation && leaderKnownSince is { } since && KnowsNoOlderNode(
             membership.Members.ToDictionary(member => member.Name, member => member.Version),
             learner.Configuration!.Acceptors.Select(acceptor => acceptor.Name).Append(learner.Leader),
             TimeSpan.FromMilliseconds(now.Since(since)));

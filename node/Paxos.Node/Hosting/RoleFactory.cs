@@ -183,7 +183,7 @@ internal sealed class RoleFactory
             [.. options.Acceptors.Select(acceptor => acceptor.Name)],
             options.ClusterId,
             membership,
-            options.Memory.ApplyTo(options.Protocol) with { HasOrigin = hasRestoreSource })
+            options.Memory.ApplyTo(options.Protocol) with { HasRestoreSource = hasRestoreSource })
         {
             LocalRoles = localRoles,
             ValueFiles = valueFolder,

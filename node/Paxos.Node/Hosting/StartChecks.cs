@@ -32,10 +32,9 @@ internal static class StartChecks
             return;
         }
 
-        // With etcd's flags, check at every start: etcd or a restore may have written newer data since the last run. IsClaimed means that
-        // this node has already started to import the restored files.
+        // With etcd's flags, check at every start: etcd or a restore may have written newer data since the last run.
         var hasEtcdData = Path.Exists($"{data}/member/snap") || Path.Exists($"{data}/member/wal");
-        if (options.IsEtcd && hasEtcdData && WasUsed(data) && restored?.IsClaimed != true)
+        if (options.IsEtcd && hasEtcdData && WasUsed(data) && restored?.IsImportStarted != true)
         {
             throw new DataFolderException(
                 $"The data folder {data} has this node's data, "

@@ -8,8 +8,7 @@ using Paxos.Backup.Writing;
 namespace Paxos.Node.Settings;
 
 /// <summary>
-/// The rows of <see cref="SettingTable"/> for continuous archiving and for restoring a new cluster. In names, "begin" means restore, and
-/// "origin" is the restore source.
+/// The rows of <see cref="SettingTable"/> for continuous archiving and for restoring a new cluster.
 /// </summary>
 internal static class ArchiveSettings
 {
@@ -89,7 +88,7 @@ internal static class ArchiveSettings
         Alias = "begin-from",
     };
 
-    public static Setting BeginAllowEmpty { get; } = new(
+    public static Setting RestoreAllowEmpty { get; } = new(
         "begin-allow-empty",
         "word",
         "false",
@@ -100,19 +99,19 @@ internal static class ArchiveSettings
         IsSwitch = true,
     };
 
-    public static Setting BeginKeyFile { get; } = new(
+    public static Setting RestoreKeyFile { get; } = new(
         "begin-key-file", "file", null, SettingRule.NotEmpty, "The keys of the archive in restore-from")
     {
         DefaultText = "archive-key-file",
     };
 
-    public static Setting BeginCredentials { get; } = new(
+    public static Setting RestoreCredentials { get; } = new(
         "begin-credentials", "file or folder", null, SettingRule.NotEmpty, "The credentials of the archive in restore-from")
     {
         DefaultText = "archive-credentials",
     };
 
-    public static Setting BeginCaFile { get; } = new(
+    public static Setting RestoreCaFile { get; } = new(
         "begin-ca-file", "file", null, SettingRule.NotEmpty, "The private CA of the archive in restore-from")
     {
         DefaultText = "archive-ca-file",
@@ -129,7 +128,7 @@ internal static class ArchiveSettings
     public static IReadOnlyList<Setting> All { get; } =
     [
         Archive, Interval, Keep, KeyFile, Credentials, CaFile, Rate, Backlog,
-        RestoreFrom, BeginAllowEmpty, BeginKeyFile, BeginCredentials, BeginCaFile, Bump,
+        RestoreFrom, RestoreAllowEmpty, RestoreKeyFile, RestoreCredentials, RestoreCaFile, Bump,
     ];
 
     public static ArchiveAccess? BindAccess(GivenSettings settings) => settings.Optional(Archive) is not { } url ? null
@@ -151,10 +150,10 @@ internal static class ArchiveSettings
         var (location, point) = OriginSource.Parse(text);
         var access = new ArchiveAccess(
             location,
-            settings.Optional(BeginKeyFile) ?? settings.Optional(KeyFile),
-            settings.Optional(BeginCredentials) ?? settings.Optional(Credentials),
-            settings.Optional(BeginCaFile) ?? settings.Optional(CaFile));
-        return new OriginSource(access, point, settings.Number(Bump)) { AllowsEmpty = settings.Text(BeginAllowEmpty) == "true" };
+            settings.Optional(RestoreKeyFile) ?? settings.Optional(KeyFile),
+            settings.Optional(RestoreCredentials) ?? settings.Optional(Credentials),
+            settings.Optional(RestoreCaFile) ?? settings.Optional(CaFile));
+        return new OriginSource(access, point, settings.Number(Bump)) { AllowsEmpty = settings.Text(RestoreAllowEmpty) == "true" };
     }
 
     // Nodes without the learner role accept but ignore these settings, so that all nodes can share one settings file.

@@ -38,7 +38,7 @@ internal sealed class SettingRelations(GivenSettings settings, SettingErrors err
 
     private void CheckRestoreSource()
     {
-        if (settings.Text(ArchiveSettings.BeginAllowEmpty) == "true" && !settings.Has(ArchiveSettings.RestoreFrom))
+        if (settings.Text(ArchiveSettings.RestoreAllowEmpty) == "true" && !settings.Has(ArchiveSettings.RestoreFrom))
         {
             errors.Add("begin-allow-empty is true and restore-from is missing, so nothing would be restored. "
                 + "Set restore-from to the archive's URL.");

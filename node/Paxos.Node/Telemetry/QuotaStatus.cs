@@ -11,7 +11,7 @@ internal sealed record QuotaStatus
 
     /// <summary>Whether authentication is enabled, so that only authorized users may see the prefixes.</summary>
     [JsonIgnore]
-    public bool NeedRights { get; init; }
+    public bool IsAuthEnabled { get; init; }
 
     /// <summary>The number of quotas that the operator manages from a PaxosCluster resource.</summary>
     public int Managed => Uses.Count(use => use.Quota.IsManaged);

@@ -6,7 +6,7 @@ namespace Paxos.Protocol.FlowControl;
 /// Tracks a prefix whose quota refused a write from this node, until it has free space again. Usage alone does not show whether a prefix is
 /// full, because that depends on the size of the writes.
 /// </summary>
-public sealed class FullPrefix
+public sealed partial class FullPrefix
 {
     // One oversized write must not mark a nearly empty prefix forever.
     private static readonly TimeSpan RefusalLifetime = TimeSpan.FromMinutes(1);
@@ -17,7 +17,7 @@ public sealed class FullPrefix
     private long bytesAtRefusal;
 
     /// <summary>Whether a prefix is being tracked, so that quota usage must be polled.</summary>
-    public bool IsFollowed => refusalMessage is not null;
+    public bool IsTracked => refusalMessage is not null;
 
     /// <summary>The reached quota, which this node gossips to the others; the default value if no prefix is full.</summary>
     public ReachedLimit Reached { get; private set; }

@@ -96,7 +96,7 @@ public sealed class RequestLanes
     /// <summary>Dequeues the next request to send; null if the queue is empty or the in-flight window is full.</summary>
     public static ILaneRequest? TakeDue(Lane lane, TimeSpan now)
     {
-        if (lane.Waiting.Count == 0 || !lane.Window.HasRoom)
+        if (lane.Waiting.Count == 0 || !lane.Window.HasCapacity)
         {
             return null;
         }
@@ -121,7 +121,7 @@ public sealed class RequestLanes
         }
 
         added.Lane = lane;
-        if (lane.Waiting.Count == 0 && lane.Window.HasRoom)
+        if (lane.Waiting.Count == 0 && lane.Window.HasCapacity)
         {
             lane.Window.Add(added.Bytes);
             return Arrival.Sent;

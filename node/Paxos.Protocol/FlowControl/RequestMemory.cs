@@ -55,12 +55,12 @@ public abstract class RequestReservation(RequestClass requestClass)
 /// number of heavy callers leave some memory for a light one (rule S5 in protocol.md).
 /// </remarks>
 /// <param name="streamsMax">The streams that one connection may open.</param>
-public sealed class RequestMemory(long bytesMax, int streamsMax)
+public sealed partial class RequestMemory(long bytesMax, int streamsMax)
 {
     /// <summary>
     /// The request size that is always admitted: once per connection, and <see cref="ReservedCalls"/> times per urgent class.
     /// </summary>
-    public const int OwnBytes = 4 << 10;
+    public const int AlwaysAdmittedBytes = 4 << 10;
 
     /// <summary>The number of calls of each urgent class (cleanup, liveness) that are admitted beyond all other limits.</summary>
     public const int ReservedCalls = 512;
@@ -103,8 +103,8 @@ public sealed class RequestMemory(long bytesMax, int streamsMax)
     {
         var growth = bytes - call.SmallBytes;
         var free = bytesMax - Math.Max(largeTotal, bytesMax / 4) - smallTotal - growth;
-        if (growth > 0 && call.Usage.Bytes + growth > Math.Max(OwnBytes, FreeMemoryFactor * free)
-            && !(bytes <= OwnBytes && TryUseUrgentReserve(call)))
+        if (growth > 0 && call.Usage.Bytes + growth > Math.Max(AlwaysAdmittedBytes, FreeMemoryFactor * free)
+            && !(bytes <= AlwaysAdmittedBytes && TryUseUrgentReserve(call)))
         {
             return false;
         }

@@ -35,7 +35,7 @@ public sealed record StoreCapacity(SizeLimit? Memory, SizeLimit? Disk, int Clien
     /// <summary>
     /// Estimates the total store size at which <paramref name="memoryBytes"/> is used up, at the current share of separated values.
     /// </summary>
-    public static long Project(long memoryBytes, StoreSize size) => size.ApartBytes > 0
+    public static long Project(long memoryBytes, StoreSize size) => size.SeparatedBytes > 0
         ? (long)Math.Min((double)memoryBytes * size.Bytes / Math.Max(1, size.IndexBytes), 1L << 60)
         : memoryBytes;
 
@@ -44,12 +44,15 @@ public sealed record StoreCapacity(SizeLimit? Memory, SizeLimit? Disk, int Clien
 }
 
 /// <summary>The result of a size check of the store.</summary>
-/// <param name="ApartBytes">The part of <paramref name="Bytes"/> that is in value files.</param>
+/// <param name="ApartBytes">Sets <see cref="SeparatedBytes"/>. Callers may name the parameter, so it keeps its released name.</param>
 /// <param name="HasAlarm">Whether the alarm NOSPACE is active.</param>
-public readonly record struct StoreSize(long Bytes, long ApartBytes = 0, bool HasAlarm = false)
+public readonly partial record struct StoreSize(long Bytes, long ApartBytes = 0, bool HasAlarm = false)
 {
+    /// <summary>The part of <see cref="Bytes"/> that is in value files.</summary>
+    public long SeparatedBytes { get; init; } = ApartBytes;
+
     /// <summary>The part that takes memory.</summary>
-    public long IndexBytes => Bytes - ApartBytes;
+    public long IndexBytes => Bytes - SeparatedBytes;
 }
 
 /// <summary>The size that compaction keeps the store below: the quota, or less where a learner has no memory for it.</summary>

@@ -31,7 +31,7 @@ public sealed class WriteControl
         Evaluate(localReport with { HasAlarm = true, Reached = Credit.AlarmCause is { } cause ? new(cause.Kind, cause.Bytes) : default });
 
     /// <summary>Whether size checks must continue without writes, to notice when the limit is no longer reached.</summary>
-    public bool FollowsLimit => Credit.Reached.Kind != LimitKind.None || Credit.Size is { HasAlarm: true } || Prefix.IsFollowed;
+    public bool FollowsLimit => Credit.Reached.Kind != LimitKind.None || Credit.Size is { HasAlarm: true } || Prefix.IsTracked;
 
     /// <summary>Updates the capacity from this node's report and those of the other nodes.</summary>
     public void Observe(CapacityReport ownReport, IReadOnlyList<CapacityReport> otherReports, IReadOnlyList<string> voters, int votesNeeded)

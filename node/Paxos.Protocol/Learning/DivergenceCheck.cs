@@ -56,7 +56,7 @@ internal sealed class DivergenceCheck(BaseNode node, AppliedState state)
 
         nextReportAt = node.Now.Plus(node.Options.StateReportMilliseconds);
         var others = node.Context.OthersWith(Role.Learner);
-        var report = new StateReport(disk, state.AppliedTo, state.Hash, SnapshotManifest.CurrentFormat, newestSnapshot);
+        var report = new StateReport(disk, state.AppliedTo, state.Hash, SnapshotManifest.OldestFormat, newestSnapshot);
         foreach (var other in others)
         {
             node.SendAtOnce(other, report);
@@ -131,7 +131,7 @@ internal sealed class DivergenceCheck(BaseNode node, AppliedState state)
         }
 
         var hasSnapshot = ownSnapshots.TryGetValue(report.Snapshot.Slot, out var ownSnapshotHash);
-        if (hasSnapshot && report.Format == SnapshotManifest.CurrentFormat && ownSnapshotHash != report.Snapshot.Hash)
+        if (hasSnapshot && report.Format == SnapshotManifest.OldestFormat && ownSnapshotHash != report.Snapshot.Hash)
         {
             return $"{learner.Name} made the snapshot {report.Snapshot}; here the state at that slot has the hash {ownSnapshotHash}";
         }

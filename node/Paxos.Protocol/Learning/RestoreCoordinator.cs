@@ -66,7 +66,7 @@ internal sealed class RestoreCoordinator(BaseNode node, AppliedState state, Snap
         }
     }
 
-    private bool HasSource => node.Options.HasOrigin;
+    private bool HasSource => node.Options.HasRestoreSource;
 
     private bool IsDurable => state.RestoredIn <= (snapshots.Durable?.Slot ?? Slot.None);
 

@@ -79,9 +79,9 @@ internal sealed class SnapshotTransfer(
         {
             node.SendAtOnce(from, new OfferResponse(ownSnapshot.Bytes));
         }
-        else if (state.Machine.Store.KeepsValuesApart && request.Above < state.AppliedTo)
+        else if (state.Machine.Store.SeparatesValues && request.Above < state.AppliedTo)
         {
-            // With large values in value files ("apart"), the other learner may be blocked by a missing value rather than by trimming. A
+            // With large values in value files, the other learner may be blocked by a missing value rather than by trimming. A
             // snapshot that is new enough may not exist then, so take one.
             writer.Request(request.Above.Next);
         }

@@ -9,8 +9,8 @@ namespace Paxos.Protocol.Learning;
 
 /// <summary>
 /// Writes snapshots: of this learner's own state, a small part (slice) per tick, or one that <see cref="SnapshotTransfer"/> fetches. The
-/// host (the I/O layer) writes one file at a time, and a snapshot counts only once it is sealed (complete and durable). "Values apart"
-/// means key-value separation: large values stay in value files, which the snapshot references.
+/// host (the I/O layer) writes one file at a time, and a snapshot counts only once it is sealed (complete and durable). With
+/// key-value separation, large values stay in value files, which the snapshot references.
 /// </summary>
 /// <remarks>
 /// A local snapshot has four steps. <c>CountSlot</c> or <c>Tick</c> starts it from an immutable copy of the state. Each <c>Tick</c> encodes
@@ -82,7 +82,7 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     public void CountSlot(Batch batch, bool isRecovering)
     {
         var store = state.Machine.Store;
-        if (store.KeepsValuesApart && attempt.Encoder is { LeavesValuesApart: false })
+        if (store.SeparatesValues && attempt.Encoder is { HasSeparatedValues: false })
         {
             // Values can be evicted from now on, so this snapshot would have to read them from disk in the event loop.
             AbandonLocal();
@@ -203,7 +203,7 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     /// <summary>Deletes the previous (fallback) snapshot with its log and value files. This works even on a completely full disk.</summary>
     public void DeleteOlder()
     {
-        if (sealing is null && Intact is { LeavesValuesApart: true, Slot: var newest } && newest > deletedBefore)
+        if (sealing is null && Intact is { HasSeparatedValues: true, Slot: var newest } && newest > deletedBefore)
         {
             deletedBefore = newest;
             node.SendToHost(new DeleteOlderSnapshots(newest));
@@ -266,7 +266,7 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
             configuration, state.AppliedTo, state.Hash, schedule.Growth, machine.Store.Snapshot(), machine.Sessions.Freeze())
         {
             Reconfiguration = machine.Reconfiguration,
-            LeavesValuesApart = machine.Store.KeepsValuesApart,
+            HasSeparatedValues = machine.Store.SeparatesValues,
         };
     }
 
@@ -275,7 +275,7 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     private void StartLocalSnapshot()
     {
         // While key-value separation is being enabled, some values have no file address yet for a snapshot to reference.
-        isPostponed = state.Machine.Store is { KeepsValuesApart: true } store
+        isPostponed = state.Machine.Store is { SeparatesValues: true } store
             && (store.Values.UnplacedCount > 0 || values.Writer.HasFailed);
         retryAt = null;
         if (isPostponed || Freeze() is not { } source)

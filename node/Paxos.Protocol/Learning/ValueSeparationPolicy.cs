@@ -7,7 +7,7 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>
-/// Decides when to propose key-value separation ("values apart": large values move to value files), and when those files need an extra
+/// Decides when to propose key-value separation (large values move to value files), and when those files need an extra
 /// snapshot: to free disk space, or to record the addresses of repaired values.
 /// </summary>
 /// <remarks>
@@ -36,7 +36,8 @@ internal sealed class ValueSeparationPolicy(BaseNode node, AppliedState state, V
     public bool MayPropose { get; set; }
 
     /// <summary>Whether key-value separation is off although the store's large values exceed the threshold.</summary>
-    public bool IsWanted => state.Machine.Store is { KeepsValuesApart: false } store && store.Values.Bytes > node.Options.Values.ApartBytes;
+    public bool IsWanted =>
+        state.Machine.Store is { SeparatesValues: false } store && store.Values.Bytes > node.Options.Values.SeparationThresholdBytes;
 
     public void Tick(NodeId? leader)
     {
@@ -59,13 +60,13 @@ internal sealed class ValueSeparationPolicy(BaseNode node, AppliedState state, V
 
         // The newest snapshot was missing values, and all of them have been repaired since.
         var isRepaired = snapshots.Intact is null && durableSlot > Slot.None && store.Values.MissingCount == 0;
-        if (store.KeepsValuesApart && (isRepaired || (node.Now.HasReached(nextSnapshotAt) && IsWorthSnapshot())))
+        if (store.SeparatesValues && (isRepaired || (node.Now.HasReached(nextSnapshotAt) && IsWorthSnapshot())))
         {
             snapshots.Request(durableSlot.Next);
         }
 
-        indexBytesPeak = store.KeepsValuesApart ? Math.Max(indexBytesPeak, store.IndexBytes) : 0;
-        if (store.KeepsValuesApart && values.NeedsSpace)
+        indexBytesPeak = store.SeparatesValues ? Math.Max(indexBytesPeak, store.IndexBytes) : 0;
+        if (store.SeparatesValues && values.NeedsSpace)
         {
             FreeSpace(durableSlot);
         }
@@ -101,6 +102,6 @@ internal sealed class ValueSeparationPolicy(BaseNode node, AppliedState state, V
         var pinnedBytesMax = values.IsDiskShort ? 0 : Math.Max(node.Options.Values.FileBytes, state.Machine.Store.Values.Bytes / 8);
         var unsavedBytesMax = UnsavedBytesFactor * Math.Max(node.Options.SnapshotBytes, snapshots.Durable?.Length / 2 ?? 0);
         return values.Retention.SnapshotBytes > pinnedBytesMax || values.Log.AppendedBytes - appendedAtSnapshot > unsavedBytesMax
-            || snapshots.Durable is not { LeavesValuesApart: true };
+            || snapshots.Durable is not { HasSeparatedValues: true };
     }
 }

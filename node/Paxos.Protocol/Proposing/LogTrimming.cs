@@ -47,9 +47,9 @@ internal sealed class LogTrimming(BaseNode node, Ballot ballot, Configuration ow
             node.SendAtOnce(learner, request);
         }
 
-        // Accept messages also carry the trim point (OrderedTo). But they stop while too many disks are full, which is when trimming
+        // Accept messages also carry the trim point. But they stop while too many disks are full, which is when trimming
         // matters most.
-        var trim = new Trim(ballot, chosenTo, Tracker.OrderedTo);
+        var trim = new Trim(ballot, chosenTo, Tracker.TrimPoint);
         for (var index = 0; index < trimmedTo.Length; index++)
         {
             if (trimmedTo[index] < Slot.Max(Tracker.TrimTo, awaitedSlot))

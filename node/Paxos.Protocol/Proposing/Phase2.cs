@@ -73,8 +73,7 @@ internal sealed class Phase2(
         }
 
         NextSlot = Slot.Max(NextSlot, slot);
-        // Each Accept also carries the slot up to which acceptors should trim their logs (OrderedTo).
-        node.SendToAcceptors(configuration, new Accept(ballot, first, batches, ChosenTo, trimming.Tracker.OrderedTo, reads.NextCounter()));
+        node.SendToAcceptors(configuration, new Accept(ballot, first, batches, ChosenTo, trimming.Tracker.TrimPoint, reads.NextCounter()));
         SendToLearners(first, batches);
     }
 
@@ -94,7 +93,7 @@ internal sealed class Phase2(
 
             entry.SentAt = node.Now;
             entry.Resends++;
-            var accept = new Accept(ballot, slot, [entry.Batch], ChosenTo, trimming.Tracker.OrderedTo, reads.Counter);
+            var accept = new Accept(ballot, slot, [entry.Batch], ChosenTo, trimming.Tracker.TrimPoint, reads.Counter);
             for (var index = 0; index < configuration.Acceptors.Count; index++)
             {
                 if (!entry.Votes.Contains(index))

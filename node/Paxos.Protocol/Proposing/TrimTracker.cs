@@ -19,7 +19,7 @@ internal sealed class TrimTracker(ProtocolOptions options)
     public int CopiesNeeded => options.TrimCopies;
 
     /// <summary>
-    /// How many learners hold the slots up to <see cref="OrderedTo"/>. It is below <see cref="CopiesNeeded"/> only if the settings allow
+    /// How many learners hold the slots up to <see cref="TrimPoint"/>. It is below <see cref="CopiesNeeded"/> only if the settings allow
     /// that.
     /// </summary>
     public int CopiesCounted { get; private set; }
@@ -31,7 +31,7 @@ internal sealed class TrimTracker(ProtocolOptions options)
     /// The slot that acceptors are currently instructed to trim to. It drops when a copy is lost, so that an acceptor that missed the
     /// earlier instruction keeps its votes.
     /// </summary>
-    public Slot OrderedTo { get; private set; }
+    public Slot TrimPoint { get; private set; }
 
     /// <summary>The learners whose snapshots have been missing for too long; empty when there are none.</summary>
     public string WaitsFor { get; private set; } = string.Empty;
@@ -82,8 +82,8 @@ internal sealed class TrimTracker(ProtocolOptions options)
         var keepingUp = copies.Count(copy => !copy.IsBehind);
         CopiesCounted = mayUseFewerCopies ? Math.Clamp(keepingUp, 1, options.TrimCopies) : options.TrimCopies;
         var held = copies.Select(copy => copy.Slot).OrderDescending().ElementAtOrDefault(CopiesCounted - 1);
-        OrderedTo = Slot.Min(held, chosenTo);
-        TrimTo = Slot.Max(TrimTo, OrderedTo);
+        TrimPoint = Slot.Min(held, chosenTo);
+        TrimTo = Slot.Max(TrimTo, TrimPoint);
 
         // Trimming is blocked when too few learners respond, or too few of those can take their next snapshot.
         var isBlocked = keepingUp < options.TrimCopies;

@@ -13,7 +13,7 @@ namespace Paxos.Protocol.Roles;
 /// Its disk only saves time: what is missing there is fetched again. This class dispatches messages and ticks to the components in
 /// <see cref="Learning"/>.
 /// </summary>
-public sealed class Learner : AdoptingNode
+public sealed partial class Learner : AdoptingNode
 {
     private readonly AppliedState state;
 
@@ -105,13 +105,13 @@ public sealed class Learner : AdoptingNode
     /// <summary>
     /// The slot of the newest durable snapshot; <see cref="Slot.None"/> if some of its large values are missing on this learner.
     /// </summary>
-    public Slot WholeSnapshotAt => snapshots.Intact?.Slot ?? Slot.None;
+    public Slot IntactSnapshotAt => snapshots.Intact?.Slot ?? Slot.None;
 
     /// <summary>
     /// Whether it would propose key-value separation (storing large values in value files) if <see cref="MayProposeValueSeparation"/> were
     /// set.
     /// </summary>
-    public bool WantsValuesApart => separation.IsWanted;
+    public bool WantsValueSeparation => separation.IsWanted;
 
     /// <summary>Whether it may propose key-value separation. The host sets this when all nodes support it.</summary>
     public bool MayProposeValueSeparation { get => separation.MayPropose; set => separation.MayPropose = value; }
@@ -135,7 +135,7 @@ public sealed class Learner : AdoptingNode
     public string SnapshotState => snapshots.Activity;
 
     /// <summary>Whether a restore is pending, or the restored state is not on this disk yet.</summary>
-    public bool IsBeginning => restore.IsPending;
+    public bool IsRestorePending => restore.IsPending;
 
     /// <summary>Why this learner stopped, because its state differs from that of others; empty while it has not.</summary>
     public string DivergedReason => divergence.DivergedReason;
@@ -200,15 +200,6 @@ public sealed class Learner : AdoptingNode
     /// <summary>A copy of its state for disaster recovery; null if the state cannot be used to restore a new cluster.</summary>
     public SalvagedState? Salvage() =>
         !divergence.HasDiverged && snapshots.Freeze() is { } source ? new(source, Options, values.Log) : null;
-
-    /// <summary>Sets <see cref="MayProposeValueSeparation"/> and <see cref="ForcesLowDiskMode"/> in one call.</summary>
-    /// <param name="mayKeepValuesApart">Whether no node is older than 0.5.0.</param>
-    /// <param name="isDiskShort">Whether to save space even where the value files report enough of it.</param>
-    public void SetSurroundings(bool mayKeepValuesApart, bool isDiskShort)
-    {
-        MayProposeValueSeparation = mayKeepValuesApart;
-        ForcesLowDiskMode = isDiskShort;
-    }
 
     /// <summary>For the archive: retains the journal after <paramref name="slot"/>. Null ends the retention.</summary>
     public void KeepLogAfter(Slot? slot) => snapshots.KeepsLogAfter = slot;

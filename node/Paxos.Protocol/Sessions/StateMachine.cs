@@ -96,7 +96,7 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
                 return Execute(execute, untilRevision);
             case KeepValuesApart:
                 // Enables key-value separation: large values are stored in value files.
-                Store.KeepsValuesApart = true;
+                Store.SeparatesValues = true;
                 return null;
             case PassTime or BeginFrom or CommitDate or ArchiveNote:
                 // Clock ticks, restore commands, wall-clock timestamps and backup archive messages are handled elsewhere.

@@ -87,7 +87,7 @@ internal sealed class SnapshotDecoder
 
         var machine = new StateMachine(sessionTimeToLiveMilliseconds, importer!.Finish(), sessions) { Reconfiguration = reconfiguration };
         // Whether key-value separation is enabled: large values are in value files, and the snapshot only refers to them.
-        machine.Store.KeepsValuesApart = manifest.LeavesValuesApart;
+        machine.Store.SeparatesValues = manifest.HasSeparatedValues;
         return new RestoredState(manifest, configuration!, growth, machine);
     }
 
@@ -174,7 +174,7 @@ internal sealed class SnapshotDecoder
         var version = reader.KeyValue() with { Order = (int)reader.SignedVarint() };
         versionCount++;
         Require(
-            manifest.LeavesValuesApart ? version.Value.Length <= ValuePlace.SmallBytesMax : kind == SnapshotItemKind.KeyVersion,
+            manifest.HasSeparatedValues ? version.Value.Length <= ValuePlace.SmallBytesMax : kind == SnapshotItemKind.KeyVersion,
             $"Invalid snapshot: the value of revision {version.ModRevision} is stored inline where the format of "
             + $"the snapshot {manifest} requires a reference to a separate file, or the reverse.");
         if (kind == SnapshotItemKind.KeyVersion)

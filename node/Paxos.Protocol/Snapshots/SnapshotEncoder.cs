@@ -37,7 +37,7 @@ internal sealed class SnapshotEncoder
     public SnapshotManifest? Manifest { get; private set; }
 
     /// <summary>Whether key-value separation is enabled: large values stay in value files, and the snapshot only refers to them.</summary>
-    public bool LeavesValuesApart => source.LeavesValuesApart;
+    public bool HasSeparatedValues => source.HasSeparatedValues;
 
     /// <summary>The addresses in value files of the large values that the snapshot has referred to so far.</summary>
     public List<long> Addresses { get; } = [];
@@ -201,16 +201,16 @@ internal sealed class SnapshotEncoder
         var metadata = source.Store.Metadata;
         if (!metadata.Replica.IsInitial)
         {
-            return source.LeavesValuesApart ? SnapshotManifest.SeparatedReplicaFormat : SnapshotManifest.ReplicaFormat;
+            return source.HasSeparatedValues ? SnapshotManifest.SeparatedReplicaFormat : SnapshotManifest.ReplicaFormat;
         }
 
-        return source.LeavesValuesApart ? SnapshotManifest.ApartFormat
+        return source.HasSeparatedValues ? SnapshotManifest.SeparatedFormat
             : SnapshotManifest.FormatOf(metadata.Quotas.Count > 0, !metadata.Access.State.IsInitial, source.Reconfiguration);
     }
 
     private int WriteVersion(ViewedVersion handle)
     {
-        var fileLocation = source.LeavesValuesApart ? handle.Place : null;
+        var fileLocation = source.HasSeparatedValues ? handle.Place : null;
         var item = Begin(fileLocation is null ? SnapshotItemKind.KeyVersion : SnapshotItemKind.LargeVersion);
         var version = fileLocation is null ? handle.Read() : handle.ReadWithoutValue();
         // Order is the version's index among the changes of its revision.
@@ -262,5 +262,5 @@ internal sealed record SnapshotSource(
     public ReconfigurationState Reconfiguration { get; init; } = ReconfigurationState.Initial;
 
     /// <summary>Whether the snapshot has only the lengths and checksums of large values.</summary>
-    public bool LeavesValuesApart { get; init; }
+    public bool HasSeparatedValues { get; init; }
 }

@@ -7,12 +7,10 @@ namespace Paxos.Protocol.Snapshots;
 /// Describes a snapshot, with the hash of each of its chunks. With the manifest, a learner can fetch chunks from any source in any order,
 /// and verify each of them.
 /// </summary>
-public sealed class SnapshotManifest
+public sealed partial class SnapshotManifest
 {
-    /// <summary>
-    /// The base format, used until a feature needs a later one. Despite its name, it is the oldest format that was released.
-    /// </summary>
-    public const uint CurrentFormat = 2;
+    /// <summary>The format until a feature needs a later one.</summary>
+    public const uint OldestFormat = 2;
 
     /// <summary>
     /// The format once the acceptors have changed, which adds a <see cref="ReconfigurationState"/>. The choice depends only on the log.
@@ -25,10 +23,8 @@ public sealed class SnapshotManifest
     /// <summary>The format while a prefix has a quota.</summary>
     public const uint QuotaFormat = 5;
 
-    /// <summary>
-    /// The format once key-value separation is enabled (large values are stored apart, in value files), whatever earlier features it has.
-    /// </summary>
-    public const uint ApartFormat = 6;
+    /// <summary>The format once key-value separation is enabled, whatever earlier features it has.</summary>
+    public const uint SeparatedFormat = 6;
 
     /// <summary>The format once the cluster has been a replica, or was fenced by one.</summary>
     public const uint ReplicaFormat = 7;
@@ -58,7 +54,7 @@ public sealed class SnapshotManifest
         long length,
         int chunkBytes,
         IReadOnlyList<SnapshotHash> chunks,
-        uint format = CurrentFormat)
+        uint format = OldestFormat)
     {
         ClusterId = clusterId;
         Epoch = epoch;
@@ -66,7 +62,7 @@ public sealed class SnapshotManifest
         Length = length;
         ChunkBytes = chunkBytes;
         Chunks = chunks;
-        LeavesValuesApart = format is ApartFormat or SeparatedReplicaFormat;
+        HasSeparatedValues = format is SeparatedFormat or SeparatedReplicaFormat;
         bytes = Encode(slot, format);
         Id = new SnapshotId(slot, SnapshotHash.Compute(bytes));
     }
@@ -96,7 +92,7 @@ public sealed class SnapshotManifest
     public IReadOnlyList<SnapshotHash> Chunks { get; }
 
     /// <summary>Whether the chunks have only the lengths and checksums of large values.</summary>
-    public bool LeavesValuesApart { get; }
+    public bool HasSeparatedValues { get; }
 
     /// <summary>The encoding.</summary>
     public ReadOnlyMemory<byte> Bytes => bytes;
@@ -130,10 +126,10 @@ public sealed class SnapshotManifest
                 + "Use the version that wrote it.");
         }
 
-        if (format < CurrentFormat)
+        if (format < OldestFormat)
         {
             throw new UnsupportedFormatException(
-                $"A snapshot has format version {format}, which is too old. This program reads versions from {CurrentFormat} on.");
+                $"A snapshot has format version {format}, which is too old. This program reads versions from {OldestFormat} on.");
         }
 
         return DecodeBody(source[..bodyLength]);
@@ -193,7 +189,7 @@ public sealed class SnapshotManifest
             return AccessFormat;
         }
 
-        return reconfiguration.IsInitial ? CurrentFormat : ReconfiguredFormat;
+        return reconfiguration.IsInitial ? OldestFormat : ReconfiguredFormat;
     }
 
     private static SnapshotManifest DecodeBody(ReadOnlyMemory<byte> body)

@@ -4,10 +4,10 @@ namespace Paxos.Protocol.Store;
 /// A learner's settings for key-value separation, which stores large values apart from the keys, in value files. They may differ between
 /// learners.
 /// </summary>
-public sealed record ValueLimits
+public sealed partial record ValueLimits
 {
-    /// <summary>The default of <see cref="ApartBytes"/>. Below it, a snapshot that includes all values is cheap.</summary>
-    public const long ApartBytesDefault = 32 << 20;
+    /// <summary>The default of <see cref="SeparationThresholdBytes"/>. Below it, a snapshot that includes all values is cheap.</summary>
+    public const long SeparationThresholdBytesDefault = 32 << 20;
 
     /// <summary>
     /// The maximum bytes of values prefetched from disk for one read or batch of commands. It exceeds the response of any single command.
@@ -15,7 +15,7 @@ public sealed record ValueLimits
     public const int LoadedBytesMax = 16 << 20;
 
     /// <summary>The learner proposes key-value separation when the store's large values exceed this total size.</summary>
-    public long ApartBytes { get; init; } = ApartBytesDefault;
+    public long SeparationThresholdBytes { get; init; } = SeparationThresholdBytesDefault;
 
     /// <summary>The maximum size of the value cache. The cache is smaller if the index leaves less memory.</summary>
     public long CacheBytes { get; init; } = long.MaxValue;

@@ -55,8 +55,7 @@ public static class NodeMemory
             return null;
         }
 
-        // HolderOf is the role whose pods run the learners: acceptor in the Combined layout.
-        var field = FieldOf(NodeNames.HolderOf(spec ?? new(), NodeNames.Learner));
+        var field = FieldOf(NodeNames.PodRoleOf(spec ?? new(), NodeNames.Learner));
         return $"writes are refused once the store reaches {capacity} MiB. Set {field} to {LimitMebibytesFor(quotaMebibytes, spec)}Mi, or "
             + $"spec.consensus.quotaMebibytes to {capacity}. Values of more than 256 bytes do not count: they are kept on disk.";
     }

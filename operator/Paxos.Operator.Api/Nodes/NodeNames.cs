@@ -10,7 +10,7 @@ namespace Paxos.Operator.Api.Nodes;
 /// store and serve reads, and client nodes serve etcd's API. In the Separate layout each node has one role. In the Combined layout each has
 /// all four, like an etcd member, and is named as an acceptor.
 /// </summary>
-public static class NodeNames
+public static partial class NodeNames
 {
     public const string Proposer = "proposer";
 
@@ -27,19 +27,19 @@ public static class NodeNames
 
     /// <summary>Returns each group of nodes, by its primary role, with its size. Published ports are numbered in this order.</summary>
     public static IReadOnlyList<(string Role, int Replicas)> Roles(PaxosCluster cluster) =>
-        [.. AllRoles.Where(role => HolderOf(cluster.Spec, role) == role).Select(role => (role, CountOf(cluster.Spec, role)))];
+        [.. AllRoles.Where(role => PodRoleOf(cluster.Spec, role) == role).Select(role => (role, CountOf(cluster.Spec, role)))];
 
     /// <summary>
     /// Returns the primary role of the nodes that perform a role: the role itself, or acceptor in the Combined layout. The primary role
     /// determines their names, labels and section of the spec.
     /// </summary>
-    public static string HolderOf(ClusterSpec spec, string role) => spec.IsCombined ? Acceptor : role;
+    public static string PodRoleOf(ClusterSpec spec, string role) => spec.IsCombined ? Acceptor : role;
 
     /// <summary>Returns all roles of the nodes with this primary role.</summary>
     public static IReadOnlyList<string> RolesOf(NodeLayout? layout, string role) => layout == NodeLayout.Combined ? AllRoles : [role];
 
     /// <summary>Returns how many nodes have a role.</summary>
-    public static int CountOf(ClusterSpec spec, string role) => HolderOf(spec, role) switch
+    public static int CountOf(ClusterSpec spec, string role) => PodRoleOf(spec, role) switch
     {
         Proposer => spec.Proposers.Replicas,
         Acceptor => spec.Acceptors.Replicas,
@@ -49,7 +49,7 @@ public static class NodeNames
     };
 
     /// <summary>Returns the section of the spec for the nodes that have a role.</summary>
-    public static RoleSpec SpecOf(ClusterSpec spec, string role) => HolderOf(spec, role) switch
+    public static RoleSpec SpecOf(ClusterSpec spec, string role) => PodRoleOf(spec, role) switch
     {
         Proposer => spec.Proposers,
         Acceptor => spec.Acceptors,

@@ -85,7 +85,7 @@ public static class ClusterRules
             findings.AddError(
                 "trim-copies",
                 ("spec.consensus.trimCopies", copies),
-                ($"spec.{NodeNames.HolderOf(spec, NodeNames.Learner)}s.replicas", learners),
+                ($"spec.{NodeNames.PodRoleOf(spec, NodeNames.Learner)}s.replicas", learners),
                 "must be at most",
                 "or acceptors never trim their log and their disks fill");
         }
@@ -202,8 +202,7 @@ public static class ClusterRules
     {
         var quota = cluster.Spec.Consensus.QuotaMebibytes;
 
-        // HolderOf is the role whose pods run the learners: acceptor in the Combined layout, where each node has all roles.
-        var field = NodeMemory.FieldOf(NodeNames.HolderOf(cluster.Spec, NodeNames.Learner));
+        var field = NodeMemory.FieldOf(NodeNames.PodRoleOf(cluster.Spec, NodeNames.Learner));
         if (NodeNames.SpecOf(cluster.Spec, NodeNames.Learner).Resources.Limits.Memory is not { } limit)
         {
             return;

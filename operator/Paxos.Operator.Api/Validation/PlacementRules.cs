@@ -42,7 +42,7 @@ internal static class PlacementRules
     private static void CheckPreferredLeaders(ClusterSpec spec, FindingList findings)
     {
         // The role after which the nodes that propose are named: proposer, or acceptor in the Combined layout (all roles in each node).
-        var role = NodeNames.HolderOf(spec, NodeNames.Proposer);
+        var role = NodeNames.PodRoleOf(spec, NodeNames.Proposer);
         var proposers = Enumerable.Range(1, NodeNames.CountOf(spec, role)).Select(number => NodeNames.NameOf(role, number)).ToList();
         foreach (var unknown in spec.PreferredLeaders.Except(proposers))
         {

@@ -33,8 +33,7 @@ internal static class NetworkPolicies
     public static V1NetworkPolicy Clients(PaxosCluster cluster) => Build(
         cluster,
         ObjectNames.ForRole(cluster, NodeNames.Client),
-        // HolderOf returns the role whose pods run the client nodes, because one pod may combine several roles.
-        ObjectMetadata.Selector(cluster, NodeNames.HolderOf(cluster.Spec, NodeNames.Client)),
+        ObjectMetadata.Selector(cluster, NodeNames.PodRoleOf(cluster.Spec, NodeNames.Client)),
         new V1NetworkPolicyIngressRule { Ports = [Port(NodeImage.ClientPort)] });
 
     private static V1NetworkPolicyPeer Operator => new()

@@ -49,8 +49,7 @@ internal static class Services
                 TrafficDistribution = service.TrafficDistribution,
                 IpFamilyPolicy = cluster.Spec.Network.IpFamilyPolicy?.ToString(),
                 IpFamilies = FamiliesOf(cluster),
-                // HolderOf returns the role whose pods run the client nodes, because one pod may combine several roles.
-                Selector = ObjectMetadata.Selector(cluster, NodeNames.HolderOf(cluster.Spec, NodeNames.Client)),
+                Selector = ObjectMetadata.Selector(cluster, NodeNames.PodRoleOf(cluster.Spec, NodeNames.Client)),
                 Ports = [Port("client", NodeImage.ClientPort)],
             },
         };

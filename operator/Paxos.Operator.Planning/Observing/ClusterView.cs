@@ -15,7 +15,7 @@ namespace Paxos.Operator.Planning.Observing;
 /// acceptors vote and store the log, one of the proposers is the leader, learners apply the log to the key-value store, and client nodes
 /// serve the etcd API.
 /// </remarks>
-public sealed class ClusterView
+public sealed partial class ClusterView
 {
     public ClusterView(PaxosCluster cluster, ObservedState observed, DateTimeOffset now)
     {
@@ -86,7 +86,7 @@ public sealed class ClusterView
     /// When the newest pod was created or the cluster became unready, whichever is later. Deadlines of steps that follow a rolling update
     /// start here, so that the update's own duration does not count.
     /// </summary>
-    public DateTimeOffset RolledAt => Nodes.Select(node => node.CreatedAt ?? default).Append(UnreadySince).Max();
+    public DateTimeOffset LastDisruptedAt => Nodes.Select(node => node.CreatedAt ?? default).Append(UnreadySince).Max();
 
     /// <summary>The objects that Kubernetes should have now.</summary>
     public IReadOnlyList<IKubernetesObject<V1ObjectMeta>> Desired { get; }

@@ -49,10 +49,10 @@ public sealed record ObservedState
     public NodeReport? ReportOf(string node) => Reports.FirstOrDefault(report => report.Name == node);
 
     /// <summary>
-    /// Returns the active pods that run a role. A pod that combines roles is labelled only with its primary role (HolderOf).
+    /// Returns the active pods that run a role. A pod that combines roles is labelled only with its primary role.
     /// </summary>
     public IEnumerable<V1Pod> PodsOf(PaxosCluster cluster, string role) =>
-        ActivePods.Where(pod => pod.GetLabel(ClusterLabels.Role) == NodeNames.HolderOf(cluster.Spec, role));
+        ActivePods.Where(pod => pod.GetLabel(ClusterLabels.Role) == NodeNames.PodRoleOf(cluster.Spec, role));
 
     public V1Pod? FindPod(string name) => Pods.FirstOrDefault(pod => pod.Metadata.Name == name);
 

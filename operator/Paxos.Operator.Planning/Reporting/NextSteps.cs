@@ -113,9 +113,8 @@ public static class NextSteps
             ? text
                 .Replace("{cluster}", cluster.Metadata.Name, StringComparison.Ordinal)
                 .Replace("{namespace}", cluster.Metadata.Namespace ?? "default", StringComparison.Ordinal)
-                // HolderOf returns the role label of the pods that run a role, because one pod may combine several roles.
-                .Replace("{learner}", NodeNames.HolderOf(cluster.Spec, NodeNames.Learner), StringComparison.Ordinal)
-                .Replace("{proposer}", NodeNames.HolderOf(cluster.Spec, NodeNames.Proposer), StringComparison.Ordinal)
+                .Replace("{learner}", NodeNames.PodRoleOf(cluster.Spec, NodeNames.Learner), StringComparison.Ordinal)
+                .Replace("{proposer}", NodeNames.PodRoleOf(cluster.Spec, NodeNames.Proposer), StringComparison.Ordinal)
                 .Replace("{pod}", FirstPodMentioned(message, cluster.Status.Members) ?? "POD", StringComparison.Ordinal)
             : null;
 

@@ -112,7 +112,7 @@ public static class StatusReport
             Claimed = LargestClaimSize(view, NodeNames.Learner),
             RetiredClaims = ListRetired(view, RetirementRule.FormerLearners(view).Select(former => former.Claim)),
             Selector = $"{ClusterLabels.Cluster}={view.Cluster.Metadata.Name},"
-                + $"{ClusterLabels.Role}={NodeNames.HolderOf(view.Cluster.Spec, NodeNames.Learner)}",
+                + $"{ClusterLabels.Role}={NodeNames.PodRoleOf(view.Cluster.Spec, NodeNames.Learner)}",
         };
     }
 

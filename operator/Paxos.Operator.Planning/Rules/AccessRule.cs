@@ -62,9 +62,9 @@ internal static class AccessRule
             plan.Actions.Add(new DeleteObject(rootSecret.Secret, Reasons.ObjectNotWanted));
         }
 
-        // The deadline counts from the latest pod replacement (RolledAt), so that a rolling update does not use it up.
+        // The deadline counts from the latest pod replacement, so that a rolling update does not use it up.
         void AddWait(string reason, string message) =>
-            plan.AddWait(new PlannedWait("users", reason, message, view.RolledAt + PlannedWait.ProgressDeadline));
+            plan.AddWait(new PlannedWait("users", reason, message, view.LastDisruptedAt + PlannedWait.ProgressDeadline));
     }
 
     // A replica has its source's users. Applying the spec after a promotion can lock applications out, so that is announced beforehand.

@@ -26,7 +26,7 @@ internal static class QuotaRule
                 Reasons.QuotasPending,
                 $"The quotas in spec.quotas are not reconciled yet: {cause.TrimEnd('.')}.",
                 // Counted from the latest pod replacement, so that a rolling update does not use up the deadline.
-                view.RolledAt + PlannedWait.ProgressDeadline));
+                view.LastDisruptedAt + PlannedWait.ProgressDeadline));
         }
         else if (QuotaChange.Between(current, view.Cluster.Spec.Quotas) is { Count: > 0 } changes)
         {

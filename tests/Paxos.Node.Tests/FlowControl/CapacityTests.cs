@@ -58,7 +58,7 @@ public sealed class CapacityTests
 
     [Fact]
     public void Values_in_files_do_not_count_against_the_memory() =>
-        Assert.Equal(10 * Small.Bytes, StoreCapacity.Project(Small.Bytes, new StoreSize(500 << 20, ApartBytes: 450 << 20)));
+        Assert.Equal(10 * Small.Bytes, StoreCapacity.Project(Small.Bytes, new StoreSize(500 << 20) { SeparatedBytes = 450 << 20 }));
 
     [Fact]
     public void A_report_has_the_released_text_and_displaces_other_figures()

@@ -75,7 +75,7 @@ public sealed class WriteGateTests
     {
         var learner = Learner with { DiskBytes = 100 * Mebibyte };
         Observe(learner);
-        var size = new StoreSize(101 * Mebibyte, ApartBytes: 100 * Mebibyte);
+        var size = new StoreSize(101 * Mebibyte) { SeparatedBytes = 100 * Mebibyte };
         Check(size);
 
         var write = TakeAsync();

@@ -36,7 +36,7 @@ public sealed class DivergenceCheckTests : LearnerSnapshotFixture
         Apply(learner, 10);
         var id = MakeDurable(learner);
         learner.Receive(Peer, new StateReport(
-            Disks[1], At(10), learner.Hash, SnapshotManifest.CurrentFormat, id with { Hash = new SnapshotHash(1, 1) }));
+            Disks[1], At(10), learner.Hash, SnapshotManifest.OldestFormat, id with { Hash = new SnapshotHash(1, 1) }));
         Now += 1_000;
 
         Assert.Single(Tick(learner).Events.OfType<Diverged>());
@@ -79,7 +79,7 @@ public sealed class DivergenceCheckTests : LearnerSnapshotFixture
         Adopt(learner);
 
         learner.Receive(Peer, new StateReport(
-            Disks[1], At(10), manifest.ChainHash, SnapshotManifest.CurrentFormat, manifest.Id with { Hash = new SnapshotHash(1, 1) }));
+            Disks[1], At(10), manifest.ChainHash, SnapshotManifest.OldestFormat, manifest.Id with { Hash = new SnapshotHash(1, 1) }));
         Now += 1_000;
 
         Assert.Single(Tick(learner).Events.OfType<Diverged>());

@@ -24,11 +24,11 @@ public sealed class TrimTrackerTests
     {
         Answer(One, Disks[0], 50);
         Answer(Two, Disks[1], 50);
-        Assert.Equal((At(50), At(50)), (Advanced(), trimming.OrderedTo));
+        Assert.Equal((At(50), At(50)), (Advanced(), trimming.TrimPoint));
 
         Pass(3_000, () => Answer(One, Disks[0], 50));
 
-        Assert.Equal(Slot.None, trimming.OrderedTo);
+        Assert.Equal(Slot.None, trimming.TrimPoint);
     }
 
     [Theory]

@@ -15,7 +15,7 @@ public sealed class InFlightWindowTests
     [InlineData(1, InFlightWindow.CountMax)]
     public void Window_is_bounded_by_bytes_and_count_and_takes_a_few_of_any_size(long size, long count)
     {
-        while (window.HasRoom)
+        while (window.HasCapacity)
         {
             window.Add(size);
         }

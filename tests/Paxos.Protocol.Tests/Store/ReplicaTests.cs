@@ -73,10 +73,10 @@ public sealed class ReplicaTests
     public void A_revision_in_parts_appears_with_its_last_part_also_after_a_restart(bool separatesValues, uint format)
     {
         Feed(new ApplyChanges([Created("b", 11), Created("c", 11)], Continues: false, IsComplete: false));
-        var source = SnapshotSamples.Source(new StateMachine(1, store, new SessionTable())) with { LeavesValuesApart = separatesValues };
+        var source = SnapshotSamples.Source(new StateMachine(1, store, new SessionTable())) with { HasSeparatedValues = separatesValues };
         var (manifest, chunks) = SnapshotSamples.Encode(source);
         store = SnapshotSamples.Decode(SnapshotManifest.Decode(manifest.Bytes), chunks).Machine.Store;
-        Assert.Equal((10, separatesValues), (store.Revision, store.KeepsValuesApart));
+        Assert.Equal((10, separatesValues), (store.Revision, store.SeparatesValues));
 
         Feed(new ApplyChanges([new KeyValue(Bytes("b"), default, 0, 11, 0)], Continues: true, IsComplete: true));
 

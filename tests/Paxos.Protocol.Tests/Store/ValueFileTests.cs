@@ -129,8 +129,8 @@ public sealed class ValueFileTests
     [InlineData(3_000)]
     public void A_snapshot_without_values_expands_to_the_very_one_that_has_them(int chunkBytes)
     {
-        var (index, chunks, addresses) = Encode(cold, chunkBytes, leavesApart: true);
-        var (whole, wholeChunks, _) = Encode(cached, chunkBytes, leavesApart: false);
+        var (index, chunks, addresses) = Encode(cold, chunkBytes, separatesValues: true);
+        var (whole, wholeChunks, _) = Encode(cached, chunkBytes, separatesValues: false);
         var expander = new SnapshotExpander(index, number => chunks[number], new(addresses, 0), files);
 
         while (expander.Manifest is null)
@@ -149,7 +149,7 @@ public sealed class ValueFileTests
     [Fact]
     public void A_snapshot_without_values_gives_a_store_that_misses_all_it_is_not_told_about()
     {
-        var (index, chunks, addresses) = Encode(cold, 1_000, leavesApart: true);
+        var (index, chunks, addresses) = Encode(cold, 1_000, separatesValues: true);
         var known = new Queue<long>(addresses.Select((address, at) => at < 5 ? 0 : address));
         var decoder = new SnapshotDecoder(index, Cluster.ClusterId, 1_000) { Locate = (_, _) => (known.Peek(), known.Dequeue() == 0) };
 
@@ -157,7 +157,7 @@ public sealed class ValueFileTests
 
         var store = decoder.Finish().Machine.Store;
         store.Values.Attach(log);
-        Assert.Equal((true, 5, cached.Bytes), (store.KeepsValuesApart, store.Values.MissingCount, store.Bytes));
+        Assert.Equal((true, 5, cached.Bytes), (store.SeparatesValues, store.Values.MissingCount, store.Bytes));
         Assert.Equal(cached.Bytes - cached.Values.Bytes, store.IndexBytes);
         Assert.Equal(Encoded(cached.Read(Get(Keys - 1))), Encoded(store.Read(Get(Keys - 1))));
     }
@@ -184,9 +184,12 @@ public sealed class ValueFileTests
 
     private static byte[] Encoded(OperationResult result) => OperationResultCodec.Encode(result).ToArray();
 
-    private static (SnapshotManifest, List<SnapshotChunk>, List<long>) Encode(KeyValueStore store, int chunkBytes, bool leavesApart)
+    private static (SnapshotManifest, List<SnapshotChunk>, List<long>) Encode(KeyValueStore store, int chunkBytes, bool separatesValues)
     {
-        var source = new SnapshotSource(Cluster, Slot.First, ChainHash.Empty, 0, store.Snapshot(), []) { LeavesValuesApart = leavesApart };
+        var source = new SnapshotSource(Cluster, Slot.First, ChainHash.Empty, 0, store.Snapshot(), [])
+        {
+            HasSeparatedValues = separatesValues,
+        };
         var encoder = new SnapshotEncoder(source, chunkBytes);
         var chunks = new List<SnapshotChunk>();
         while (encoder.NextChunk(int.MaxValue) is { } chunk)

@@ -14,7 +14,7 @@ public sealed class FullDiskScenarios : IDisposable
 
     private readonly ScenarioCluster cluster = ScenarioCluster.Running(
         Topology.Apart(proposers: 1, acceptors: 1, learners: 2, clients: 1),
-        options: new ProtocolOptions { SnapshotSlots = 50, Values = new() { ApartBytes = 0, FileBytes = FileBytes } });
+        options: new ProtocolOptions { SnapshotSlots = 50, Values = new() { SeparationThresholdBytes = 0, FileBytes = FileBytes } });
 
     public FullDiskScenarios()
     {

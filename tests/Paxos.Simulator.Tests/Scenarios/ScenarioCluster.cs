@@ -28,7 +28,7 @@ internal sealed class ScenarioCluster : IDisposable
     {
         World = new World(new Prng(seed), topology, options ?? new ProtocolOptions(), trace)
         {
-            HasValueFiles = options?.Values.ApartBytes == 0,
+            HasValueFiles = options?.Values.SeparationThresholdBytes == 0,
         };
         World.Network.Custody = Take;
         World.Replied += (client, reply) => replies.Add((new NodeId(client, Role.Client), reply));

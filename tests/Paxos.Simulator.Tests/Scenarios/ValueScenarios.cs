@@ -20,7 +20,7 @@ public sealed class ValueScenarios : IDisposable
             LogSlotsMax = 4,
             ChunkBytesMax = 2_000,
             SweepMilliseconds = 100,
-            Values = new() { ApartBytes = 0, FileBytes = 3_000, ReleaseMilliseconds = 200 },
+            Values = new() { SeparationThresholdBytes = 0, FileBytes = 3_000, ReleaseMilliseconds = 200 },
         });
 
     public ValueScenarios()
@@ -49,7 +49,7 @@ public sealed class ValueScenarios : IDisposable
 
         Assert.InRange(missing, 1, Keys - 5);
         Assert.Contains($"fetches {missing} of", Emptied.NotReadyReason, StringComparison.Ordinal);
-        Assert.Equal((trimmed, Slot.None), (cluster.Node<Acceptor>("acceptor1").TrimmedTo, Emptied.WholeSnapshotAt));
+        Assert.Equal((trimmed, Slot.None), (cluster.Node<Acceptor>("acceptor1").TrimmedTo, Emptied.IntactSnapshotAt));
         cluster.World.Find("learner2")!.Crash();
         cluster.World.StartAll();
         Assert.Equal(missing, Emptied.Store.Values.MissingCount);
@@ -113,7 +113,7 @@ public sealed class ValueScenarios : IDisposable
     {
         using var roomy = ScenarioCluster.Running(
             Topology.Apart(proposers: 1, acceptors: 1, learners: 1, clients: 1),
-            options: new() { SnapshotSlots = 10, TrimCopies = 1, Values = new() { ApartBytes = 0, ReplacedBytes = 7_000 } });
+            options: new() { SnapshotSlots = 10, TrimCopies = 1, Values = new() { SeparationThresholdBytes = 0, ReplacedBytes = 7_000 } });
         roomy.World.DrawsCaches = false;
         roomy.World.Find("learner1")!.Crash();
         roomy.World.StartAll();
@@ -138,15 +138,21 @@ public sealed class ValueScenarios : IDisposable
     {
         using var slow = ScenarioCluster.Running(
             Topology.Apart(proposers: 1, acceptors: 1, learners: 1, clients: 1),
-            options: new() { SnapshotSlots = 30, SnapshotItemsPerTickMax = 1, TrimCopies = 1, Values = new() { ApartBytes = 0 } });
+            options: new()
+            {
+                SnapshotSlots = 30,
+                SnapshotItemsPerTickMax = 1,
+                TrimCopies = 1,
+                Values = new() { SeparationThresholdBytes = 0 },
+            });
         var learner = slow.Node<Learner>("learner1");
-        learner.SetSurroundings(mayKeepValuesApart: false, isDiskShort: false);
+        learner.MayProposeValueSeparation = false;
         for (var number = 0; learner.SnapshotState != "Writing"; number++)
         {
             slow.Do(new PutOperation(Key(number), new byte[700]));
         }
 
-        learner.SetSurroundings(mayKeepValuesApart: true, isDiskShort: false);
+        learner.MayProposeValueSeparation = true;
 
         slow.RunUntil(() => learner.Snapshot is not null, "it has a snapshot");
         Assert.Single(slow.World.Find("learner1")!.Snapshots.Addresses);

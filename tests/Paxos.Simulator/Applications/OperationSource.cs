@@ -84,8 +84,8 @@ internal sealed class OperationSource(Prng random, WorkloadRates rates)
         }
 
         var text = string.Create(CultureInfo.InvariantCulture, $"request{number}");
-        var isApart = rates.ApartValues > 0 && random.Chance(rates.ApartValues);
-        text = isApart ? text.PadRight((int)random.Next(250, 700), '.') : text;
+        var isSeparated = rates.SeparatedValues > 0 && random.Chance(rates.SeparatedValues);
+        text = isSeparated ? text.PadRight((int)random.Next(250, 700), '.') : text;
         var value = Bytes(random.Chance(rates.LargeValues) ? text.PadRight((int)random.Next(1_000, 20_000), '.') : text);
         var key = DrawKey();
         if (random.Chance(rates.Leases))
@@ -125,7 +125,7 @@ internal sealed class OperationSource(Prng random, WorkloadRates rates)
             return new TransactionOperation([Compare(one)], [put, Read(one)], [Read(other), Delete(one, number)]);
         }
 
-        if (rates.ApartValues > 0 && random.Chance(0.4))
+        if (rates.SeparatedValues > 0 && random.Chance(0.4))
         {
             // The range finds another key than it would have before the deletion, so its value is not loaded beforehand.
             return new TransactionOperation(

@@ -48,7 +48,7 @@ internal sealed record WorkloadRates(
     };
 
     /// <summary>Chance that a value is too large for the index. With it come operations that read old values.</summary>
-    public double ApartValues { get; init; }
+    public double SeparatedValues { get; init; }
 
     /// <summary>Draws one in which most values go to files, are read back, and die.</summary>
     public static WorkloadRates DrawForValues(Prng random) => Draw(random) with
@@ -56,7 +56,7 @@ internal sealed record WorkloadRates(
         ApplicationsPerClient = (int)random.Next(1, 3),
         Keys = (int)random.Next(2, 9),
         LargeValues = 0,
-        ApartValues = random.Next(5, 10) / 10.0,
+        SeparatedValues = random.Next(5, 10) / 10.0,
         Compactions = random.Next(0, 15) / 100.0,
         Transactions = random.Next(1, 4) / 10.0,
     };

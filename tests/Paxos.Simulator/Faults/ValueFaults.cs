@@ -19,7 +19,7 @@ internal sealed class ValueFaults(World world)
     /// <summary>Files of a few values, and deadlines that come several times in a run.</summary>
     public static ValueLimits DrawLimits(Prng random) => new()
     {
-        ApartBytes = random.Chance(0.5) ? 0 : random.Next(1_000, 8_000),
+        SeparationThresholdBytes = random.Chance(0.5) ? 0 : random.Next(1_000, 8_000),
         QueueBytes = random.Chance(0.3) ? random.Next(1_000, 5_000) : 1 << 20,
         FileBytes = (int)random.Next(500, 6_000),
         ReleaseMilliseconds = (int)random.Next(100, 1_000),

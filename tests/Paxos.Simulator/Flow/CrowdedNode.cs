@@ -173,7 +173,7 @@ internal sealed class CrowdedNode(FlowRun run)
         call.Caller.ResponseBytes += response - call.Held.Response;
         call.Held = (request, response);
         FlowRun.Expect(
-            requestBytes <= RequestShare + ((long)callers * RequestMemory.OwnBytes) && responseBytes <= ResponseShare,
+            requestBytes <= RequestShare + ((long)callers * RequestMemory.AlwaysAdmittedBytes) && responseBytes <= ResponseShare,
             "flow-memory",
             () => $"S4: requests hold {requestBytes} bytes, and responses {responseBytes}.");
         FlowRun.Expect(

@@ -88,7 +88,7 @@ internal sealed class FillingStore
     {
         if (!Size.HasAlarm)
         {
-            Size = new(Size.Bytes + bytes, Size.ApartBytes + (kind == LimitKind.Memory ? 0 : bytes / 2));
+            Size = new(Size.Bytes + bytes, Size.SeparatedBytes + (kind == LimitKind.Memory ? 0 : bytes / 2));
             run.Counters.Chosen++;
         }
 

@@ -45,8 +45,9 @@ internal sealed class LearnerDisk(Learner learner, string folder, JournalIndex i
         {
             retentionCheckedAt = time.GetTimestamp();
 
-            // WholeSnapshotAt is the slot of the newest intact snapshot. Only the log before it could be trimmed.
-            var isLowOnSpace = archivedTo < learner.WholeSnapshotAt && space.Poll()?.FreeBytes < FreeBytesMin + (2 * learner.SnapshotBytes);
+            // Only the log before the newest intact snapshot could be trimmed.
+            var isLowOnSpace = archivedTo < learner.IntactSnapshotAt
+                && space.Poll()?.FreeBytes < FreeBytesMin + (2 * learner.SnapshotBytes);
             learner.KeepLogAfter(isLowOnSpace || MeasureLogAfter(archivedTo) > backlogBytes ? null : archivedTo);
         }
     }

@@ -51,10 +51,10 @@ internal sealed class LearnerLink(Learner learner, Archiver archiver, WallClock 
         }
     }
 
-    // Null while the learner has no configuration, is being restored (IsBeginning), or has diverged from the other learners.
+    // Null while the learner has no configuration, is being restored, or has diverged from the other learners.
     private LearnerPosition? ReadPosition(Membership membership)
     {
-        if (learner is not { Configuration: { } cluster, IsBeginning: false, DivergedReason: "", Store: var store, Id.Name: var name })
+        if (learner is not { Configuration: { } cluster, IsRestorePending: false, DivergedReason: "", Store: var store, Id.Name: var name })
         {
             return null;
         }
@@ -63,9 +63,9 @@ internal sealed class LearnerLink(Learner learner, Archiver archiver, WallClock 
         var learners = membership.AliveWith(Role.Learner);
         hasSeenOtherLearners |= learners.Any(other => other != name);
 
-        // Size 0 is reserved for a store that was never written. WholeSnapshotAt is the slot of the newest intact snapshot.
+        // Size 0 is reserved for a store that was never written.
         var bytes = store.IsBlank ? 0 : Math.Max(1, store.Bytes);
-        return new LearnerPosition(name, cluster.ClusterId, learner.AppliedTo, learner.Hash, learner.WholeSnapshotAt, bytes)
+        return new LearnerPosition(name, cluster.ClusterId, learner.AppliedTo, learner.Hash, learner.IntactSnapshotAt, bytes)
         {
             ChangedAt = learner.ArchiveFeed.ChangedAt,
             NewWrites = learner.ArchiveFeed.TakeWrites(clock.ReadDate()),

@@ -71,8 +71,8 @@ internal sealed partial class RestoreLoader(
             return;
         }
 
-        // IsBeginning stays true until the restored state is on the learner's disk.
-        while (await ReadAsync(learner => learner.IsBeginning, cancellationToken) && fatalError is null)
+        // A restore is pending until the restored state is on the learner's disk.
+        while (await ReadAsync(learner => learner.IsRestorePending, cancellationToken) && fatalError is null)
         {
             await Task.Delay(PollInterval, time, cancellationToken);
         }

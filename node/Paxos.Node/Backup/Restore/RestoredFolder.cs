@@ -45,7 +45,7 @@ internal sealed class RestoredFolder
     public IReadOnlyList<string> Warnings { get; }
 
     /// <summary>Whether a node has already started to import it into this data folder.</summary>
-    public bool IsClaimed => File.Exists($"{Data}/{ImportMarkerName}");
+    public bool IsImportStarted => File.Exists($"{Data}/{ImportMarkerName}");
 
     private string Data => options.Data!;
 
@@ -61,7 +61,7 @@ internal sealed class RestoredFolder
             // etcdutl writes a .snap file named after the database's consistent index. The two match until etcd applies an entry.
             var isUntouched = raftSnapshot.EndsWith($"-{index.ConsistentIndex}.snap", StringComparison.Ordinal);
             var folder = isUntouched ? new RestoredFolder(options, index) : null;
-            folder?.preloaded = folder.IsClaimed ? null : folder.TrialImport(index, progress);
+            folder?.preloaded = folder.IsImportStarted ? null : folder.TrialImport(index, progress);
             return folder;
         }));
 

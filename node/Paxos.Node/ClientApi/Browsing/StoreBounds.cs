@@ -7,8 +7,7 @@ namespace Paxos.Node.ClientApi.Browsing;
 
 /// <summary>
 /// Lists the store's size limits (the quota, and the learners' memory and disk) with the usage of each, for a caller of <c>ListQuotas</c>
-/// that wants to know whether a bulk write will fit. <c>ApartBytes</c> is the size of the large values that are kept in separate files on
-/// disk, which do not count against the memory limit.
+/// that wants to know whether a bulk write will fit. Separated values do not count against the memory limit.
 /// </summary>
 internal static class StoreBounds
 {
@@ -22,7 +21,7 @@ internal static class StoreBounds
 
         if (capacity.Memory is { } memory)
         {
-            var bound = Create(memory.Describe(), memory.Bytes, store.Bytes - store.ApartBytes, liveBytes);
+            var bound = Create(memory.Describe(), memory.Bytes, store.Bytes - store.SeparatedBytes, liveBytes);
 
             // The memory limit applies only to values up to this size. Larger ones can be kept on disk.
             bound.ValueBytesMax = ValuePlace.SmallBytesMax;

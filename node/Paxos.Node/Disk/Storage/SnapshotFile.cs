@@ -124,7 +124,7 @@ internal sealed class SnapshotFile : IDisposable
     /// <exception cref="EncodingException">They are damaged.</exception>
     public SnapshotAddresses? ReadAddresses()
     {
-        if (!Manifest.LeavesValuesApart)
+        if (!Manifest.HasSeparatedValues)
         {
             return null;
         }

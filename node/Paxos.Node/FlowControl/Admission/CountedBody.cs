@@ -28,8 +28,7 @@ internal sealed class CountedBody(
 
     public override async ValueTask<ReadResult> ReadAsync(CancellationToken cancellationToken = default)
     {
-        // OwnBytes is the small request size that is always admitted; only larger partial messages are charged.
-        if (partialBytes > RequestMemory.OwnBytes)
+        if (partialBytes > RequestMemory.AlwaysAdmittedBytes)
         {
             budget.Resize(reservation, partialBytes);
             deadline ??= new ReceiveDeadline(reservation, budget, timeProvider);

@@ -57,8 +57,9 @@ internal sealed class ReceiveDeadline(CallReservation reservation, RequestBudget
             return $"the request has not arrived within {ArrivalTimeMax.TotalSeconds} s";
         }
 
-        // SmallBytes + LargeBytes is the call's total reservation. Requests up to OwnBytes are always admitted, so they are exempt.
-        if (arrived - lastCheck.Bytes < BytesPerCheckMin && reservation.SmallBytes + reservation.LargeBytes > RequestMemory.OwnBytes
+        // SmallBytes + LargeBytes is the call's total reservation.
+        if (arrived - lastCheck.Bytes < BytesPerCheckMin
+            && reservation.SmallBytes + reservation.LargeBytes > RequestMemory.AlwaysAdmittedBytes
             && budget.IsContended)
         {
             return $"the request arrives at less than {BytesPerCheckMin >> 10} KiB/s while other requests wait for memory";

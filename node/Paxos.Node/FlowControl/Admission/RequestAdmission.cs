@@ -70,10 +70,10 @@ internal sealed class RequestAdmission(RequestBudget budget, SlowCallLog slowCal
             // These calls can block indefinitely, and must not hold capacity that the call they wait for needs.
             if (method.Name is "Lock" or "Campaign" or "Observe" or "Watch")
             {
-                // Stop counting the call. Keep its memory reserved only if it exceeds the size that is always admitted (OwnBytes).
+                // Stop counting the call. Keep its memory reserved only if it exceeds the size that is always admitted.
                 var bytes = reservation.SmallBytes + reservation.LargeBytes;
                 budget.Leave(reservation);
-                budget.Resize(reservation, bytes > RequestMemory.OwnBytes ? bytes : 0);
+                budget.Resize(reservation, bytes > RequestMemory.AlwaysAdmittedBytes ? bytes : 0);
             }
 
             return reservation;

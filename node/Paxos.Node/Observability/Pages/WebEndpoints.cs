@@ -77,8 +77,8 @@ internal sealed class WebEndpoints
         {
             var freshStatus = await status.ReadFreshAsync(context.RequestAborted);
 
-            // With authentication enabled (NeedRights), key prefixes are shown only to callers with the web UI password.
-            var hidesPrefixes = freshStatus.Learner?.Quotas.NeedRights == true && !PageGuard.HasShownPassword(context);
+            // With authentication enabled, key prefixes are shown only to callers with the web UI password.
+            var hidesPrefixes = freshStatus.Learner?.Quotas.IsAuthEnabled == true && !PageGuard.HasShownPassword(context);
             var paxosMetrics = MetricsPage.Write(freshStatus, logs, events, hidesPrefixes);
             await WriteAsync(context, PrometheusText.ContentType, paxosMetrics + EtcdMetrics.Write(freshStatus, meters));
         };

@@ -64,8 +64,7 @@ internal static class RoleStatusMapping
         LeaseOverdueMilliseconds = learner.LeaseOverdueMilliseconds,
         StoreBytes = learner.Store.Bytes,
 
-        // Only with key-value separation (KeepsValuesApart), which stores large values in value files.
-        Values = learner.Store is { KeepsValuesApart: true, Values: var it }
+        Values = learner.Store is { SeparatesValues: true, Values: var it }
             ? new(it.Count, it.Bytes, it.CachedBytes, it.MissingCount, it.UnplacedCount, it.BlockingReads, learner.Values)
             : null,
         Operations = learner.Store.Counts,
@@ -73,7 +72,7 @@ internal static class RoleStatusMapping
         SnapshotSlot = learner.Snapshot?.Slot.Number ?? 0,
         SnapshotBytes = learner.SnapshotBytes,
         SnapshotState = learner.SnapshotState,
-        Quotas = new() { Uses = [.. learner.Store.Quotas], NeedRights = learner.Store.Access.State.IsEnabled },
+        Quotas = new() { Uses = [.. learner.Store.Quotas], IsAuthEnabled = learner.Store.Access.State.IsEnabled },
     };
 
     public static ClientStatus? ToStatus(Client? client, ClientRequests requests) => client is null ? null : new ClientStatus

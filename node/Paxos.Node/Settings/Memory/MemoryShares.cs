@@ -85,7 +85,8 @@ internal sealed record MemoryShares
         Values = options.Values with
         {
             // The threshold for moving values to value files: low enough that the store still fits in memory until that takes effect.
-            ApartBytes = Math.Min(options.Values.ApartBytes, Math.Min(options.Values.CacheBytes, StoreBytes / 4)),
+            SeparationThresholdBytes =
+                Math.Min(options.Values.SeparationThresholdBytes, Math.Min(options.Values.CacheBytes, StoreBytes / 4)),
             QueueBytes = Math.Min(options.Values.QueueBytes, QueueBytes),
         },
 

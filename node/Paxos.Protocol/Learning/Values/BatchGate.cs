@@ -115,7 +115,7 @@ internal sealed class BatchGate(BaseNode node, AppliedState state, ValueStorage 
         }
     }
 
-    private List<ColdValue>? FindUncached(Slot slot, Batch batch) => !state.Machine.Store.Values.HasCold || slot <= state.AppliedTo
+    private List<ColdValue>? FindUncached(Slot slot, Batch batch) => !state.Machine.Store.Values.HasUncached || slot <= state.AppliedTo
         ? null
         : state.Machine.Store.FindUncached(
             batch.Commands.OfType<Execute>().Select(command => StateMachine.Decode(command.Payload).Operation).OfType<Operation>(),

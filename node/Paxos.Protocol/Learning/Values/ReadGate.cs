@@ -8,7 +8,7 @@ namespace Paxos.Protocol.Learning.Values;
 internal sealed class ReadGate(AppliedState state, ValueStorage values, Func<bool> mayServe)
 {
     /// <summary>Whether every read can be served at once, because all values are in memory.</summary>
-    public bool IsOpen => !state.Machine.Store.Values.HasCold;
+    public bool IsOpen => !state.Machine.Store.Values.HasUncached;
 
     /// <summary>Whether a read needs values that are not cached.</summary>
     public bool MustWait(Operation read) => !IsOpen && state.Machine.Store.FindUncached([read], long.MaxValue).Count > 0;

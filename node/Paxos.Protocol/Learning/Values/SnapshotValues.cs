@@ -50,7 +50,7 @@ internal sealed class SnapshotValues(AppliedState state, ValueStorage values) : 
     public void Finish(SnapshotManifest manifest, IReadOnlyList<long>? addresses)
     {
         until = values.Log.End;
-        Addresses = manifest.LeavesValuesApart ? new SnapshotAddresses(addresses ?? localAddresses, ValuePlace.FileOf(until) + 1) : null;
+        Addresses = manifest.HasSeparatedValues ? new SnapshotAddresses(addresses ?? localAddresses, ValuePlace.FileOf(until) + 1) : null;
     }
 
     /// <summary>The snapshot was read from this learner's own disk.</summary>

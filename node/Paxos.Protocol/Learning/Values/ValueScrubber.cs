@@ -37,8 +37,8 @@ internal sealed class ValueScrubber(BaseNode node, AppliedState state, ValueRead
         budgetUpdatedAt = node.Now;
         isWarm |= isWarming && scan is { IsOver: true };
 
-        // HasCold: some values are not cached. Below, address 0 means that a value is not in a file yet.
-        var shouldWarm = !isWarm && Values.HasCold && Values.Bytes <= cacheBytes;
+        // Address 0 means that a value is not in a file yet.
+        var shouldWarm = !isWarm && Values.HasUncached && Values.Bytes <= cacheBytes;
         if (scan is not { IsOver: false } || shouldWarm != isWarming)
         {
             scan = Values.Scan((address, isCached, isMissing) => address != 0 && !isMissing && !(shouldWarm && isCached));

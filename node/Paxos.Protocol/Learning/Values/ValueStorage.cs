@@ -8,7 +8,7 @@ namespace Paxos.Protocol.Learning.Values;
 
 /// <summary>
 /// A learner's storage for separated values (key-value separation, as in RocksDB's BlobDB). It owns the components that write, read, cache,
-/// garbage-collect, scrub, repair and delete value files. It is idle until separation is enabled. In names, "apart" means separated, and to
+/// garbage-collect, scrub, repair and delete value files. It is idle until separation is enabled. To
 /// "place" a value is to give it a location in a file. A view is an open point-in-time read.
 /// </summary>
 internal sealed class ValueStorage
@@ -95,7 +95,7 @@ internal sealed class ValueStorage
             scrubber.Restart();
         }
 
-        if (store.KeepsValuesApart && !store.Values.IsPlacing)
+        if (store.SeparatesValues && !store.Values.IsPlacing)
         {
             store.Values.StartPlacing();
             if (store.Values.UnplacedCount > 0)
@@ -188,7 +188,7 @@ internal sealed class ValueStorage
             Collector.CountCopiedBytes(files),
             snapshotBytes + (sizeof(long) * store.Values.Count),
             node.Options.Values.FileBytes);
-        Headroom = measured.Bytes is not null && store.KeepsValuesApart ? new DiskHeadroom(Space.WritableBytes, store.Bytes) : null;
+        Headroom = measured.Bytes is not null && store.SeparatesValues ? new DiskHeadroom(Space.WritableBytes, store.Bytes) : null;
         if (store.Values.IsPlacing)
         {
             Collector.Plan(files, Space, IsDiskShort);

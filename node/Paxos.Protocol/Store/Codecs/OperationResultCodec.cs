@@ -47,8 +47,8 @@ public static class OperationResultCodec
         HashResult it =>
             writer.Kind(ResultKind.Hash).SignedVarint(it.Revision).SignedVarint(it.HashRevision).SignedVarint(it.CompactRevision)
                 .Fixed32(it.Hash),
-        StatisticsResult { ApartBytes: 0 } it => EncodeStatistics(it, writer.Kind(ResultKind.Statistics)),
-        StatisticsResult it => EncodeStatistics(it, writer.Kind(ResultKind.StatisticsWithSeparatedBytes).SignedVarint(it.ApartBytes)),
+        StatisticsResult { SeparatedBytes: 0 } it => EncodeStatistics(it, writer.Kind(ResultKind.Statistics)),
+        StatisticsResult it => EncodeStatistics(it, writer.Kind(ResultKind.StatisticsWithSeparatedBytes).SignedVarint(it.SeparatedBytes)),
         ViewResult it => EncodeView(it, writer.Kind(ResultKind.View)),
         SliceResult it => writer.Kind(ResultKind.Slice).Fixed32((uint)it.Overhang).Raw(it.Bytes.Span),
         QuotasResult it => writer.Kind(ResultKind.Quotas).QuotasResult(it),
@@ -160,7 +160,7 @@ public static class OperationResultCodec
     private static StatisticsResult DecodeStatistics(long separatedBytes, ref ByteReader reader) =>
         new(reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint(), reader.Alarms())
         {
-            ApartBytes = separatedBytes,
+            SeparatedBytes = separatedBytes,
         };
 
     private static ChangesResult DecodeChanges(ref ByteReader reader)

@@ -11,7 +11,7 @@ namespace Paxos.Protocol.Store.Engine;
 /// learner.
 /// </summary>
 /// <remarks>One thread writes. Others read <see cref="Snapshot"/>.</remarks>
-public sealed class KeyValueStore
+public sealed partial class KeyValueStore
 {
     /// <summary>The revision of an empty store, as in etcd; the first write gets 2.</summary>
     public const long FirstRevision = 1;
@@ -99,10 +99,10 @@ public sealed class KeyValueStore
     /// Whether key-value separation is enabled: large values are in value files, not in snapshots, and need not be in memory. A command in
     /// the log enables it.
     /// </summary>
-    public bool KeepsValuesApart { get; internal set; }
+    public bool SeparatesValues { get; internal set; }
 
     /// <summary>The part of <see cref="Bytes"/> that must be in memory.</summary>
-    public long IndexBytes => Bytes - (KeepsValuesApart ? Values.Bytes : 0);
+    public long IndexBytes => Bytes - (SeparatesValues ? Values.Bytes : 0);
 
     /// <summary>
     /// The maximum number of batches until the memory of compacted revisions is freed in a store of <paramref name="bytes"/>: twice that
@@ -162,9 +162,9 @@ public sealed class KeyValueStore
             QuotasOperation => ListQuotas(prefix => ReadableBy(caller).Contains(prefix.From, prefix.RangeEnd)),
             ReplicaOperation step => replication.Run(step, alarms.Active.Count > 0, untilRevision),
             HashOperation hash => Current().Hash(hash.Revision),
-            // The size without history. ApartBytes is the part that is stored in value files.
+            // The size without history.
             StatisticsOperation { OmitsHistory: true } =>
-                ReadStatistics() with { Bytes = Bytes - keys.Bytes + keys.LiveBytes, ApartBytes = 0 },
+                ReadStatistics() with { Bytes = Bytes - keys.Bytes + keys.LiveBytes, SeparatedBytes = 0 },
             StatisticsOperation => ReadStatistics(),
             ViewOperation => new FailedResult(StoreError.Malformed, "A view is read outside the log."),
             _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
@@ -388,7 +388,7 @@ public sealed class KeyValueStore
     }
 
     private StatisticsResult ReadStatistics() =>
-        new(Revision, CompactRevision, KeyCount, Bytes, alarms.Active) { ApartBytes = Bytes - IndexBytes };
+        new(Revision, CompactRevision, KeyCount, Bytes, alarms.Active) { SeparatedBytes = Bytes - IndexBytes };
 
     private OperationResult Grant(GrantLeaseOperation grant)
     {

@@ -45,7 +45,7 @@ public static class OriginStep
 
         // Whether large values go to value files is decided from the content alone, because learners may have reached this state from
         // different backups.
-        store.KeepsValuesApart = store.Values.Bytes > ValueLimits.ApartBytesDefault;
+        store.SeparatesValues = store.Values.Bytes > ValueLimits.SeparationThresholdBytesDefault;
     }
 
     /// <summary>Completes the restore with the cluster time and token signing key of the batch that has the restore command.</summary>

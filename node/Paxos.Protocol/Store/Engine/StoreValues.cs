@@ -48,7 +48,7 @@ public sealed class StoreValues
     /// <summary>The value log; null if the store has none.</summary>
     internal ValueLog? Log { get; private set; }
 
-    internal bool HasCold => CachedBytes < Bytes;
+    internal bool HasUncached => CachedBytes < Bytes;
 
     /// <summary>Whether new large values are appended to the value log.</summary>
     internal bool IsPlacing => arena.Values.Placing is not null;

@@ -10,7 +10,7 @@ namespace Paxos.Protocol.Store.Views;
 /// key changes at most once per revision (rule M1 in protocol.md): each operation saw a key as it was either before or after the
 /// transaction.
 /// </remarks>
-public sealed class CutAnswer
+public sealed partial class CutAnswer
 {
     private readonly Operation operation;
     private readonly OperationResult result;
@@ -48,7 +48,7 @@ public sealed class CutAnswer
     private long RevisionBefore => HasWritten ? Revision - 1 : Revision;
 
     /// <summary>Whether a result lacks keys that its operation asked for.</summary>
-    public static bool IsCut(Operation operation, OperationResult result) => (operation, result) switch
+    public static bool IsTruncated(Operation operation, OperationResult result) => (operation, result) switch
     {
         (RangeOperation range, RangeResult read) => read.More && (range.Limit <= 0 || read.KeyValues.Count < range.Limit),
         (DeleteRangeOperation delete, DeletedResult deleted) => delete.ReturnsPrevious && deleted.Previous.Count < deleted.Deleted,
@@ -94,9 +94,9 @@ public sealed class CutAnswer
         {
             (PutOperation { ReturnsPrevious: true } put, WrittenResult { Previous: null } written) =>
                 written with { Previous = FillPrevious(new KeyRange(put.Key, default), Scan.KeysField, resolver).FirstOrDefault() },
-            (DeleteRangeOperation delete, DeletedResult deleted) when IsCut(delete, deleted) =>
+            (DeleteRangeOperation delete, DeletedResult deleted) when IsTruncated(delete, deleted) =>
                 deleted with { Previous = FillPrevious(new KeyRange(delete.Key, delete.RangeEnd), Scan.DeletedKeysField, resolver) },
-            (RangeOperation range, RangeResult read) when IsCut(range, read) => Fill(range, read, resolver),
+            (RangeOperation range, RangeResult read) when IsTruncated(range, read) => Fill(range, read, resolver),
             _ => innerResult,
         };
         writesDone += FindWrites(inner, innerResult).Count();

@@ -155,10 +155,10 @@ internal sealed partial class StoreCompactor(
         lastMemoryLimit = capacity.Memory?.Bytes;
     }
 
-    // After a write was refused by a prefix quota (IsFollowed), polls the usage to notice when there is space again.
+    // After a write was refused by a prefix quota, polls the usage to notice when there is space again.
     private async Task RefreshPrefixQuotasAsync(CancellationToken cancellationToken)
     {
-        if (writes.Read(control => control.Prefix.IsFollowed))
+        if (writes.Read(control => control.Prefix.IsTracked))
         {
             var read = await store.RunAsync<QuotasResult>(
                 Credentials.Node, new QuotasOperation(), RequestKind.SerializableRead, cancellationToken);
@@ -260,10 +260,9 @@ internal sealed partial class StoreCompactor(
 
     private void EndCheck(SizeCheck check, StatisticsResult? statistics)
     {
-        // ApartBytes is the size of the values kept in files on disk rather than in memory.
         StoreSize? size = statistics is null
             ? null
-            : new(statistics.Bytes, statistics.ApartBytes, statistics.Alarms.Any(alarm => alarm.Kind == AlarmKind.StoreFull));
+            : new(statistics.Bytes, statistics.SeparatedBytes, statistics.Alarms.Any(alarm => alarm.Kind == AlarmKind.StoreFull));
         writes.Update(control => control.Credit.EndCheck(check, size));
         UpdateEffectiveQuota();
     }

@@ -67,8 +67,8 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
             return ResponseWriter.EndCall<TResponse>(context);
         }
 
-        // IsCut: the learner truncated the result. An outline is the result without the keys that are still to be streamed.
-        if (result is ViewResult || CutAnswer.IsCut(operation, result))
+        // An outline is the result without the keys that are still to be streamed.
+        if (result is ViewResult || CutAnswer.IsTruncated(operation, result))
         {
             var opened = result as ViewResult;
             var truncated = new CutAnswer(operation, opened?.Outline ?? result, header.Revision);
@@ -97,7 +97,7 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
         }
 
         var header = store.HeaderAt(StoreGateway.RevisionOf(result));
-        if (result is RangeResult small && !CutAnswer.IsCut(range, small))
+        if (result is RangeResult small && !CutAnswer.IsTruncated(range, small))
         {
             await target.WriteAsync(new() { RangeResponse = EtcdResponses.ToResponse(small, header) }, context.CancellationToken);
             return;
