@@ -1,5 +1,3 @@
-using System.Formats.Tar;
-using System.IO.Compression;
 using Grpc.Net.Client;
 using Paxos.Node.Tests.Archiving;
 using Paxos.Node.Tests.Processes;
@@ -29,7 +27,7 @@ public sealed class ReleasedDataTests
         }
 
         await using var cluster = Place();
-        await UnpackAsync(tarFile, cluster);
+        await DataTarball.ExtractAsync(tarFile, cluster);
         if (Version.Parse(version) >= FirstWithArchive)
         {
             Assert.All(cluster.Of("learner"), learner => Assert.NotEmpty(LargeValues.FilesOf(learner)));
@@ -73,7 +71,7 @@ public sealed class ReleasedDataTests
         await cluster.UntilArchivedAsync();
         await File.WriteAllTextAsync(contents, await store.DescribeAsync());
         await Task.WhenAll(cluster.Nodes.Select(node => node.KillAsync()));
-        await PackAsync(cluster, tarFile);
+        await DataTarball.CreateAsync(tarFile, cluster, ArchiveOf(cluster));
     }
 
     // One node with all roles and one for each role with a disk, for a node with several roles keeps each in a folder of its own.
@@ -90,31 +88,7 @@ public sealed class ReleasedDataTests
             ["journalSegmentMebibytes: 4", "snapshotMebibytes: 1", $"archive: {folder}/{ArchiveFolder}", .. settings]);
     }
 
-    // It has a folder for each node, and the archive.
-    private static string DataOf(ProcessCluster cluster) => Path.GetDirectoryName(cluster.Nodes[0].DataFolder)!;
-
-    private static string ArchiveOf(ProcessCluster cluster) => Path.Combine(DataOf(cluster), ArchiveFolder);
+    private static string ArchiveOf(ProcessCluster cluster) => Path.Combine(DataTarball.RootOf(cluster), ArchiveFolder);
 
     private static GrpcChannel Connect(ProcessCluster cluster) => GrpcChannel.ForAddress($"http://{cluster.Clients[0].Endpoint}");
-
-    private static async Task PackAsync(ProcessCluster cluster, string tarFile)
-    {
-        await using var file = File.Create(tarFile);
-        await using var compressed = new GZipStream(file, CompressionLevel.SmallestSize);
-        await using var entries = new TarWriter(compressed);
-        foreach (var folder in cluster.Nodes.Select(node => node.DataFolder).Append(ArchiveOf(cluster)))
-        {
-            foreach (var path in Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories))
-            {
-                await entries.WriteEntryAsync(path, Path.GetRelativePath(DataOf(cluster), path));
-            }
-        }
-    }
-
-    private static async Task UnpackAsync(string tarFile, ProcessCluster cluster)
-    {
-        await using var file = File.OpenRead(tarFile);
-        await using var compressed = new GZipStream(file, CompressionMode.Decompress);
-        await TarFile.ExtractToDirectoryAsync(compressed, DataOf(cluster), overwriteFiles: false);
-    }
 }

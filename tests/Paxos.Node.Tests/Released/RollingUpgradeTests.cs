@@ -28,13 +28,8 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         await using var cluster = new ProcessCluster(last, new ClusterShape(), settings);
         cluster.StartMissing();
         await cluster.UntilReadyAsync();
-
-        // If both learners of 0.5.0 begin an archive at once, as on a busy machine, one deletes the parts of the other's first backup.
-        await cluster["learner2"].StopAsync();
         await LargeValues.WriteAsync(cluster.Clients[0], Count, round: 1);
         await cluster.ControlAsync("backup", "now", "--wait");
-        cluster.StartMissing();
-        await cluster.UntilReadyAsync();
         await using var leases = await HeldLeases.GrantAsync(cluster.Clients);
 
         // A new client node meets old learners, a new uploader an old leader, and an old learner a new leader. Then all go back.
@@ -160,7 +155,6 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         await Assert.ThrowsAsync<RpcException>(() => first.AppendAsync("plaintext"));
     }
 
-    // 0.5.0 dates a write a little late, but not after its upload.
     private static async Task<(DateTimeOffset Date, long Revision)> MarkPointInTimeAsync(ProcessCluster cluster)
     {
         await cluster.UntilArchivedAsync();
