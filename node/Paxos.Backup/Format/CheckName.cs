@@ -31,9 +31,14 @@ public enum CheckKind
 /// A verification record, stored as an object name. It covers the slots <paramref name="From"/> to <paramref name="To"/>, which are equal
 /// for a single backup.
 /// </summary>
-public sealed record CheckName(Slot From, Slot To, DateTimeOffset Date, CheckKind Kind)
+public sealed partial record CheckName(Slot From, Slot To, DateTimeOffset Date, CheckKind Kind)
 {
-    public bool IsGood => Kind == CheckKind.Good;
+    public bool IsGood
+    {
+        get => Kind == CheckKind.Good;
+        [Obsolete("Use Kind.")]
+        init => Kind = value ? CheckKind.Good : CheckKind.Bad;
+    }
 
     /// <summary>Whether this is the outcome of a completed verification.</summary>
     public bool IsResult => Kind is CheckKind.Good or CheckKind.Bad;

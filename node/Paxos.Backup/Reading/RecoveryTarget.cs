@@ -36,4 +36,8 @@ public sealed record RecoveryTarget
         var earlier = included.FindAll(name => name.Slot <= SlotMin || !(name.Revision >= Revision));
         return earlier.Count > 0 || SlotMin > Slot.None ? earlier : [.. included.Where(name => name.Revision == Revision).Take(1)];
     }
+
+    /// <summary>A slot, a revision, or a revision that follows a slot.</summary>
+    internal static RecoveryTarget Of(Slot? slot, long? revision) =>
+        revision is null && slot is { } exact ? Of(exact) : new RecoveryTarget { SlotMin = slot ?? Slot.None, Revision = revision };
 }

@@ -9,7 +9,7 @@ namespace Paxos.Backup.Reading;
 /// and log of one timeline of a cluster.
 /// </summary>
 /// <param name="Targets">Where the replay stops. There are several candidates only with an <see cref="Ambiguity"/>.</param>
-public sealed record RestorePlan(RestorePoint Point, History History, IReadOnlyList<RecoveryTarget> Targets)
+public sealed partial record RestorePlan(RestorePoint Point, History History, IReadOnlyList<RecoveryTarget> Targets)
 {
     // Even an idle cluster commits a log entry every 20 s, so a point this soon after the last write is still accepted.
     private static readonly TimeSpan IdleTimeMax = TimeSpan.FromMinutes(1);
@@ -76,9 +76,7 @@ public sealed record RestorePlan(RestorePoint Point, History History, IReadOnlyL
     private static RestorePlan? FindByPosition(List<History> lineage, RestorePoint point)
     {
         var slot = point.Backup is { } title ? lineage[0].Bases.First(name => name.Title == title).Slot : point.Slot;
-        var target = point.Revision is null && slot is { } exact
-            ? RecoveryTarget.Of(exact)
-            : new RecoveryTarget { SlotMin = slot ?? Slot.None, Revision = point.Revision };
+        var target = RecoveryTarget.Of(slot, point.Revision);
 
         // Slot numbers are not comparable between clusters, so a slot is looked up only in the selected cluster's timelines.
         return lineage.Where(history => slot is null || history.Id.ClusterId == lineage[0].Id.ClusterId)

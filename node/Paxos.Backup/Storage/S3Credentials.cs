@@ -6,9 +6,9 @@ namespace Paxos.Backup.Storage;
 /// Credentials that are fetched and renewed only by <see cref="Refresh"/>, on its caller's thread. Left to itself the S3 library does that
 /// with blocking calls on the thread pool, which serves a node's requests.
 /// </summary>
-internal sealed class S3Credentials(CredentialChain chain) : AWSCredentials
+internal sealed class S3Credentials(Func<AWSCredentials> findSource) : AWSCredentials
 {
-    private readonly Lazy<AWSCredentials> source = new(chain.Find);
+    private readonly Lazy<AWSCredentials> source = new(findSource);
     private volatile ImmutableCredentials? current;
 
     /// <summary>Gets credentials from a provider, blocking the calling thread.</summary>

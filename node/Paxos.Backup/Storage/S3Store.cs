@@ -7,7 +7,7 @@ using Amazon.S3.Model;
 namespace Paxos.Backup.Storage;
 
 /// <summary>An object store in a bucket of S3 or an S3-compatible service.</summary>
-public sealed class S3Store : IObjectStore
+public sealed partial class S3Store : IObjectStore
 {
     /// <summary>The timeout of one call, including retries. An 8 MiB object then needs at least 140 KiB/s.</summary>
     internal static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(60);
@@ -36,7 +36,7 @@ public sealed class S3Store : IObjectStore
         server = endpoint ?? "Amazon S3";
         transport = new S3Transport(CallTimeout, S3Trust.Create(settings));
         var tokens = new TokenService(settings, settings.Region ?? location.Region, transport, cancellationToken);
-        credentials = new S3Credentials(new CredentialChain(settings, tokens));
+        credentials = new S3Credentials(new CredentialChain(settings, tokens).Find);
 
         // Several S3-compatible services reject the SDK's newer checksums, and every archive object contains its own checksum.
         var config = new AmazonS3Config

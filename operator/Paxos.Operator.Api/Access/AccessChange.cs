@@ -4,7 +4,7 @@ namespace Paxos.Operator.Api.Access;
 
 /// <summary>One call of etcd's Auth service. It holds no password, so it can be printed.</summary>
 /// <param name="Text">What it does, such as <c>add the user billing</c>.</param>
-public abstract record AccessChange(string Text)
+public abstract partial record AccessChange(string Text)
 {
     /// <summary>
     /// Returns the ordered calls that reconcile root and the listed users and roles with the spec. Grants precede revocations, and

@@ -9,7 +9,7 @@ namespace Paxos.Operator.Api.Nodes;
 /// </summary>
 public static partial class NodeArchive
 {
-    private const string KeysEntry = "keys";
+    internal const string KeysEntry = "keys";
 
     public static IEnumerable<(string Path, DestinationSpec Place)> DestinationsOf(ClusterSpec spec)
     {
