@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Paxos.Node.Disk.Linux;
 
 namespace Paxos.Node.Tests.Disk;
@@ -17,11 +18,22 @@ public sealed class WakeSignalTests
     [Fact]
     public void One_signal_ends_one_wait()
     {
-        signal.Wake();
-        signal.Wake();
-        signal.Wait(Timeout.InfiniteTimeSpan);
+        const int Waits = 20;
+        var timeout = TimeSpan.FromMilliseconds(5);
+        for (var wake = 0; wake <= Waits; wake++)
+        {
+            signal.Wake();
+        }
 
-        signal.Wait(TimeSpan.FromMilliseconds(1)); // The time ends this wait.
+        signal.Wait(Timeout.InfiniteTimeSpan);
+        var watch = Stopwatch.StartNew();
+        for (var wait = 0; wait < Waits; wait++)
+        {
+            signal.Wait(timeout);
+        }
+
+        // A signal that stayed set, or wakes that added up, would end all of these waits at once. An interrupt may end a few early.
+        Assert.InRange(watch.Elapsed, timeout * Waits / 2, TimeSpan.MaxValue);
     }
 
     /// <summary>Each thread sleeps until the other has woken it, so a single signal that is lost stops both for ever.</summary>
