@@ -6,7 +6,7 @@ from pathlib import Path
 
 from sources import FOLDERS, files_in, run, text_of
 
-USER_WORDS_MAX = 20_000
+PAGE_WORDS_MAX = 2_500
 INDEXES = (Path("docs/README.md"), Path("docs/internals/README.md"))
 
 LINK = re.compile(r"\]\(([^)\s]+)\)")
@@ -67,9 +67,10 @@ def excerpts_are_current() -> Iterator[str]:
 
 
 def pages_for_users_stay_short() -> Iterator[str]:
-    words = sum(len(text_of(page).split()) for page in files_in(["docs/start", "docs/develop", "docs/operate"], ".md"))
-    if not 0 < words <= USER_WORDS_MAX:
-        yield f"The pages for users may have {USER_WORDS_MAX} words, and have {words}. Move details to docs/reference."
+    for page in files_in(["docs/start", "docs/develop", "docs/operate"], ".md"):
+        words = len(text_of(page).split())
+        if words > PAGE_WORDS_MAX:
+            yield f"{page} may have {PAGE_WORDS_MAX} words, and has {words}. Split it by task, or move details to docs/reference."
 
 
 run(links_resolve, pages_that_code_names_exist, pages_are_indexed, excerpts_are_current, pages_for_users_stay_short)
