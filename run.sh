@@ -25,6 +25,9 @@ More options, such as --timeout 90s or -o json, are those of 'paxosctl local'.
 USAGE
 }
 
+# shellcheck source=build/programs.sh
+source "$(dirname "${BASH_SOURCE[0]}")/build/programs.sh"
+
 build=find_or_build_programs
 words=()
 for word in "$@"; do
@@ -51,6 +54,5 @@ case ${1:-} in
 esac
 
 cd "$(dirname "${BASH_SOURCE[0]}")"
-source build/programs.sh
 "$build" "$PWD"
 exec "$PROGRAMS/paxosctl/paxosctl" local "$verb" "$@"

@@ -7,26 +7,48 @@
 #
 # Every build starts from scratch. An incremental one compares the times of files, which are wrong after files were moved or restored.
 
+# This runs as the file is sourced, before anything that the shell or the programs of another system would fail on.
+check_system() {
+  local system
+  system=$(uname -sm)
+  if [[ $system != 'Linux x86_64' && $system != 'Linux aarch64' ]]; then
+    echo "PaxosOperator needs Linux on x86_64 or aarch64, and this is $system. Use a Linux virtual machine or container." >&2
+    return 1
+  elif ((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] < 404)); then
+    echo "The scripts need bash 4.4 or later, and this is $BASH_VERSION. Put a newer one on the PATH." >&2
+    return 1
+  fi
+}
+check_system || exit
+
+# Prints the folder of the SDK 10.0 that a 'dotnet' has, and fails if it has none.
+sdk_folder_of() {
+  local pattern=$'\n''10\.0\.[^[:space:]]+( \[([^]]*)\])?'
+  [[ $'\n'$("$1" --list-sdks 2> /dev/null) =~ $pattern ]] && echo "${BASH_REMATCH[2]}"
+}
+
+# Sets DOTNET. A link is not resolved, because a launcher such as the snap's chooses the program by the name that it is called with.
 find_dotnet() {
-  local candidate
-  for candidate in "${DOTNET_ROOT:+$DOTNET_ROOT/dotnet}" "$(command -v dotnet || true)" "$HOME/.dotnet/dotnet" \
+  local candidate found="'dotnet' was not found"
+  for candidate in "${DOTNET_ROOT:+$DOTNET_ROOT/dotnet}" "$(command -v dotnet || true)" "${HOME:-}/.dotnet/dotnet" \
     /usr/share/dotnet/dotnet /usr/lib/dotnet/dotnet /usr/local/share/dotnet/dotnet; do
-    if [[ -n $candidate && -x $candidate ]]; then
-      DOTNET=$(readlink -f "$candidate")
+    [[ -x $candidate ]] || continue
+    if SDK_FOLDER=$(sdk_folder_of "$candidate"); then
+      DOTNET=$candidate
       return
     fi
+    found="$candidate does not have it"
   done
-  echo "The .NET SDK 10 is needed, and 'dotnet' was not found. Get it so:" >&2
+  echo "The .NET SDK 10.0 is needed, and $found. Get it so:" >&2
   echo "  curl -sSL https://dot.net/v1/dotnet-install.sh | bash -s -- --channel 10.0" >&2
-  echo "or from your distribution (Debian, Ubuntu: package dotnet-sdk-10.0)." >&2
+  echo "or, on Ubuntu 24.04 and later, by: apt-get install dotnet-sdk-10.0" >&2
   return 1
 }
 
 # The programs find the runtime of an SDK in a home folder only by DOTNET_ROOT.
 export_dotnet_root() {
-  if [[ -d $(dirname "$DOTNET")/shared ]]; then
-    DOTNET_ROOT=$(dirname "$DOTNET")
-    export DOTNET_ROOT
+  if [[ -n $SDK_FOLDER ]]; then
+    export DOTNET_ROOT=${SDK_FOLDER%/*}
   fi
   # MSBuild's helper processes would stay, and keep inherited files open, such as a lock.
   export DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_CLI_USE_MSBUILD_SERVER=0 MSBUILDDISABLENODEREUSE=1

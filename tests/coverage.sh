@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Line and branch coverage of the product by the tests without an area: coverage.sh [SUITE…]. See docs/internals/writing-tests.md.
+# Line and branch coverage of the product by the tiers quick and slow: coverage.sh [SUITE…]. See docs/internals/writing-tests.md.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 source build/programs.sh
@@ -23,6 +23,7 @@ rm -rf "$REPORT"
 failed=()
 for suite in "$@"; do
   "$DOTNET" test "tests/Paxos.$suite.Tests" --configuration Release --verbosity quiet --logger 'console;verbosity=minimal' \
+    --filter 'Area!=node&Area!=etcd&Area!=kubernetes' \
     -p:RunAnalyzers=false --settings tests/coverage.runsettings \
     --results-directory "$REPORT/suites/$suite" || failed+=("$suite")
 done

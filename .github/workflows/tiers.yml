@@ -30,14 +30,14 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        tier: [quick, node, etcd, kubernetes, swarm, packages]
+        tier: [quick, slow, node, etcd, kubernetes, swarm, packages]
     steps:
       - uses: actions/checkout@v7
         with:
           # The rolling upgrades build earlier releases, and the packages' tests clone the repository.
           fetch-depth: 0
           persist-credentials: false
-      - run: .github/debian/run ./test.sh ${{ inputs.long && '--long' || '' }} ${{ matrix.tier }}
+      - run: .github/debian/run ./test.sh --strict ${{ inputs.long && '--long' || '' }} ${{ matrix.tier }}
         # Below the job's limit, so that the results of a run that hangs are kept.
         timeout-minutes: ${{ inputs.long && 180 || 60 }}
       - if: failure()

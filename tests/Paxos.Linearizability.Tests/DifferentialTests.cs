@@ -35,6 +35,7 @@ public sealed class DifferentialTests
     [InlineData("a call moved in time")]
     [InlineData("a write left out")]
     [InlineData("an answer withheld")]
+    [Trait("Area", "slow")]
     public void Both_checks_say_the_same_of_changed_histories(string change)
     {
         var violations = 0;

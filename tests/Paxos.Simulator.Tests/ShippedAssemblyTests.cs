@@ -26,6 +26,7 @@ public sealed class ShippedAssemblyTests
 
     // Otherwise the tests above would pass because they look in the wrong way.
     [Theory]
+    [Trait("Area", "node")]
     [InlineData("PlantedBug")]
     [InlineData("SkipsPhase1")]
     public void The_simulators_program_has_them(string word)

@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace Paxos.Simulator.Tests;
 
-/// <summary>The simulator's program, which was built with the planted bugs in its core.</summary>
+/// <summary>The simulator's program with the planted bugs, which <c>./test.sh node</c> builds.</summary>
 internal static class SimulatorProgram
 {
     /// <summary>Where it is, in the build that these tests are of.</summary>
@@ -11,7 +11,8 @@ internal static class SimulatorProgram
     /// <summary>Runs it to its end.</summary>
     public static (int ExitCode, string Output) Run(params string[] arguments)
     {
-        var start = new ProcessStartInfo("dotnet") { RedirectStandardOutput = true, RedirectStandardError = true };
+        Assert.True(File.Exists(Path), $"{Path} is missing. Build tests/Paxos.Simulator.Planted first.");
+        var start = new ProcessStartInfo(Environment.ProcessPath!) { RedirectStandardOutput = true, RedirectStandardError = true };
         start.ArgumentList.Add(Path);
         foreach (var argument in arguments)
         {
@@ -28,8 +29,8 @@ internal static class SimulatorProgram
 
     private static string Find()
     {
+        const string Project = "Paxos.Simulator.Planted";
         var framework = new DirectoryInfo(AppContext.BaseDirectory);
-        return System.IO.Path.Combine(
-            Repository.Root, "tests", "Paxos.Simulator", "bin", framework.Parent!.Name, framework.Name, "Paxos.Simulator.dll");
+        return System.IO.Path.Combine(Repository.Root, "tests", Project, "bin", framework.Parent!.Name, framework.Name, $"{Project}.dll");
     }
 }

@@ -9,6 +9,8 @@ try
         case SimulatorMode.Help:
             Console.WriteLine(SimulatorArguments.Usage);
             return 0;
+        case SimulatorMode.Mutations when SeedRun.Mutations.Count == 0:
+            throw new FormatException(SimulatorArguments.NoPlantedBugs);
         case SimulatorMode.Mutations:
             return new MutationGate(Console.Out, Console.Error).Run(arguments);
         case SimulatorMode.Minimise:

@@ -31,7 +31,7 @@ if [[ ! -d $FOLDER ]]; then
     mv "$SOURCES/artifacts/paxos-node" "$FOLDER"
   else
     "$DOTNET" build "$SOURCES/$PROGRAM/Paxos.${PROGRAM^}" --configuration Release --nologo -v quiet -p:RunAnalyzers=false \
-      -p:UseSharedCompilation=true "-p:SharedCompilationId=$COMPILER" >&2 9>&-
+      -p:TreatWarningsAsErrors=false -p:UseSharedCompilation=true "-p:SharedCompilationId=$COMPILER" >&2 9>&-
     mv "$SOURCES/$PROGRAM/Paxos.${PROGRAM^}/bin/Release/net10.0" "$FOLDER"
   fi
 fi

@@ -11,6 +11,8 @@ result_files=()
 omissions=()
 # Precedes the command of each suite, such as 'nice'.
 priority=()
+# Identifies the sources, options and seed of this run. With $continues, a suite that has passed with the same is counted, not run.
+fingerprint=
 # Ends a suite that hangs. It includes the wait in a queue.
 SUITE_SECONDS_MAX=2400
 [[ ${PAXOS_LONG_TESTS:-} != 1 ]] || SUITE_SECONDS_MAX=7200
@@ -128,25 +130,43 @@ count_program() {
   fi
 }
 
+has_passed() {
+  [[ -n $fingerprint ]] && grep -qsxF "0 $fingerprint" "$RESULTS/$1.status"
+}
+
 # Starts a suite. Arguments: its name and its command.
 start() {
   local name=$1
   shift
+  if [[ -n ${continues:-} ]] && has_passed "$name"; then
+    say "$name has passed before"
+    running[$name]=
+    return
+  fi
   say "Starting $name"
+  rm -rf "${RESULTS:?}/$name" "$RESULTS/$name.status"
   : > "$RESULTS/$name.txt"
-  # The suite notes its own start, because it may have to wait for its turn.
-  # shellcheck disable=SC2016 # The inner shell expands them.
-  timeout --kill-after=30 "$SUITE_SECONDS_MAX" "${priority[@]}" sh -c 'date +%s > "$0" && exec "$@"' "$RESULTS/$name.start" "$@" \
+  timeout --kill-after=30 "$SUITE_SECONDS_MAX" "${priority[@]}" tests/Shared/record-suite.sh "$RESULTS/$name" "$fingerprint" "$@" \
     < /dev/null >> "$RESULTS/$name.txt" 2>&1 &
   running[$name]=$!
 }
 
+end_suites() {
+  jobs -pr | xargs --no-run-if-empty kill 2> /dev/null
+}
+
 # Shows the output of a suite until it ends, and counts its result.
 finish() {
-  local name=$1 status
-  tail --lines=+1 --follow --sleep-interval=0.2 --pid="${running[$name]}" "$RESULTS/$name.txt"
-  wait "${running[$name]}"
-  status=$?
+  local name=$1 status failed_before=$failed
+  # The process id of a suite that has ended may be another's by now, and bash then forgets its exit code.
+  if [[ -s $RESULTS/$name.status ]]; then
+    cat "$RESULTS/$name.txt"
+    read -r status _ < "$RESULTS/$name.status"
+  else
+    tail --lines=+1 --follow --sleep-interval=0.2 --pid="${running[$name]}" "$RESULTS/$name.txt"
+    wait "${running[$name]}"
+    status=$?
+  fi
   unset "running[$name]"
   # One that ran beside others may have ended long before, with its last line.
   times+=($(($(stat --format %Y "$RESULTS/$name.txt") - $(< "$RESULTS/$name.start"))) "$name")
@@ -154,6 +174,10 @@ finish() {
     count_tests "$name" "$status"
   else
     count_program "$name" "$status"
+  fi
+  # A suite can fail, or leave something out, and still exit with 0.
+  if [[ $failed -ne $failed_before ]] || grep -q '^skipped:' "$RESULTS/$name.txt"; then
+    rm -f "$RESULTS/$name.status"
   fi
 }
 

@@ -4,7 +4,7 @@
 
 readonly SOLUTION=PaxosOperator.sln
 readonly COMPILER=paxos-$$-tests
-readonly WITHOUT_AREA='Area!=node&Area!=kubernetes'
+readonly WITHOUT_AREA='Area!=slow&Area!=node&Area!=kubernetes'
 # For what only computes: one collection for each 128 MiB. Nodes read these variables too, and must be tested without them.
 readonly FEW_COLLECTIONS=(DOTNET_gcConcurrent=0 DOTNET_GCgen0size=8000000)
 
@@ -32,16 +32,30 @@ goes_on() {
 # The gate always has the same seeds, so that it fails only for the change under test.
 choose_seed() {
   if is_long; then
+    [[ -z $continues || ! -s $RESULTS/seed ]] || : "${PAXOS_SEED:=$(< "$RESULTS/seed")}"
     export PAXOS_SEED=${PAXOS_SEED:-$((1 + (RANDOM * 32768 + RANDOM) % 999999999))}
+    echo "$PAXOS_SEED" > "$RESULTS/seed"
     say "PAXOS_SEED=$PAXOS_SEED repeats the seeds of this run."
   fi
   : "${PAXOS_SEED:=1}"
 }
 
+# Uncommitted changes count, so that the parts of a continued run have all tested the same.
+take_fingerprint() {
+  local sources
+  if git ls-files --error-unmatch test.sh > /dev/null 2>&1; then
+    sources=$(git ls-files -z --cached --others --exclude-standard | sort -z | xargs -0 sha256sum 2> /dev/null | sha256sum)
+    fingerprint="${sources%% *} seed=$PAXOS_SEED long=${PAXOS_LONG_TESTS:-} strict=${PAXOS_STRICT:-}"
+  fi
+  if [[ -n $continues ]] && ! { [[ -n $fingerprint ]] && grep -qsxF "0 $fingerprint" "$RESULTS"/*.status; }; then
+    say "No suite has passed in this git checkout with the same sources and options, so all of them run."
+  fi
+}
+
 # Prints the solution, or a filter of it with the projects that the areas run.
 projects_to_build() {
   local names=() filter=artifacts/areas.slnf
-  if has_tier quick; then
+  if has_tier quick || has_tier slow; then
     echo "$SOLUTION"
     return
   fi
@@ -55,6 +69,11 @@ projects_to_build() {
   echo "$filter"
 }
 
+compile() {
+  bounded 1200 "$DOTNET" build "$@" --configuration Release --nologo -v quiet \
+    -p:UseSharedCompilation=true "-p:SharedCompilationId=$COMPILER"
+}
+
 # The areas test the programs as they are shipped. Their build leaves a core idle much of the time, so the tests' own build runs beside it,
 # and then all that only computes.
 build() {
@@ -66,8 +85,7 @@ build() {
   say "Building"
   { ! has_area || build_programs "$PWD"; } &
   programs=$!
-  bounded 1200 "$DOTNET" build "$projects" --configuration Release --no-restore --nologo -v quiet \
-    -p:UseSharedCompilation=true "-p:SharedCompilationId=$COMPILER"
+  compile "$projects" --no-restore && { ! has_tier node || compile tests/Paxos.Simulator.Planted -p:RestoreLockedMode=true; }
   status=$?
   end_compiler "$COMPILER"
   [[ $status -ne 0 ]] || has_tier quick || start_computing
@@ -78,7 +96,6 @@ build() {
 # Arguments: the tier, the project, and a filter if it has tests of other tiers.
 start_tests() {
   local name=$1-$2
-  rm -rf "${RESULTS:?}/$name"
   start "$name" "$DOTNET" test "$(assembly_of "$2")" --nologo ${3:+--filter "$3"} --logger 'console;verbosity=quiet' \
     --blame-hang-timeout 10m --blame-hang-dump-type none --logger "trx;LogFileName=$name.trx" --results-directory "$RESULTS/$name"
 }
@@ -142,19 +159,29 @@ start_last_release() {
   start "last-release-$1" sh -c "tests/Shared/released-node.sh $version $1 && echo '1 passed, 0 failed'"
 }
 
+suites_with_slow_tests() {
+  grep -rlF --include '*.cs' 'Trait("Area", "slow")' tests/*.Tests | cut -d / -f 2 | sort -u
+}
+
 # Whatever the areas have to compile or simulate takes the time that real nodes leave idle.
 start_computing() {
-  local seeds=3
+  local name seeds=3
   ! is_long || seeds=300
   priority=(chrt --idle 0 env "${FEW_COLLECTIONS[@]}")
   ! has_tier packages || start packaging tests/packages/prepare.sh
   ! has_tier node || start_last_release node
   ! { has_tier kubernetes && is_long; } || start_last_release native
   queue_in first
+  if has_tier slow; then
+    start released-api tests/api/check.sh
+    for name in $(suites_with_slow_tests); do
+      [[ $name == Paxos.Node.Tests ]] || start_tests slow "$name" Area=slow
+    done
+  fi
   ! has_tier etcd || start sample-linters tests/samples/lint.sh
   if has_tier node; then
     start_seeds "$seeds" node
-    start mutations "$DOTNET" "$(assembly_of Paxos.Simulator)" --mutations --known-seeds tests/Paxos.Simulator/Caught.txt
+    start mutations "$DOTNET" "$(assembly_of Paxos.Simulator.Planted)" --mutations --known-seeds tests/Paxos.Simulator/Caught.txt
     start_tests node Paxos.Simulator.Tests Area=node
   fi
   priority=()
@@ -176,7 +203,6 @@ test_node() {
 }
 
 test_node_and_swarm() {
-  ! has_tier quick || start_computing
   ! has_tier swarm || start swarm-engine tests/swarm/engine.sh
   wait_if_long
   ! has_tier node || test_node
@@ -212,6 +238,7 @@ test_pods_and_packages() {
   if has_tier packages && goes_on; then
     run packages tests/packages/packages.sh
     ! is_long || run operator-image tests/operator/image.sh
+    ! is_long || run oldest-sdk tests/packages/oldest-sdk.sh
   fi
 }
 
@@ -228,14 +255,22 @@ test_areas() {
 }
 
 run_tiers() {
-  ! has_tier text || run text tests/checks/checks.sh
-  { has_tier quick || has_area; } && goes_on || return 0
   choose_seed
+  take_fingerprint
+  ! has_tier text || run text tests/checks/checks.sh
+  { has_tier quick || has_tier slow || has_area; } && goes_on || return 0
+  [[ ${PAXOS_STRICT:-} == 1 ]] || omissions+=("The analyzers did not run. The gate runs them, and so does --strict.")
   if ! { find_dotnet && export_dotnet_root && build; }; then
     fail_suite "the build"
     return
   fi
-  ! has_tier quick || test_quick
-  has_area && goes_on || return 0
-  test_areas
+  if has_tier quick; then
+    test_quick
+    goes_on || return 0
+    start_computing
+  fi
+  # These have servers and timeouts, so they keep the normal priority.
+  ! has_tier slow || start_tests slow Paxos.Node.Tests Area=slow
+  ! has_area || test_areas
+  finish_all
 }

@@ -6,6 +6,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit
 source build/kubernetes-tools.sh
 source tests/Shared/checks.sh
 source tests/Shared/npm.sh
+source tests/checks/scripts.sh
 trap 'rm -rf "$work"' EXIT
 
 readonly HERE=tests/checks
@@ -41,6 +42,7 @@ has() {
   command -v "$1" > /dev/null || ! echo "skipped: $1 is missing; get it by apt-get install $2, or by ./test.sh --install"
 }
 
+check_scripts
 if has python3 python3; then
   check "the limits of the code, and the protocol's rules" python3 -B "$HERE/tidy.py"
   check "the manual's links, indexes and excerpts" python3 -B "$HERE/manual.py"
@@ -64,8 +66,4 @@ else
   echo "skipped: actionlint is missing; put it on the PATH, or get it by ./test.sh --install"
 fi
 has yamllint yamllint && check "YAML files (yamllint)" check_yaml
-if [[ $((passed + failed)) -eq 0 ]]; then
-  echo "skipped: no linter is installed"
-  exit
-fi
 end_checks

@@ -26,7 +26,7 @@ has_packaged_configuration() {
 
 # Stands in for Microsoft's SDK image, so that no registry is needed: Debian with gcc, this machine's SDK and its NuGet packages.
 make_sdk_image() {
-  local sdk=${DOTNET%/*} cache=${NUGET_PACKAGES:-$HOME/.nuget/packages}
+  local sdk=${SDK_FOLDER%/*} cache=${NUGET_PACKAGES:-$HOME/.nuget/packages}
   mmdebstrap --quiet --variant=essential --include=gcc,libc6-dev,libssl3 --dpkgopt=force-unsafe-io \
     "$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)" "$work/sdk.tar" \
     && tar --append --file "$work/sdk.tar" "$sdk" "$cache" \

@@ -42,10 +42,14 @@ public static class TextFile
     {
         var name = bytes switch
         {
-            [0, 0, 0xFE, 0xFF, ..] or [0, 0, 0, not 0, ..] => "utf-32BE",
-            [0xFF, 0xFE, 0, 0, ..] or [not 0, 0, 0, 0, ..] => "utf-32",
-            [0xFE, 0xFF, ..] or [0, not 0, ..] => "utf-16BE",
-            [0xFF, 0xFE, ..] or [not 0, 0, ..] => "utf-16",
+            [0, 0, 0xFE, 0xFF, ..] => "utf-32BE",
+            [0, 0, 0, not 0, ..] => "utf-32BE",
+            [0xFF, 0xFE, 0, 0, ..] => "utf-32",
+            [not 0, 0, 0, 0, ..] => "utf-32",
+            [0xFE, 0xFF, ..] => "utf-16BE",
+            [0, not 0, ..] => "utf-16BE",
+            [0xFF, 0xFE, ..] => "utf-16",
+            [not 0, 0, ..] => "utf-16",
             _ => "utf-8",
         };
         return Encoding.GetEncoding(name, EncoderFallback.ExceptionFallback, new DecoderReplacementFallback($"{InvalidCharacter}"));

@@ -41,6 +41,7 @@ public sealed class ArchiverTests : IDisposable
     }
 
     [Fact]
+    [Trait("Area", "slow")]
     public void An_uploader_that_is_killed_after_any_call_leaves_a_good_archive_and_its_successor_sends_nothing_twice()
     {
         var wasKilled = true;

@@ -71,6 +71,7 @@ public sealed partial class ReplayTests : IDisposable
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
+    [Trait("Area", "slow")]
     public void Every_second_is_restored_with_all_that_was_written_by_then_and_nothing_later(bool logsDates)
     {
         learner.LogsDates = logsDates;
@@ -81,6 +82,7 @@ public sealed partial class ReplayTests : IDisposable
     }
 
     [Fact]
+    [Trait("Area", "slow")]
     public void A_changed_bit_or_a_missing_object_is_named_and_never_gives_another_state()
     {
         Fill();

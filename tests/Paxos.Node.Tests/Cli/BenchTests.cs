@@ -17,6 +17,7 @@ public sealed class BenchTests
     [InlineData("write", true, false)]
     [InlineData("read", false, true)]
     [InlineData("mixed", true, true)]
+    [Trait("Area", "slow")]
     public async Task The_result_is_one_json_object(string operation, bool writes, bool reads)
     {
         await using var node = await FakeClientNode.StartAsync();
@@ -35,6 +36,7 @@ public sealed class BenchTests
     }
 
     [Fact]
+    [Trait("Area", "slow")]
     public async Task The_keys_of_a_benchmark_are_gone_when_it_ends()
     {
         await using var node = await FakeClientNode.StartAsync();

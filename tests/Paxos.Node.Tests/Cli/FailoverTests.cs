@@ -48,6 +48,7 @@ public sealed class FailoverTests
     }
 
     [Fact]
+    [Trait("Area", "slow")]
     public async Task A_write_that_gets_no_response_may_have_happened_and_is_not_sent_to_another()
     {
         await using var silent = await FakeClientNode.StartAsync();
@@ -121,6 +122,7 @@ public sealed class FailoverTests
     }
 
     [Fact]
+    [Trait("Area", "slow")]
     public async Task A_write_that_no_node_could_take_was_surely_not_made()
     {
         await using var cutOff = await FakeClientNode.StartAsync();
@@ -133,6 +135,7 @@ public sealed class FailoverTests
     }
 
     [Fact]
+    [Trait("Area", "slow")]
     public async Task The_reason_is_reported_when_the_cluster_does_not_serve()
     {
         await using var node = await FakeClientNode.StartAsync();

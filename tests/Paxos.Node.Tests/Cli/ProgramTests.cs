@@ -60,6 +60,7 @@ public sealed class ProgramTests
     }
 
     [Fact]
+    [Trait("Area", "slow")]
     public async Task Arguments_are_taken_and_printed_byte_for_byte()
     {
         await using var node = await FakeClientNode.StartAsync();

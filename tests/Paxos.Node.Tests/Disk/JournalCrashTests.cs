@@ -38,6 +38,7 @@ public sealed class JournalCrashTests
     }
 
     [Fact]
+    [Trait("Area", "slow")]
     public void A_power_loss_at_any_change_loses_no_acknowledged_group()
     {
         var changes = CountChanges(Write);

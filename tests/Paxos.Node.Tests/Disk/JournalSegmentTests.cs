@@ -15,6 +15,7 @@ public sealed class JournalSegmentTests
     [InlineData(400_000, true, false)]
     [InlineData(400_000, false, true)]
     [InlineData(20_000, true, true)]
+    [Trait("Area", "slow")]
     public void Segments_for_large_groups_are_not_filled_with_zeroes_if_allocating_reserves_them(int length, bool reserves, bool isFilled)
     {
         var disk = new CrashableDisk { Reserves = reserves };

@@ -184,6 +184,7 @@ public sealed class SuperblockFileTests
 
     /// <summary>What a killed process wrote can be read by the next one, although it is not durable.</summary>
     [Fact]
+    [Trait("Area", "slow")]
     public void A_power_loss_during_a_write_that_follows_a_killed_one_leaves_a_good_pair()
     {
         for (var attempt = 0; attempt < 6 * 6 * 16; attempt++)

@@ -74,6 +74,7 @@ public sealed class HealthCheckTests
     }
 
     [Fact]
+    [Trait("Area", "slow")]
     public async Task A_node_that_hangs_fails_the_check_in_time()
     {
         using var silent = ReservedPort.Silent();

@@ -49,6 +49,7 @@ public sealed class AcceptorChangeTests
     [InlineData(ChangePhase.Decided)]
     [InlineData(ChangePhase.Switched)]
     [InlineData(ChangePhase.Started)]
+    [Trait("Area", "slow")]
     public void Until_a_change_is_complete_no_pod_goes_and_the_budget_stays(ChangePhase phase)
     {
         var simulation = SimulatedClusters.Changeable(5);

@@ -86,6 +86,7 @@ public sealed class AccessTests
     }
 
     [Fact]
+    [Trait("Area", "slow")]
     public void A_users_certificate_is_renewed_and_follows_the_CA()
     {
         FillAsListed();

@@ -22,6 +22,7 @@ public sealed class CaseTests
 
     [Theory]
     [MemberData(nameof(Names))]
+    [Trait("Area", "slow")]
     public void The_plan_and_the_status_are_what_was_reviewed(string name)
     {
         var simulation = Build(name);

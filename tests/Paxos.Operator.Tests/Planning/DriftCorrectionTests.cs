@@ -52,6 +52,7 @@ public sealed class DriftCorrectionTests
 
     [Theory]
     [MemberData(nameof(Additions))]
+    [Trait("Area", "slow")]
     public void What_others_add_is_left(string what, string place, string added)
     {
         var mutated = SimulatedClusters.Settled();
@@ -81,6 +82,7 @@ public sealed class DriftCorrectionTests
 
     [Theory]
     [MemberData(nameof(Values))]
+    [Trait("Area", "slow")]
     public void A_value_of_ours_that_somebody_changed_is_put_right_once(string what, string place, string theirs)
     {
         var simulation = SimulatedClusters.Settled();

@@ -72,6 +72,7 @@ public sealed class GivenCertificateTests
     }
 
     [Fact]
+    [Trait("Area", "slow")]
     public void Pods_wait_for_cert_manager_and_its_CA_never_names_users()
     {
         var simulation = SecureClusters.Empty(Api.Samples.Valid(Api.Samples.Read("cert-manager.yaml")).Spec.Tls);

@@ -17,6 +17,7 @@ public sealed class JoiningClaimTests
     [InlineData(NodeLayout.Combined, 1, ChangePhase.Switched, true)]
     [InlineData(NodeLayout.Combined, 3, ChangePhase.Decided, false)]
     [InlineData(NodeLayout.Combined, 3, ChangePhase.Complete, false)]
+    [Trait("Area", "slow")]
     public void The_pod_of_an_admitted_disk_stays(NodeLayout layout, int acceptors, ChangePhase phase, bool hasLeader)
     {
         var simulation = StartMove(layout, acceptors);

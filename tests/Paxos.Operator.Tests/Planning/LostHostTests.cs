@@ -157,6 +157,7 @@ public sealed class LostHostTests
     [LongInlineData(3, 5, false)]
     [InlineData(3, 5, true)]
     [LongInlineData(3, 7, true)]
+    [Trait("Area", "slow")]
     public void A_growth_that_finds_no_host_restarts_nobody(int from, int to, bool hasMoved)
     {
         var simulation = SimulatedClusters.Changeable(from);

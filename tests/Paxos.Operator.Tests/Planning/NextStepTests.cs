@@ -43,6 +43,7 @@ public sealed class NextStepTests
 
     [Theory]
     [MemberData(nameof(CaseTests.Names), MemberType = typeof(CaseTests))]
+    [Trait("Area", "slow")]
     public void No_rule_gives_a_reason_that_is_not_listed_and_what_is_waited_for_too_long_has_a_step(string name)
     {
         var simulation = CaseTests.Build(name);

@@ -102,6 +102,7 @@ public sealed class NodeDisruptionTests
     }
 
     [Fact]
+    [Trait("Area", "slow")]
     public void With_a_lost_acceptor_a_new_version_reaches_every_node_that_the_quorum_can_do_without()
     {
         var simulation = WithLostAcceptor(acceptors: 3, "acceptor3");
@@ -117,6 +118,7 @@ public sealed class NodeDisruptionTests
     }
 
     [Fact]
+    [Trait("Area", "slow")]
     public void With_one_of_five_acceptors_lost_the_other_four_are_replaced_one_by_one()
     {
         var simulation = WithLostAcceptor(acceptors: 5, "acceptor2");
@@ -131,6 +133,7 @@ public sealed class NodeDisruptionTests
     [LongInlineData("acceptor2", nameof(PodState.Crashing), 2)]
     [LongInlineData("proposer2", nameof(PodState.NoHost), 0)]
     [InlineData("client2", nameof(PodState.Silent), 1)]
+    [Trait("Area", "slow")]
     public void What_was_broken_before_is_replaced_first_and_holds_the_rest_up_for_a_while_only(string broken, string how, int left)
     {
         var state = Enum.Parse<PodState>(how);

@@ -15,6 +15,7 @@ public sealed class RandomChangeTests
 
     [Theory]
     [MemberData(nameof(Seeds))]
+    [Trait("Area", "slow")]
     public void No_voter_is_stopped_during_a_change_and_the_cluster_ends_as_the_spec_says(NodeLayout layout, int seed)
     {
         var random = new Random(seed);

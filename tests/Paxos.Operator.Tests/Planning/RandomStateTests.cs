@@ -17,6 +17,7 @@ public sealed class RandomStateTests
 
     [Theory]
     [MemberData(nameof(Seeds))]
+    [Trait("Area", "slow")]
     public void No_step_takes_a_quorum_or_a_second_voter_and_an_executed_plan_plans_nothing(int seed)
     {
         var random = new Random(seed);
@@ -50,6 +51,7 @@ public sealed class RandomStateTests
 
     [Theory]
     [MemberData(nameof(Seeds))]
+    [Trait("Area", "slow")]
     public void Whatever_has_happened_it_ends_well_once_the_disturbances_do(int seed)
     {
         var random = new Random(seed);

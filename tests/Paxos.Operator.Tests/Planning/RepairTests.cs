@@ -9,6 +9,7 @@ namespace Paxos.Operator.Tests.Planning;
 public sealed class RepairTests
 {
     [Fact]
+    [Trait("Area", "slow")]
     public void Every_object_that_is_deleted_is_made_again_but_an_acceptors_claim()
     {
         foreach (var made in SimulatedClusters.Settled().Objects.ToList())
@@ -195,6 +196,7 @@ public sealed class RepairTests
     }
 
     [Fact]
+    [Trait("Area", "slow")]
     public void Every_wait_has_a_deadline_after_which_it_is_a_persons_turn()
     {
         foreach (var state in Enum.GetValues<PodState>().Where(state => state != PodState.Ready))

@@ -132,6 +132,7 @@ public sealed class ReplicaTests
     [InlineData(true, "NoFeeder", false)]
     [InlineData(true, "Streaming", true)]
     [InlineData(false, "AwaitingPromotion", true)]
+    [Trait("Area", "slow")]
     public void Users_and_quotas_wait_for_the_promotion(bool namesSource, string? state, bool isReadOnly)
     {
         var simulation = SecureClusters.Empty(SecureClusters.ByOperator);

@@ -41,6 +41,7 @@ public sealed class RestartTests
     [InlineData("2020-01-01T00:00:00Z")]
     [InlineData("tomorrow")]
     [InlineData("")]
+    [Trait("Area", "slow")]
     public void What_is_no_time_or_not_now_restarts_nothing(string time)
     {
         var simulation = SimulatedClusters.Settled();
@@ -53,6 +54,7 @@ public sealed class RestartTests
     [InlineData("StatefulSet/paxos-client", new[] { "client1", "client2" })]
     [InlineData("StatefulSet/paxos-acceptor2", new[] { "acceptor2" })]
     [InlineData("StatefulSet/paxos-proposer", new[] { "proposer2", "proposer3", "proposer1" })]
+    [Trait("Area", "slow")]
     public void What_kubectl_rollout_restart_leaves_on_a_template_is_done_and_stays_there(string workload, string[] nodes)
     {
         var simulation = SimulatedClusters.Settled();

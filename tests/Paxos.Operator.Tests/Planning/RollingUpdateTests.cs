@@ -62,6 +62,7 @@ public sealed class RollingUpdateTests
     }
 
     [Fact]
+    [Trait("Area", "slow")]
     public void A_bad_version_stops_at_its_first_pod_and_going_back_repairs_that_one_first()
     {
         var simulation = SimulatedClusters.Settled();

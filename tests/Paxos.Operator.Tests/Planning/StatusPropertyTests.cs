@@ -26,6 +26,7 @@ public sealed partial class StatusPropertyTests
     [MemberData(nameof(Seeds))]
     [InlineData(NodeLayout.Combined, SeedOfStoppingPodWithFormerClaim)]
     [InlineData(NodeLayout.Combined, SeedOfClaimDeletedWhileJoining)]
+    [Trait("Area", "slow")]
     public void The_status_is_true_in_every_state_and_every_wait_ends_without_writes(NodeLayout layout, int seed)
     {
         var random = new Random(seed);

@@ -17,6 +17,7 @@ public sealed class VolumeExpansionTests
     });
 
     [Fact]
+    [Trait("Area", "slow")]
     public void A_volume_that_fills_grows_in_few_steps_before_its_reserve_is_reached_and_the_cluster_stays_ready()
     {
         for (var used = 0L; used < 39 * Gibibyte; used += Gibibyte / 2)

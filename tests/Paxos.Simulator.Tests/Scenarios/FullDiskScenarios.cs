@@ -35,6 +35,7 @@ public sealed class FullDiskScenarios : IDisposable
 
     [Theory]
     [MemberData(nameof(Seeds))]
+    [Trait("Area", "slow")]
     public void After_a_deletion_writes_fit_again_and_the_disk_never_fills_whenever_the_learner_crashes(int seed)
     {
         var random = new Prng((ulong)seed);

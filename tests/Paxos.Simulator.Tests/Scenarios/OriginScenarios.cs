@@ -19,6 +19,7 @@ public sealed class OriginScenarios
     [Theory]
     [MemberData(nameof(Seeds))]
     [Trait("Rule", "O1")]
+    [Trait("Area", "slow")]
     public void O1_Learners_with_different_sources_begin_from_one_of_them_whatever_crashes_meanwhile(ulong seed)
     {
         using var cluster = new ScenarioCluster(Documented, seed);
@@ -48,6 +49,7 @@ public sealed class OriginScenarios
     [Theory]
     [MemberData(nameof(Seeds))]
     [Trait("Rule", "O1")]
+    [Trait("Area", "slow")]
     public void O1_An_empty_beginning_holds_without_a_write_whatever_the_source_has_later(ulong seed)
     {
         using var cluster = new ScenarioCluster(Documented, seed);

@@ -35,6 +35,7 @@ public sealed class PreferredLeaderScenarios : IDisposable
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
+    [Trait("Area", "slow")]
     public void One_that_has_restarted_or_lost_the_quorum_is_passed_over(bool restarts)
     {
         Transfer("node1");

@@ -16,6 +16,7 @@ public sealed class TrimmingScenarios
     // S5: a deleted segment whose trimmedTo was not durable reads as "no vote" after a power loss.
     [Fact]
     [Trait("Rule", "T2")]
+    [Trait("Area", "slow")]
     public void S5_A_power_loss_at_any_moment_of_trimming_leaves_no_slot_without_a_vote_or_a_snapshot()
     {
         for (var moment = 0; moment < 20; moment++)
@@ -41,6 +42,7 @@ public sealed class TrimmingScenarios
     // S6: trimTo counts a copy that a wiped learner no longer has.
     [Fact]
     [Trait("Rule", "T1")]
+    [Trait("Area", "slow")]
     public void S6_The_copy_of_a_wiped_learner_is_not_counted()
     {
         using var cluster = ScenarioCluster.Running(Documented, options: Small);

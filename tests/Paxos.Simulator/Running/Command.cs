@@ -3,7 +3,7 @@ namespace Paxos.Simulator.Running;
 /// <summary>The commands that repeat a run.</summary>
 internal static class Command
 {
-    private const string Program = "dotnet run -c Release --project tests/Paxos.Simulator --";
+    private static readonly string Program = $"dotnet run -c Release --project tests/{typeof(Command).Assembly.GetName().Name} --";
 
     /// <summary>Runs a seed again.</summary>
     public static string Format(ulong seed, RunOptions options) => $"{Program} --seed {seed} {options}".TrimEnd();

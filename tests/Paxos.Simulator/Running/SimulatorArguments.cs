@@ -48,6 +48,8 @@ internal sealed record SimulatorArguments
         Exit codes: 0 nothing found (or every planted bug), 1 a seed failed (or a bug survived), 2 wrong usage.
         """;
 
+    public const string NoPlantedBugs = "This program has no planted bugs. Run the project tests/Paxos.Simulator.Planted.";
+
     /// <summary>What is to be done.</summary>
     public SimulatorMode Mode { get; init; } = SimulatorMode.Seeds;
 
@@ -171,7 +173,8 @@ internal sealed record SimulatorArguments
     {
         if (name.Length > 0 && !SeedRun.Mutations.Contains(name, StringComparer.Ordinal))
         {
-            throw new FormatException($"'{name}' is no planted bug. They are {string.Join(", ", SeedRun.Mutations)}.");
+            var advice = SeedRun.Mutations.Count == 0 ? NoPlantedBugs : $"They are {string.Join(", ", SeedRun.Mutations)}.";
+            throw new FormatException($"'{name}' is no planted bug. {advice}");
         }
 
         return name;

@@ -73,6 +73,7 @@ public sealed class LargeRequestTests
     [InlineData("put x, del b c, get a z, put z")]
     [InlineData("del y z, get a z, nested a z")]
     [InlineData("get a z, put a, nested b k, get a z")]
+    [Trait("Area", "slow")]
     public async Task A_large_response_to_a_transaction_has_what_a_small_one_has(string operations)
     {
         await using var small = await FillAsync(valueBytes: 1);

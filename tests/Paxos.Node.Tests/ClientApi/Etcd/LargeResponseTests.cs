@@ -25,6 +25,7 @@ public sealed class LargeResponseTests
 
     [Theory]
     [MemberData(nameof(Ways))]
+    [Trait("Area", "slow")]
     public async Task A_large_range_has_what_was_written(string way, bool isLearnerOlder)
     {
         await using var port = await StartAsync();

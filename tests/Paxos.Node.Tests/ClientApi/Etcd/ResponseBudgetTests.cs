@@ -33,6 +33,7 @@ public sealed class ResponseBudgetTests
         Assert.Equal(slices, ResponseBudget.SlicesAhead(TimeSpan.FromMilliseconds(milliseconds)));
 
     [Fact]
+    [Trait("Area", "slow")]
     public async Task A_connection_that_does_not_read_is_refused_more_responses_and_others_are_served()
     {
         await using var port = await StartAsync(services => services.AddSingleton(Shares));
@@ -55,6 +56,7 @@ public sealed class ResponseBudgetTests
     [Theory]
     [InlineData("stream")]
     [InlineData("snapshot")]
+    [Trait("Area", "slow")]
     public async Task A_caller_that_does_not_read_is_cancelled_and_its_memory_and_view_are_freed(string call)
     {
         await using var port = await StartAsync(WithFakeClock);

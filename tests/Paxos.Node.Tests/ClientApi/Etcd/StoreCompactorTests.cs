@@ -98,6 +98,7 @@ public sealed class StoreCompactorTests
     }
 
     [Fact]
+    [Trait("Area", "slow")]
     public async Task History_that_exceeds_the_settings_is_compacted_automatically()
     {
         await using var port = await EtcdPort.StartAsync(0, "--auto-compaction-retention", "1s");

@@ -115,6 +115,7 @@ public sealed class WaiterQueueTests
 
     // As in etcd, if the caller requires a leader, a long wait at a member that is cut off ends with an error.
     [Fact]
+    [Trait("Area", "slow")]
     public async Task A_waiting_caller_that_requires_a_leader_gets_an_error_when_there_is_none()
     {
         await using var port = await EtcdPort.StartAsync();

@@ -233,6 +233,7 @@ public sealed class WatchServiceTests
     }
 
     [Fact]
+    [Trait("Area", "slow")]
     public async Task A_caller_that_does_not_read_delays_no_other_and_misses_nothing()
     {
         const int writes = 3_000;
@@ -296,6 +297,7 @@ public sealed class WatchServiceTests
     [Theory]
     [InlineData(1, ManyWatchers)]
     [InlineData(ManyWatchers / 10, 10)]
+    [Trait("Area", "slow")]
     public async Task Ten_thousand_watches_get_a_change_with_one_query_of_the_store(int streams, int watchesEach)
     {
         await using var port = await EtcdPort.StartAsync();

@@ -103,6 +103,7 @@ public sealed class KvFastPathTests
     }
 
     [Fact]
+    [Trait("Area", "slow")]
     public async Task A_stream_of_renewals_may_idle_and_exceed_the_size_of_a_request()
     {
         await using var port = await EtcdPort.StartAsync(services => services.PostConfigure<KestrelServerOptions>(kestrel =>

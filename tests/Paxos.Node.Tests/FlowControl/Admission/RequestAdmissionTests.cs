@@ -20,6 +20,7 @@ public sealed class RequestAdmissionTests
     [InlineData("/etcdserverpb.Watch/Watch", Large)]
     [InlineData("/v3/kv/put", Large)]
     [InlineData("/v3/watch", 100_000)]
+    [Trait("Area", "slow")]
     public async Task Caller_that_stalls_holds_memory_until_others_need_it(string path, int bytes)
     {
         await using var port = await EtcdPort.StartAsync(0, "--memory-mebibytes", "128");

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Copies the sources that have planted bugs into a folder and applies every patch of PlantedBugs/ to the copy.
-# Called by the build of the simulator: plant-bugs.sh FOLDER
+# Copies the sources that have planted bugs into a folder and applies every patch of Paxos.Simulator/PlantedBugs/ to the copy.
+# Called by this project's build: plant-bugs.sh FOLDER
 set -euo pipefail
 repository=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 target=$(realpath -m "$1")
@@ -11,9 +11,6 @@ cd "$repository"
 find node/Paxos.Protocol node/Paxos.Node/Disk node/Paxos.Backup/{Format,Reading,Storage,Writing} \
   \( -name bin -o -name obj \) -prune -o -name '*.cs' -print0 \
   | xargs -0 cp --parents --target-directory="$target"
-cp tests/Paxos.Simulator/PlantedBugs/*.cs "$target"
-# The copy's folders do not have the names of its namespaces.
-printf '[*.cs]\ngenerated_code = false\ndotnet_diagnostic.IDE0130.severity = none\n' > "$target/.editorconfig"
 
 # Git must take the copy for a folder of its own: in a repository it would pass over ignored files.
 GIT_CEILING_DIRECTORIES=$(dirname "$target")

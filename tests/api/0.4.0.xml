@@ -1,0 +1,36 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!-- What cannot be as it was in this version. The changelog of 0.7.0 has each reason and successor. -->
+<Suppressions>
+  <Suppression>
+    <DiagnosticId>CP0001</DiagnosticId>
+    <Target>T:Paxos.Operator.Api.Yaml.TextPosition</Target>
+  </Suppression>
+  <Suppression>
+    <DiagnosticId>CP0001</DiagnosticId>
+    <Target>T:Paxos.Protocol.Store.FiguresOperation</Target>
+  </Suppression>
+  <Suppression>
+    <DiagnosticId>CP0001</DiagnosticId>
+    <Target>T:Paxos.Protocol.Store.FiguresResult</Target>
+  </Suppression>
+  <Suppression>
+    <DiagnosticId>CP0002</DiagnosticId>
+    <Target>M:Paxos.Operator.Api.Validation.Finding.get_Position</Target>
+  </Suppression>
+  <Suppression>
+    <DiagnosticId>CP0002</DiagnosticId>
+    <Target>M:Paxos.Operator.Planning.Observing.LearnerScaling.Decide(Paxos.Operator.Api.Resource.PaxosCluster,Paxos.Operator.Planning.Observing.ObservedState,Paxos.Operator.Planning.Objects.AcceptorLayout)</Target>
+  </Suppression>
+  <Suppression>
+    <DiagnosticId>CP0002</DiagnosticId>
+    <Target>M:Paxos.Protocol.Roles.Acceptor.ReadVotes(Paxos.Protocol.Log.Slot)</Target>
+  </Suppression>
+  <Suppression>
+    <DiagnosticId>CP0017</DiagnosticId>
+    <Target>M:Paxos.Operator.Api.Access.AccessChange.Between(Paxos.Operator.Api.Access.AccessState,Paxos.Operator.Api.Resource.AuthSpec)$0</Target>
+  </Suppression>
+  <Suppression>
+    <DiagnosticId>CP0017</DiagnosticId>
+    <Target>M:Paxos.Operator.Api.Access.AccessChange.Between(Paxos.Operator.Api.Access.AccessState,Paxos.Operator.Api.Resource.AuthSpec)$1</Target>
+  </Suppression>
+</Suppressions>

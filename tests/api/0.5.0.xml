@@ -1,0 +1,56 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!-- What cannot be as it was in this version. The changelog of 0.7.0 has each reason and successor. -->
+<Suppressions>
+  <Suppression>
+    <DiagnosticId>CP0002</DiagnosticId>
+    <Target>M:Paxos.Backup.Format.ClusterArchive.ListSegments(Paxos.Protocol.Log.Slot)</Target>
+  </Suppression>
+  <Suppression>
+    <DiagnosticId>CP0002</DiagnosticId>
+    <Target>M:Paxos.Backup.Reading.Chain.get_Gap</Target>
+  </Suppression>
+  <Suppression>
+    <DiagnosticId>CP0002</DiagnosticId>
+    <Target>M:Paxos.Backup.Writing.Archiver.#ctor(Paxos.Backup.Writing.ILearnerDisk,System.Func{Paxos.Backup.Format.Archive},Paxos.Backup.Writing.ArchiveOptions,System.TimeProvider)</Target>
+  </Suppression>
+  <Suppression>
+    <DiagnosticId>CP0002</DiagnosticId>
+    <Target>M:Paxos.Operator.Api.Nodes.NodeArchive.SecretsOf(Paxos.Operator.Api.Resource.ClusterSpec)</Target>
+  </Suppression>
+  <Suppression>
+    <DiagnosticId>CP0006</DiagnosticId>
+    <Target>M:Paxos.Backup.Writing.ILearnerDisk.LoadRecord</Target>
+  </Suppression>
+  <Suppression>
+    <DiagnosticId>CP0006</DiagnosticId>
+    <Target>M:Paxos.Backup.Writing.ILearnerDisk.Repair(Paxos.Protocol.Snapshots.DamagedValueException)</Target>
+  </Suppression>
+  <Suppression>
+    <DiagnosticId>CP0006</DiagnosticId>
+    <Target>M:Paxos.Backup.Writing.ILearnerDisk.SaveRecord(System.ReadOnlyMemory{System.Byte})</Target>
+  </Suppression>
+  <Suppression>
+    <DiagnosticId>CP0017</DiagnosticId>
+    <Target>M:Paxos.Backup.Format.ObjectCodec.Decode(System.String,System.Span{System.Byte})$1</Target>
+  </Suppression>
+  <Suppression>
+    <DiagnosticId>CP0017</DiagnosticId>
+    <Target>M:Paxos.Operator.Api.Access.AccessChange.Between(Paxos.Operator.Api.Access.AccessState,Paxos.Operator.Api.Resource.AuthSpec)$0</Target>
+  </Suppression>
+  <Suppression>
+    <DiagnosticId>CP0017</DiagnosticId>
+    <Target>M:Paxos.Operator.Api.Access.AccessChange.Between(Paxos.Operator.Api.Access.AccessState,Paxos.Operator.Api.Resource.AuthSpec)$1</Target>
+  </Suppression>
+  <Suppression>
+    <DiagnosticId>CP0017</DiagnosticId>
+    <Target>M:Paxos.Operator.Api.Nodes.NodeVersion.IsAtLeast(System.String,System.String)$0</Target>
+  </Suppression>
+  <Suppression>
+    <DiagnosticId>CP0017</DiagnosticId>
+    <Target>M:Paxos.Operator.Api.Quotas.QuotaChange.Between(System.Collections.Generic.IReadOnlyList{Paxos.Operator.Api.Quotas.PresentQuota},System.Collections.Generic.IReadOnlyList{Paxos.Operator.Api.Resource.QuotaSpec})$0</Target>
+  </Suppression>
+  <Suppression>
+    <DiagnosticId>CP0017</DiagnosticId>
+    <Target>M:Paxos.Operator.Api.Quotas.QuotaChange.Between(System.Collections.Generic.IReadOnlyList{Paxos.Operator.Api.Quotas.PresentQuota},System.Collections.Generic.IReadOnlyList{Paxos.Operator.Api.Resource.QuotaSpec})$1</Target>
+  </Suppression>
+</Suppressions>

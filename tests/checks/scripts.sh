@@ -1,0 +1,79 @@
+# Sourced by checks.sh: the scripts that find the SDK and run the suites, on imitations of other people's machines.
+# shellcheck disable=SC2016,SC2154 # Inner shells expand the variables, and checks.sh has $work.
+
+# Arguments: the path below $work, and the script.
+write_program() {
+  mkdir -p "$(dirname "$work/$1")"
+  printf '#!/bin/sh\n%s\n' "$2" > "$work/$1"
+  chmod +x "$work/$1"
+}
+
+# Prints DOTNET and DOTNET_ROOT for a user with this folder on the PATH, which is also the home.
+found_sdk() {
+  PATH=$1:$PATH HOME=$1 DOTNET_ROOT='' bash -uc 'source build/programs.sh; find_dotnet && export_dotnet_root; echo "$DOTNET $DOTNET_ROOT"'
+}
+
+launcher_is_called_as_dotnet() {
+  write_program snap/launcher '[ "${0##*/}" = dotnet ] && echo "10.0.100 [/snap/with space/sdk]"'
+  ln -s launcher "$work/snap/dotnet"
+  found_sdk "$work/snap" | diff - <(echo "$work/snap/dotnet /snap/with space")
+}
+
+other_sdk_is_passed_over() {
+  write_program older/dotnet 'echo "8.0.100 [/older/sdk]"'
+  write_program older/.dotnet/dotnet 'printf "%s [/newer/sdk]\n" 9.0.100 10.0.200'
+  found_sdk "$work/older" | diff - <(echo "$work/older/.dotnet/dotnet /newer")
+}
+
+unsupported_system_is_named() {
+  local system script said
+  for system in 'Darwin arm64' 'MINGW64_NT-10.0 x86_64' 'Linux armv7l'; do
+    write_program foreign/uname "echo $system"
+    for script in ./run.sh ./test.sh ./paxosctl swarm/run.sh; do
+      if said=$(PATH=$work/foreign:$PATH timeout 60 "$script" 2>&1) || [[ $said != *"$system"* || $said == *$'\n'* ]]; then
+        echo "$script on $system: $said"
+        return 1
+      fi
+    done
+  done
+}
+
+# Prints the suites that ran, and the counts. Arguments: the fingerprint, and whether to continue.
+run_sample_suites() {
+  mkdir -p "$work/results"
+  RESULTS=$work/results CI='' continues=$2 bash -uc '
+    source tests/Shared/suites.sh
+    fingerprint=$0
+    run good echo "2 passed, 0 failed"
+    run bad echo "0 passed, 1 failed"
+    run crashed sh -c "echo 1 passed, 0 failed; exit 3"
+    run stopped sh -c "kill \$PPID; echo 1 passed, 0 failed"
+    report' "$1" | sed -n 's/.*Starting //p; $p' | xargs
+}
+
+continued_run_skips_only_what_passed() {
+  local rest='bad crashed stopped 4 passed, 3 failed'
+  diff <(run_sample_suites first '') <(echo "good $rest") \
+    && diff <(run_sample_suites first true) <(echo "$rest") \
+    && diff <(run_sample_suites first '') <(echo "good $rest") \
+    && diff <(run_sample_suites edited true) <(echo "good $rest")
+}
+
+# Bash forgets a child whose process id is used again, which happens within minutes where pid_max is 32768.
+forgotten_suite_keeps_its_result() {
+  RESULTS=$work bash -uc '
+    source tests/Shared/suites.sh
+    start early echo "1 passed, 0 failed"
+    wait
+    running[early]=$(sh -c "echo \$\$")
+    finish early
+    report'
+}
+
+check_scripts() {
+  check "a launcher is called as dotnet" launcher_is_called_as_dotnet
+  check "a dotnet without the SDK 10.0 is passed over" other_sdk_is_passed_over
+  check "an unsupported system is named in one line" unsupported_system_is_named
+  check "a continued run skips only the suites that have passed" continued_run_skips_only_what_passed
+  check "a suite that has long ended keeps its result" forgotten_suite_keeps_its_result
+}
