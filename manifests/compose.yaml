@@ -1,9 +1,9 @@
-# The default topology on one host, without Swarm. Load the image first: docker load -i images/paxos-node-0.6.0-linux-x64.tar
+# The default topology on one host, without Swarm. Load the image first: docker load -i images/paxos-node-0.7.0-linux-x64.tar
 #   docker compose up --detach --wait       returns when every node is ready
 #   docker compose down                     the data stays in volumes; --volumes deletes it
 # Whoever reaches a client port can read and write everything, so the ports are on 127.0.0.1 unless BIND_ADDRESS names another address.
 x-node: &node
-  image: ${NODE_IMAGE:-paxos-node:0.6.0}
+  image: ${NODE_IMAGE:-paxos-node:0.7.0}
   environment:
     PAXOS_LISTEN_ADDRESS: 0.0.0.0
     PAXOS_ACCEPTORS: acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000

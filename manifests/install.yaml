@@ -15,9 +15,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.6.0
+    helm.sh/chart: paxos-operator-0.7.0
 ---
 # Source: paxos-operator/templates/crd.yaml
 # Generated from operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 regenerates it.
@@ -7150,9 +7150,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.6.0
+    helm.sh/chart: paxos-operator-0.7.0
 rules:
   - apiGroups: [paxos.dev]
     resources: [paxosclusters]
@@ -7219,9 +7219,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.6.0
+    helm.sh/chart: paxos-operator-0.7.0
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
@@ -7243,9 +7243,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.6.0
+    helm.sh/chart: paxos-operator-0.7.0
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
 - apiGroups: [paxos.dev]
@@ -7263,9 +7263,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.6.0
+    helm.sh/chart: paxos-operator-0.7.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -7285,9 +7285,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.6.0
+    helm.sh/chart: paxos-operator-0.7.0
 rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
@@ -7306,9 +7306,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.6.0
+    helm.sh/chart: paxos-operator-0.7.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -7328,9 +7328,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.6.0
+    helm.sh/chart: paxos-operator-0.7.0
 spec:
   selector:
     app.kubernetes.io/name: paxos-operator
@@ -7350,9 +7350,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.6.0
+    helm.sh/chart: paxos-operator-0.7.0
 spec:
   replicas: 1
   # The old pod stops before the new one starts: two versions must not manage the same clusters.
@@ -7370,9 +7370,9 @@ spec:
       labels:
         app.kubernetes.io/name: paxos-operator
         app.kubernetes.io/instance: paxos-operator
-        app.kubernetes.io/version: "0.6.0"
+        app.kubernetes.io/version: "0.7.0"
         app.kubernetes.io/managed-by: Helm
-        helm.sh/chart: paxos-operator-0.6.0
+        helm.sh/chart: paxos-operator-0.7.0
       # The volume has nothing that must be kept, so it does not keep the autoscaler from removing a host.
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
@@ -7389,7 +7389,7 @@ spec:
           type: RuntimeDefault
       containers:
       - name: operator
-        image: "paxos-operator:0.6.0"
+        image: "paxos-operator:0.7.0"
         imagePullPolicy: IfNotPresent
         env:
         - name: POD_NAME

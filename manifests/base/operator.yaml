@@ -9,9 +9,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.6.0
+    helm.sh/chart: paxos-operator-0.7.0
 ---
 # Source: paxos-operator/templates/rbac.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -21,9 +21,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.6.0
+    helm.sh/chart: paxos-operator-0.7.0
 rules:
   - apiGroups: [paxos.dev]
     resources: [paxosclusters]
@@ -90,9 +90,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.6.0
+    helm.sh/chart: paxos-operator-0.7.0
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
@@ -114,9 +114,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.6.0
+    helm.sh/chart: paxos-operator-0.7.0
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
 - apiGroups: [paxos.dev]
@@ -134,9 +134,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.6.0
+    helm.sh/chart: paxos-operator-0.7.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -156,9 +156,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.6.0
+    helm.sh/chart: paxos-operator-0.7.0
 rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
@@ -177,9 +177,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.6.0
+    helm.sh/chart: paxos-operator-0.7.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -199,9 +199,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.6.0
+    helm.sh/chart: paxos-operator-0.7.0
 spec:
   selector:
     app.kubernetes.io/name: paxos-operator
@@ -221,9 +221,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.6.0
+    helm.sh/chart: paxos-operator-0.7.0
 spec:
   replicas: 1
   # The old pod stops before the new one starts: two versions must not manage the same clusters.
@@ -241,9 +241,9 @@ spec:
       labels:
         app.kubernetes.io/name: paxos-operator
         app.kubernetes.io/instance: paxos-operator
-        app.kubernetes.io/version: "0.6.0"
+        app.kubernetes.io/version: "0.7.0"
         app.kubernetes.io/managed-by: Helm
-        helm.sh/chart: paxos-operator-0.6.0
+        helm.sh/chart: paxos-operator-0.7.0
       # The volume has nothing that must be kept, so it does not keep the autoscaler from removing a host.
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
@@ -260,7 +260,7 @@ spec:
           type: RuntimeDefault
       containers:
       - name: operator
-        image: "paxos-operator:0.6.0"
+        image: "paxos-operator:0.7.0"
         imagePullPolicy: IfNotPresent
         env:
         - name: POD_NAME

@@ -4,7 +4,7 @@ kind: PaxosCluster
 metadata:
   name: shop
 spec:
-  version: "0.6.0"
+  version: "0.7.0"
   image:
     repository: paxos-node
   layout: Combined

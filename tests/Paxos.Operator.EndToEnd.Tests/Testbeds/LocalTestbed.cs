@@ -28,7 +28,7 @@ internal sealed class LocalTestbed : Testbed
     // The scheduler prefers empty hosts, so each pod of a small cluster has its own, and a successor finds one.
     private const int Hosts = 8;
 
-    private static readonly NodeVersions Images = new("paxos-node", "0.6.0", "0.6.1", Crashing: "0.6.2-crashing");
+    private static readonly NodeVersions Images = new("paxos-node", "0.7.0", "0.7.1", Crashing: "0.7.2-crashing");
     private static readonly Lazy<Task<string?>> Obstacle = new(Networks.ObstacleAsync);
 
     private readonly string folder;

@@ -265,7 +265,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: bcb3d29361677ef7
+    paxos.dev/applied-hash: "73461687cd3fbc99"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: combined
@@ -297,7 +297,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "65f023aaa29a1654"
+        paxos.dev/template-hash: feb34fcee407888b
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: combined
@@ -306,7 +306,7 @@ spec:
         paxos.dev/cluster: combined
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor1
-        paxos.dev/version: "0.6.0"
+        paxos.dev/version: "0.7.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -376,7 +376,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.6.0"
+        image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         lifecycle:
           preStop:
@@ -462,7 +462,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "47c443ce9ff7a897"
+    paxos.dev/applied-hash: "0855abf005417da4"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: combined
@@ -494,7 +494,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "4bab48f94254f9d2"
+        paxos.dev/template-hash: "636bb574fcfee2c8"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: combined
@@ -503,7 +503,7 @@ spec:
         paxos.dev/cluster: combined
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor2
-        paxos.dev/version: "0.6.0"
+        paxos.dev/version: "0.7.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -573,7 +573,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.6.0"
+        image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         lifecycle:
           preStop:
@@ -659,7 +659,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "2b22b74019b33596"
+    paxos.dev/applied-hash: c27228ae4e9e0b97
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: combined
@@ -691,7 +691,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: f32be50f8006ba7b
+        paxos.dev/template-hash: e023d8f9408de1fb
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: combined
@@ -700,7 +700,7 @@ spec:
         paxos.dev/cluster: combined
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor3
-        paxos.dev/version: "0.6.0"
+        paxos.dev/version: "0.7.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -770,7 +770,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.6.0"
+        image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         lifecycle:
           preStop:

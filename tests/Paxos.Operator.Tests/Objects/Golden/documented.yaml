@@ -388,7 +388,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "0053573616d9b4ea"
+    paxos.dev/applied-hash: e45eefe43e6e951b
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -420,7 +420,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: c95db76d0bbeaa37
+        paxos.dev/template-hash: "44c64b58ef542ba1"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -429,7 +429,7 @@ spec:
         paxos.dev/cluster: paxos
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor1
-        paxos.dev/version: "0.6.0"
+        paxos.dev/version: "0.7.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -494,7 +494,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.6.0"
+        image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -573,7 +573,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "704001ffe8bf9bc4"
+    paxos.dev/applied-hash: f658b64e03e34ccc
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -605,7 +605,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "5ad2261e7f6dd11a"
+        paxos.dev/template-hash: "6780048ab4fabbe4"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -614,7 +614,7 @@ spec:
         paxos.dev/cluster: paxos
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor2
-        paxos.dev/version: "0.6.0"
+        paxos.dev/version: "0.7.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -679,7 +679,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.6.0"
+        image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -758,7 +758,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "8d8fc6700c36144c"
+    paxos.dev/applied-hash: "6d4c9ab655e01858"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -790,7 +790,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: f5c18bea9e6ed813
+        paxos.dev/template-hash: e30beb0eb21a8af2
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -799,7 +799,7 @@ spec:
         paxos.dev/cluster: paxos
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor3
-        paxos.dev/version: "0.6.0"
+        paxos.dev/version: "0.7.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -864,7 +864,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.6.0"
+        image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -943,7 +943,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: a3b492c3efad3028
+    paxos.dev/applied-hash: "1cb401e539cfbd1c"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -975,7 +975,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "8a6a4986ad60b5f8"
+        paxos.dev/template-hash: "179a3551791c6528"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -983,7 +983,7 @@ spec:
         app.kubernetes.io/component: proposer
         paxos.dev/cluster: paxos
         paxos.dev/role: proposer
-        paxos.dev/version: "0.6.0"
+        paxos.dev/version: "0.7.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1041,7 +1041,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.6.0"
+        image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -1123,7 +1123,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "0c4fafabb09cc8ef"
+    paxos.dev/applied-hash: "204c52596e129fba"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -1155,7 +1155,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "32f4db0de9f78fc1"
+        paxos.dev/template-hash: "0808bf2d2f322819"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -1163,7 +1163,7 @@ spec:
         app.kubernetes.io/component: learner
         paxos.dev/cluster: paxos
         paxos.dev/role: learner
-        paxos.dev/version: "0.6.0"
+        paxos.dev/version: "0.7.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1223,7 +1223,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.6.0"
+        image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -1316,7 +1316,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: b3daca2f3c4a56b2
+    paxos.dev/applied-hash: "370b380362b8811d"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -1348,7 +1348,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: ee8ae7dbc23cf4e1
+        paxos.dev/template-hash: "3a80ccc7d33a46d2"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -1356,7 +1356,7 @@ spec:
         app.kubernetes.io/component: client
         paxos.dev/cluster: paxos
         paxos.dev/role: client
-        paxos.dev/version: "0.6.0"
+        paxos.dev/version: "0.7.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1419,7 +1419,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.6.0"
+        image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         lifecycle:
           preStop:

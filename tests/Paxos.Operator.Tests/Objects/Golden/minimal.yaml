@@ -388,7 +388,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "98d39ec1d3ed464e"
+    paxos.dev/applied-hash: "08c519f027810fb0"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -420,7 +420,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "8c556d4f89e05e35"
+        paxos.dev/template-hash: "424b39d84227c42b"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -429,7 +429,7 @@ spec:
         paxos.dev/cluster: minimal
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor1
-        paxos.dev/version: "0.6.0"
+        paxos.dev/version: "0.7.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -494,7 +494,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.6.0"
+        image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -571,7 +571,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "7ed8ad1a8888656c"
+    paxos.dev/applied-hash: "6198b7fac837837b"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -603,7 +603,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "5e25976da0283d4b"
+        paxos.dev/template-hash: f0d7d263c30dc2ea
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -612,7 +612,7 @@ spec:
         paxos.dev/cluster: minimal
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor2
-        paxos.dev/version: "0.6.0"
+        paxos.dev/version: "0.7.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -677,7 +677,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.6.0"
+        image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -754,7 +754,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "50c835e788d6e7c2"
+    paxos.dev/applied-hash: e9cfd94476045027
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -786,7 +786,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "229abdcc1569dfb5"
+        paxos.dev/template-hash: "103592ba1f1cc62b"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -795,7 +795,7 @@ spec:
         paxos.dev/cluster: minimal
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor3
-        paxos.dev/version: "0.6.0"
+        paxos.dev/version: "0.7.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -860,7 +860,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.6.0"
+        image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -937,7 +937,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "97ff20b2a3bd1493"
+    paxos.dev/applied-hash: cd283f25c4437cb6
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -969,7 +969,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "5aaa934b09485b6d"
+        paxos.dev/template-hash: d78553766c7f6ad3
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -977,7 +977,7 @@ spec:
         app.kubernetes.io/component: proposer
         paxos.dev/cluster: minimal
         paxos.dev/role: proposer
-        paxos.dev/version: "0.6.0"
+        paxos.dev/version: "0.7.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1035,7 +1035,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.6.0"
+        image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -1115,7 +1115,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "2bfb1795873f7617"
+    paxos.dev/applied-hash: "894c6a2ca35242d3"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -1147,7 +1147,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: b1dbe437b9620b53
+        paxos.dev/template-hash: "456d588b6b8750e6"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -1155,7 +1155,7 @@ spec:
         app.kubernetes.io/component: learner
         paxos.dev/cluster: minimal
         paxos.dev/role: learner
-        paxos.dev/version: "0.6.0"
+        paxos.dev/version: "0.7.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1215,7 +1215,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.6.0"
+        image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -1306,7 +1306,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "7f4103854f11ed95"
+    paxos.dev/applied-hash: ddac202659fa09a0
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -1338,7 +1338,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "9df8f7359f61468e"
+        paxos.dev/template-hash: "4f93389e35bc7e1c"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -1346,7 +1346,7 @@ spec:
         app.kubernetes.io/component: client
         paxos.dev/cluster: minimal
         paxos.dev/role: client
-        paxos.dev/version: "0.6.0"
+        paxos.dev/version: "0.7.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1409,7 +1409,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.6.0"
+        image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         lifecycle:
           preStop:
