@@ -109,12 +109,13 @@ assembly_of() {
   echo "tests/$1/bin/Release/net10.0/$1.dll"
 }
 
-# Each kind of simulation has a million seeds. Arguments: how many times 104 seeds, and the tier.
+# Each kind of simulation has a million seeds. Arguments: how many times 104 seeds to run, how many times to skip, and the tier.
 start_seeds() {
   local kind first=$((1 + (PAXOS_SEED - 1) % 900000))
   for kind in faults:10 changes:10 users:4 views:2 quotas:2 values:4 slow:4 leases:4 archive:8 watches:16 flow:8 distance:16 \
     replicas:16; do
-    start "$2-simulator-${kind%:*}" "$DOTNET" "$(assembly_of Paxos.Simulator)" --seeds $(($1 * ${kind#*:})) --first-seed "$first"
+    start "$3-simulator-${kind%:*}" "$DOTNET" "$(assembly_of Paxos.Simulator)" \
+      --seeds $(($1 * ${kind#*:})) --first-seed $((first + $2 * ${kind#*:}))
     first=$((first + 1000000))
   done
 }
@@ -138,7 +139,7 @@ test_quick() {
   done
   queue_in second
   start_tests quick Paxos.Simulator.Tests "$WITHOUT_AREA"
-  start_seeds 1 quick
+  start_seeds 1 0 quick
   priority=()
   run_chaos quick-chaos --duration 15s --topology combined --signals-only
   for name in Node Parsers Swarm Operator.Runtime; do
@@ -165,7 +166,7 @@ suites_with_slow_tests() {
 
 # Whatever the areas have to compile or simulate takes the time that real nodes leave idle.
 start_computing() {
-  local name seeds=3
+  local name seeds=2
   ! is_long || seeds=300
   priority=(chrt --idle 0 env "${FEW_COLLECTIONS[@]}")
   ! has_tier packages || start packaging tests/packages/prepare.sh
@@ -180,7 +181,7 @@ start_computing() {
   fi
   ! has_tier etcd || start sample-linters tests/samples/lint.sh
   if has_tier node; then
-    start_seeds "$seeds" node
+    start_seeds "$seeds" 1 node
     start mutations "$DOTNET" "$(assembly_of Paxos.Simulator.Planted)" --mutations --known-seeds tests/Paxos.Simulator/Caught.txt
     start_tests node Paxos.Simulator.Tests Area=node
   fi
@@ -227,8 +228,11 @@ test_etcd_and_kubernetes() {
   wait_if_long
   if has_tier etcd; then
     start patroni tests/applications/patroni.sh
-    run_tests etcd Paxos.Etcd.Tests
-    run manual tests/applications/manual.sh
+    start_tests etcd Paxos.Etcd.Tests
+    wait_if_long
+    priority=(flock --close "$RESULTS/first.queue")
+    start manual tests/applications/manual.sh
+    priority=()
   fi
 }
 
