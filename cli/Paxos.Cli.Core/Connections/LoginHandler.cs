@@ -68,5 +68,11 @@ internal sealed class LoginHandler(
         {
             return credentials.Token = "";
         }
+        catch (RpcException exception) when (
+            exception.StatusCode == StatusCode.InvalidArgument && credentials.Password != credentials.Password.Trim())
+        {
+            var hint = "the password begins or ends with white space, which counts as part of it";
+            throw new RpcException(new Status(exception.StatusCode, $"{exception.Status.Detail}; {hint}"));
+        }
     }
 }

@@ -110,10 +110,10 @@ public sealed class ReplicaFailureTests(ITestOutputHelper output) : ReplicaOfEtc
         await Source.EnableUsersAsync();
         await Source.RunAsync("user add replicator:copy", "user grant-role replicator root");
         Replica.SetSource(Source);
-        Replica.SetSourceLogin("replicator", "wrong");
+        Replica.SetSourceLogin("replicator", "copy ");
         Replica.Login = Source.Login;
         await Replica.StartAsync();
-        Assert.Matches("password", $"{(await Replica.UntilStateAsync("SourceDenied"))["sentence"]}");
+        Assert.Matches("replica-password-file.*white space", $"{(await Replica.UntilStateAsync("SourceDenied"))["sentence"]}");
         Replica.SetSourceLogin("replicator", "copy");
         await Replica.UntilStateAsync("Streaming");
 

@@ -184,5 +184,10 @@ internal sealed class SourceConnection : IDisposable
         {
             token = null;
         }
+        catch (RpcException failure) when (SourceException.IsAboutLogin(failure.Status) && request.Password != request.Password?.Trim())
+        {
+            var hint = "the password in replica-password-file begins or ends with white space, which counts as part of it";
+            throw new RpcException(new Status(failure.StatusCode, $"{failure.Status.Detail}; {hint}"));
+        }
     }
 }
