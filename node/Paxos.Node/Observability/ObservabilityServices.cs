@@ -49,13 +49,14 @@ internal static class ObservabilityServices
         app.MapGrpcService<ReportsService>().WithMetadata(new ServedPorts(PortServices.Peers));
         if (options.Roles.Contains(Role.Client))
         {
-            ((IEndpointConventionBuilder)web).Add(ActivatorUtilities.CreateInstance<AuditGuard>(app.Services).Guard);
+            var routeGuard = ActivatorUtilities.CreateInstance<RouteGuard>(app.Services);
+            ((IEndpointConventionBuilder)web).Add(routeGuard.Guard);
             app.MapGrpcService<ActivityService>().WithMetadata(new ServedPorts(PortServices.Grpc));
 
             // With etcd's flags only a password protects the metrics: collectors often scrape a plaintext metrics URL even though the
             // client URLs require certificates.
             var metricsNeedAuth = options.IsEtcd ? options.Tls.WebPasswordFile is not null : options.Tls.GuardsPage;
-            ClientPortPages.Map(pageGuard.Guard(app, isOn: metricsNeedAuth), new ServedPorts(PortServices.Health));
+            ClientPortPages.Map(pageGuard.Guard(app, isOn: metricsNeedAuth), new ServedPorts(PortServices.Health)).Add(routeGuard.Guard);
         }
     }
 }

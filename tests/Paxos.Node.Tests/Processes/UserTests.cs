@@ -167,6 +167,17 @@ public sealed class UserTests
     }
 
     [Fact]
+    public async Task A_denied_login_mentions_white_space_around_the_password()
+    {
+        await using var cluster = await CombinedCluster.StartAsync(1, "bcryptCost: 4");
+        await EnableAsync(cluster.Clients[0].Channel);
+
+        var outcome = await Cli.CommandLine.RunAsync($"--endpoints={cluster.Clients[0].Endpoint}", $"--user=root:{Password} ", "get", "a");
+
+        Assert.Matches("etcdserver: authentication failed.*white space", outcome.Error);
+    }
+
+    [Fact]
     public async Task A_token_in_use_outlives_one_that_is_not_and_the_web_port_hides_the_audit()
     {
         await using var cluster = await StartAsync("authTokenTtl: 3");
@@ -218,7 +229,7 @@ public sealed class UserTests
         {
             using var question = new StringContent($$"""{"search":"{{search}}"}""");
             question.Headers.Add(ClusterEndpoints.PageHeader, "1");
-            using var answer = await http.PostAsync(new Uri(ClusterEndpoints.LogPath, UriKind.Relative), question);
+            using var answer = await http.PostAsync(new Uri("/api/log", UriKind.Relative), question);
             return await answer.EnsureSuccessStatusCode().Content.ReadAsStringAsync();
         }
     }

@@ -43,10 +43,10 @@ internal sealed class CallGuard(
         return IsExempt(method) ? next(http) : GuardAsync(http, method, next);
     }
 
-    /// <summary>Whether the caller is root according to one learner's possibly stale state, or auth is disabled.</summary>
+    /// <summary>Whether the caller has a right according to one learner's possibly stale state, or auth is disabled.</summary>
     /// <exception cref="RpcException">No learner responds.</exception>
-    public async Task<bool> IsRootAsync(HttpContext http) =>
-        await AuthorizeAtOneLearnerAsync(Credentials.Of(http), new AuthorizeOperation(Right.Root), http.RequestAborted) is not FailedResult;
+    public async Task<bool> HasRightAsync(HttpContext http, Right right) =>
+        await AuthorizeAtOneLearnerAsync(Credentials.Of(http), new AuthorizeOperation(right), http.RequestAborted) is not FailedResult;
 
     /// <exception cref="RpcException">The call is refused.</exception>
     public async Task CheckAsync(HttpContext http, IMethod method)

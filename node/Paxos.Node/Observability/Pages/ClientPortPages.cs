@@ -29,7 +29,7 @@ internal sealed class ClientPortPages(EtcdStore store, ClientRequests requests, 
 
     private static string[] AllAlarms { get; } = [.. Enum.GetValues<AlarmKind>().Select(NodeStatus.NameOf)];
 
-    public static void Map(IEndpointRouteBuilder endpoints, ServedPorts clientPorts)
+    public static IEndpointConventionBuilder Map(IEndpointRouteBuilder endpoints, ServedPorts clientPorts)
     {
         var services = endpoints.ServiceProvider;
         var status = services.GetRequiredService<INodeStatusSource>();
@@ -47,6 +47,7 @@ internal sealed class ClientPortPages(EtcdStore store, ClientRequests requests, 
         group.MapGet("/version", (RequestDelegate)(http => WriteAsync(http, Json, Versions())));
         group.MapGet("/metrics", CreateMetricsHandler(status, logs, events, meters));
         group.MapGet("/debug/vars", (RequestDelegate)(http => WriteAsync(http, Json, NodeJson.Serialize(status.Current))));
+        return group;
     }
 
     private static string Versions() => new JsonObject

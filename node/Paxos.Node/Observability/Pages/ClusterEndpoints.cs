@@ -22,9 +22,6 @@ namespace Paxos.Node.Observability.Pages;
 internal sealed class ClusterEndpoints(
     INodeStatusSource status, ActivityService activity, MemberCalls members, NodeOptions options, PageQueries? queries = null)
 {
-    public const string LogPath = "/api/log";
-    public const string NodeLogPath = "/nodes/{name}/logs/stream";
-
     /// <summary>Prevents CSRF: a browser sends this header cross-site only with CORS consent, which the node never gives.</summary>
     public const string PageHeader = "Paxos-Page";
 
@@ -46,7 +43,7 @@ internal sealed class ClusterEndpoints(
             http, _ => WebEndpoints.WriteAsync(http, "application/json", ReadStatus())));
         group.Map("/api/overview", http => WebEndpoints.RespondAsync(
             http, async _ => await WebEndpoints.WriteAsync(http, "application/json", await activity.ReadOverviewAsync())));
-        group.Map(LogPath, http => RespondAsync(http, ReadLogAsync));
+        group.Map("/api/log", http => RespondAsync(http, ReadLogAsync));
         foreach (var name in PageQueries.Names)
         {
             group.Map($"/api/{name}", http => QueryAsync(http, name));

@@ -39,15 +39,16 @@ internal sealed class LogStream(HttpResponse response, LogRing logs, LogQuery qu
             {
                 while (subscription.TryRead(out var batch))
                 {
+                    await RouteGuard.CheckAgainAsync(response.HttpContext);
                     await WriteBatchAsync(batch, cancellationToken);
                 }
 
                 await response.Body.FlushAsync(cancellationToken);
             }
         }
-        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
+        catch (OperationCanceledException)
         {
-            // The reader has gone or the host stops: both are how a tail ends.
+            // The reader has gone or lost its right, or the host stops: that is how a tail ends.
         }
     }
 
@@ -63,6 +64,7 @@ internal sealed class LogStream(HttpResponse response, LogRing logs, LogQuery qu
             }
             catch (TimeoutException)
             {
+                await RouteGuard.CheckAgainAsync(response.HttpContext);
                 await response.WriteAsync(Heartbeat, cancellationToken);
                 await response.Body.FlushAsync(cancellationToken);
             }
@@ -77,7 +79,7 @@ internal sealed class LogStream(HttpResponse response, LogRing logs, LogQuery qu
         }
 
         // The level is applied after the gap is counted, because the level of a dropped line is not known.
-        var lines = AuditGuard.Filter(response.HttpContext, batch.Lines.Where(line => line.Level >= query.Level)).ToList();
+        var lines = RouteGuard.Filter(response.HttpContext, batch.Lines.Where(line => line.Level >= query.Level)).ToList();
         if (lines.Count > 0)
         {
             await response.WriteAsync(Lines(lines), cancellationToken);

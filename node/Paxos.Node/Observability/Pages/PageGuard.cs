@@ -12,9 +12,6 @@ internal sealed class PageGuard(NodeCertificates certificates, AuditLog audit)
 
     public const string Challenge = "Basic realm=\"paxos\", charset=\"UTF-8\"";
 
-    /// <summary>The first path segments of health probes. Every other path requires authentication.</summary>
-    private static readonly string[] Probes = ["healthz", "readyz", "health", "livez", "version"];
-
     /// <summary>Whether a probe's caller is unauthenticated, and so gets no details.</summary>
     public static bool IsAnonymous(HttpContext context) => context.Features.Get<Anonymous>() is not null;
 
@@ -31,7 +28,7 @@ internal sealed class PageGuard(NodeCertificates certificates, AuditLog audit)
         ((IEndpointConventionBuilder)group).Add(endpoint =>
         {
             var handler = endpoint.RequestDelegate!;
-            var isProbe = Probes.Contains(((RouteEndpointBuilder)endpoint).RoutePattern.RawText?.TrimStart('/').Split('/')[0]);
+            var isProbe = RouteRules.Of(endpoint) == RouteRule.Probe;
             endpoint.RequestDelegate = isOn ? context => RespondAsync(context, handler, isProbe) : handler;
         });
         return group;

@@ -24,7 +24,7 @@ internal sealed class RelayedNodePages(
     {
         Map("/nodes/{name}", WritePageAsync);
         Map("/nodes/{name}/status.json", WriteStatusAsync);
-        Map(ClusterEndpoints.NodeLogPath, WriteLogAsync);
+        Map("/nodes/{name}/logs/stream", WriteLogAsync);
 
         void Map(string path, Func<HttpContext, string, Task> write) =>
             group.Map(path, http => WebEndpoints.RespondAsync(http, _ => RespondAsync(http, write)));
@@ -70,7 +70,7 @@ internal sealed class RelayedNodePages(
         }
         catch (Exception failure) when (failure is RpcException or OperationCanceledException)
         {
-            // The reader or the member has gone, or this node stops. The web UI connects again.
+            // The reader has gone or lost its right, the member has gone, or this node stops. The web UI connects again.
         }
     }
 
@@ -101,6 +101,7 @@ internal sealed class RelayedNodePages(
                 var log = await activity.GetLog(request, new HttpCallContext(http, DateTime.MaxValue)) is { Missing.Count: 0 } response
                     ? response
                     : throw new RpcException(new Status(StatusCode.Unavailable, $"{name} does not respond."));
+                await RouteGuard.CheckAgainAsync(http);
                 await http.Response.WriteAsync(FormatServerSentEvents(log, request.After.FirstOrDefault()?.Instance), stop.Token);
                 request.After.Clear();
                 request.After.Add(log.Positions);

@@ -125,7 +125,7 @@ internal sealed class WebEndpoints
         }
 
         var all = logs.Read(query.AfterInInstance(logs.Instance) ?? 0, query.Level);
-        var shown = all with { Lines = [.. AuditGuard.Filter(context, all.Lines)] };
+        var shown = all with { Lines = [.. RouteGuard.Filter(context, all.Lines)] };
         return WriteAsync(context, "application/json", NodeJson.Serialize(shown));
     }
 

@@ -1,0 +1,150 @@
+using System.Text;
+using Grpc.Core;
+using Paxos.Node.ClientApi.Guarding;
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.ClientApi.Users;
+using Paxos.Node.Network.Tls;
+using Paxos.Node.Settings;
+using Paxos.Node.Telemetry.Logging;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.Observability.Pages;
+
+/// <summary>
+/// Authorizes a client node's pages by <see cref="RouteRules"/> while authentication is enabled. The web password and the operator's
+/// certificate count as root. A port that serves only pages refuses nobody here, because nodes of other roles serve the same pages and know
+/// no users; <see cref="PageGuard"/> guards that port.
+/// </summary>
+internal sealed class RouteGuard(
+    NodeCertificates certificates,
+    KnownAccess access,
+    StoreGateway store,
+    CallGuard calls,
+    LoginCheck logins,
+    CallAudit audit,
+    TimeProvider time)
+{
+    private const string Scheme = "Basic ";
+
+    private static readonly TimeSpan LookupTimeout = TimeSpan.FromSeconds(1);
+
+    /// <summary>A check may itself log a line, which causes the next one. This bounds their rate.</summary>
+    private static readonly TimeSpan CheckPause = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>Leaves out what only root may read.</summary>
+    public static IEnumerable<LogLine> Filter(HttpContext http, IEnumerable<LogLine> lines) =>
+        http.Features.Get<Admission>() is { HasRight: false } caller
+            ? lines.Where(line => line.Category != AuditLog.Category || !caller.Access.IsEnabled).Select(LogRedaction.Redact)
+            : lines;
+
+    /// <summary>To be called before each write to a stream.</summary>
+    /// <exception cref="OperationCanceledException">The caller has lost its right, or has gone.</exception>
+    public static async Task CheckAgainAsync(HttpContext http)
+    {
+        if (http.Features.Get<Admission>() is { } admission && !await admission.IsStillValidAsync())
+        {
+            throw new OperationCanceledException("The caller has lost the right to this stream.");
+        }
+    }
+
+    public void Guard(EndpointBuilder endpoint)
+    {
+        var rule = RouteRules.Of(endpoint);
+        var handler = endpoint.RequestDelegate!;
+        if (rule is not (RouteRule.Probe or RouteRule.Anybody or RouteRule.ByStore))
+        {
+            endpoint.RequestDelegate = http => IsWebPort(http) && rule != RouteRule.Audit
+                ? handler(http)
+                : RespondAsync(http, handler, rule == RouteRule.User ? Right.AnyUser : Right.Root);
+        }
+    }
+
+    private static bool IsWebPort(HttpContext http) => http.Features.Get<NodeListener>()?.Services == PortServices.Web;
+
+    private static Task RefuseAsync(HttpContext http, Right right)
+    {
+        var user = right == Right.Root ? "a user with the role root" : "a user";
+        http.Response.Headers.WWWAuthenticate = PageGuard.Challenge;
+        return WebEndpoints.WriteErrorAsync(
+            http,
+            StatusCodes.Status401Unauthorized,
+            $"Authentication is enabled, so this page needs {user}, or the password of web-password-file.");
+    }
+
+    private async Task RespondAsync(HttpContext http, RequestDelegate handler, Right right)
+    {
+        var isOpen = await IsOpenToAnybodyAsync(http);
+        var hasRight = await HasRightAsync(http, right);
+        http.Features.Set(new Admission(access, hasRight, IsStillValidAsync));
+        await (isOpen || hasRight ? handler(http) : RefuseAsync(http, right));
+
+        async Task<bool> IsStillValidAsync()
+        {
+            await Task.Delay(CheckPause, time, http.RequestAborted);
+            return hasRight ? await HasRightAsync(http, right) : await IsOpenToAnybodyAsync(http);
+        }
+    }
+
+    private async Task<bool> IsOpenToAnybodyAsync(HttpContext http)
+    {
+        if (!access.IsEnabled)
+        {
+            await RefreshAccessAsync(http);
+        }
+
+        return !access.IsEnabled || IsWebPort(http);
+    }
+
+    // A node learns that authentication is enabled only when the store refuses a request, so an idle node must send one.
+    private async Task RefreshAccessAsync(HttpContext http)
+    {
+        try
+        {
+            await calls.HasRightAsync(http, Right.AnyUser);
+        }
+        catch (RpcException)
+        {
+            // The log and the status are needed most when the store does not respond, so the last known state applies.
+        }
+    }
+
+    private async Task<bool> HasRightAsync(HttpContext http, Right right)
+    {
+        var header = PageGuard.AuthorizationOf(http);
+        var identity = http.Features.Get<RemoteIdentity>();
+        if (certificates.Password?.Accepts(header) == true || identity is { IsOperator: true })
+        {
+            return true;
+        }
+
+        try
+        {
+            return access.IsEnabled && (header.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase)
+                ? await LogInAsync(http, header) is { } user && (user.IsRoot || right == Right.AnyUser)
+                : Credentials.Of(http).Identify(access) is not null && await calls.HasRightAsync(http, right));
+        }
+        catch (Exception failure) when (failure is RpcException or FormatException)
+        {
+            return false;
+        }
+    }
+
+    private async Task<User?> LogInAsync(HttpContext http, string header)
+    {
+        var login = Encoding.UTF8.GetString(Convert.FromBase64String(header[Scheme.Length..])).Split(':', 2);
+        var secrets = await store.ReadSecretsAsync(login[0], RequestKind.SerializableRead, LookupTimeout, http.RequestAborted);
+        var user = secrets.Users is [var found] ? found : null;
+        if (await logins.IsCorrectAsync(login[0], login[^1], user?.PasswordHash ?? default, http.Connection.RemoteIpAddress))
+        {
+            return user;
+        }
+
+        var refusal = new Status(StatusCode.Unauthenticated, "wrong user or password");
+        audit.RecordRefusal(Credentials.Of(http), refusal, user: user?.Name ?? "an unknown user");
+        return null;
+    }
+
+    /// <param name="HasRight">Whether the caller has proved the right that the page needs. Otherwise the page was open to anybody.</param>
+    private sealed record Admission(KnownAccess Access, bool HasRight, Func<Task<bool>> IsStillValidAsync);
+}

@@ -1,0 +1,146 @@
+using System.Diagnostics;
+using System.Net;
+using System.Text;
+using Grpc.Net.Client;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.AspNetCore.Routing.Patterns;
+using Paxos.Node.Observability.Pages;
+using Paxos.Node.Tests.Cli;
+using Paxos.Node.Tests.Disk;
+using Paxos.Processes;
+using static Paxos.Node.Tests.ClientApi.Users.SampleUsers;
+
+namespace Paxos.Node.Tests.Processes;
+
+/// <summary>A node with etcd's command line, whose client port serves all pages.</summary>
+[Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
+public sealed class PageAccessTests : IAsyncLifetime, IDisposable
+{
+    private static readonly string[] Probes = ["/health", "/livez/", "/metrics", "/readyz", "/readyz/", "/version"];
+    private static readonly string[] Open = [.. Probes, "/api/login", "/healthz"];
+    private static readonly string[] Status =
+        ["/", "/api/overview", "/api/status", "/debug/vars", "/nodes/default", "/nodes/default/status.json", "/status.json"];
+
+    private static readonly string[] Streams = ["/logs/stream", "/nodes/default/logs/stream"];
+    private static readonly string[] Logs = [.. Streams, "/api/log", "/logs", "/view-logs"];
+
+    private readonly ScratchFolder folder = new();
+    private readonly HttpClient http = new(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false });
+    private readonly string clientUrl = $"http://127.0.0.1:{FreePorts.Take()}";
+    private readonly string metricsUrl = $"http://127.0.0.1:{FreePorts.Take()}";
+    private readonly string peerUrl = $"http://127.0.0.1:{FreePorts.Take()}";
+    private Process node = null!;
+
+    public async Task InitializeAsync()
+    {
+        node = NodeRun.Start(new(
+            NodeUnderTest.Path,
+            [
+                "etcd", $"--data-dir={folder.Sub("data")}", "--bcrypt-cost=4", $"--listen-client-urls={clientUrl}",
+                $"--advertise-client-urls={clientUrl}", $"--listen-metrics-urls={metricsUrl}", $"--listen-peer-urls={peerUrl}",
+                $"--initial-advertise-peer-urls={peerUrl}", $"--initial-cluster=default={peerUrl}",
+            ]));
+        await Wait.UntilAsync("the node serves", async () => (await RunAsync("get", "key")).ExitCode == 0);
+    }
+
+    public Task DisposeAsync()
+    {
+        node.Kill();
+        return node.WaitForExitAsync();
+    }
+
+    public void Dispose()
+    {
+        node.Dispose();
+        http.Dispose();
+        folder.Dispose();
+    }
+
+    [Fact]
+    public async Task Every_page_on_every_port_needs_the_right_to_its_facts()
+    {
+        await AssertServedAsync(clientUrl, authorization: "", [.. Probes, "/healthz", .. Status, .. Logs]);
+        using var channel = GrpcChannel.ForAddress(clientUrl);
+        var token = (await (await EnableAsync(channel)).LogInAsync("guest"))[0].Value;
+
+        foreach (var nobody in new[] { "", Basic("nobody"), "Basic ?", "forged" })
+        {
+            await AssertServedAsync(clientUrl, nobody, Open);
+            await AssertServedAsync(metricsUrl, nobody, Probes);
+        }
+
+        await AssertServedAsync(clientUrl, Basic("guest"), [.. Open, .. Status]);
+        await AssertServedAsync(clientUrl, token, [.. Open, .. Status]);
+        await AssertServedAsync(clientUrl, Basic("root"), [.. Open, .. Status, .. Logs]);
+        await AssertServedAsync(metricsUrl, Basic("guest"), [.. Probes, "/debug/vars"]);
+
+        // So the pages above are all that there are.
+        var unlisted = new RouteEndpointBuilder(null, RoutePatternFactory.Parse("/new"), order: 0);
+        Assert.Throws<InvalidOperationException>(() => RouteRules.Of(unlisted));
+    }
+
+    [Fact]
+    public async Task A_stream_of_the_log_ends_with_its_callers_right()
+    {
+        using var channel = GrpcChannel.ForAddress(clientUrl);
+        await AssertStreamsEndAsync(authorization: "", () => EnableAsync(channel));
+        await AsRootAsync("user", "grant-role", "guest", "root");
+        await AssertStreamsEndAsync(Basic("guest"), () => AsRootAsync("user", "revoke-role", "guest", "root"));
+        await AsRootAsync("user", "grant-role", "guest", "root");
+        await AssertStreamsEndAsync(Basic("guest"), () => AsRootAsync("user", "delete", "guest"));
+    }
+
+    private static string Basic(string user) => $"Basic {Convert.ToBase64String(Encoding.UTF8.GetBytes($"{user}:{Password}"))}";
+
+    private async Task AssertStreamsEndAsync(string authorization, Func<Task> revoke)
+    {
+        var streams = await Task.WhenAll(Streams.Select(path => SendAsync(clientUrl, path, authorization)));
+        await revoke();
+        var later = $"later-{Guid.NewGuid():N}";
+        await AsRootAsync("role", "add", later);
+
+        foreach (var stream in streams)
+        {
+            using var response = stream.EnsureSuccessStatusCode();
+            var text = await response.Content.ReadAsStringAsync().WaitAsync(TimeLimits.Response);
+            Assert.DoesNotContain(later, text, StringComparison.Ordinal);
+        }
+    }
+
+    private async Task AssertServedAsync(string url, string authorization, string[] expected)
+    {
+        var served = new List<string>();
+        foreach (var pattern in RouteRules.ByPattern.Keys)
+        {
+            var path = pattern.Replace("{name}", "default", StringComparison.Ordinal).Replace("{check?}", "", StringComparison.Ordinal);
+            using var response = await SendAsync(url, path, authorization);
+            if (response.StatusCode < HttpStatusCode.BadRequest)
+            {
+                served.Add(path);
+            }
+        }
+
+        Assert.Equal(string.Join(' ', expected.Order()), string.Join(' ', served.Order()));
+    }
+
+    private async Task<HttpResponseMessage> SendAsync(string url, string path, string authorization)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Get, url + path);
+        request.Headers.TryAddWithoutValidation("Authorization", authorization);
+        if (path.StartsWith("/api/", StringComparison.Ordinal) && !Status.Contains(path))
+        {
+            request.Method = HttpMethod.Post;
+            request.Headers.Add(ClusterEndpoints.PageHeader, "1");
+            request.Content = new StringContent(path == "/api/login" ? $$"""{"name": "guest", "password": "{{Password}}"}""" : "{}");
+        }
+
+        return await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead);
+    }
+
+    private async Task AsRootAsync(params string[] arguments) =>
+        Assert.Equal(0, (await RunAsync([$"--user=root:{Password}", .. arguments])).ExitCode);
+
+    private Task<CommandLine.Outcome> RunAsync(params string[] arguments) =>
+        CommandLine.RunAsync([$"--endpoints={clientUrl}", .. arguments]);
+}
