@@ -160,11 +160,15 @@ internal static class RestoreCommands
         ["revision"] = replay.State.Store.Revision,
         ["keys"] = replay.State.Store.KeyCount,
         ["bytes"] = replay.State.Store.Bytes,
+        ["authEnabled"] = replay.State.Store.Access.State.IsEnabled,
     };
 
     private static (string, string)[] Describe(Replay replay, HistoryId id, CommandContext context)
     {
         var store = replay.State.Store;
+        var authentication = store.Access.State.IsEnabled
+            ? "authentication is enabled"
+            : "authentication is disabled, so the restored store is open to every client";
         var localTime = TimeZoneInfo.ConvertTime(replay.Date, context.Environment.Time.LocalTimeZone);
         return
         [
@@ -172,7 +176,7 @@ internal static class RestoreCommands
             ("State of", $"{Moment.Format(replay.Date)}, which is {localTime:yyyy-MM-dd HH:mm:ss zzz} here"),
             ("Revision", $"{store.Revision}"),
             ("Keys", $"{store.KeyCount}; {GoText.Size(store.Bytes)} with their history"),
-            ("Users", $"{store.Access.Users.Count}"),
+            ("Users", $"{store.Access.Users.Count}; {authentication}"),
             ("Made of", $"the backup {replay.Base.Title} and {replay.State.AppliedTo.Number - replay.Base.Slot.Number} slots of the log"),
         ];
     }

@@ -60,11 +60,15 @@ internal static class UndoCommand
             var store = new RangePages(context, selection);
             await CheckRevisionsAsync(store, revision, baseline, header.Revision, cancellationToken);
             StoreView? snapshot = null;
+            var target = $"--to-revision {revision}";
             if (revision == 0 || !await store.HasAsync(revision, cancellationToken))
             {
                 using var archive = await arguments.OpenAsync(parsed, context, cancellationToken);
-                snapshot = await ReadArchiveAsync(archive, point with { ClusterId = header.ClusterId }, context, cancellationToken);
-                revision = snapshot.Revision;
+                point = await SelectHistoryAsync(archive, point with { ClusterId = header.ClusterId }, context, cancellationToken);
+                snapshot = await ReadArchiveAsync(archive, point, context, cancellationToken);
+
+                // This cluster may have used an earlier cluster's revisions for other writes, so only the time identifies such a state.
+                target = point.ClusterId == header.ClusterId ? $"--to-revision {snapshot.Revision}" : $"--to {point.At?.UtcDateTime:O}";
             }
 
             using var undo = new Undo(context, parsed.GetValue(withoutLeases));
@@ -73,8 +77,7 @@ internal static class UndoCommand
                 snapshot is null ? store.ReadAsync(revision, cancellationToken) : SelectLiveKeys(snapshot, selection).ToAsyncEnumerable(),
                 baseline == header.Revision ? null : store.ReadAsync(header.Revision, cancellationToken),
                 cancellationToken);
-            await RunAsync(
-                undo, $"--to-revision {revision} --seen-revision {baseline} --yes", parsed.GetValue(yes), context, cancellationToken);
+            await RunAsync(undo, $"{target} --seen-revision {baseline} --yes", parsed.GetValue(yes), context, cancellationToken);
         });
     }
 
@@ -124,13 +127,34 @@ internal static class UndoCommand
         context.Printer.Print(document, output => output.WriteLine($"Keys written: {written}, left because they had changed: {skipped}."));
     }
 
+    // A time before a restore belongs to the cluster from which this one was restored.
+    private static async Task<RestorePoint> SelectHistoryAsync(
+        Archive archive, RestorePoint point, CommandContext context, CancellationToken cancellationToken)
+    {
+        point = point with { Running = await ArchiveArguments.QueryHistoryAsync(context, cancellationToken) };
+        if (point.At is not { } at)
+        {
+            return point;
+        }
+
+        var catalog = await ArchiveArguments.RunAsync(context, _ => new HistoryCatalog(archive), cancellationToken);
+        var lineage = catalog.ListLineage(catalog.Choose(point));
+        var clusterId = lineage.Find(history => history.Marker?.Date <= at || history.Bases.Any(name => name.Date <= at))?.Id.ClusterId;
+        if (clusterId is null || clusterId == point.ClusterId)
+        {
+            return point;
+        }
+
+        context.WriteWarning($"{Moment.Format(at)} is before this cluster was restored, so the keys are those of cluster {clusterId:x16}.");
+        return point with { ClusterId = clusterId, Running = lineage.First(history => history.Id.ClusterId == clusterId).Id };
+    }
+
     private static async Task<StoreView> ReadArchiveAsync(
         Archive archive, RestorePoint point, CommandContext context, CancellationToken cancellationToken)
     {
         // Wait until the archive reaches the target time. Otherwise writes just before that time would be missing, and be reverted too.
         var time = context.Environment.Time;
         var waiting = new ProgressLine(context.Environment);
-        point = point with { Running = await ArchiveArguments.QueryHistoryAsync(context, cancellationToken) };
         RestorePlan plan;
         while ((plan = await RunAsync(_ => RestorePlan.Make(archive, point, time.GetUtcNow()))).IsBeyondEnd)
         {

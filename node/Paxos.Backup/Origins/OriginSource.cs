@@ -101,6 +101,12 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
             var plan = RestorePlan.Make(archive, point, DateTimeOffset.UtcNow);
             var state = Replay.Run(plan, progress, warn, request.Spill).State;
             var revision = state.Store.Revision;
+            if (!state.Store.Access.State.IsEnabled && state.AppliedTo < plan.History.End)
+            {
+                warn($"Authentication was disabled at revision {revision}, so the restored store is open to every client. "
+                    + "If it was enabled later, add the users again, and run 'paxosctl auth enable'.");
+            }
+
             var clusterId = plan.History.Id.ClusterId;
             var nextRevision = Bump == 0 ? revision : Math.Max(revision, plan.HighestRevision) + Bump;
             return (state.Store, new Origin(clusterId, state.AppliedTo, revision, state.Hash.Value, nextRevision));

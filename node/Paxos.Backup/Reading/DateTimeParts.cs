@@ -82,7 +82,7 @@ internal sealed partial record DateTimeParts(string Day, TimeOnly? Time, string 
     [GeneratedRegex(
         $$"""
         ^({{Weekdays}},?\ )?
-        ((?<day>[-/.,A-Z0-9\ ]+?)(\ AT\ |[T_\ ]|(?<=/[0-9]{4}):))??
+        ((?<day>[-/.,A-Z0-9\ ]+?)(\ AT\ |\ @\ |[T_\ ]|(?<=/[0-9]{4}):))??
         ( (?<hour>[0-9]{1,2}):(?<minute>[0-9]{2})(:(?<second>[0-9]{2}))?
         | (?<=[0-9]T)(?<hour>[0-9]{2})(?<minute>[0-9]{2})(?<second>[0-9]{2})
         | (?<hour>[0-9]{1,2})(?=\ ?[AP]\.?M) )
@@ -91,6 +91,8 @@ internal sealed partial record DateTimeParts(string Day, TimeOnly? Time, string 
         (\ (?<year>[0-9]{4}))?
         ( \ ?((GMT|UTC)(?=.[0-9]{2}:?[0-9]{2}))?(?<hours>[-+][0-9]{2})(:?(?<minutes>[0-9]{2}))?
           (\ [A-Z]{3,5}|\ [-+][0-9]{2,4}|\ \([A-Z\ ]+\)|\[[-+/\w]+\])?
+        | \ \((GMT|UTC)(?<hours>[-+][0-9]{2}):?(?<minutes>[0-9]{2})\)
+        | \ \((?<zone>[A-Z]{3,5})\)
         | \ ?(?<zone>Z|[A-Z]{3,5}) )?
         (?(year)|(\ (?<year>[0-9]{4}))?)
         (\ M=[-+][.0-9]+)?$

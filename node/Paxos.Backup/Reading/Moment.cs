@@ -14,7 +14,15 @@ public static partial class Moment
     /// <exception cref="BackupException">The text is not a point in time, is ambiguous, or is in the future.</exception>
     public static DateTimeOffset Parse(string text, DateTimeOffset now, TimeZoneInfo? zone)
     {
-        var normalized = string.Join(' ', text.ToUpperInvariant().Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+        var withoutZone = text;
+        if (zone is not null && ZoneId().Match(text) is { Success: true } named)
+        {
+            withoutZone = text.Remove(named.Index, named.Length);
+            zone = TimeZoneInfo.TryFindSystemTimeZoneById(named.Groups[1].Value, out var found) ? found : throw Invalid(
+                text, $"has the time zone {named.Groups[1]}, which this machine does not know. Check its case, or give an offset");
+        }
+
+        var normalized = string.Join(' ', withoutZone.ToUpperInvariant().Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
         normalized = normalized is ['[', .., ']'] or ['"', .., '"'] ? normalized[1..^1] : normalized;
         var moment = normalized switch
         {
@@ -44,9 +52,20 @@ public static partial class Moment
         return DurationText.TryParse(text, out var duration) ? duration : null;
     }
 
-    private static TimeSpan ParseAge(string age, string text) =>
-        ParseDuration(UnitWord().Replace(age, unit => unit.Value[..1]).Replace(" ", "", StringComparison.Ordinal).ToLowerInvariant())
-            ?? throw Invalid(text, "has no duration. Give seconds, minutes, hours or days, such as '10 minutes ago' or '1h30m ago'");
+    private static TimeSpan ParseAge(string age, string text)
+    {
+        var words = UnitWord().Replace(age, unit => unit.Value[..1]).Split([", ", " "], StringSplitOptions.None);
+        var parts = AgeParts().Match(string.Concat(words.Where(word => word != "AND")).ToLowerInvariant());
+        var rest = TimeSpan.Zero;
+        if (!parts.Success || (parts.Groups["rest"].Value is not "" and var units && !DurationText.TryParse(units, out rest)))
+        {
+            throw Invalid(text, "has no duration. Give weeks, days, hours, minutes or seconds, such as '1 day 2 hours ago' or '1h30m ago'");
+        }
+
+        return TimeSpan.FromDays((7 * Count("weeks")) + Count("days")) + rest;
+
+        int Count(string unit) => int.Parse($"0{parts.Groups[unit]}", CultureInfo.InvariantCulture);
+    }
 
     private static DateTimeOffset FromUnixTime(string seconds, string fraction) =>
         DateTimeOffset.UnixEpoch.AddTicks(long.Parse(seconds + fraction.PadRight(7, '0')[..7], CultureInfo.InvariantCulture));
@@ -102,8 +121,16 @@ public static partial class Moment
     [GeneratedRegex("^(.+) AGO$")]
     private static partial Regex Ago();
 
-    [GeneratedRegex(@"(?<![A-Z])(SEC(OND)?|MIN(UTE)?|HOUR|DAY)S?(?![A-Z])")]
+    [GeneratedRegex(@"(?<![A-Z])(SEC(OND)?|MIN(UTE)?|HOUR|DAY|WEEK)S?(?![A-Z])")]
     private static partial Regex UnitWord();
+
+    // Weeks and days precede the units that Go's durations have.
+    [GeneratedRegex("^(?=.)((?<weeks>[0-9]{1,4})w)?((?<days>[0-9]{1,5})d)?(?<rest>.*)$")]
+    private static partial Regex AgeParts();
+
+    // A name of the IANA database at the end, such as Europe/Berlin.
+    [GeneratedRegex(@"\s\(?([A-Za-z]+(?:/[A-Za-z][-+\w]*){1,2})\)?(?=[\]""]?\s*$)")]
+    private static partial Regex ZoneId();
 
     // Seconds have ten digits from 2001 to 2286, so the length tells them from milliseconds, microseconds and nanoseconds.
     [GeneratedRegex(@"^@?(?<seconds>[0-9]{10})(\.(?<fraction>[0-9]{1,9})|(?<fraction>([0-9]{3}){0,3}))$")]

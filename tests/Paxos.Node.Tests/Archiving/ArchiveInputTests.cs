@@ -35,6 +35,10 @@ public sealed class ArchiveInputTests : IDisposable
     [InlineData("2026-10-25 02:30 CEST", "2026-10-25T00:30:00Z")]
     [InlineData("10 minutes ago", "2026-12-18T13:50:00Z")]
     [InlineData("1h30m ago", "2026-12-18T12:30:00Z")]
+    [InlineData("1 week ago", "2026-12-11T14:00:00Z")]
+    [InlineData("1 day 2 hours ago", "2026-12-17T12:00:00Z")]
+    [InlineData("2 weeks, 1 day and 5 minutes ago", "2026-12-03T13:55:00Z")]
+    [InlineData("1d12h ago", "2026-12-17T02:00:00Z")]
     [InlineData("2 days ago", "2026-12-16T14:00:00Z")]
     public void A_moment_is_read_in_the_local_zone(string text, string moment) =>
         Assert.Equal(moment, Moment.Format(Moment.Parse(text, Now, Zone)));
@@ -61,6 +65,10 @@ public sealed class ArchiveInputTests : IDisposable
     [InlineData("17.12.2026 15:05")]
     [InlineData("12/17/2026, 3:05:00 PM")]
     [InlineData("2026-12-17 3:05 PM")]
+    [InlineData("Dec 17, 2026 @ 15:05:00.000")]
+    [InlineData("2026-12-17 16:05 (UTC+02:00)")]
+    [InlineData("December 17, 2026, 09:05:00 (UTC-05:00)")]
+    [InlineData("2026-12-17 14:05 (UTC)")]
     [InlineData("1797516300")]
     [InlineData("@1797516300.25")]
     [InlineData("1797516300250")]
@@ -83,9 +91,22 @@ public sealed class ArchiveInputTests : IDisposable
     [InlineData("2026-12-18", "is not a point in time")]
     [InlineData("2026-02-30 10:00", "is not a valid date")]
     [InlineData("2026-12-18 15:01", "is in the future")]
+    [InlineData("and ago", "'and ago'")]
+    [InlineData("1,5 hours ago", "'1,5 hours ago'")]
+    [InlineData("99999999999 weeks ago", "'99999999999 weeks ago'")]
+    [InlineData("2026-12-17 14:05 Europe/Atlantis", "zone Europe/Atlantis")]
     [InlineData("3 months ago", "has no duration")]
     public void A_moment_that_is_none_or_two_is_refused(string text, string words) =>
         Assert.Contains(words, Assert.Throws<BackupException>(() => Moment.Parse(text, Now, Zone)).Message, StringComparison.Ordinal);
+
+    // It needs the machine's time zone database, which a container may lack.
+    [Theory]
+    [Trait("Area", "node")]
+    [InlineData("2026-12-17 15:05 Europe/Berlin", "2026-12-17T14:05:00Z")]
+    [InlineData("2026-07-01 10:05 (America/New_York)", "2026-07-01T14:05:00Z")]
+    [InlineData("yesterday 11:05 America/Argentina/Buenos_Aires", "2026-12-17T14:05:00Z")]
+    public void A_moment_is_read_in_the_zone_that_it_names(string text, string moment) =>
+        Assert.Equal(moment, Moment.Format(Moment.Parse(text, Now, TimeZoneInfo.Utc)));
 
     [Theory]
     [InlineData("file:///var/my%20backups/", "/var/my backups")]

@@ -68,6 +68,36 @@ public sealed class RestoreProcessTests(ITestOutputHelper output) : IDisposable
         Assert.Equal(["colour", "red"], (await second.ControlAsync("get", "colour")).Lines);
     }
 
+    // Without a bump, both clusters have a revision 3, with different values.
+    [Fact]
+    public async Task A_restore_warns_of_an_open_store_and_an_undo_reaches_back_before_it()
+    {
+        DateTimeOffset whileGreen;
+        await using (var first = await ArchivingCluster.StartAsync(1, archive.Path))
+        {
+            await first.Clients[0].PutAsync("colour", "red");
+            await first.ControlAsync("backup", "now", "--wait");
+            await first.Clients[0].PutAsync("colour", "green");
+            whileGreen = DateTimeOffset.UtcNow;
+            await first.UntilArchivedAsync();
+            await first.Clients[0].PutAsync("colour", "blue");
+            await first.UntilArchivedAsync();
+        }
+
+        var tested = await CommandLine.RunAsync("backup", "restore", "--archive", archive.Path, "--revision=2", "-w=json");
+        Assert.False((bool)JsonNode.Parse(tested.Output)!["authEnabled"]!);
+        string[] settings = [$"beginFrom: {archive.Path}#revision=2", "bumpRevision: 0"];
+        await using var second = await ArchivingCluster.StartAsync(1, archive.Path, settings);
+        await second.UntilLoggedAsync(second.Nodes[0], "auth enable");
+        await second.Clients[0].PutAsync("colour", "black");
+        await second.ControlAsync("backup", "now", "--wait");
+
+        var plan = JsonNode.Parse((await second.ControlAsync("undo", "colour", $"--to={whileGreen:O}", "-w=json")).Output)!;
+        await second.ControlAsync(["undo", "colour", .. $"{plan["options"]}".Split(' ')]);
+
+        Assert.Equal(["colour", "green"], (await second.ControlAsync("get", "colour")).Lines);
+    }
+
     [Fact]
     public async Task A_cluster_whose_source_is_wrong_serves_nothing_and_says_why()
     {
