@@ -11,7 +11,8 @@ needs_of() {
       ;;
     node)
       printf '%s\n' "$linker" 'chromium|chromium-browser|google-chrome chromium' 'perl perl' 'setsid util-linux' 'iptables iptables' \
-        'tc iproute2' 'mkfs.ext4 e2fsprogs' 'curl curl' 'openssl openssl' 'weed artifacts' 'node nodejs' 'npm npm' 'strace strace'
+        'tc iproute2' 'mkfs.ext4 e2fsprogs' 'curl curl' 'openssl openssl' {weed,minio}' artifacts' 'node nodejs' 'npm npm' \
+        'strace strace'
       ;;
     etcd)
       printf '%s\n' "$linker" 'ip iproute2' 'curl curl' 'patroni patroni python3-etcd' {etcd,pg_controldata}' artifacts' \
@@ -50,7 +51,7 @@ needs_of() {
 missing_needs() {
   local tier line programs
   local folders=${KUBEBUILDER_ASSETS:+$KUBEBUILDER_ASSETS:}$PATH:artifacts/kubernetes/bin:artifacts/seaweedfs/bin:artifacts/actionlint/bin
-  folders+=:artifacts/etcd/usr/bin:artifacts/docker-registry/usr/bin:artifacts/promtool/usr/bin:artifacts/postgresql/bin
+  folders+=:artifacts/etcd/usr/bin:artifacts/docker-registry/usr/bin:artifacts/promtool/usr/bin:artifacts/postgresql/bin:artifacts/minio/bin
   for tier in "$@"; do
     needs_of "$tier"
   done | sort -u | while read -r line; do
@@ -117,6 +118,9 @@ install_needs() {
   fi
   if grep -q '^actionlint ' <<< "$missing"; then
     bounded 900 build/install-from-conda.sh actionlint actionlint=1.7.12
+  fi
+  if grep -q '^minio ' <<< "$missing"; then
+    bounded 900 build/install-from-conda.sh minio minio-server=2025.01.20.14.49.07
   fi
   if grep -q '^weed ' <<< "$missing"; then
     bounded 900 build/install-from-conda.sh seaweedfs seaweedfs=4.18

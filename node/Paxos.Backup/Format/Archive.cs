@@ -58,12 +58,36 @@ public sealed partial class Archive(IObjectStore store, ArchiveKeys keys, string
     internal int Write(string name, ReadOnlySpan<byte> content)
     {
         var encoded = codec.Encode(name, content);
-        StoreUnlessCancelled().Write(name, encoded);
+        try
+        {
+            StoreUnlessCancelled().Write(name, encoded);
+        }
+        catch (BackupException failure) when (S3Failures.IsRefusal(failure))
+        {
+            // A locked bucket refuses to overwrite, which happens whenever a step is repeated or a response was lost.
+            if (!Has(name, content))
+            {
+                throw;
+            }
+        }
+
         return encoded.Count;
     }
 
     internal byte[] Read(string name) =>
         codec.Decode(name, StoreUnlessCancelled().Read(name) ?? throw new DamagedArchiveException($"{name} is missing."));
+
+    private bool Has(string name, ReadOnlySpan<byte> content)
+    {
+        try
+        {
+            return content.SequenceEqual(Read(name));
+        }
+        catch (BackupException)
+        {
+            return false;
+        }
+    }
 
     private IObjectStore StoreUnlessCancelled()
     {

@@ -18,12 +18,18 @@ public static class EmptyArchive
     /// <exception cref="BackupException">The archive cannot be listed, or may be an unmounted mount point.</exception>
     public static bool IsEmpty(Archive archive, ArchiveLocation location, ulong clusterId)
     {
-        if (archive.List("").Any(name => IsContent(name, clusterId)))
+        if (archive.List("").Any(name => IsContent(name, clusterId) && (archive.IsFolder || HasObject(archive, name))))
         {
             return false;
         }
 
         var folder = location.Path;
+        if (location.Bucket is not null && folder.Split('/').Any(part => part != part.Trim()))
+        {
+            throw new BackupException(
+                $"The prefix '{folder}' is empty, but it may be mistyped: a name in it begins or ends with white space. Remove that.");
+        }
+
         if (location.Bucket is null && !File.Exists($"{folder}/{Marker}") && !MountPoints.HasVolume(ReadMounts(), folder))
         {
             throw new BackupException(
@@ -38,6 +44,10 @@ public static class EmptyArchive
     // systems and file servers create them.
     private static bool IsContent(string name, ulong clusterId) =>
         name is not (['.', ..] or "lost+found/") && !name.StartsWith($"cluster-{clusterId:x16}", StringComparison.Ordinal);
+
+    // A versioned bucket of MinIO keeps listing a folder after all of its objects were deleted.
+    private static bool HasObject(Archive archive, string name) =>
+        !name.EndsWith('/') || archive.List(name).Any(inner => HasObject(archive, name + inner));
 
     private static string[] ReadMounts()
     {

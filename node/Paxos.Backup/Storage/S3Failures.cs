@@ -30,17 +30,26 @@ internal static class S3Failures
             "PermanentRedirect" or "AuthorizationHeaderMalformed" or "IllegalLocationConstraintException" =>
                 "the bucket is in another region. Add ?region=NAME to the URL.",
             "InvalidObjectState" => "it is in a storage class that cannot be read at once. Restore it, and correct the lifecycle rule.",
+            "RetentionPolicyNotMet" or "ObjectLockedByBucketPolicy" =>
+                "the bucket's lock still protects it. Make archive-keep longer than the lock's retention period.",
             _ when Mentions(response, "kms:", "KMS.") =>
                 "the bucket's KMS key cannot be used. Enable it, and allow these credentials kms:GenerateDataKey and kms:Decrypt.",
             _ when Mentions(response, "virtual host", "virtual-host", "VirtualHost", "PathStyle") =>
                 $"{server} requires virtual-hosted addressing. Add addressing=virtual to the URL.",
             _ when response.StatusCode == HttpStatusCode.Forbidden =>
                 $"access is denied at {server}. Allow these credentials to list the bucket, and to get, put and delete its objects.",
+            _ when response.StatusCode is HttpStatusCode.ServiceUnavailable or HttpStatusCode.TooManyRequests =>
+                $"{server} responded with {(int)response.StatusCode} {Shorten(response.ErrorCode)}: it is overloaded or unavailable. "
+                + "If this lasts, check its load and its rate limits.",
             _ => $"{server} responded with {(int)response.StatusCode} {Shorten(response.ErrorCode)}. "
                 + "Check that it is an S3 endpoint, and look at its log.",
         };
         return $"{reason} {Quote(response)}";
     }
+
+    /// <summary>Whether the server works, and has refused the request.</summary>
+    public static bool IsRefusal(BackupException failure) =>
+        failure.InnerException is AmazonServiceException { StatusCode: >= HttpStatusCode.BadRequest and < HttpStatusCode.TooManyRequests };
 
     public static string ExplainRole(Exception failure, string server) =>
         failure is AmazonServiceException { StatusCode: >= HttpStatusCode.Ambiguous } response
@@ -50,6 +59,8 @@ internal static class S3Failures
 
     private static string? ExplainConnection(Exception failure, string server) => failure.GetBaseException() switch
     {
+        AuthenticationException cause when !cause.Message.Contains("certificate", StringComparison.Ordinal) =>
+            $"the TLS handshake with {server} failed ({FirstLineOf(cause)}). If that port serves plaintext, use http:// in the endpoint.",
         AuthenticationException cause => $"the certificate of {server} is not trusted ({FirstLineOf(cause)}). "
             + "Put its CA into a file, and set archive-ca-file or AWS_CA_BUNDLE to it (caSecret in a PaxosCluster).",
         OperationCanceledException or TimeoutException =>

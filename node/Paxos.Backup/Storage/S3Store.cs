@@ -75,9 +75,7 @@ public sealed partial class S3Store : IObjectStore
             try
             {
                 using var response = await client.Value.GetObjectAsync(location.Bucket, location.Path + name, timeout);
-                var content = new byte[ObjectSize.Check(name, response.ContentLength)];
-                await response.ResponseStream.ReadExactlyAsync(content, timeout);
-                return content;
+                return await ReadBodyAsync(name, response, timeout);
             }
             catch (AmazonS3Exception absent) when (absent.ErrorCode == "NoSuchKey")
             {
@@ -113,6 +111,9 @@ public sealed partial class S3Store : IObjectStore
 
             lastKey = keys.LastOrDefault(key => Ascii.IsValid(key), lastKey);
             request.ContinuationToken = page.IsTruncated == true ? page.NextContinuationToken : null;
+
+            // The token has the position, and some servers refuse a request with both.
+            request.StartAfter = null;
             var names = keys.Union(page.CommonPrefixes ?? []).Where(key => key.Length > prefix.Length).Select(key => key[prefix.Length..]);
 
             // If StartAfter names a subfolder, S3 lists it again, because the objects in it sort after its name.
@@ -124,8 +125,18 @@ public sealed partial class S3Store : IObjectStore
         while (request.ContinuationToken is not null);
     }
 
-    public void Delete(string name) =>
-        Run("deleted", name, timeout => client.Value.DeleteObjectAsync(location.Bucket, location.Path + name, timeout));
+    public void Delete(string name) => Run("deleted", name, async timeout =>
+    {
+        try
+        {
+            return await client.Value.DeleteObjectAsync(location.Bucket, location.Path + name, timeout);
+        }
+        catch (AmazonS3Exception absent) when (absent.ErrorCode == "NoSuchKey")
+        {
+            // Amazon reports success for an object that is gone, but Google Cloud Storage does not.
+            return null;
+        }
+    });
 
     public void Dispose()
     {
@@ -135,6 +146,27 @@ public sealed partial class S3Store : IObjectStore
         }
 
         transport.Dispose();
+    }
+
+    private static async Task<byte[]> ReadBodyAsync(string name, GetObjectResponse response, CancellationToken timeout)
+    {
+        if (response.ContentLength > 0)
+        {
+            var content = new byte[ObjectSize.Check(name, response.ContentLength)];
+            await response.ResponseStream.ReadExactlyAsync(content, timeout);
+            return content;
+        }
+
+        // A gateway may send an object in chunks, without its length.
+        using var received = new MemoryStream();
+        var buffer = new byte[64 << 10];
+        while (await response.ResponseStream.ReadAsync(buffer, timeout) is > 0 and var count)
+        {
+            ObjectSize.Check(name, received.Length + count);
+            received.Write(buffer, 0, count);
+        }
+
+        return received.ToArray();
     }
 
     // The SDK parses any XML as an empty listing. A truncated or unordered listing would look like an archive with missing objects.

@@ -46,6 +46,12 @@ public sealed class EmptyArchiveTests : IDisposable
         var url = $"s3://bucket/orders?endpoint={s3.Endpoint}";
         Assert.Equal(Origin.Empty, Load(url));
 
+        foreach (var prefix in new[] { "orders ", " orders", "orders\r", "team /orders", "orders/ " })
+        {
+            var refusal = Assert.Throws<BackupException>(() => Load($"s3://bucket/{prefix}?endpoint={s3.Endpoint}"));
+            Assert.Contains($"'{prefix}/'", refusal.Message, StringComparison.Ordinal);
+        }
+
         foreach (var fault in new[] { FaultyGateway.Refuse(404, "NoSuchBucket"), FaultyGateway.Refuse(403, "No"), _ => Task.CompletedTask })
         {
             s3.Always = fault;

@@ -1,3 +1,5 @@
+using System.Net;
+using Amazon.S3;
 using Paxos.Backup.Format;
 using Paxos.Backup.Storage;
 
@@ -21,10 +23,18 @@ internal sealed class MemoryObjects : IObjectStore
 
     public bool IsFull { get; set; }
 
+    /// <summary>Whether it refuses to overwrite, as a locked bucket of Google Cloud Storage or Cloudflare R2 does.</summary>
+    public bool IsLocked { get; init; }
+
     public Archive Open(ArchiveKeys? keys = null) => new(this, keys ?? ArchiveKeys.None, "memory", CancellationToken.None);
 
     public void Write(string name, ArraySegment<byte> content)
     {
+        if (IsLocked && Objects.ContainsKey(name))
+        {
+            throw new BackupException($"{name} is locked.", new AmazonS3Exception("No.") { StatusCode = HttpStatusCode.Forbidden });
+        }
+
         Objects[name] = IsFull ? throw new BackupException("It is full.", new IOException()) : [.. content];
         Written.Add(name);
         AfterCall();

@@ -22,6 +22,18 @@ public sealed class S3ListingTests
         Assert.Single(s3.Next);
     }
 
+    [Fact]
+    public async Task A_later_page_is_requested_by_its_token_alone()
+    {
+        await using var s3 = Serve(Page(More, "b"));
+        s3.Next.Enqueue(context => context.Request.Query.ContainsKey("start-after")
+            ? FaultyGateway.Refuse(400, "InvalidArgument")(context)
+            : context.Response.WriteAsync(Page(Last, "c")));
+        using var store = Open(s3);
+
+        Assert.Equal(["b", "c"], store.List("", after: "a"));
+    }
+
     [Theory]
     [InlineData("<html><body>Welcome</body></html>", "the response is not a bucket listing")]
     [InlineData("<ListBucketResult><IsTruncated>true</IsTruncated></ListBucketResult>", "sent no continuation token")]

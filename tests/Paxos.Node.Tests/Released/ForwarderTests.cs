@@ -31,9 +31,9 @@ public sealed class ForwarderTests : IDisposable
         var revision = learner.Store.Revision - 3;
 
         var (point, chain, bases, highest) = RestorePlan.Make(archive, new() { Revision = revision });
-        var replay = new Replay(chain, bases[0], new WorkProgress(_ => { }));
+        var replay = new Replay(chain, bases[0], WorkProgress.None);
         replay.ApplyTo(point);
-        var rebuilt = Replay.Run(new RestorePlan(point, chain, [bases[0]], highest), new WorkProgress(_ => { }), Assert.Fail);
+        var rebuilt = Replay.Run(new RestorePlan(point, chain, [bases[0]], highest), WorkProgress.None, Assert.Fail);
 
         Assert.Equal(revision, replay.State.Store.Revision);
         Assert.Equal((revision, bases[0]), (rebuilt.State.Store.Revision, rebuilt.Base));
