@@ -5,6 +5,8 @@
 readonly SOLUTION=PaxosOperator.sln
 readonly COMPILER=paxos-$$-tests
 readonly WITHOUT_AREA='Area!=slow&Area!=node&Area!=kubernetes'
+# The slow tests of these suites have servers and timeouts, so they keep the normal priority.
+readonly SLOW_WITH_SERVERS=(Paxos.Node.Tests Paxos.Swarm.Tests)
 # For what only computes: one collection for each 128 MiB. Nodes read these variables too, and must be tested without them.
 readonly FEW_COLLECTIONS=(DOTNET_gcConcurrent=0 DOTNET_GCgen0size=8000000)
 
@@ -176,7 +178,7 @@ start_computing() {
   if has_tier slow; then
     start released-api tests/api/check.sh
     for name in $(suites_with_slow_tests); do
-      [[ $name == Paxos.Node.Tests ]] || start_tests slow "$name" Area=slow
+      [[ " ${SLOW_WITH_SERVERS[*]} " == *" $name "* ]] || start_tests slow "$name" Area=slow
     done
   fi
   ! has_tier etcd || start sample-linters tests/samples/lint.sh
@@ -185,6 +187,15 @@ start_computing() {
     start mutations "$DOTNET" "$(assembly_of Paxos.Simulator.Planted)" --mutations --known-seeds tests/Paxos.Simulator/Caught.txt
     start_tests node Paxos.Simulator.Tests Area=node
   fi
+  priority=()
+}
+
+start_slow_with_servers() {
+  local name
+  priority=(flock --close "$RESULTS/second.queue")
+  for name in "${SLOW_WITH_SERVERS[@]}"; do
+    start_tests slow "$name" Area=slow
+  done
   priority=()
 }
 
@@ -273,8 +284,7 @@ run_tiers() {
     goes_on || return 0
     start_computing
   fi
-  # These have servers and timeouts, so they keep the normal priority.
-  ! has_tier slow || start_tests slow Paxos.Node.Tests Area=slow
+  ! has_tier slow || start_slow_with_servers
   ! has_area || test_areas
   finish_all
 }

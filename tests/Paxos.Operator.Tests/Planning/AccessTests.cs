@@ -9,6 +9,7 @@ using Paxos.Operator.Tests.Api;
 namespace Paxos.Operator.Tests.Planning;
 
 /// <summary>Users and roles, from the lists of a resource to the calls.</summary>
+[Trait("Area", "slow")]
 public sealed class AccessTests
 {
     private static readonly string Sample = Samples.Read("secure.yaml");
@@ -86,7 +87,6 @@ public sealed class AccessTests
     }
 
     [Fact]
-    [Trait("Area", "slow")]
     public void A_users_certificate_is_renewed_and_follows_the_CA()
     {
         FillAsListed();

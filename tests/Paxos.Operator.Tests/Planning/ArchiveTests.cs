@@ -7,6 +7,7 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Tests.Planning;
 
 /// <summary>What the status makes of the learners' reports about the archive, and who may reach that.</summary>
+[Trait("Area", "slow")]
 public sealed class ArchiveTests
 {
     private readonly SimulatedCluster simulation = SimulatedClusters.Changeable();
@@ -26,7 +27,6 @@ public sealed class ArchiveTests
     [InlineData("Damaged", "False ArchiveDamaged")]
     [InlineData("Failed", "False VerificationFailed")]
     [InlineData("Overdue", "False VerificationOverdue")]
-    [Trait("Area", "slow")]
     public void The_uploader_counts_whatever_the_others_say(string verification, string verified)
     {
         simulation.Archives["learner2"] = good with { Uploads = true, Healthy = false, Verification = verification };
@@ -147,7 +147,6 @@ public sealed class ArchiveTests
     [InlineData("0 24 * * *", null)]
     [InlineData("0 3 0 * *", null)]
     [InlineData("*/0 3 * * *", null)]
-    [Trait("Area", "slow")]
     public void A_schedule_is_refused_or_becomes_one_that_Kubernetes_takes(string given, string? expected)
     {
         var backup = $"  backup: {{destination: {{s3: {{bucket: backups}}}}, verifySchedule: '{given}'}}";

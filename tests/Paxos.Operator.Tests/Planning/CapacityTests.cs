@@ -6,6 +6,7 @@ using Paxos.Operator.Planning.Reporting;
 namespace Paxos.Operator.Tests.Planning;
 
 /// <summary>Memory and disks that run out are told as that, with the field to change.</summary>
+[Trait("Area", "slow")]
 public sealed class CapacityTests
 {
     private readonly SimulatedCluster simulation = SimulatedClusters.Settled(spec => spec with

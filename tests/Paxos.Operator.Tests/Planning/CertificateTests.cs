@@ -5,6 +5,7 @@ using Paxos.Operator.Planning.Actions;
 namespace Paxos.Operator.Tests.Planning;
 
 /// <summary>The operator's own certificates. After every pass the simulation checks that all nodes can connect to each other.</summary>
+[Trait("Area", "slow")]
 public sealed class CertificateTests
 {
     private const string Valid = "CertificatesValid";
@@ -30,7 +31,6 @@ public sealed class CertificateTests
     }
 
     [Fact]
-    [Trait("Area", "slow")]
     public void A_running_cluster_moves_to_TLS_in_two_rolls_once_no_link_is_plaintext_and_back_the_same_way()
     {
         var simulation = SecureClusters.Settled(new TlsSpec());
@@ -129,7 +129,6 @@ public sealed class CertificateTests
     }
 
     [Fact]
-    [Trait("Area", "slow")]
     public void Old_CAs_are_replaced_and_applications_get_time_before_and_after_the_switch()
     {
         var simulation = SecureClusters.Settled();
@@ -160,7 +159,6 @@ public sealed class CertificateTests
     [LongInlineData("nodes-ca clients-ca trust")]
     [LongInlineData("nodes-ca learner-tls")]
     [InlineData("nodes-ca clients-ca trust web acceptor1-tls proposer-tls learner-tls client-tls")]
-    [Trait("Area", "slow")]
     public void Lost_Secrets_come_back_without_a_restart_and_without_a_gap_unless_a_workload_has_lost_its_CA_too(string lost)
     {
         var simulation = SecureClusters.Settled();
@@ -203,7 +201,6 @@ public sealed class CertificateTests
     }
 
     [Fact]
-    [Trait("Area", "slow")]
     public void New_nodes_get_certificates_and_the_keys_of_former_acceptors_are_deleted()
     {
         var simulation = SecureClusters.Settled();

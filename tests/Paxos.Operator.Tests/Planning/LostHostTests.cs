@@ -6,6 +6,7 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Tests.Planning;
 
 /// <summary>Hosts that are lost, cordoned and drained, for every role.</summary>
+[Trait("Area", "slow")]
 public sealed class LostHostTests
 {
     [Theory]
@@ -157,7 +158,6 @@ public sealed class LostHostTests
     [LongInlineData(3, 5, false)]
     [InlineData(3, 5, true)]
     [LongInlineData(3, 7, true)]
-    [Trait("Area", "slow")]
     public void A_growth_that_finds_no_host_restarts_nobody(int from, int to, bool hasMoved)
     {
         var simulation = SimulatedClusters.Changeable(from);

@@ -6,6 +6,7 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Tests.Planning;
 
 /// <summary>The outcome of a restore, and that no start depends on an archive afterwards.</summary>
+[Trait("Area", "slow")]
 public sealed class RestoreTests
 {
     private static readonly DestinationSpec Volume = new() { Volume = new() { ClaimName = "backups" } };

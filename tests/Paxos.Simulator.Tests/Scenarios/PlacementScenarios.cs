@@ -5,6 +5,7 @@ namespace Paxos.Simulator.Tests.Scenarios;
 
 /// <summary>When the leadership leaves a member that is far away, and when it must stay.</summary>
 [Trait("Rule", "Q3")]
+[Trait("Area", "slow")]
 public sealed class PlacementScenarios : IDisposable
 {
     // Two periods and a transfer.

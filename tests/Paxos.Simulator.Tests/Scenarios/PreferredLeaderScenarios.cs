@@ -5,6 +5,7 @@ namespace Paxos.Simulator.Tests.Scenarios;
 
 /// <summary>When the leadership returns to a preferred proposer, and when it must not.</summary>
 [Trait("Rule", "Q4")]
+[Trait("Area", "slow")]
 public sealed class PreferredLeaderScenarios : IDisposable
 {
     private readonly ScenarioCluster cluster =
@@ -35,7 +36,6 @@ public sealed class PreferredLeaderScenarios : IDisposable
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    [Trait("Area", "slow")]
     public void One_that_has_restarted_or_lost_the_quorum_is_passed_over(bool restarts)
     {
         Transfer("node1");

@@ -5,6 +5,7 @@ namespace Paxos.Swarm.Tests.Cli;
 
 /// <summary>The order in which services and the set of acceptors change. Each letter is the host of one acceptor.</summary>
 [SupportedOSPlatform("linux")]
+[Trait("Area", "slow")]
 public sealed class AcceptorChangeTests : IAsyncLifetime, IDisposable
 {
     private readonly FakeDocker docker = new();

@@ -8,6 +8,7 @@ namespace Paxos.Swarm.Tests.Cli;
 
 /// <summary>What the verbs decide about TLS and users. tests/swarm/tls.sh runs the nodes.</summary>
 [SupportedOSPlatform("linux")]
+[Trait("Area", "slow")]
 public sealed class TlsCommandTests : IAsyncLifetime, IDisposable
 {
     private static readonly TlsSpec Required = new() { Source = TlsSource.Operator };

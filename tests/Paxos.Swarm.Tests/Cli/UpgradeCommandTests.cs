@@ -4,6 +4,7 @@ namespace Paxos.Swarm.Tests.Cli;
 
 /// <summary><c>swarm upgrade</c> against a fake engine and a fake client node.</summary>
 [SupportedOSPlatform("linux")]
+[Trait("Area", "slow")]
 public sealed class UpgradeCommandTests : IDisposable
 {
     private const string Old = "paxos-node:0.1.0";
