@@ -181,11 +181,15 @@ finish() {
   fi
 }
 
-finish_all() {
+finish_all_but() {
   local name
   for name in $(printf '%s\n' "${!running[@]}" | sort); do
-    finish "$name"
+    [[ $name == "$1" ]] || finish "$name"
   done
+}
+
+finish_all() {
+  finish_all_but ''
 }
 
 run() {

@@ -5,7 +5,7 @@
 readonly SOLUTION=PaxosOperator.sln
 readonly COMPILER=paxos-$$-tests
 readonly WITHOUT_AREA='Area!=slow&Area!=node&Area!=kubernetes'
-# The slow tests of these suites have servers and timeouts, so they keep the normal priority.
+# The slow tests of these suites have servers and timeouts, so only work of a low priority may run beside them.
 readonly SLOW_WITH_SERVERS=(Paxos.Node.Tests Paxos.Swarm.Tests)
 # For what only computes: one collection for each 128 MiB. Nodes read these variables too, and must be tested without them.
 readonly FEW_COLLECTIONS=(DOTNET_gcConcurrent=0 DOTNET_GCgen0size=8000000)
@@ -190,13 +190,11 @@ start_computing() {
   priority=()
 }
 
-start_slow_with_servers() {
+test_slow_with_servers() {
   local name
-  priority=(flock --close "$RESULTS/second.queue")
   for name in "${SLOW_WITH_SERVERS[@]}"; do
-    start_tests slow "$name" Area=slow
+    run_tests slow "$name" Area=slow
   done
-  priority=()
 }
 
 test_node() {
@@ -259,14 +257,14 @@ test_pods_and_packages() {
 
 # Real nodes mostly wait, so the areas run in pairs that share no fixed port and no Docker engine.
 test_areas() {
-  local pair
   build_programs "$PWD"
   export NODE_UNDER_TEST=$PROGRAMS/paxos-node/paxos-node
-  for pair in node_and_swarm etcd_and_kubernetes pods_and_packages; do
-    goes_on || break
-    "test_$pair"
-    finish_all
-  done
+  ! goes_on || test_node_and_swarm
+  # Only the last pair needs the packages, so they are made in the idle time of the first two.
+  finish_all_but packaging
+  ! goes_on || test_etcd_and_kubernetes
+  finish_all
+  ! goes_on || test_pods_and_packages
 }
 
 run_tiers() {
@@ -284,7 +282,7 @@ run_tiers() {
     goes_on || return 0
     start_computing
   fi
-  ! has_tier slow || start_slow_with_servers
+  ! has_tier slow || test_slow_with_servers
   ! has_area || test_areas
   finish_all
 }
