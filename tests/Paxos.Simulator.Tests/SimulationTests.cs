@@ -1,3 +1,4 @@
+using Paxos.Simulator.Features;
 using Paxos.Simulator.Running;
 
 namespace Paxos.Simulator.Tests;
@@ -48,8 +49,9 @@ public sealed class SimulationTests
     // core has the planted bugs in it, all of them off, and this one's is the shipped one: they must not differ either.
     [Theory]
     [InlineData(Seed)]
-    [InlineData((2 * SeedRun.KindSeeds) + Seed)]
-    [InlineData((12 * SeedRun.KindSeeds) + Seed)]
+    [InlineData((2 * Preset.Seeds) + Seed)]
+    [InlineData((12 * Preset.Seeds) + Seed)]
+    [InlineData((13 * Preset.Seeds) + Seed)]
     public void The_same_seed_gives_the_same_trace_in_another_process(ulong seed)
     {
         var (exitCode, output) = SimulatorProgram.Run("--seed", $"{seed}");

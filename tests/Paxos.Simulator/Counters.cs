@@ -5,8 +5,6 @@ namespace Paxos.Simulator;
 /// <summary>What happened in a run, to show that it did something.</summary>
 internal sealed class Counters
 {
-    private const int SeedsExpectedOf = 200;
-
     // Kept, because the runtime compiles their accessors anew whenever a collection has emptied its own cache.
     private static readonly PropertyInfo[] Properties = typeof(Counters).GetProperties();
 
@@ -355,6 +353,12 @@ internal sealed class Counters
 
     public long ReplicaBadDays { get; set; }
 
+    /// <summary>Writes answered by a cluster that is permanently slow.</summary>
+    public long SlowWrites { get; set; }
+
+    /// <summary>Writes answered at a cluster time of a day or more.</summary>
+    public long OldWrites { get; set; }
+
     /// <summary>Adds another run's counts to these.</summary>
     public void Add(Counters other)
     {
@@ -364,39 +368,12 @@ internal sealed class Counters
         }
     }
 
-    /// <summary>What a batch of seeds should have had and has not; nothing is expected of a small one, where chance decides.</summary>
-    public IEnumerable<string> Missing(int seeds, RunKind kind)
-    {
-        if (seeds < SeedsExpectedOf)
-        {
-            yield break;
-        }
-
-        // Each kind of run answers for its own counts, which stand in the order of the kinds.
-        string[] firsts =
-        [
-            Properties[0].Name, nameof(AcceptorChanges), nameof(AccessChanges), nameof(Slices), nameof(QuotaChanges), nameof(ValuesRead),
-            nameof(SlowRequests), nameof(LeasesJudged), nameof(Restores), nameof(EventsJudged), nameof(CreditWaits),
-            nameof(EarlySlots), nameof(ReplicatedRevisions), "",
-        ];
-        var expected = Properties
-            .SkipWhile(property => property.Name != firsts[(int)kind])
-            .TakeWhile(property => property.Name != firsts[(int)kind + 1]);
-        if (kind == RunKind.Changing && RunsWithChanges * 2 < seeds)
-        {
-            yield return $"only {RunsWithChanges} of {seeds} seeds had a change of the acceptors; half must.";
-        }
-
-        foreach (var property in expected.Where(property => (long)property.GetValue(this)! == 0))
-        {
-            yield return $"in {seeds} seeds there was no {property.Name}.";
-        }
-
-        if (kind is not (RunKind.Slow or >= RunKind.Archive) && RunsWithLeaderChange * 2 < seeds)
-        {
-            yield return $"only {RunsWithLeaderChange} of {seeds} seeds had a leader change; half must.";
-        }
-    }
+    /// <summary>The names of the counts that are zero, from one count on, and before another or to the end.</summary>
+    public IEnumerable<string> FindZeros(string first, string? before) => Properties
+        .SkipWhile(property => property.Name != first)
+        .TakeWhile(property => property.Name != before)
+        .Where(property => (long)property.GetValue(this)! == 0)
+        .Select(property => property.Name);
 
     /// <summary>All counts on a few lines.</summary>
     public override string ToString() => string.Join(

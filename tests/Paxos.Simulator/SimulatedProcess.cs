@@ -27,6 +27,7 @@ internal sealed class SimulatedProcess
     private long pausedUntil;
     private long frozenFor;
     private bool isClockRepaired;
+    private long lastReading;
     private Instant newest;
     private RoleClock? roleClock;
 
@@ -112,6 +113,7 @@ internal sealed class SimulatedProcess
         tickMilliseconds = world.Conditions is null ? world.Random.Next(5, 15) : 50;
         pausedUntil = 0;
         frozenFor = 0;
+        lastReading = 0;
         newest = default;
         Slowness = 1;
         roleClock = world.Conditions is null ? null : new RoleClock(ReadClock());
@@ -200,7 +202,7 @@ internal sealed class SimulatedProcess
     /// <summary>Its clock goes on from where it stands, for good. Standstills add up, and could outlast the faults by seconds.</summary>
     public void RepairClock()
     {
-        frozenFor -= Math.Max(0, newest.Milliseconds - ReadClock().Milliseconds);
+        frozenFor -= Math.Max(0, lastReading - ComputeClock());
         isClockRepaired = true;
     }
 
@@ -329,7 +331,10 @@ internal sealed class SimulatedProcess
 
     private void PlanTick(long delay) => world.Agenda.After(delay, tick!);
 
-    private Instant ReadClock() => new(clockOffset + (long)((world.Agenda.Now - bornAt) * clockRate) - frozenFor);
+    private long ComputeClock() => clockOffset + (long)((world.Agenda.Now - bornAt) * clockRate) - frozenFor;
+
+    // A frozen clock stands still. It never goes back.
+    private Instant ReadClock() => new(lastReading = Math.Max(lastReading, ComputeClock()));
 
     private void Tick(int incarnation)
     {

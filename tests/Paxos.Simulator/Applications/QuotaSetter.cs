@@ -42,7 +42,7 @@ internal sealed class QuotaSetter(World world, WorkloadRates rates, RequestBook 
             return;
         }
 
-        // Without users the caller means nothing. It makes the bytes of this request unlike those of any other.
+        // The stamp makes the bytes of this request unlike those of any other.
         var random = world.Random;
         var caller = new Caller(CallerKind.Name, AccessTable.Root) { Stamp = book.Entries.Count };
         var prefix = Encoding.Latin1.GetBytes(Prefixes[random.Next(0, Prefixes.Length - 1)]);

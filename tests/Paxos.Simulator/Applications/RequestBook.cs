@@ -80,7 +80,7 @@ internal sealed class RequestBook
             ? new ViewCall(range, SliceTimes * (int)world.Random.Next(16, 400))
             : null;
         var waiting = new Waiting(entry, whenOver, deadlineMilliseconds, call);
-        Send(client, waiting, call is null ? entry.Bytes : OperationCodec.Encode(call.First), kind);
+        Send(client, waiting, call is null ? entry.Bytes : OperationCodec.Encode(Caller.Wrap(caller, call.First)), kind);
     }
 
     private void Send(SimulatedProcess client, Waiting waiting, ReadOnlyMemory<byte> operation, RequestKind kind)
@@ -108,7 +108,7 @@ internal sealed class RequestBook
                 world.Counters.Slices += step is ReadSliceOperation ? 1 : 0;
                 world.Counters.ViewsReopened += step is OpenViewOperation ? 1 : 0;
                 var stepKind = step is ViewStep ? RequestKind.SerializableRead : RequestKind.LinearizableRead;
-                Send(world.Find(client)!, waiting, OperationCodec.Encode(step), stepKind);
+                Send(world.Find(client)!, waiting, OperationCodec.Encode(Caller.Wrap(waiting.Entry.Caller, step)), stepKind);
                 return;
             }
 
@@ -143,6 +143,8 @@ internal sealed class RequestBook
         if (entry.IsDone && entry.Kind == RequestKind.Write)
         {
             counters.Writes++;
+            counters.SlowWrites += world.Conditions?.StepMilliseconds > 0 ? 1 : 0;
+            counters.OldWrites += world.Checkers.Log.Find(world.Checkers.Log.Prefix)?.ClusterTime >= TimeSpan.MillisecondsPerDay ? 1 : 0;
         }
         else if (entry.IsDone)
         {

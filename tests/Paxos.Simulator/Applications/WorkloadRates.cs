@@ -1,4 +1,5 @@
 using Paxos.Protocol;
+using Paxos.Simulator.Features;
 
 namespace Paxos.Simulator.Applications;
 
@@ -27,8 +28,35 @@ internal sealed record WorkloadRates(
     int WatchersPerClient = 0,
     int OperationsMax = int.MaxValue)
 {
+    /// <summary>Chance that a value is too large for the index. With it come operations that read old values.</summary>
+    public double SeparatedValues { get; init; }
+
+    /// <summary>Draws one that uses the scenario's features.</summary>
+    public static WorkloadRates Draw(Scenario scenario, Prng random)
+    {
+        var rates = scenario switch
+        {
+            { IsMixed: true } => DrawMixed(scenario, random),
+            _ when scenario.Has(Feature.AcceptorChanges | Feature.Distance) => DrawLight(random),
+            _ when scenario.Has(Feature.Users | Feature.Quotas) => DrawForUsers(random),
+            _ when scenario.Has(Feature.ValueFiles) => DrawForValues(random),
+            _ => Draw(random),
+        };
+
+        // With the default timings a run lasts minutes.
+        return scenario.Has(Feature.Faults) ? rates : rates with { ApplicationsPerClient = 2, ThinkMilliseconds = random.Next(200, 600) };
+    }
+
+    private static WorkloadRates DrawMixed(Scenario scenario, Prng random) => DrawForUsers(random) with
+    {
+        SeparatedValues = scenario.Has(Feature.ValueFiles) ? random.Next(5, 10) / 10.0 : 0,
+        Compactions = scenario.Has(Feature.Compaction) ? random.Next(3, 15) / 100.0 : 0,
+        Leases = scenario.Has(Feature.Leases) ? random.Next(1, 4) / 10.0 : 0,
+        WatchersPerClient = scenario.Has(Feature.Watches) ? 1 : 0,
+    };
+
     /// <summary>Draws one of plain reads and writes, for runs that are about the acceptors and not about the store.</summary>
-    public static WorkloadRates DrawLight(Prng random) => new(
+    private static WorkloadRates DrawLight(Prng random) => new(
         ApplicationsPerClient: (int)random.Next(1, 3),
         ThinkMilliseconds: random.Chance(0.2) ? random.Next(5, 30) : random.Next(30, 300),
         Keys: (int)random.Next(1, 4),
@@ -37,7 +65,7 @@ internal sealed record WorkloadRates(
         HasReaders: random.Chance(0.5));
 
     /// <summary>Draws one with everything that needs a right.</summary>
-    public static WorkloadRates DrawForUsers(Prng random) => Draw(random) with
+    private static WorkloadRates DrawForUsers(Prng random) => Draw(random) with
     {
         ApplicationsPerClient = (int)random.Next(2, 3),
         ThinkMilliseconds = random.Next(10, 60),
@@ -47,11 +75,8 @@ internal sealed record WorkloadRates(
         WatchersPerClient = 1,
     };
 
-    /// <summary>Chance that a value is too large for the index. With it come operations that read old values.</summary>
-    public double SeparatedValues { get; init; }
-
     /// <summary>Draws one in which most values go to files, are read back, and die.</summary>
-    public static WorkloadRates DrawForValues(Prng random) => Draw(random) with
+    private static WorkloadRates DrawForValues(Prng random) => Draw(random) with
     {
         ApplicationsPerClient = (int)random.Next(1, 3),
         Keys = (int)random.Next(2, 9),
@@ -62,7 +87,7 @@ internal sealed record WorkloadRates(
     };
 
     /// <summary>Draws one.</summary>
-    public static WorkloadRates Draw(Prng random) => new(
+    private static WorkloadRates Draw(Prng random) => new(
         ApplicationsPerClient: (int)random.Next(1, 6),
         ThinkMilliseconds: random.Chance(0.15) ? random.Next(300, 1_500) : random.Next(2, 60),
         Keys: (int)random.Next(1, 8),

@@ -25,7 +25,8 @@ internal static class CommandKindChecker
                 offset -= Batch.Of(0, [command]).Bytes.Length - HeaderBytes;
                 var kind = batch.Bytes.Span[offset];
                 var operation = command is Execute execute ? OperationCodec.Decode(execute.Payload) : null;
-                if (operation is CalledOperation or AccessOperation ? kind <= OlderKindMax : kind > OlderKindMax)
+                var isNewer = operation is CalledOperation or AccessOperation || command is KeepValuesApart;
+                if (isNewer != kind > OlderKindMax)
                 {
                     throw new ViolationException("command-kind", $"slot {slot} has {operation?.GetType().Name} with command kind {kind}");
                 }

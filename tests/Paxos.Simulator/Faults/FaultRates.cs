@@ -198,19 +198,23 @@ internal sealed record FaultRates
         StallMilliseconds = Interval(random, 0.15, 300, 1_200),
     };
 
-    /// <summary>Draws an old cluster, whose time is about to pass 2³¹ or 2³² ms, or has counted up to a year.</summary>
+    /// <summary>Draws an old cluster, which may be a little slow.</summary>
     public static FaultRates DrawAged(Prng random) => new()
     {
         RoundTripMilliseconds = Interval(random, 0.3, 2, 200),
         LastingSyncMilliseconds = Interval(random, 0.3, 2, 200),
         ClockDrift = Sometimes(random, 0.3, 0.01),
-        AgeMilliseconds = random.Chance(0.5) ? (1L << (int)random.Next(31, 32)) - random.Next(0, 10_000) : random.Next(0, 365) * 86_400_000,
+        AgeMilliseconds = DrawAge(random),
     };
 
-    /// <summary>Draws the faults of a run whose acceptors change. It has fewer of the others, or no change would come far.</summary>
-    public static FaultRates DrawChanging(Prng random)
+    /// <summary>Draws a cluster time that is about to pass 2³¹ or 2³² ms, or has counted up to a year.</summary>
+    public static long DrawAge(Prng random) =>
+        random.Chance(0.5) ? (1L << (int)random.Next(31, 32)) - random.Next(0, 10_000) : random.Next(0, 365) * 86_400_000;
+
+    /// <summary>Draws the faults of a run whose acceptors change. It has fewer of the others, unless it is to have all.</summary>
+    public static FaultRates DrawChanging(Prng random, bool hasAll)
     {
-        var calm = random.Next(5, 9) / 10.0;
+        var calm = hasAll ? 0 : random.Next(5, 9) / 10.0;
         var off = Names.Where(name => name.EndsWith("Interval", StringComparison.Ordinal) || name is nameof(Drop) or nameof(GossipDrop));
         return Draw(random).WithoutThese([.. off.Where(name => name != nameof(CopyInterval) && random.Chance(calm))]) with
         {
@@ -224,7 +228,7 @@ internal sealed record FaultRates
     }
 
     /// <summary>Draws slow links and as few faults, because votes are forwarded only while all acceptors respond.</summary>
-    public static FaultRates DrawDistant(Prng random) => DrawChanging(random) with
+    public static FaultRates DrawDistant(Prng random, bool hasAll) => DrawChanging(random, hasAll) with
     {
         DistanceMilliseconds = random.Next(2, 20),
         DelayMilliseconds = random.Next(1, 10),

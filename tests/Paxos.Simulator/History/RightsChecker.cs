@@ -26,6 +26,7 @@ internal sealed class RightsChecker(Counters counters)
     /// <exception cref="ViolationException">Somebody was allowed too much, or too little.</exception>
     public IReadOnlyList<HistoryEntry> Check(IReadOnlyList<HistoryEntry> entries, LogReplay replay)
     {
+        var quotas = new ModelQuotas(store);
         var writes = entries.Where(entry => entry.Kind == RequestKind.Write).ToDictionary(entry => Text(entry.Bytes));
         var open = writes.Values.Where(entry => !entry.IsDenied).ToHashSet();
         foreach (var execution in replay.Executions)
@@ -36,7 +37,7 @@ internal sealed class RightsChecker(Counters counters)
             }
 
             Pass(execution.Time);
-            CheckWrite(entry, execution.Time);
+            CheckWrite(quotas, entry, execution.Time);
         }
 
         if (entries.FirstOrDefault(entry => entry.IsDone && open.Contains(entry)) is { } lost)
@@ -86,14 +87,15 @@ internal sealed class RightsChecker(Counters counters)
         states.Add(states[^1] with { Time = time, Maker = null });
     }
 
-    private void CheckWrite(HistoryEntry entry, long time)
+    private void CheckWrite(ModelQuotas quotas, HistoryEntry entry, long time)
     {
         var change = entry.Operation as AccessOperation;
         var expected = Access.FindRefusal(entry.Caller, entry.Operation, time, store.NamesOf)
             ?? (change is null ? null : Access.FindFailure(change));
         if (expected is null && change is null)
         {
-            store.Execute(entry.Operation);
+            // Whether the response agrees with the quotas is for their own checker to say.
+            quotas.TryExecute(entry.Operation);
         }
         else
         {

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Paxos.Simulator.Features;
 using Paxos.Simulator.Running;
 
 namespace Paxos.Simulator.Mutations;
@@ -28,12 +29,10 @@ internal sealed class MutationGate(TextWriter output, TextWriter progress)
     private static Verdict Hunt(string name, IReadOnlyDictionary<string, ulong> known, int seeds)
     {
         var watch = Stopwatch.StartNew();
-        var first = known.TryGetValue(name, out var caughtBy) && caughtBy % SeedRun.KindSeeds <= (ulong)seeds ? new[] { caughtBy } : [];
+        var first = known.TryGetValue(name, out var caughtBy) && caughtBy % Preset.Seeds <= (ulong)seeds ? new[] { caughtBy } : [];
 
-        // The kind of run that found it once is searched first.
-        var offsets = Enum.GetValues<RunKind>()
-            .OrderBy(kind => kind != SeedRun.KindOf(caughtBy))
-            .Select(kind => (ulong)kind * SeedRun.KindSeeds);
+        // The preset that found it once is searched first.
+        var offsets = Preset.All.OrderBy(preset => preset != Preset.Of(caughtBy)).Select(preset => preset.FirstSeed - 1);
         foreach (var seed in first.Concat(offsets.SelectMany(offset => Enumerable.Range(1, seeds).Select(it => offset + (ulong)it))))
         {
             var result = SeedRun.Run(seed, RunOptions.Whole with { Mutation = name });

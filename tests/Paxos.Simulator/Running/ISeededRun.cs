@@ -1,3 +1,5 @@
+using Paxos.Simulator.Features;
+
 namespace Paxos.Simulator.Running;
 
 /// <summary>The run of one seed, and what it has to report afterwards.</summary>
@@ -5,6 +7,9 @@ internal interface ISeededRun
 {
     /// <summary>What has happened.</summary>
     public Counters Counters { get; }
+
+    /// <summary>The features that have had an effect.</summary>
+    public Feature Exercised => Evidence.Of(Counters);
 
     /// <summary>Its processes, for people.</summary>
     public string Layout { get; }

@@ -3,6 +3,7 @@ using Paxos.Protocol.Store;
 using Paxos.Simulator.Applications;
 using Paxos.Simulator.Checkers;
 using Paxos.Simulator.Faults;
+using Paxos.Simulator.Features;
 
 namespace Paxos.Simulator.Running;
 
@@ -12,34 +13,24 @@ namespace Paxos.Simulator.Running;
 /// </summary>
 internal sealed class LeaseRun : Simulation
 {
-    private readonly FaultRates rates;
     private readonly LeaseJudge judge;
     private readonly LeaseHolders holders;
     private readonly Outages outages;
-    private readonly long step;
 
-    public LeaseRun(ulong seed, RunOptions options, Trace trace)
+    public LeaseRun(Scenario scenario)
+        : base(scenario)
     {
-        var random = new Prng(seed);
-        var topology = Topology.DrawLasting(random);
-        rates = FaultRates.DrawAged(random).WithoutThese(options.Without);
-        var protocol = new ProtocolOptions { TrimCopies = 1, SnapshotSlots = random.Chance(0.5) ? (int)random.Next(20, 60) : 16_384 };
-        World = new World(random, topology, protocol, trace) { Faults = rates };
-        World.Conditions = new LastingConditions(World, rates);
-        step = World.Conditions.StepMilliseconds;
         Book = new RequestBook(World) { HasUrgentWrites = true };
-        judge = new LeaseJudge(World, rates.ClockDrift, step);
-        holders = new LeaseHolders(World, Book, judge, deadlineMilliseconds: 1_000 + (8 * step));
+        judge = new LeaseJudge(World, Plan.Faults.ClockDrift, Step);
+        holders = new LeaseHolders(World, Book, judge, deadlineMilliseconds: 1_000 + (8 * Step));
         outages = new Outages(World);
     }
-
-    public override World World { get; }
 
     public override RequestBook Book { get; }
 
     public override void Run()
     {
-        Phase($"forming: {World.Topology}; {rates}");
+        Phase($"forming: {World.Topology}; {Plan.Faults}");
         World.StartAll();
         AwaitCommit(faultMilliseconds: 0);
         RestartStandbyProposers();
@@ -69,7 +60,7 @@ internal sealed class LeaseRun : Simulation
         {
             process.Crash(isPowerLost: false);
             process.Start();
-            World.Agenda.Run(1_000 + (5 * step));
+            World.Agenda.Run(1_000 + (5 * Step));
         }
 
         AwaitCommit(faultMilliseconds: 0);
@@ -108,12 +99,12 @@ internal sealed class LeaseRun : Simulation
     {
         var isDone = false;
         holders.Send(new PutOperation("probe"u8.ToArray(), default), (_, _) => isDone = true);
-        RunUntil("progress", faultMilliseconds + 15_000 + (30 * step), () => isDone, () => "no write is answered");
+        RunUntil("progress", faultMilliseconds + 15_000 + (30 * Step), () => isDone, () => "no write is answered");
     }
 
     private void AwaitClientNodes() => RunUntil(
         "progress",
-        5_000 + (10 * step),
+        5_000 + (10 * Step),
         () => World.Processes.All(process => process.NodeOf(Role.Client) is null or { NotReadyReason: "" }),
         () => "a client node is not ready although others are served");
 }

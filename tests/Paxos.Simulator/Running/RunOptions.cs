@@ -1,3 +1,5 @@
+using Paxos.Simulator.Features;
+
 namespace Paxos.Simulator.Running;
 
 /// <summary>What is taken away from the run that a seed decides, to find the smallest one that still fails.</summary>
@@ -9,11 +11,19 @@ internal sealed record RunOptions(IReadOnlyList<string> Without, int OperationsM
     /// <summary>The run as the seed decides it.</summary>
     public static RunOptions Whole { get; } = new([], int.MaxValue, string.Empty);
 
+    /// <summary>The features that are on in the place of the seed's own; null for those.</summary>
+    public Feature? Features { get; init; }
+
     /// <summary>The options as they stand on a command line; empty for the whole run.</summary>
     public override string ToString() => string.Join(' ', Words());
 
     private IEnumerable<string> Words()
     {
+        if (Features is { } features)
+        {
+            yield return $"--features {FeatureDraw.Format(features)}";
+        }
+
         if (Without.Count > 0)
         {
             yield return $"--without {string.Join(',', Without)}";

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Paxos.Simulator.Features;
 
 namespace Paxos.Simulator.Running;
 
@@ -9,6 +10,7 @@ internal sealed class SeedBatch(TextWriter output)
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(5);
 
     private readonly Counters counters = new();
+    private readonly PairTable pairs = new(PairTable.Explanations);
     private readonly Stopwatch watch = Stopwatch.StartNew();
     private int passed;
     private int failed;
@@ -25,7 +27,10 @@ internal sealed class SeedBatch(TextWriter output)
             result => Take(result, arguments));
         output.WriteLine($"Counted over {arguments.Seeds} seeds in {watch.Elapsed.TotalSeconds:f1} s:");
         output.WriteLine(counters);
-        foreach (var missing in counters.Missing(arguments.Seeds, SeedRun.KindOf(arguments.FirstSeed)))
+        output.WriteLine("Runs in which two features both had an effect:");
+        output.WriteLine(string.Join(Environment.NewLine, pairs.Format()));
+        var counts = arguments.Options.Features is null ? Preset.Of(arguments.FirstSeed).FindMissing(counters, arguments.Seeds) : [];
+        foreach (var missing in counts.Concat(pairs.FindMissing()))
         {
             failed++;
             output.WriteLine($"Too quiet: {missing}");
@@ -42,6 +47,7 @@ internal sealed class SeedBatch(TextWriter output)
     private void Take(SeedResult result, SimulatorArguments arguments)
     {
         counters.Add(result.Counters);
+        pairs.Add(result.Features, result.Exercised);
         if (result.HasPassed)
         {
             passed++;
@@ -63,6 +69,7 @@ internal sealed class SeedBatch(TextWriter output)
     private void Show(SeedResult result, SimulatorArguments arguments)
     {
         output.WriteLine($"seed {result.Seed} FAILED, found by {result.Checker}: {result.Violation}");
+        output.WriteLine($"  features: {FeatureDraw.Format(result.Features)}");
         output.WriteLine($"  cluster: {result.Topology}");
         output.WriteLine($"  repeat with: {Command.Format(result.Seed, arguments.Options)} --trace");
         output.WriteLine($"  make smaller with: {Command.Minimise(result.Seed, arguments.Options)}");

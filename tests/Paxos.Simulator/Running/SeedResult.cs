@@ -1,3 +1,5 @@
+using Paxos.Simulator.Features;
+
 namespace Paxos.Simulator.Running;
 
 /// <summary>How the run of one seed ended.</summary>
@@ -19,6 +21,12 @@ internal sealed record SeedResult(
     string Topology,
     int Operations)
 {
+    /// <summary>The features that were on.</summary>
+    public Feature Features { get; init; }
+
+    /// <summary>The features that had an effect.</summary>
+    public Feature Exercised { get; init; }
+
     /// <summary>Whether nothing was found.</summary>
     public bool HasPassed => Violation is null;
 }

@@ -1,13 +1,11 @@
 using Paxos.Protocol;
+using Paxos.Simulator.Features;
 
 namespace Paxos.Simulator.Running;
 
-/// <summary>Runs one seed as its kind says, and turns whatever ends it into a result.</summary>
+/// <summary>Runs the scenario of one seed, and turns whatever ends it into a result.</summary>
 internal static class SeedRun
 {
-    /// <summary>The number of seeds of each <see cref="RunKind"/>.</summary>
-    public const ulong KindSeeds = 1_000_000;
-
     /// <summary>The names of the bugs that can be planted; none where the core is compiled as it is shipped.</summary>
     public static IReadOnlyList<string> Mutations { get; } =
 #if PLANTED_BUGS
@@ -15,9 +13,6 @@ internal static class SeedRun
 #else
         [];
 #endif
-
-    /// <summary>What the run of a seed is about.</summary>
-    public static RunKind KindOf(ulong seed) => (RunKind)Math.Min((ulong)RunKind.Replicas, (Math.Max(1, seed) - 1) / KindSeeds);
 
     /// <summary>Runs a seed.</summary>
     /// <param name="seed">It decides everything.</param>
@@ -37,22 +32,18 @@ internal static class SeedRun
         Planted.Active = options.Mutation.Length > 0 ? Enum.Parse<PlantedBug>(options.Mutation) : PlantedBug.None;
 #endif
         using var trace = new Trace(text, tailMax, write);
-        ISeededRun simulation = KindOf(seed) switch
-        {
-            RunKind.Slow => new SlowRun(seed, options, trace),
-            RunKind.Leases => new LeaseRun(seed, options, trace),
-            RunKind.Archive => new Archiving.ArchiveRun(seed, options, trace),
-            RunKind.Watches => new Watching.WatchRun(seed, options, trace),
-            RunKind.Flow => new Flow.FlowRun(seed, trace),
-            RunKind.Replicas => new Replicating.ReplicaRun(seed, options, trace),
-            _ => new FaultRun(seed, options, trace),
-        };
+        var scenario = Scenario.Of(seed, options, trace);
+        var simulation = scenario.Start();
         var (checker, violation) = FindViolation(simulation);
         var counters = simulation.Counters;
         counters.RunsWithChosen = counters.Chosen > 0 ? 1 : 0;
         counters.RunsWithChanges = counters.AcceptorChanges > 0 ? 1 : 0;
         counters.RunsWithLeaderChange = counters.LeaderChanges > 0 ? 1 : 0;
-        return new SeedResult(seed, violation, checker, counters, trace.Hash(), trace.Tail, simulation.Layout, simulation.Operations);
+        return new SeedResult(seed, violation, checker, counters, trace.Hash(), trace.Tail, simulation.Layout, simulation.Operations)
+        {
+            Features = scenario.Features,
+            Exercised = simulation.Exercised,
+        };
     }
 
     private static (string Checker, string? Violation) FindViolation(ISeededRun simulation)

@@ -1,14 +1,22 @@
 using Paxos.Protocol;
 using Paxos.Protocol.Roles;
 using Paxos.Simulator.Applications;
+using Paxos.Simulator.Features;
 
 namespace Paxos.Simulator.Running;
 
 /// <summary>What every run of the roles has: a world, the requests of its applications, and waits bounded in virtual time.</summary>
 internal abstract class Simulation : ISeededRun
 {
+    protected Simulation(Scenario scenario)
+    {
+        var random = new Prng(scenario.Seed);
+        Plan = ClusterPlan.Draw(scenario, random);
+        World = Plan.Build(random, scenario.Trace);
+    }
+
     /// <summary>The cluster.</summary>
-    public abstract World World { get; }
+    public World World { get; }
 
     /// <summary>The requests.</summary>
     public abstract RequestBook Book { get; }
@@ -25,6 +33,12 @@ internal abstract class Simulation : ISeededRun
     public string Layout => World.Topology.ToString();
 
     public int Operations => Book.Entries.Count;
+
+    /// <summary>What the cluster was made from.</summary>
+    protected ClusterPlan Plan { get; }
+
+    /// <summary>See <see cref="LastingConditions.StepMilliseconds"/>; 0 where nothing is permanently slow.</summary>
+    protected long Step => World.Conditions?.StepMilliseconds ?? 0;
 
     /// <summary>The processes whose proposers believe that they lead.</summary>
     protected IEnumerable<SimulatedProcess> Leaders =>

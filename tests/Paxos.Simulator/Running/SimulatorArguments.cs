@@ -1,5 +1,6 @@
 using System.Globalization;
 using Paxos.Simulator.Faults;
+using Paxos.Simulator.Features;
 
 namespace Paxos.Simulator.Running;
 
@@ -34,6 +35,8 @@ internal sealed record SimulatorArguments
           --seed N              run one seed and print its trace's hash
           --seeds N             run N seeds (1 to 1000000)
           --first-seed N        the first of them (default 1)
+          --preset NAME         count seeds from the first one of this preset; an unknown name prints them all
+          --features A,B        these features are on in the place of the seed's own; an unknown name prints them all
           --jobs N              threads to run them on (1 to 64, default 2)
           --trace               print every line of the trace
           --without A,B         faults that do not happen; an unknown name prints them all
@@ -91,7 +94,7 @@ internal sealed record SimulatorArguments
         return new SimulatorArguments
         {
             Mode = ModeOf(values.ContainsKey),
-            FirstSeed = Number(
+            FirstSeed = SeedsBefore(values.GetValueOrDefault("--preset")) + Number(
                 values,
                 values.ContainsKey("--minimise") ? "--minimise" : seedOption,
                 least: 0,
@@ -105,7 +108,10 @@ internal sealed record SimulatorArguments
             Options = new RunOptions(
                 Faults(values.GetValueOrDefault("--without", string.Empty)),
                 (int)Number(values, "--operations", 0, int.MaxValue, int.MaxValue),
-                Mutation(values.GetValueOrDefault("--mutation", string.Empty))),
+                Mutation(values.GetValueOrDefault("--mutation", string.Empty)))
+            {
+                Features = values.TryGetValue("--features", out var features) ? Features(features) : null,
+            },
         };
     }
 
@@ -134,7 +140,7 @@ internal sealed record SimulatorArguments
             {
                 "--trace" or "--mutations" or "--help" => string.Empty,
                 "--seed" or "--seeds" or "--first-seed" or "--jobs" or "--operations" or "--mutation-seeds" or "--known-seeds"
-                    or "--minimise" or "--without" or "--mutation" => ++index < arguments.Count
+                    or "--minimise" or "--without" or "--mutation" or "--preset" or "--features" => ++index < arguments.Count
                         ? arguments[index]
                         : throw new FormatException($"{option} needs a value."),
                 _ => throw new FormatException($"'{option}' is no option of the simulator; see --help."),
@@ -159,6 +165,17 @@ internal sealed record SimulatorArguments
             ? number
             : throw new FormatException($"{option} needs a whole number from {least} to {most}. It is '{value}'.");
     }
+
+    private static ulong SeedsBefore(string? name)
+    {
+        var preset = Preset.All.FirstOrDefault(preset => name is null || preset.Name == name)
+            ?? throw new FormatException($"'{name}' is no preset. The presets are {string.Join(", ", Preset.All.Select(it => it.Name))}.");
+        return preset.FirstSeed - 1;
+    }
+
+    private static Feature Features(string list) => list.Split(',').Except(Enum.GetNames<Feature>()).FirstOrDefault() is { } wrong
+        ? throw new FormatException($"'{wrong}' is no feature. The features are {string.Join(", ", FeatureDraw.All)}.")
+        : FeatureDraw.WithPrerequisites(Enum.Parse<Feature>(list));
 
     private static string[] Faults(string list)
     {

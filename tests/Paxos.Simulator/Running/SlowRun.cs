@@ -1,8 +1,10 @@
 using Paxos.Protocol;
 using Paxos.Protocol.Messages;
+using Paxos.Protocol.Store;
 using Paxos.Simulator.Applications;
 using Paxos.Simulator.Checkers;
 using Paxos.Simulator.Faults;
+using Paxos.Simulator.Features;
 using Paxos.Simulator.History;
 
 namespace Paxos.Simulator.Running;
@@ -22,71 +24,54 @@ internal sealed class SlowRun : Simulation
     // A far leader that has given way before, and was elected again, holds on for a minute.
     private const long PlacementMilliseconds = 75_000;
 
-    private readonly FaultRates rates;
+    private readonly Traffic traffic;
     private readonly Workload workload;
     private readonly DiskDamage damage;
     private readonly PlacementJudge placement;
-    private readonly long step;
     private SimulatedProcess? unreliable;
 
-    public SlowRun(ulong seed, RunOptions options, Trace trace)
+    public SlowRun(Scenario scenario)
+        : base(scenario)
     {
-        var random = new Prng(seed);
-        var topology = Topology.DrawLasting(random).WithSpares(1);
-        rates = FaultRates.DrawSlow(random).WithoutThese(options.Without);
-        World = new World(random, topology, DrawOptions(random, topology), trace) { Faults = rates };
-        World.Conditions = new LastingConditions(World, rates);
-        step = World.Conditions.StepMilliseconds;
-        Book = new RequestBook(World);
-        var requests = WorkloadRates.DrawLight(random) with { ApplicationsPerClient = 2, ThinkMilliseconds = random.Next(200, 600) };
-        workload = new Workload(World, requests, Book) { DeadlineMilliseconds = RequestMilliseconds, IsUnbounded = true };
-        damage = new DiskDamage(World, rates, crash: _ => { });
+        traffic = new Traffic(World, scenario);
+        workload = traffic.Workload;
+        workload.DeadlineMilliseconds = RequestMilliseconds;
+        workload.IsUnbounded = true;
+        damage = new DiskDamage(World, Plan.Faults, crash: _ => { });
         placement = new PlacementJudge(World);
         World.Checkers.Add(placement);
     }
 
-    public override World World { get; }
-
-    public override RequestBook Book { get; }
+    public override RequestBook Book => traffic.Book;
 
     /// <summary>The bound on one request under a leader: it may wait for a batch before its own, and each for several syncs.</summary>
-    private long RequestMilliseconds => 1_000 + (8 * step);
+    private long RequestMilliseconds => 1_000 + (8 * Step);
 
     /// <summary>The bound on everything that needs an election, a snapshot or a change of the acceptors.</summary>
-    private long RecoveryMilliseconds => 8_000 + (30 * step);
+    private long RecoveryMilliseconds => 8_000 + (30 * Step);
 
     public override void Run()
     {
-        Phase($"forming: {World.Topology}; {rates}");
+        Phase($"forming: {World.Topology}; {Plan.Faults}");
         World.StartAll();
         World.Conditions!.BeginStalls();
-        workload.Begin();
+        traffic.Begin();
         Settle("the start");
         if (World.Random.Chance(0.3))
         {
             LoseMinority();
         }
 
-        Action[] events = [ServeSteadily, KillLeader, Restart, EmptyLearner, ChangeAcceptors];
+        Action[] events = [ServeSteadily, KillLeader, Restart, EmptyLearner];
+        events = World.Topology.Spares > 0 ? [.. events, ChangeAcceptors] : events;
         events[World.Random.Next(0, events.Length - 1)]();
         ServeSteadily();
 
         Phase("ending");
-        workload.IsOver = true;
+        traffic.StopWriting();
         RunUntil("progress", RecoveryMilliseconds, () => workload.Waiting == 0 && LearnersHaveEverything(), DescribeLearners);
-        var replay = new LogReplay(World.Checkers.Log, World.Options.SessionTimeToLiveMilliseconds);
-        HistoryChecker.Check(Book.Entries, replay);
-        StoreChecker.Check(World, replay.Store());
+        traffic.CheckHistory();
     }
-
-    // Only sizes differ from the defaults, so that an empty learner needs a snapshot, other learners' logs or the acceptors' votes.
-    private static ProtocolOptions DrawOptions(Prng random, Topology topology) => new()
-    {
-        TrimCopies = Math.Min(2, topology.NamesOf(Role.Learner).Count),
-        SnapshotSlots = random.Chance(0.5) ? (int)random.Next(5, 30) : 16_384,
-        SnapshotChunkBytes = (int)random.Next(1_000, 4_000),
-        LogSlotsMax = random.Chance(0.5) ? 1 : 16_384,
-    };
 
     private void Settle(string cause)
     {
@@ -103,13 +88,13 @@ internal sealed class SlowRun : Simulation
     private void ServeSteadily()
     {
         Phase("steady");
-        if (rates.StallMilliseconds > 0)
+        if (Plan.Faults.StallMilliseconds > 0)
         {
             AwaitAdaptedLeader();
         }
         else
         {
-            World.Agenda.Run(step);
+            World.Agenda.Run(Step);
             AwaitNearLeader();
         }
 
@@ -129,13 +114,17 @@ internal sealed class SlowRun : Simulation
             throw new ViolationException("stability", $"Q2: a settled cluster had {World.Counters.LeaderChanges - changes} elections");
         }
 
-        if (Book.Entries.Skip(first).FirstOrDefault(entry => entry is { Outcome: not null, IsDone: false }) is { } late)
+        if (Book.Entries.Skip(first).FirstOrDefault(IsLate) is { } late)
         {
             throw new ViolationException("progress", $"Q1: {late} took more than {RequestMilliseconds} ms under one leader");
         }
 
         World.Counters.SlowRequests += Book.Entries.Count - first;
     }
+
+    // Watchers and administrators have deadlines of their own, which may be shorter than the bound.
+    private static bool IsLate(HistoryEntry entry) =>
+        entry is { Outcome: not null, IsDone: false, Operation: not (ChangesOperation or AccessOperation or SetQuotaOperation) };
 
     // Every new leader needs its own warm-up, so the cluster is settled only when one has led through a complete one.
     private void AwaitAdaptedLeader()
@@ -177,7 +166,7 @@ internal sealed class SlowRun : Simulation
 
     private void SettleTransfer()
     {
-        World.Agenda.Run(World.Options.LeadershipTransferMilliseconds + (2 * step));
+        World.Agenda.Run(World.Options.LeadershipTransferMilliseconds + (2 * Step));
         Settle("a far leader gave way");
     }
 
@@ -189,7 +178,7 @@ internal sealed class SlowRun : Simulation
         {
             World.Agenda.Run(200);
             var disagreement = GossipChecker.Disagreement(World);
-            if (hasAgreed && disagreement is not null && rates.StallMilliseconds == 0 && unreliable is null)
+            if (hasAgreed && disagreement is not null && Plan.Faults.StallMilliseconds == 0 && unreliable is null)
             {
                 throw new ViolationException("stability", $"Q2: in a settled cluster {disagreement}");
             }
