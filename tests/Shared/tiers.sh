@@ -111,14 +111,13 @@ assembly_of() {
   echo "tests/$1/bin/Release/net10.0/$1.dll"
 }
 
-# Each kind of simulation has a million seeds. Arguments: how many times 104 seeds to run, how many times to skip, and the tier.
+# Each preset of the simulator has its share of a round. Arguments: how many rounds to run, how many to skip, and the tier.
 start_seeds() {
-  local kind first=$((1 + (PAXOS_SEED - 1) % 900000))
-  for kind in faults:10 changes:10 users:4 views:2 quotas:2 values:4 slow:4 leases:4 archive:8 watches:16 flow:8 distance:16 \
-    replicas:16; do
-    start "$3-simulator-${kind%:*}" "$DOTNET" "$(assembly_of Paxos.Simulator)" \
-      --seeds $(($1 * ${kind#*:})) --first-seed $((first + $2 * ${kind#*:}))
-    first=$((first + 1000000))
+  local preset first=$((1 + (PAXOS_SEED - 1) % 900000))
+  for preset in faults:10 changes:10 users:4 views:2 quotas:2 values:4 slow:4 leases:4 archive:8 watches:16 flow:8 distance:16 \
+    replicas:16 mixed:10; do
+    start "$3-simulator-${preset%:*}" "$DOTNET" "$(assembly_of Paxos.Simulator)" \
+      --preset "${preset%:*}" --seeds $(($1 * ${preset#*:})) --first-seed $((first + $2 * ${preset#*:}))
   done
 }
 
