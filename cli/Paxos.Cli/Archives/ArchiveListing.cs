@@ -15,10 +15,15 @@ internal sealed class ArchiveListing
     private readonly List<ListedBackup> backups;
     private readonly List<Chain> chains;
     private readonly List<(History History, bool IsSuperseded, string Text)> histories;
+    private readonly ArchiveVerdict verdict;
+    private readonly bool lacksKey;
 
     /// <exception cref="Backup.Storage.BackupException">The archive cannot be listed, or has no backup.</exception>
-    public ArchiveListing(Archive archive, ulong? clusterId, WorkProgress progress)
+    public ArchiveListing(Archive archive, RestorePoint point, WorkProgress progress)
     {
+        var clusterId = point.ClusterId;
+        verdict = new RestoreForecast().Judge(archive, point);
+
         // History.Bases lists the base backups of a history, oldest first.
         var byAge = new HistoryCatalog(archive, clusterId).All.OrderBy(history => history.Bases is [var first, ..] ? first.Date : default)
             .ToList();
@@ -26,10 +31,24 @@ internal sealed class ArchiveListing
                       let verifications = history.Archive.ListChecks()
                       from name in history.Bases
                       select new ListedBackup(name, history.Id, name.FindCheck(verifications))];
-        chains = backups.Count > 0 ? RestorePlan.ListChains(archive, clusterId, progress) : throw RestorePlan.NoBackup(archive, clusterId);
-        var current = HistoryCatalog.FindCurrent(byAge);
-        histories = byAge.ConvertAll(history => (history, !current.Contains(history), history.Describe()));
+        if (backups.Count == 0 && verdict.Outcome != RestoreOutcome.IncompleteCopy)
+        {
+            throw RestorePlan.NoBackup(archive, clusterId);
+        }
+
+        chains = RestorePlan.ListChains(archive, clusterId, progress);
+        lacksKey = byAge.SelectMany(history => history.Tags)
+            .Any(tag => tag.Kind is TagKind.LogKey or TagKind.BaseKey && !archive.Keys.Has(tag.KeyId));
+        var superseded = HistoryCatalog.FindSuperseded(byAge);
+        histories = byAge.ConvertAll(history => (history, superseded.Contains(history), history.Describe()));
     }
+
+    public static JsonObject ToJson(ArchiveVerdict verdict) => new()
+    {
+        ["outcome"] = $"{verdict.Outcome}",
+        ["advice"] = $"{verdict.Advice}",
+        ["sentence"] = verdict.Sentence,
+    };
 
     /// <summary>Window starts are rounded up to a whole second. A history's marker records which history it branched from.</summary>
     public JsonObject ToJson() => new()
@@ -41,7 +60,7 @@ internal sealed class ArchiveListing
             ["timeline"] = $"{chain.Archive.Id.Timeline:x8}",
             ["from"] = Moment.FormatNext(chain.From),
             ["to"] = chain.LastSecond,
-            ["gap"] = chain.Gap is null ? null : chain.GapText,
+            ["gap"] = chain.GapText.Length == 0 ? null : chain.GapText,
         })]),
         ["histories"] = new JsonArray([.. histories.Select(entry => new JsonObject
         {
@@ -50,19 +69,34 @@ internal sealed class ArchiveListing
             ["parentClusterId"] = entry.History.Marker?.Parent is { ClusterId: var cluster } ? $"{cluster:x16}" : null,
             ["parentTimeline"] = entry.History.Marker?.Parent is { Timeline: var timeline } ? $"{timeline:x8}" : null,
             ["superseded"] = entry.IsSuperseded,
+            ["abandoned"] = entry.History.IsAbandoned,
         })]),
+        ["verdict"] = ToJson(verdict),
     };
 
     public void Write(TextWriter output)
     {
         ListedBackup.WriteTable(output, backups);
-        foreach (var (_, isSuperseded, text) in histories.Count > 1 ? histories : [])
+        foreach (var (history, isSuperseded, text) in histories.Count > 1 ? histories : [])
         {
-            output.WriteLine($"{(isSuperseded ? "Superseded" : "Current")}: {PrintableText.FromText(text)}.");
+            var state = history switch
+            {
+                _ when isSuperseded => "Superseded",
+                { IsAbandoned: true } => "Abandoned",
+                { Bases.Count: 0 } => "Incomplete",
+                _ => "Current",
+            };
+            output.WriteLine($"{state}: {PrintableText.FromText(text)}.");
         }
 
         chains.ForEach(chain =>
             output.WriteLine($"Cluster {chain.Archive.Id}: any point in time {chain.Window}. {chain.GapText}".TrimEnd()));
+        if (lacksKey && verdict.IsRestorable)
+        {
+            output.WriteLine("Some earlier points in time need a key that was not given. 'paxosctl backup verify' names the first object.");
+        }
+
+        output.WriteLine(PrintableText.FromText(verdict.Sentence));
     }
 }
 

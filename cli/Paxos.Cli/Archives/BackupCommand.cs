@@ -26,6 +26,7 @@ internal static class BackupCommand
         CreateVerify(binder),
         RestoreCommands.CreateRestore(binder),
         RestoreCommands.CreateExport(binder),
+        AbandonCommand.Create(binder),
     };
 
     private static Command CreateNow(CommandBinder binder)
@@ -83,7 +84,8 @@ internal static class BackupCommand
         {
             var id = PointArguments.ParseCluster(parsed.GetValue(cluster));
             using var archive = await arguments.OpenAsync(parsed, context, cancellationToken);
-            var listing = await ArchiveArguments.RunAsync(context, it => new ArchiveListing(archive, id, it), cancellationToken);
+            var point = id is null ? await arguments.CompleteAsync(new(), parsed, context, cancellationToken) : new() { ClusterId = id };
+            var listing = await ArchiveArguments.RunAsync(context, it => new ArchiveListing(archive, point, it), cancellationToken);
             context.Printer.Print(listing.ToJson(), listing.Write);
         });
     }
@@ -114,7 +116,8 @@ internal static class BackupCommand
             {
                 ["clusterId"] = $"{verification.History.ClusterId:x16}",
                 ["timeline"] = $"{verification.History.Timeline:x8}",
-                ["good"] = verification.Damage.Count == 0,
+                ["good"] = verification.IsGood,
+                ["verdict"] = verification.Verdict is { } verdict ? ArchiveListing.ToJson(verdict) : null,
                 ["provenBackups"] = verification.Proven,
                 ["revisions"] = verification.Revisions,
                 ["damage"] = new JsonArray([.. verification.Damage.Select(sentence => (JsonNode)sentence)]),
@@ -124,6 +127,11 @@ internal static class BackupCommand
             {
                 throw CommandFailure.Rejected("The archive is damaged. "
                     + "'paxosctl backup now' makes a full backup that does not depend on the damaged objects.");
+            }
+
+            if (!verification.IsGood)
+            {
+                throw CommandFailure.Rejected($"A restore would not give the newest state: {verification.Verdict?.Outcome}.");
             }
         });
     }

@@ -68,8 +68,10 @@ internal static class RestoreCommands
                 output.WriteLine("\nIn a PaxosCluster, give spec.bootstrap.fromBackup the archive's destination, and:\n");
                 output.WriteLine($"clusterId: \"{id.ClusterId:x16}\"");
                 output.Write(pinnedPoint.Timeline is { } timeline ? $"timeline: \"{timeline:x8}\"\n" : "");
-                output.WriteLine(point.Revision is { } revision
-                    ? $"revision: \"{revision}\""
+
+                // A replica's time may lie in a lag, and would then be refused.
+                output.WriteLine(point.Revision is not null || replay.State.Store.Replica.IsReplica
+                    ? $"revision: \"{replay.State.Store.Revision}\""
                     : $"at: \"{replay.Date.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss.fff'Z'}\"");
             });
         });
@@ -156,7 +158,7 @@ internal static class RestoreCommands
     {
         ["clusterId"] = $"{id.ClusterId:x16}",
         ["timeline"] = $"{id.Timeline:x8}",
-        ["date"] = Moment.Format(replay.Date),
+        ["date"] = Moment.Format(replay.CurrentAt),
         ["revision"] = replay.State.Store.Revision,
         ["keys"] = replay.State.Store.KeyCount,
         ["bytes"] = replay.State.Store.Bytes,
@@ -169,11 +171,12 @@ internal static class RestoreCommands
         var authentication = store.Access.State.IsEnabled
             ? "authentication is enabled"
             : "authentication is disabled, so the restored store is open to every client";
-        var localTime = TimeZoneInfo.ConvertTime(replay.Date, context.Environment.Time.LocalTimeZone);
+        var lag = replay.IsLagging ? $", or later up to {Moment.FormatNext(replay.Date)}: the replica lagged" : "";
+        var localTime = TimeZoneInfo.ConvertTime(replay.CurrentAt, context.Environment.Time.LocalTimeZone);
         return
         [
             ("Cluster", $"{id}"),
-            ("State of", $"{Moment.Format(replay.Date)}, which is {localTime:yyyy-MM-dd HH:mm:ss zzz} here"),
+            ("State of", $"{Moment.Format(replay.CurrentAt)}, which is {localTime:yyyy-MM-dd HH:mm:ss zzz} here{lag}"),
             ("Revision", $"{store.Revision}"),
             ("Keys", $"{store.KeyCount}; {GoText.Size(store.Bytes)} with their history"),
             ("Users", $"{store.Access.Users.Count}; {authentication}"),

@@ -110,7 +110,7 @@ public sealed partial record RestorePlan
     }
 
     [Obsolete("Use Point.")]
-    public bool IsNewest => Point is { At: null, Revision: null, Slot: null, Backup: null };
+    public bool IsNewest => Point.IsNewest;
 
     [Obsolete("Use the argument 'warn' of Replay.Run.")]
     public IEnumerable<string> Warnings => Chain switch

@@ -37,6 +37,8 @@ public sealed partial class Archive(IObjectStore store, ArchiveKeys keys, string
     /// <inheritdoc cref="IObjectStore.IsThreadSafe"/>
     internal bool IsThreadSafe => store.IsThreadSafe;
 
+    internal ArchiveKeys Keys => keys;
+
     /// <summary>Parses a cluster ID of 16 hexadecimal digits; null for any other text.</summary>
     public static ulong? ParseClusterId(string text) =>
         text.Length == 16 && ulong.TryParse(text, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var id) ? id : null;
@@ -49,6 +51,9 @@ public sealed partial class Archive(IObjectStore store, ArchiveKeys keys, string
     public ClusterArchive Of(HistoryId id) => new(this, id);
 
     public void Dispose() => store.Dispose();
+
+    /// <summary>The archive as a reader with other keys sees it. Both share one connection, which this one owns.</summary>
+    internal Archive WithKeys(ArchiveKeys others) => new(store, others, url, cancellationToken);
 
     internal IEnumerable<string> List(string folder, string after = "") => StoreUnlessCancelled().List(folder, after);
 

@@ -14,6 +14,9 @@ public sealed record ArchiveKeys(IReadOnlyList<byte[]?> Keys)
 
     public static ArchiveKeys None { get; } = new([null]);
 
+    /// <summary>The id of the key that encrypts new objects.</summary>
+    internal ulong FirstId => IdOf(Keys[0]);
+
     /// <summary>Reads a file with a key on each line, in base64 or hexadecimal.</summary>
     /// <exception cref="BackupException">The file cannot be read, or has a line that is not a key.</exception>
     public static ArchiveKeys Read(string? path)
@@ -56,4 +59,6 @@ public sealed record ArchiveKeys(IReadOnlyList<byte[]?> Keys)
     /// <summary>A fingerprint that identifies a key without revealing it; 0 for no key.</summary>
     public static ulong IdOf(byte[]? key) =>
         key is null ? 0 : BinaryPrimitives.ReadUInt64LittleEndian(HMACSHA256.HashData(key, "paxos archive key"u8)) | 1;
+
+    internal bool Has(ulong id) => Keys.Any(key => IdOf(key) == id);
 }

@@ -37,6 +37,8 @@ public sealed partial class ClusterArchive(Archive archive, HistoryId id)
 
     internal bool IsThreadSafe => archive.IsThreadSafe;
 
+    internal ArchiveKeys Keys => archive.Keys;
+
     public static int CountParts(SnapshotManifest manifest) => ((manifest.Chunks.Count - 1) / ChunksPerPart(manifest)) + 1;
 
     /// <summary>The indexes of the snapshot chunks in a part. A base backup is stored as parts: objects of several chunks each.</summary>
@@ -72,7 +74,7 @@ public sealed partial class ClusterArchive(Archive archive, HistoryId id)
     /// <summary>
     /// The marker, the object that records the history's start and parent; null if it is lost, or a version before 0.6.0 wrote the history.
     /// </summary>
-    public HistoryMarker? FindMarker() => List(Markers, HistoryMarker.Parse).LastOrDefault();
+    public HistoryMarker? FindMarker() => ReadMarkerAndTags().Marker;
 
     /// <summary>The labels: each base backup's metadata, such as its key count and the learner that uploaded it.</summary>
     public List<BackupLabel> ListLabels() => [.. List(Labels, BackupLabel.Parse)];
@@ -176,6 +178,30 @@ public sealed partial class ClusterArchive(Archive archive, HistoryId id)
         var overlapEnd = Slot.Min(earlier.Last, later.Last);
         return Slot.Max(earlier.First, later.First) <= overlapEnd && ReadHash(earlier, overlapEnd) != ReadHash(later, overlapEnd);
     }
+
+    internal List<HistoryTag> ListTags() => ReadMarkerAndTags().Tags;
+
+    /// <summary>They share a folder, so that an audit needs one request for both.</summary>
+    internal (HistoryMarker? Marker, List<HistoryTag> Tags) ReadMarkerAndTags()
+    {
+        var names = archive.List(folder + Markers).ToList();
+        var marker = names.Select(HistoryMarker.Parse).OfType<HistoryMarker>().LastOrDefault();
+        return (marker, [.. names.Select(HistoryTag.Parse).OfType<HistoryTag>()]);
+    }
+
+    internal string PathOf(HistoryTag tag) => folder + Markers + tag;
+
+    internal void WriteTag(HistoryTag tag) => archive.Write(PathOf(tag), "tag"u8);
+
+    internal void WriteTag(Slot slot, TagKind kind) => WriteTag(new HistoryTag(slot, kind, Keys.FirstId));
+
+    /// <summary>The tag that says which key a log segment or a part of a base backup needs; null for any other object.</summary>
+    internal HistoryTag? CreateKeyTag(string path, ulong keyId) => path[folder.Length..].Split('/') switch
+    {
+        [_, var name] when SegmentName.Parse(name) is { } segment => new(segment.Last, TagKind.LogKey, keyId),
+        [_, var backup, _] when NameFields.Parse(backup.Split('-')[0]) is [var slot] => new(new Slot(slot), TagKind.BaseKey, keyId),
+        _ => null,
+    };
 
     /// <summary>The paths of the parts of the base backups at the selected slots, complete or not.</summary>
     internal IEnumerable<string> ListPartPaths(Func<Slot, bool> isWanted) =>

@@ -102,7 +102,7 @@ public sealed partial class ObjectCodec(ArchiveKeys keys)
     private byte[]? FindKey(string name, ulong id) =>
         keys.Keys.Where(key => ArchiveKeys.IdOf(key) == id).ToList() is [var found, ..]
             ? found
-            : throw new BackupException(DescribeMissingKey(name, id));
+            : throw new BackupException(DescribeMissingKey(name, id)) { MissingKey = (name, id) };
 
     private string DescribeMissingKey(string name, ulong id) => id switch
     {

@@ -13,14 +13,15 @@ public sealed record History(
 {
     public HistoryId Id => Archive.Id;
 
-    public static History Read(ClusterArchive archive)
-    {
-        var bases = archive.ListBases();
-        var lastBase = bases.LastOrDefault();
-        var lastSegment = archive.ListSegments(lastBase?.Slot ?? Slot.None).MaxBy(name => name.Last);
-        return new History(
-            archive, archive.FindMarker(), bases, lastSegment?.Last ?? lastBase?.Slot ?? Slot.None, lastSegment?.Date ?? lastBase?.Date);
-    }
+    internal IReadOnlyList<HistoryTag> Tags { get; init; } = [];
+
+    /// <summary>Whether its owner has abandoned it, and nothing was uploaded since.</summary>
+    internal bool IsAbandoned => Tags.Any(tag => tag.Kind == TagKind.Abandoned && tag.Slot >= End);
+
+    /// <summary>Whether the cluster is a replica that has begun a copy since its newest base backup.</summary>
+    internal bool EndsInCopy => Tags.Any(tag => tag.Kind == TagKind.Copy && (Bases.Count == 0 || tag.Slot > Bases[^1].Slot));
+
+    public static History Read(ClusterArchive archive) => Read(archive, knownEnd: Slot.None);
 
     /// <summary>Whether this history branched from another after that one's last write. It compares slots, not clocks.</summary>
     public bool Supersedes(History other) => Marker?.Parent == other.Id && other.End <= Marker.ParentEnd;
@@ -38,11 +39,28 @@ public sealed record History(
         [
             label is null ? null : $"uploaded by {label.Uploader}",
             Marker?.Parent is { } parent ? $"parent {parent}" : null,
+            IsAbandoned ? "abandoned" : null,
             Bases is [var oldest, ..] ? $"from {Moment.FormatNext(oldest.Date)}" : "no backup",
             LastWrite is { } date ? $"last write {Moment.Format(date)}" : null,
             label is null ? null : $"{label.Keys} keys",
             Bases is [.., var newest] ? $"{newest.Bytes} bytes at revision {newest.Revision}" : null,
         ];
         return $"cluster {Id.ClusterId:x16}, timeline {Id.Timeline:x8} ({string.Join("; ", facts.OfType<string>())})";
+    }
+
+    /// <param name="knownEnd">Its end at an earlier reading. The log before that is not listed again.</param>
+    internal static History Read(ClusterArchive archive, Slot knownEnd)
+    {
+        var bases = archive.ListBases();
+        var lastBase = bases.LastOrDefault();
+        var baseSlot = lastBase?.Slot ?? Slot.None;
+        var lastSegment = archive.ListSegments(Slot.Max(baseSlot, knownEnd)).MaxBy(name => name.Last);
+        if (lastSegment is null && knownEnd > baseSlot)
+        {
+            return Read(archive);
+        }
+
+        var (marker, tags) = archive.ReadMarkerAndTags();
+        return new History(archive, marker, bases, lastSegment?.Last ?? baseSlot, lastSegment?.Date ?? lastBase?.Date) { Tags = tags };
     }
 }

@@ -30,6 +30,11 @@ internal sealed class Recovery(RestorePlan plan, WorkProgress progress, Action<s
             throw CreateAmbiguousTimeError(clockJump);
         }
 
+        foreach (var later in plan.PassedOver)
+        {
+            warn($"Cluster {later} is newer, but has no backup. Cluster {History.Id} is restored, without the other's writes.");
+        }
+
         var target = plan.Targets[0];
         var replay = LoadBaseBackup(target);
         var reachedTarget = replay.ApplyTo(target);

@@ -1,5 +1,6 @@
 using Paxos.Backup.Format;
 using Paxos.Protocol.Log;
+using Paxos.Protocol.Store;
 
 namespace Paxos.Backup.Reading;
 
@@ -21,6 +22,9 @@ public sealed record RecoveryTarget
 
     /// <summary>The replay stops when the store reaches this revision.</summary>
     public long? Revision { get; init; }
+
+    /// <summary>The replay stops after the first slot at which the replica's state meets this condition.</summary>
+    internal Func<ReplicaState, bool>? Until { get; init; }
 
     public static RecoveryTarget Of(Slot slot) => new() { SlotMin = slot, SlotMax = slot };
 

@@ -31,6 +31,7 @@ public sealed partial class Replay
         try
         {
             State = new ReplayedState(manifest, ReadChunks(from, manifest), spill ?? ScratchValues.CreateSpill());
+            TrackCompleteState();
         }
         catch (EncodingException failure)
         {
@@ -49,15 +50,19 @@ public sealed partial class Replay
     /// <summary>The missing or damaged slots at which the replay stopped; null if it met no gap.</summary>
     public LogGap? Gap { get; private set; }
 
+    /// <summary>The time up to which the state has all writes. For a replica that is when it was last current with its source.</summary>
+    internal DateTimeOffset CurrentAt => ReplicaRecovery.FindCurrentAt(State.Store.Replica) is { } at && at < Date ? at : Date;
+
+    /// <summary>Whether the state is that of a replica that was behind its source.</summary>
+    internal bool IsLagging => Date - CurrentAt > ReplicaRecovery.LagMax;
+
+    /// <summary>The last state so far that was not a replica's incomplete copy; null if there was none.</summary>
+    internal CompleteState? LastComplete { get; private set; }
+
     /// <summary>Restores the state that a plan describes. A damaged base backup is skipped if an older one can be used.</summary>
     /// <param name="warn">Receives warnings about skipped backups and writes that may be missing.</param>
-    public static Replay Run(RestorePlan plan, WorkProgress progress, Action<string> warn, ValueSpill? spill = null)
-    {
-        var replay = new Recovery(plan, progress, warn, spill).Run();
-        return !replay.State.Store.Replica.IsCopying ? replay : throw new BackupException(
-            $"At revision {replay.State.Store.Revision} the cluster was a replica whose copy of its source was incomplete. "
-            + "Restore a point in time before or after that copy.");
-    }
+    public static Replay Run(RestorePlan plan, WorkProgress progress, Action<string> warn, ValueSpill? spill = null) =>
+        new ReplicaRecovery(plan, progress, spill).Run(warn);
 
     /// <summary>Applies the log up to a target.</summary>
     /// <returns>False if the log ends before that, or has a <see cref="Gap"/>.</returns>
@@ -95,8 +100,11 @@ public sealed partial class Replay
     internal string DescribeLastGoodState() => $"The newest state before it is revision {State.Store.Revision}, of "
         + $"{Date.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss.fff'Z'}: restore that, or a later backup.";
 
-    private bool HasReached(RecoveryTarget target) =>
-        State.AppliedTo >= target.SlotMax || (State.AppliedTo >= target.SlotMin && State.Store.Revision >= target.Revision);
+    private void TrackCompleteState() =>
+        LastComplete = State.Store.Replica.IsCopying ? LastComplete : new CompleteState(State.AppliedTo, State.Store.Revision, CurrentAt);
+
+    private bool HasReached(RecoveryTarget target) => target.Until?.Invoke(State.Store.Replica) == true
+        || State.AppliedTo >= target.SlotMax || (State.AppliedTo >= target.SlotMin && State.Store.Revision >= target.Revision);
 
     // If true, any missing slots are after the target.
     private bool HasReachedDate(RecoveryTarget target) => State.AppliedTo >= target.SlotMin && Date == target.At;
@@ -182,6 +190,8 @@ public sealed partial class Replay
                 throw new BackupException($"Slot {slot} cannot be read: {failure.Message} "
                     + "Restore with the program version that wrote the archive.", failure);
             }
+
+            TrackCompleteState();
 
             // Frees the batch's decoded commands.
             batch.ForgetCommands();

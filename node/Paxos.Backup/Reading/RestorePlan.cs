@@ -26,6 +26,9 @@ public sealed partial record RestorePlan(RestorePoint Point, History History, IR
     /// <summary>Whether the point is later than the last upload, so that writes before it may be missing.</summary>
     public bool IsBeyondEnd => Ambiguity is null && Targets[0].SlotMax is null && Point.At > History.LastWrite;
 
+    /// <summary>The histories that were written to later, and were passed over because they have no backup.</summary>
+    internal IReadOnlyList<HistoryId> PassedOver { get; init; } = [];
+
     /// <summary>
     /// Selects the history that the point refers to, then searches it and its ancestors (its lineage: the timelines that it branched or was
     /// restored from) for the requested time, revision, slot or backup.
@@ -41,7 +44,7 @@ public sealed partial record RestorePlan(RestorePoint Point, History History, IR
             : FindByPosition(lineage, point);
         if (plan is null)
         {
-            var windows = lineage.SelectMany(history => Chain.ListAll(history.Archive)).ToList();
+            var windows = lineage.SelectMany(history => Chain.ListAll(history.Archive, [.. history.Tags], progress: null)).ToList();
             throw new BackupException(
                 $"{archive.Url} has no state {point}. Choose a point in time {string.Join(", or ", windows.Select(Describe))}."
                 + string.Concat(windows.Where(chain => chain.Gap is not null).Select(chain => $" {chain.GapText}")));
@@ -54,6 +57,7 @@ public sealed partial record RestorePlan(RestorePoint Point, History History, IR
         {
             SharedTo = point is { At: not null, ClusterId: null, Timeline: null } ? null : descendants.Min(it => it.Marker?.SharedTo),
             HighestRevision = catalog.All.SelectMany(history => history.Bases).Max(name => name.Revision),
+            PassedOver = [.. catalog.All.Where(it => point.IsNewest && IsLaterWithoutBackup(it, plan.History)).Select(it => it.Id)],
         };
     }
 
@@ -61,7 +65,7 @@ public sealed partial record RestorePlan(RestorePoint Point, History History, IR
     public static List<Chain> ListChains(Archive archive, ulong? clusterId, WorkProgress? progress = null) =>
     [
         .. archive.ListHistories().Where(id => (clusterId ?? id.ClusterId) == id.ClusterId)
-            .SelectMany(id => Chain.ListAll(archive.Of(id), progress)).OrderBy(it => it.From),
+            .Select(archive.Of).SelectMany(history => Chain.ListAll(history, history.ListTags(), progress)).OrderBy(it => it.From),
     ];
 
     public static BackupException NoBackup(Archive archive, ulong? clusterId) => new(
@@ -69,6 +73,9 @@ public sealed partial record RestorePlan(RestorePoint Point, History History, IR
             ? $"{archive.Url} has nothing of cluster {id:x16}, only of {string.Join(", ", others.Select(it => $"{it:x16}"))}. "
                 + "Name one of those."
             : $"{archive.Url} has no backup. Check the URL: it must be the learners' archive URL, the parent of the cluster-ID folders.");
+
+    private static bool IsLaterWithoutBackup(History other, History chosen) =>
+        other.Bases.Count == 0 && (other.Supersedes(chosen) || other.LastWrite > chosen.LastWrite);
 
     private static string Describe(Chain chain) =>
         $"{chain.Window} (cluster {chain.Archive.Id}, from revision {chain.Bases[0].Revision} on)";

@@ -31,6 +31,10 @@ public sealed record RestorePoint
     /// <summary>The name of a base backup, as in <see cref="BaseName.Title"/>.</summary>
     public string? Backup { get; init; }
 
+    internal bool NamesHistory => this is not { ClusterId: null, Timeline: null, Running: null, Backup: null };
+
+    internal bool IsNewest => this is { At: null, Revision: null, Slot: null, Backup: null };
+
     /// <summary>The exact point from which a cluster was restored (its origin).</summary>
     public static RestorePoint Of(Origin origin) =>
         new() { ClusterId = origin.ClusterId, Slot = origin.Slot, Revision = origin.Revision, Hash = new ChainHash(origin.Hash) };
@@ -43,7 +47,7 @@ public sealed record RestorePoint
         var pairs = text.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(it => it.Split('=', 2));
         foreach (var pair in pairs)
         {
-            var hasNoTarget = point is { At: null, Revision: null, Slot: null, Backup: null };
+            var hasNoTarget = point.IsNewest;
             point = pair switch
             {
                 ["cluster", var id] when point.ClusterId is null && Archive.ParseClusterId(id) is { } it => point with { ClusterId = it },

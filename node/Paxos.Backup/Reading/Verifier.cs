@@ -12,8 +12,14 @@ public sealed record Verification(int Proven, long Revisions, IReadOnlyList<stri
 {
     public HistoryId History { get; init; }
 
+    /// <summary>What a restore of the newest state would meet; null if one intact backup was verified.</summary>
+    internal ArchiveVerdict? Verdict { get; init; }
+
+    internal bool IsGood => Damage.Count == 0 && Verdict?.IsRestorable != false;
+
     /// <summary>The result as text for the user.</summary>
     public string Describe(TimeSpan took) => (Damage.Count > 0 ? string.Join('\n', Damage)
+        : Verdict is { IsRestorable: false } ? $"No damage was found in the replay. {Verdict.Sentence}"
         : $"The archive is good. Revisions replayed: {Revisions}, in {took.TotalSeconds:0.0} s. Backups proven by the log: {Proven}.")
         + $" Cluster: {History}.";
 }
@@ -33,6 +39,8 @@ public sealed class Verifier
     private Replay? replay;
     private int matchedBackups;
     private long revisions;
+    private bool hasCompleteState;
+    private bool endsInCopy;
 
     private Verifier(History history, WorkProgress progress)
     {
@@ -57,8 +65,14 @@ public sealed class Verifier
         {
             verifier.Verify(selected);
         }
-        catch (BackupException)
+        catch (BackupException failure)
         {
+            // An uploader of version 0.6.0 has written no tag. With it, the cluster finds out whether it lacks that key too.
+            if (failure.MissingKey is var (path, keyId) && history.Archive.CreateKeyTag(path, keyId) is { } tag)
+            {
+                TryRecord(() => history.Archive.WriteTag(tag), _ => { });
+            }
+
             TryRecord(() => history.Archive.WriteCheck(check with { Kind = CheckKind.Failed }), warn);
             throw;
         }
@@ -67,6 +81,7 @@ public sealed class Verifier
         return new Verification(verifier.matchedBackups, verifier.revisions, verifier.damage.ConvertAll(it => it.Sentence))
         {
             History = history.Id,
+            Verdict = verifier.Judge(archive, point),
         };
     }
 
@@ -81,6 +96,20 @@ public sealed class Verifier
         {
             warn($"The result could not be recorded in the archive: {failure.Message}");
         }
+    }
+
+    // The replay also knows of a copy that has no tag.
+    private ArchiveVerdict? Judge(Archive archive, RestorePoint point) => point switch
+    {
+        _ when endsInCopy => ArchiveVerdict.OfCopy(history.Id, hasCompleteState),
+        { Backup: not null } => null,
+        _ => new RestoreForecast().Judge(archive, point.Running == history.Id ? point : point with { Running = null }),
+    };
+
+    private void TrackCopy(Replay current)
+    {
+        hasCompleteState |= current.LastComplete is not null;
+        endsInCopy = current.State.Store.Replica.IsCopying;
     }
 
     private void Verify(BaseName? selected)
@@ -111,6 +140,7 @@ public sealed class Verifier
             replay?.Compare(name);
             matchedBackups += replay is null ? 0 : 1;
             replay ??= new Replay(history, name, progress);
+            TrackCopy(replay);
             ruledOut.Add((CheckKind.DamagedBackup, slots));
         }
         catch (DamagedArchiveException failure)
@@ -145,6 +175,7 @@ public sealed class Verifier
 
         ruledOut.Add((CheckKind.DamagedLog, new SlotRange(first, current.State.AppliedTo)));
         revisions += current.State.Store.Revision - revisionBefore;
+        TrackCopy(current);
     }
 
     private void RecordResult(CheckName started, DateTimeOffset now)

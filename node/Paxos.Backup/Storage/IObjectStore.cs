@@ -26,7 +26,11 @@ public interface IObjectStore : IDisposable
 }
 
 /// <summary>An archive or a file cannot be used. The message has the cause and the next step, in whole sentences.</summary>
-public class BackupException(string message, Exception? cause = null) : Exception(message, cause);
+public class BackupException(string message, Exception? cause = null) : Exception(message, cause)
+{
+    /// <summary>The intact object that could not be decrypted, and the id of its key; null for any other failure.</summary>
+    internal (string Path, ulong Id)? MissingKey { get; init; }
+}
 
 /// <summary>An object of an archive is missing, or is not what was written.</summary>
 public sealed class DamagedArchiveException(string message) : BackupException(message);

@@ -1,4 +1,5 @@
 using Paxos.Backup.Format;
+using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
 using Paxos.Protocol.Log;
 
@@ -18,6 +19,11 @@ internal sealed class ArchiveAudit
     private readonly ClusterArchive history;
     private readonly IReadOnlySet<(SegmentName, SegmentName)> verifiedOverlaps;
 
+    public ArchiveAudit(ClusterArchive history)
+        : this(history, knownBase: null, new HashSet<(SegmentName, SegmentName)>())
+    {
+    }
+
     /// <param name="knownBase">A base backup known to be this cluster's, whose hash needs no check.</param>
     /// <param name="verifiedOverlaps">The <see cref="EqualOverlaps"/> of the audit before, which are not read again.</param>
     /// <exception cref="BackupException">The archive cannot be read.</exception>
@@ -25,11 +31,14 @@ internal sealed class ArchiveAudit
     {
         this.history = history;
         this.verifiedOverlaps = verifiedOverlaps;
-        Marker = history.FindMarker();
         Checks = history.ListChecks();
         Bases = history.ListBases();
         Tail = Bases is [.., var newestBase] ? ArchiveTail.Empty.With(newestBase) : ArchiveTail.Empty;
         ReadLog(knownBase);
+
+        // A tag is written before its objects, so it is listed after them.
+        var (marker, tags) = history.ReadMarkerAndTags();
+        History = new History(history, marker, [.. Bases], Tail.End, Tail.End > Slot.None ? Tail.Date : null) { Tags = tags };
         if (Tail.Base is { } name && !name.IsDamaged(Checks) && !IsReadable(name))
         {
             Tail = Tail.WithDamageBefore(name.Slot.Next);
@@ -40,8 +49,17 @@ internal sealed class ArchiveAudit
         AddVerifiedDamage();
     }
 
+    /// <summary>The history as a restore would list it.</summary>
+    public History History { get; }
+
+    /// <summary>The segments with the slot after the newest base backup.</summary>
+    public List<SegmentName> FirstSegments { get; } = [];
+
+    /// <summary>The id of a key that was missing for an object that the audit has read; null if none was.</summary>
+    public ulong? MissingKey { get; private set; }
+
     /// <summary>The object that records the history's start and parent; null if it is missing.</summary>
-    public HistoryMarker? Marker { get; }
+    public HistoryMarker? Marker => History.Marker;
 
     /// <summary>The records left by <c>paxosctl backup verify</c>.</summary>
     public List<CheckName> Checks { get; }
@@ -70,6 +88,11 @@ internal sealed class ArchiveAudit
         var newestBase = Tail.Base;
         foreach (var name in history.ListSegments(newestBase?.Slot ?? Slot.None))
         {
+            if (name.First <= newestBase?.Slot.Next && name.Last > newestBase.Slot)
+            {
+                FirstSegments.Add(name);
+            }
+
             try
             {
                 IsForked |= name.First <= furthest?.Last && !Agree(furthest, name);
@@ -78,6 +101,7 @@ internal sealed class ArchiveAudit
             }
             catch (BackupException failure) when (failure.InnerException is null)
             {
+                MissingKey ??= name.Last > newestBase?.Slot ? failure.MissingKey?.Id : null;
                 Tail = Tail.WithDamageBefore(Slot.Max(Tail.End, name.Last));
             }
 
@@ -111,6 +135,7 @@ internal sealed class ArchiveAudit
         catch (BackupException failure) when (failure.InnerException is null)
         {
             // No inner exception means that the object itself is unusable. I/O and network errors propagate.
+            MissingKey ??= failure.MissingKey?.Id;
             return false;
         }
     }

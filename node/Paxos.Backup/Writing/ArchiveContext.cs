@@ -1,4 +1,5 @@
 using Paxos.Backup.Format;
+using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
 using Paxos.Protocol;
 using Paxos.Protocol.Encoding;
@@ -9,7 +10,14 @@ namespace Paxos.Backup.Writing;
 /// <summary>The archiver's external dependencies, injected so that it behaves the same in a node and in the simulator.</summary>
 /// <param name="Url">Distinguishes this archive from others that the cluster has had.</param>
 /// <param name="Warn">Receives warnings for the node's log and the cluster's events.</param>
-public sealed record ArchiverHost(ILearnerDisk Disk, string Url, Func<Archive> Open, TimeProvider Time, Prng Random, Action<string> Warn);
+public sealed record ArchiverHost(ILearnerDisk Disk, string Url, Func<Archive> Open, TimeProvider Time, Prng Random, Action<string> Warn)
+{
+    /// <summary>What the node's settings would restore from this archive.</summary>
+    internal RestorePoint RestorePoint { get; init; } = new();
+
+    /// <summary>Reads the keys of the automatic restore from this archive; null if they are the archive's own.</summary>
+    internal Func<ArchiveKeys>? ReadRestoreKeys { get; init; }
+}
 
 /// <summary>
 /// State shared by the classes that upload a learner's log and base backups to the backup archive (together, the archiver). It belongs to

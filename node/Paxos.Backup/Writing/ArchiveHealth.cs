@@ -55,6 +55,12 @@ public sealed record ArchiveHealth(
 
     public bool IsHealthy => Condition == ArchiveCondition.Healthy;
 
+    /// <summary>What a restore would meet; null until an uploader has judged the archive.</summary>
+    internal ArchiveVerdict? Verdict { get; init; }
+
+    /// <summary>The time of the newest state that can be restored, which for a replica is its source's; null if unknown.</summary>
+    internal DateTimeOffset? RestorableTo { get; init; }
+
     /// <summary>Evaluates the health. This is a pure function.</summary>
     public static ArchiveHealth Evaluate(
         ArchiveProgress progress, LearnerPosition? position, ArchiveLag lag, ArchiveOptions options, DateTimeOffset now)
@@ -63,21 +69,30 @@ public sealed record ArchiveHealth(
         var record = progress.Record;
         var timelineAge = TimeSpan.FromMilliseconds(position?.ClusterTime - record.Marker?.ClusterTime ?? 0);
         var (verification, verificationText) = EvaluateVerification(record, timelineAge, now);
-        var (condition, sentence) = FindProblem(progress, lag.SinceApplied, options) switch
+        var verdict = progress.IsKnown && position is not null ? UpdateVerdict(record, position) : null;
+        var sourceTime = position is null ? null : ReplicaRecovery.FindCurrentAt(position.Replica);
+        var restorableTo = sourceTime < record.Tail.Date ? sourceTime.Value : record.Tail.Date;
+        var (condition, sentence) = FindProblem(progress, verdict, lag.SinceApplied, options) switch
         {
             { } problem => (ArchiveCondition.Unhealthy, problem),
             _ when !progress.IsKnown || position is null => (ArchiveCondition.Starting, "The archive has not been read yet."),
+            _ when verdict is { Outcome: RestoreOutcome.IncompleteCopy } => (ArchiveCondition.Starting, verdict.Sentence),
 
             // This is no alarm yet: a learner that catches up gets old writes before the record that shows them as archived.
             _ when record.Tail.Base is not null && lag.Total > options.LagMax => (ArchiveCondition.Starting, DescribeLateWrites(lag)),
-            _ when record.Tail.Base is { } newest => (
+            _ when record.Tail.Base is { } newest && verdict?.IsRestorable != false => (
                 ArchiveCondition.Healthy,
-                $"The log is archived up to {Moment.Format(record.Tail.Date)}; the newest backup is {newest.Title}."),
+                $"The log is archived up to {Moment.Format(record.Tail.Date)}; the newest backup is {newest.Title}."
+                + (record.Tail.Date - restorableTo > ReplicaRecovery.LagMax ? $" {ReplicaRecovery.DescribeLag(restorableTo)}" : "")),
             _ when position.StoreBytes == 0 =>
                 (ArchiveCondition.Healthy, "Nothing was written to the store yet, so there is nothing to archive."),
             _ => (ArchiveCondition.Starting, DescribeMissingBase(progress)),
         };
-        return new ArchiveHealth(condition, sentence, lag.Total, verification, verificationText);
+        return new ArchiveHealth(condition, sentence, lag.Total, verification, verificationText)
+        {
+            Verdict = verdict,
+            RestorableTo = progress.Tail is { NeedsBase: false } && verdict?.NeedsBackup != true ? restorableTo : null,
+        };
     }
 
     /// <summary>A warning for a cluster that started empty on an archive with another cluster's backups; otherwise empty.</summary>
@@ -85,20 +100,37 @@ public sealed record ArchiveHealth(
         : $"The archive has backups of cluster {record.OtherCluster:x16}, and this cluster was not restored from them. If you need "
             + "that data, restore one of the backups that 'paxosctl backup list' shows. Otherwise give each cluster its own archive.";
 
-    // Failure: the archive cannot be accessed. Obstacle: the uploading learner has a local problem, such as a damaged disk.
-    private static string? FindProblem(ArchiveProgress progress, TimeSpan lag, ArchiveOptions options) => progress.Record switch
+    // A learner sees a copy begin, or the log break off, before the uploader's next review does.
+    private static ArchiveVerdict? UpdateVerdict(ArchiveRecord record, LearnerPosition position) => record switch
     {
-        _ when progress.Failure is { } failure => failure.ToString(),
-        { Failure: not "" } it => $"{it.Uploader} uploads. {it.Failure}",
-        { Obstacle: not "" } it => it.Obstacle,
-        { Tail.IsDamaged: true } => $"An object of the archive is missing or damaged. {DescribeMissingBase(progress)}",
-        { Tail: { NeedsBase: true, Base: not null } } => $"Some of the log could not be archived. {DescribeMissingBase(progress)}",
-        _ when lag > options.LagMax => $"Archiving lags by {(long)lag.TotalSeconds} s: uploads are too slow, or no learner "
-            + "uploads. Check the network, the learners' logs, and archive-mebibytes-per-second.",
-        { Tail: { Base: { } newest } tail } when tail.Date - newest.Date > 2 * options.BaseInterval =>
-            $"A backup is overdue: the newest is {newest.Title}. Look at the log of {progress.Record.Uploader}.",
-        _ => null,
+        { Verdict.Outcome: RestoreOutcome.MissingKey } => record.Verdict,
+        { Tail: { NeedsBase: true, Base: not null } tail } => new(tail.IsDamaged ? RestoreOutcome.Damaged : RestoreOutcome.Gap)
+        {
+            History = new(position.ClusterId, record.Timeline),
+        },
+        _ when position.Replica.IsCopying => ArchiveVerdict.OfCopy(new(position.ClusterId, record.Timeline), record.Tail.Base is not null),
+        { Verdict.Outcome: RestoreOutcome.IncompleteCopy } => record.Verdict with { Outcome = RestoreOutcome.NoBackup },
+        _ => record.Verdict,
     };
+
+    // Failure: the archive cannot be accessed. Obstacle: the uploading learner has a local problem, such as a damaged disk.
+    private static string? FindProblem(ArchiveProgress progress, ArchiveVerdict? verdict, TimeSpan lag, ArchiveOptions options) =>
+        progress.Record switch
+        {
+            _ when progress.Failure is { } failure => failure.ToString(),
+            { Failure: not "" } it => $"{it.Uploader} uploads. {it.Failure}",
+            { Obstacle: not "" } it => it.Obstacle,
+            _ when verdict is { Outcome: RestoreOutcome.MissingKey } => verdict.Sentence,
+            { Tail.IsDamaged: true } => $"An object of the archive is missing or damaged. {DescribeMissingBase(progress)}",
+            { Tail: { NeedsBase: true, Base: not null } } => $"Some of the log could not be archived. {DescribeMissingBase(progress)}",
+            _ when lag > options.LagMax => $"Archiving lags by {(long)lag.TotalSeconds} s: uploads are too slow, or no learner "
+                + "uploads. Check the network, the learners' logs, and archive-mebibytes-per-second.",
+            _ when verdict is { Outcome: not (RestoreOutcome.Restorable or RestoreOutcome.NoBackup or RestoreOutcome.IncompleteCopy) } =>
+                verdict.Sentence,
+            { Tail: { Base: { } newest } tail } when tail.Date - newest.Date > 2 * options.BaseInterval =>
+                $"A backup is overdue: the newest is {newest.Title}. Look at the log of {progress.Record.Uploader}.",
+            _ => null,
+        };
 
     private static string DescribeLateWrites(ArchiveLag lag) =>
         $"Writes from {(long)lag.Total.TotalSeconds} s ago have reached this learner late, and are not known to be archived yet. "

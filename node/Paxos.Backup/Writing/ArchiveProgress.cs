@@ -54,5 +54,10 @@ public sealed partial record ArchiveProgress
 /// <summary>Why calls to the archive fail, and since when they do.</summary>
 public sealed record ArchiveFailure(string Reason, DateTimeOffset Since)
 {
+    // A server's error text is replicated through the log, and so ends up in the archive.
+    private const int LengthMax = 1_000;
+
     public override string ToString() => $"The archive has been failing since {Reading.Moment.Format(Since)}: {Reason}";
+
+    internal static string Shorten(string reason) => string.Concat(reason.EnumerateRunes().Take(LengthMax));
 }

@@ -1,4 +1,5 @@
 using Paxos.Backup.Format;
+using Paxos.Backup.Reading;
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Log;
 
@@ -54,6 +55,9 @@ public sealed record ArchiveRecord
     /// </summary>
     public string Obstacle { get; init; } = "";
 
+    /// <summary>What a restore would meet, by the uploader's last review; null before the first, and from versions up to 0.6.0.</summary>
+    internal ArchiveVerdict? Verdict { get; init; }
+
     /// <summary>A later version may append fields, which are ignored.</summary>
     /// <exception cref="EncodingException">The bytes are not a valid record.</exception>
     internal static ArchiveRecord Read(ref ByteReader reader) => new()
@@ -73,6 +77,7 @@ public sealed record ArchiveRecord
         Unfinished = CheckName.Parse(reader.Text()),
         Failure = reader.Text(),
         Obstacle = reader.Text(),
+        Verdict = reader.Remaining > 0 && reader.Boolean() ? ArchiveVerdict.Read(ref reader) : null,
     };
 
     internal ByteWriter Write(ByteWriter writer)
@@ -88,7 +93,8 @@ public sealed record ArchiveRecord
         writer.Text($"{Tail.Base}").Varint(Tail.Start.Number).Varint(Tail.End.Number).Fixed64(Tail.Hash.Value);
         writer.Varint(NameFields.Of(Tail.Date)).SignedVarint(Tail.LogBytes).SignedVarint(Tail.ClusterTime);
         writer.Boolean(Tail.IsRestarted).Boolean(Tail.IsDamaged);
-        return writer.Text($"{Verified}").Text($"{Unfinished}").Text(Failure).Text(Obstacle);
+        writer.Text($"{Verified}").Text($"{Unfinished}").Text(Failure).Text(Obstacle).Boolean(Verdict is not null);
+        return Verdict?.Write(writer) ?? writer;
     }
 
     private static ArchiveTail ReadTail(ref ByteReader reader) => new(

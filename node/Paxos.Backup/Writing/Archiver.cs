@@ -17,9 +17,6 @@ namespace Paxos.Backup.Writing;
 /// </remarks>
 public sealed class Archiver : IDisposable
 {
-    // A server's error text is replicated through the log, and so ends up in the archive.
-    private const int FailureLengthMax = 1_000;
-
     // Short, so that nearly every version is saved: after a restart of all learners, unsaved version numbers would be reused.
     private static readonly TimeSpan SaveInterval = TimeSpan.FromSeconds(1);
 
@@ -126,6 +123,7 @@ public sealed class Archiver : IDisposable
         }
 
         context.Position = current;
+        backups.TrackCopy();
         AdoptCommittedRecord();
 
         // Saved before any upload: a timeline that is forgotten in a crash would stay in the archive, and make restores ambiguous.
@@ -211,7 +209,7 @@ public sealed class Archiver : IDisposable
         context.Close();
         uploader?.OnFailure();
         standby.OnFailure();
-        var shortened = string.Concat(reason.EnumerateRunes().Take(FailureLengthMax));
+        var shortened = ArchiveFailure.Shorten(reason);
         context.Progress = Progress with { Failure = new(shortened, Progress.Failure?.Since ?? context.Time.GetUtcNow()) };
     }
 

@@ -28,6 +28,9 @@ internal sealed class BaseBackups(ArchiveContext context) : IDisposable
     private long? dueSince;
     private (long At, TimeSpan Pause, string Reason)? backoff;
 
+    // The replica's copy, by its revision, and the first slot at which this process saw it complete. Null without a complete copy.
+    private (long Revision, Slot Since)? completeCopy;
+
     /// <summary>The slot that a requested backup must include; none if such a backup already exists.</summary>
     public Slot Wanted => new Slot(Volatile.Read(ref requestedSlot)) is var slot && !(slot <= context.Tail.Base?.Slot) ? slot : Slot.None;
 
@@ -62,6 +65,20 @@ internal sealed class BaseBackups(ArchiveContext context) : IDisposable
     /// <summary>Requests a base backup that includes a slot. Any thread may call it.</summary>
     public void Request(Slot minimumSlot) =>
         Volatile.Write(ref requestedSlot, Math.Max(Volatile.Read(ref requestedSlot), minimumSlot.Number));
+
+    /// <summary>Called at each step, so that no snapshot of a replica's incomplete copy becomes a backup.</summary>
+    public void TrackCopy()
+    {
+        var replica = context.Position.Replica;
+        if (replica.IsCopying || replica.IsInitial)
+        {
+            completeCopy = null;
+        }
+        else if (completeCopy?.Revision != replica.BaseRevision)
+        {
+            completeCopy = (replica.BaseRevision, context.Position.AppliedTo);
+        }
+    }
 
     /// <returns>Whether it made progress.</returns>
     public bool Step()
@@ -100,13 +117,14 @@ internal sealed class BaseBackups(ArchiveContext context) : IDisposable
     {
         var tail = context.Tail;
         var position = context.Position;
-        dueSince = IsDue(tail) ? dueSince ?? context.Time.GetTimestamp() : null;
+        dueSince = IsDue(tail) && !position.Replica.IsCopying ? dueSince ?? context.Time.GetTimestamp() : null;
         if (dueSince is null || IsBackingOff)
         {
             return false;
         }
 
-        var minimumSlot = new[] { tail.Start, Wanted, tail.Base?.Slot.Next ?? Slot.None, unusableSnapshot.Next }.Max();
+        var completeSince = completeCopy?.Since ?? Slot.None;
+        var minimumSlot = new[] { tail.Start, Wanted, completeSince, tail.Base?.Slot.Next ?? Slot.None, unusableSnapshot.Next }.Max();
         if (position.AppliedTo < minimumSlot)
         {
             // Commits a no-op, so that even an idle cluster reaches that slot.

@@ -12,6 +12,7 @@ namespace Paxos.Backup.Writing;
 internal sealed class BaseUpload(IOpenSnapshot snapshot, DateTimeOffset date, LearnerPosition learner) : IDisposable
 {
     private bool[]? isPartUploaded;
+    private ulong? taggedKey;
 
     public SnapshotManifest Manifest => snapshot.Manifest;
 
@@ -39,6 +40,12 @@ internal sealed class BaseUpload(IOpenSnapshot snapshot, DateTimeOffset date, Le
         foreach (var index in ClusterArchive.ChunksOf(Manifest, part))
         {
             scratch.Raw(snapshot.ReadChunk(index).Bytes.Span);
+        }
+
+        if (taggedKey != archive.Keys.FirstId)
+        {
+            archive.WriteTag(Manifest.Slot, TagKind.BaseKey);
+            taggedKey = archive.Keys.FirstId;
         }
 
         var bytes = archive.WritePart(Manifest, part, scratch.Written);

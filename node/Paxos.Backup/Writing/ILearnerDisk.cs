@@ -1,6 +1,8 @@
 using Paxos.Protocol.Learning;
 using Paxos.Protocol.Log;
+using Paxos.Protocol.Roles;
 using Paxos.Protocol.Snapshots;
+using Paxos.Protocol.Store;
 
 namespace Paxos.Backup.Writing;
 
@@ -75,4 +77,33 @@ public sealed partial record LearnerPosition(string Name, ulong ClusterId, Slot 
 
     /// <summary>This learner's index among the live learners by name. They try to take over archiving in this order.</summary>
     public int Rank => Learners.Count(name => string.CompareOrdinal(name, Name) < 0);
+
+    /// <summary>The cluster's relation to its source.</summary>
+    internal ReplicaState Replica { get; init; } = ReplicaState.Initial;
+
+    /// <summary>Reads a learner's position, and takes its new writes.</summary>
+    /// <returns>Null while the learner has no configuration, is being restored, or has diverged from the other learners.</returns>
+    internal static LearnerPosition? Of(Learner learner, IReadOnlyList<string> learners, bool hasSeenOtherLearners, CommitDate now)
+    {
+        if (learner is not { Configuration: { } cluster, IsRestorePending: false, DivergedReason: "", Store: var store, Id.Name: var name })
+        {
+            return null;
+        }
+
+        // Size 0 is reserved for a store that was never written.
+        var bytes = store.IsBlank ? 0 : Math.Max(1, store.Bytes);
+        return new LearnerPosition(name, cluster.ClusterId, learner.AppliedTo, learner.Hash, learner.IntactSnapshotAt, bytes)
+        {
+            ChangedAt = learner.ArchiveFeed.ChangedAt,
+            NewWrites = learner.ArchiveFeed.TakeWrites(now),
+            ClusterTime = store.ClusterTime,
+            Keys = store.KeyCount,
+            Learners = learners,
+
+            // Right after a start, gossip may not know the other learners yet.
+            IsAlone = !hasSeenOtherLearners && cluster.Acceptors.Count == 1,
+            RestoredFrom = learner.ArchiveFeed.RestoredFrom,
+            Replica = store.Replica,
+        };
+    }
 }

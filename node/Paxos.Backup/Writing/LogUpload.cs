@@ -11,6 +11,10 @@ internal sealed class LogUpload(ArchiveContext context)
 {
     private long? uploadedAt;
 
+    // The segment that would continue this learner's run of segments with one key, and its last tag of a replica's copy.
+    private (HistoryId History, Slot First, ulong KeyId) nextOfRun;
+    private (HistoryId History, Slot Slot) taggedCopy;
+
     public enum Outcome
     {
         Nothing,
@@ -113,14 +117,30 @@ internal sealed class LogUpload(ArchiveContext context)
             context.History.WriteStep(jump);
         }
 
+        WriteTags(context.History, name.First);
         var bytes = context.History.WriteSegment(name, batches, context.Scratch);
         context.CheckMounted();
         context.CountUpload(bytes);
+        nextOfRun = (context.History.Id, name.Last.Next, context.Archive.Keys.FirstId);
         if (jump?.Size < TimeSpan.Zero)
         {
             context.Host.Warn(
                 $"The cluster's clock went back from {Reading.Moment.Format(jump.Expected)} to {Reading.Moment.Format(jump.After)}. "
                 + "To restore to a time at which the clock was wrong, name a revision.");
+        }
+    }
+
+    private void WriteTags(ClusterArchive history, Slot first)
+    {
+        if (nextOfRun != (history.Id, first, history.Keys.FirstId))
+        {
+            history.WriteTag(first, TagKind.LogKey);
+        }
+
+        if (context.Position.Replica.IsCopying && (taggedCopy.History != history.Id || taggedCopy.Slot <= context.Tail.Base?.Slot))
+        {
+            history.WriteTag(first, TagKind.Copy);
+            taggedCopy = (history.Id, first);
         }
     }
 

@@ -28,6 +28,8 @@ public sealed class Retention(Archiver archiver, Func<Archive> open, ArchiveOpti
     // After this time, an incomplete base backup of a former uploader counts as abandoned.
     private static readonly TimeSpan UploadTimeMax = TimeSpan.FromDays(1);
 
+    private static readonly Slot AfterAllSlots = new(ulong.MaxValue - 1);
+
     private IEnumerator<string>? deletionPass;
     private long? passStartedAt;
 
@@ -35,7 +37,8 @@ public sealed class Retention(Archiver archiver, Func<Archive> open, ArchiveOpti
     /// <exception cref="BackupException">A request to the archive failed. The next pass starts over.</exception>
     public bool Step()
     {
-        if (archiver is not { Position: { } position, Progress: { IsUploader: true, Tail.NeedsBase: false, Failure: null } progress })
+        if (archiver is not { Position: { } position, Progress: { IsUploader: true, Tail.NeedsBase: false, Failure: null } progress }
+            || progress.Record.Verdict is { NeedsBackup: true })
         {
             return false;
         }
@@ -63,7 +66,15 @@ public sealed class Retention(Archiver archiver, Func<Archive> open, ArchiveOpti
             .Concat(history.ListPartPaths(slot => slot < oldestKept))
             .Concat(history.ListLabels().Where(label => label.Slot < oldestKept).Select(history.PathOf))
             .Concat(history.ListSteps().TakeWhile(step => step.Slot < oldestKept).SkipLast(clockJumpsKept).Select(history.PathOf));
-        return paths.Concat(ListSegmentsTo(history, oldestKept));
+        return paths.Concat(ListSegmentsTo(history, oldestKept)).Concat(ListTagsBefore(history, oldestKept));
+    }
+
+    // The last run of segments may reach into the log that is kept, so its tag stays while there is any.
+    private static IEnumerable<string> ListTagsBefore(ClusterArchive history, Slot oldestKept)
+    {
+        var expired = history.ListTags().FindAll(tag => tag.Slot < oldestKept);
+        var lastRun = oldestKept == AfterAllSlots ? null : expired.FindLast(tag => tag.Kind == TagKind.LogKey);
+        return expired.Where(tag => tag != lastRun).Select(history.PathOf);
     }
 
     private static IEnumerable<string> ListSegmentsTo(ClusterArchive history, Slot last)
@@ -127,12 +138,11 @@ public sealed class Retention(Archiver archiver, Func<Archive> open, ArchiveOpti
         }
 
         var lineage = catalog.All.Where(history => history.Id == id && history.Bases.Count > 1).SelectMany(catalog.ListLineage).ToList();
-        var afterAllSlots = new Slot(ulong.MaxValue - 1);
         return lineage.Zip(lineage.Skip(1), (child, parent) => (Child: child, Parent: parent))
             .TakeWhile(it => it.Child.Supersedes(it.Parent))
             .SkipWhile(it => now.AgeOf(it.Child.Marker!.Date, it.Child.Marker.ClusterTime) < options.Keep)
             .Reverse().Select(it => it.Parent.Archive)
-            .SelectMany(old => ListBefore(old, afterAllSlots, clockJumpsKept: 0).Concat(old.ListChecks().Select(old.PathOf)));
+            .SelectMany(old => ListBefore(old, AfterAllSlots, clockJumpsKept: 0).Concat(old.ListChecks().Select(old.PathOf)));
     }
 
     private readonly record struct Clocks(DateTimeOffset Date, long ClusterTime)

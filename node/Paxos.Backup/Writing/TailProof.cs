@@ -132,7 +132,7 @@ internal sealed class TailProof
         }
 
         var timelines = new HistoryCatalog(context.Archive, clusterId).All;
-        var current = HistoryCatalog.FindCurrent(timelines);
+        var current = HistoryCatalog.FindLeaves(timelines);
         if (context.Record.Marker is null && current.MaxBy(history => history.Marker?.ClusterTime) is { } newest)
         {
             context.Record = context.Record with { Timeline = newest.Id.Timeline };

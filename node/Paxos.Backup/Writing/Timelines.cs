@@ -32,6 +32,7 @@ internal sealed class Timelines(ArchiveContext context)
             Marker = CreateMarker(parent, Slot.Min(Record.Tail.End, audit.Tail.End), audit.Tail.End),
             IsEstablished = false,
             Tail = ArchiveTail.Empty,
+            Verdict = new(RestoreOutcome.NoBackup),
         };
         context.ReportGap(
             $"Timeline {Record.Timeline:x8} of the archive begins with a new backup, because {reason}. Timeline {parent.Timeline:x8} "
@@ -70,7 +71,8 @@ internal sealed class Timelines(ArchiveContext context)
     }
 
     /// <summary>
-    /// Flags a cluster that started empty next to another cluster's backups, until those are gone or the retention period is over.
+    /// Flags a cluster that started empty next to another cluster's backups, until those are gone or abandoned, or the retention period is
+    /// over.
     /// </summary>
     public void ReviewOtherCluster()
     {
@@ -78,7 +80,7 @@ internal sealed class Timelines(ArchiveContext context)
         if (Record.OtherCluster != 0)
         {
             var keepsWarning = Record.RestoredFrom is null && timelineAge < context.Options.Keep
-                && context.Archive.ListClusters().Contains(Record.OtherCluster);
+                && Record.Verdict?.IsRestorable != true && context.Archive.ListClusters().Contains(Record.OtherCluster);
             Record = keepsWarning ? Record : Record with { OtherCluster = 0 };
         }
         else if (Record is { Marker: null, Tail.Base: null, RestoredFrom: null } && FindOtherCluster() is { } other)

@@ -21,11 +21,12 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
     // Time for the other learners to resend the replicated archiving state, in case this one skipped the slot of an update.
     private static readonly TimeSpan ResendWait = TimeSpan.FromSeconds(1);
 
-    // Audits are spaced so that they add at most 25% to the upload requests. An audit takes five requests, plus one per listing page.
+    // Audits are spaced so that they add at most 25% to the upload requests. An audit takes seven requests, plus one per listing page.
     private const int IntervalsPerAudit = 30;
     private const int SegmentsPerInterval = 250;
 
     private readonly Timelines timelines = new(context);
+    private readonly VerdictReview verdict = new(context, backups);
     private readonly ulong firstBarrier = context.Register.SendBarrier();
     private long? firstBarrierAt;
     private TailProof? proof;
@@ -71,6 +72,10 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
         }
 
         var isBusy = context.Position.StoreBytes > 0 && Upload(isShuttingDown);
+        if (!isShuttingDown)
+        {
+            verdict.Step();
+        }
 
         // The periodic audit runs right after an upload, so that it does not delay the next log segment.
         if (!isShuttingDown && IsAuditOlder(auditInterval)
@@ -165,7 +170,9 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
             Verified = audit.Checks.FindLast(check => check.IsOfEverything && check.IsResult),
             Unfinished = lastFullCheck is { IsResult: false } ? lastFullCheck : null,
         };
-        context.Progress = context.Progress with { Record = record, IsKnown = true, Bases = audit.Bases, Checks = audit.Checks };
+        context.Progress = context.Progress with { Record = record, Bases = audit.Bases, Checks = audit.Checks };
+        verdict.Review(audit);
+        context.Progress = context.Progress with { IsKnown = true };
         isTailProven = !needsNewWindow;
         if (proven.Tail.IsDamaged && !before.Tail.IsDamaged)
         {

@@ -12,11 +12,20 @@ internal sealed record ArchiveStatus
     /// </summary>
     public required bool Uploads { get; init; }
 
-    /// <summary>Whether the recovery point (RPO) is within twice the archive interval.</summary>
+    /// <summary>Whether a restore would work, with a recovery point (RPO) within twice the archive interval.</summary>
     public required bool Healthy { get; init; }
 
     /// <summary>The health as text, with the cause and start time of a problem.</summary>
     public required string Sentence { get; init; }
+
+    /// <summary>What a restore of the newest state would meet, in one word; empty if that is not known.</summary>
+    public string Verdict { get; init; } = "";
+
+    /// <summary>What to do about the verdict, in one word; empty if that is not known.</summary>
+    public string Advice { get; init; } = "";
+
+    /// <summary>The history that competes with this cluster's, as <c>CLUSTER-TIMELINE</c>; empty if none does.</summary>
+    public string OtherHistory { get; init; } = "";
 
     /// <summary>The slot up to which the archive is complete, ignoring log entries that only record archiving progress.</summary>
     public required ulong ArchivedSlot { get; init; }
@@ -70,13 +79,16 @@ internal sealed record ArchiveStatus
         Healthy = health.IsHealthy,
         NeedsAttention = health.Condition == ArchiveCondition.Unhealthy,
         Sentence = health.Sentence,
+        Verdict = $"{health.Verdict?.Outcome}",
+        Advice = $"{health.Verdict?.Advice}",
+        OtherHistory = health.Verdict?.Other is { } other ? $"{other.ClusterId:x16}-{other.Timeline:x8}" : "",
         // Tail is the newest gapless range of archived slots. ChangedAt is the last slot that needs an upload.
         ArchivedSlot = (learner?.ChangedAt <= progress.Tail?.End ? learner.AppliedTo : progress.Tail?.End)?.Number ?? 0,
         LagMilliseconds = (long)health.Lag.TotalMilliseconds,
         // Record is the archiving state that the learners share through the log. A Base is a base backup.
         BackupAt = progress.Record.Tail.Base?.Date,
         RestorableFrom = progress.Bases.FirstOrDefault(backup => backup.Slot >= progress.Tail?.Start)?.Date,
-        RestorableTo = progress.Tail is { NeedsBase: false } tail ? tail.Date : null,
+        RestorableTo = health.RestorableTo,
         VerifiedAt = progress.Record.Verified?.Date,
         Damaged = health.Verification == VerificationState.Damaged,
         UploadedBytes = progress.UploadedBytes,

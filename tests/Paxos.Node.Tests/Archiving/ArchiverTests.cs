@@ -87,7 +87,7 @@ public sealed class ArchiverTests : IDisposable
         learner.Do(1, [.. Enumerable.Range(0, 20).Select(key => new PutOperation(Bytes($"{key}"), new byte[1 << 20]))]);
         using (var first = learner.NewArchiver(() => objects.Open()))
         {
-            while (objects.Written.Count < 3)
+            while (objects.Written.Count < 4)
             {
                 learner.Step(first);
             }
@@ -215,6 +215,7 @@ public sealed class ArchiverTests : IDisposable
 
         Assert.Contains("backups", KindsAfter(days: 13));
         Assert.Equal(["marker"], KindsAfter(days: 2));
+        Assert.Single(objects.List($"{folder}marker/"));
 
         List<string> KindsAfter(int days)
         {
@@ -242,7 +243,9 @@ public sealed class ArchiverTests : IDisposable
 
         Assert.Equal(learner.Store.Revision, Restore(objects.Open()).State.Store.Revision);
         Assert.InRange(before - objects.Objects.Count, 200, 250);
-        Assert.InRange(objects.ListedNames, 200, Segments / 2);
+
+        // Each backup has a tag, which the start, the retention and the restore list.
+        Assert.InRange(objects.ListedNames, 200, (Segments / 2) + (3 * Segments / 100));
     }
 
     [Fact]

@@ -1,9 +1,11 @@
 using System.Security.Cryptography;
+using System.Text.Json.Nodes;
 using Amazon.S3;
 using Amazon.S3.Model;
 using Paxos.Backup.Format;
 using Paxos.Backup.Origins;
 using Paxos.Backup.Storage;
+using Paxos.Node.Tests.Cli;
 using Paxos.Node.Tests.Processes;
 using Paxos.Processes;
 
@@ -46,6 +48,46 @@ public abstract class ObjectStoreTests(S3Server server)
         Assert.False(EmptyArchive.IsEmpty(archive, new("locked", "p/"), clusterId: 1));
         store.Delete("cluster-00000000000000bb/log/1");
         Assert.True(EmptyArchive.IsEmpty(archive, new("locked", "p/"), clusterId: 1));
+    }
+
+    [Fact]
+    public async Task Health_list_verify_and_restore_agree_on_a_lost_key_and_a_second_history()
+    {
+        var url = $"s3://{S3Server.Bucket}/verdict?endpoint=http://127.0.0.1:{server.Port}";
+        var options = new Paxos.Backup.Writing.ArchiveOptions { Interval = TimeSpan.FromSeconds(1) };
+        var old = new ScriptedLearner { Options = options };
+        var kept = new ScriptedLearner(disk: 2) { Options = options };
+        kept.Wait(TimeSpan.FromHours(1));
+        Assert.True(IsHealthyAfterRun(old, ArchiveKeys.None));
+        Assert.True(IsHealthyAfterRun(old, new([new byte[32], null])));
+        Assert.Equal(("MissingKey", false, false), await AskAsync());
+
+        // A verification also reads the older log, which still needs the key.
+        Assert.True(IsHealthyAfterRun(old, ArchiveKeys.None));
+        Assert.Equal(("Restorable", false, true), await AskAsync());
+
+        Assert.False(IsHealthyAfterRun(kept, ArchiveKeys.None));
+        Assert.Equal(("SeveralHistories", false, false), await AskAsync());
+        Assert.Contains("--force", (await RunAsync("abandon", "--cluster-id", $"{kept.ClusterId:x16}")).Error, StringComparison.Ordinal);
+        Assert.Equal(0, (await RunAsync("abandon", "--cluster-id", $"{old.ClusterId:x16}")).ExitCode);
+        Assert.True(IsHealthyAfterRun(kept, ArchiveKeys.None));
+        Assert.Equal(("Restorable", true, true), await AskAsync());
+
+        bool IsHealthyAfterRun(ScriptedLearner learner, ArchiveKeys keys)
+        {
+            using var archiver = learner.NewArchiver(
+                () => new Archive(new S3Store(ArchiveLocation.Parse(url)!, S3Server.SettingsOf("writer"), default), keys, url, default));
+            learner.Write(3, archiver);
+            return archiver.EvaluateHealth().IsHealthy;
+        }
+
+        Task<CommandLine.Outcome> RunAsync(params string[] words) =>
+            CommandLine.RunAsync(["backup", .. words, "--archive", url, "--archive-credentials", server.CredentialsFile]);
+
+        async Task<(string Listed, bool Verifies, bool Restores)> AskAsync() => (
+            (string)JsonNode.Parse((await RunAsync("list", "-w", "json")).Output)!["verdict"]!["outcome"]!,
+            (await RunAsync("verify")).ExitCode == 0,
+            (await RunAsync("restore")).ExitCode == 0);
     }
 
     // From about 100 objects on, the body of a listing arrives separately from its headers.

@@ -48,6 +48,12 @@ internal sealed class ScriptedLearner : ILearnerDisk
 
     public List<string> Warnings { get; } = [];
 
+    public Origin? RestoredFrom { get; init; }
+
+    public RestorePoint RestoreSetting { get; set; } = new();
+
+    public Func<ArchiveKeys>? ReadRestoreKeys { get; set; }
+
     public Slot TrimmedTo { get; set; }
 
     public KeyValueStore Store => machine.Store;
@@ -91,6 +97,8 @@ internal sealed class ScriptedLearner : ILearnerDisk
             Keys = Store.KeyCount,
             Learners = [.. processes.Values.Select(process => process.Name)],
             IsAlone = true,
+            Replica = Store.Replica,
+            RestoredFrom = RestoredFrom,
         };
         archiver.Tick(position, feed.TakeNotes()).ToList().ForEach(note => Apply([note]));
     }
@@ -100,7 +108,8 @@ internal sealed class ScriptedLearner : ILearnerDisk
 
     public Archiver NewArchiver(Func<Archive> open, string name = "learner1", string url = "memory")
     {
-        var archiver = new Archiver(new ArchiverHost(this, url, open, Clock, new Prng(random.NextBits()), Warnings.Add), Options);
+        var host = new ArchiverHost(this, url, open, Clock, new Prng(random.NextBits()), Warnings.Add);
+        var archiver = new Archiver(host with { RestorePoint = RestoreSetting, ReadRestoreKeys = ReadRestoreKeys }, Options);
         processes.Add(archiver, (name, new ArchiveFeed { ChangedAt = AppliedTo }, new Retention(archiver, open, Options, Clock)));
         return archiver;
     }

@@ -1,3 +1,4 @@
+using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Protocol;
 using Paxos.Protocol.Log;
@@ -13,7 +14,7 @@ internal sealed class ArchiveEpisodes(ArchiveWorld world, ArchiveRun run)
     public IReadOnlyList<Action> All =>
     [
         Quiet, Turmoil, Outage, LostQuorum, WrongClocks, ArchiveAway, NewLearner, DamagedValue, DamagedArchive, DisksPutBack, Clone,
-        NewCluster, Months,
+        NewCluster, Months, KeyRolledBack,
     ];
 
     private Prng Random => world.Random;
@@ -43,7 +44,7 @@ internal sealed class ArchiveEpisodes(ArchiveWorld world, ArchiveRun run)
     private void SettleAfterDamage()
     {
         run.Settle();
-        world.Run((long)(world.Options.RefreshInterval + (2 * world.Options.Interval)).TotalSeconds);
+        run.AwaitAudit();
         Judge.IsDamageFresh = false;
         run.Settle(mayHaveGap: true);
     }
@@ -206,6 +207,18 @@ internal sealed class ArchiveEpisodes(ArchiveWorld world, ArchiveRun run)
         SettleAfterDamage();
     }
 
+    // Each learner reads the key file at another time, so backups and overlapping segments mix both keys.
+    private void KeyRolledBack()
+    {
+        Judge.FormerKeys.Add([.. Enumerable.Repeat((byte)Judge.FormerKeys.Count, 32)]);
+        world.Keys = new([Judge.FormerKeys[^1], null]);
+        RunNoisily(1, 90);
+        Judge.IsDamageFresh = true;
+        world.Keys = ArchiveKeys.None;
+        RunNoisily(1, 30);
+        SettleAfterDamage();
+    }
+
     private void DisksPutBack()
     {
         world.Counters.CopiedClusters++;
@@ -269,7 +282,7 @@ internal sealed class ArchiveEpisodes(ArchiveWorld world, ArchiveRun run)
         }
 
         run.Settle();
-        using var archive = world.Objects.Open();
+        using var archive = world.Open();
         var history = archive.Of(Own.Running!.Value);
         var oldest = history.ListSegments(Slot.None).First().Last;
         if (world.Now - Cluster[Slot.Min(oldest, history.ListBases()[0].Slot)].Time > 6 * stride)

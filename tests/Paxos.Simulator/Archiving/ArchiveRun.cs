@@ -1,3 +1,4 @@
+using Paxos.Backup.Reading;
 using Paxos.Protocol;
 using Paxos.Simulator.Running;
 
@@ -58,6 +59,11 @@ internal sealed class ArchiveRun : ISeededRun
             episode();
             Judge.CheckSettled(Cluster);
         }
+
+        if (world.Clusters.Count > 1)
+        {
+            AbandonOtherHistories();
+        }
     }
 
     /// <summary>Ends the cluster, and starts another one after a while.</summary>
@@ -81,12 +87,14 @@ internal sealed class ArchiveRun : ISeededRun
             var chosen = cluster.ChosenTo;
             RunUntil($"an archive beyond slot {chosen}", () =>
                 cluster.Learners.TrueForAll(it => it.CurrentSince < world.Now && it.Archiver?.Progress.Tail is { Base: not null } tail
-                    && tail.End > chosen && it.Archiver.EvaluateHealth().IsHealthy)
+                    && tail.End > chosen && it.ReportsCurrent)
                 && cluster.Learners.Count(it => it.Archiver!.Progress.IsUploader) == 1);
         }
 
         Judge.WholeSince = mayHaveGap ? world.Now : Judge.WholeSince;
     }
+
+    public void AwaitAudit() => world.Run((long)(world.Options.RefreshInterval + (2 * world.Options.Interval)).TotalSeconds);
 
     public void RunUntil(string what, Func<bool> condition)
     {
@@ -99,5 +107,22 @@ internal sealed class ArchiveRun : ISeededRun
                 throw new ViolationException("archive-progress", $"waited {SettleSecondsMax} s for {what}. {string.Join(' ', states)}");
             }
         }
+    }
+
+    private void AbandonOtherHistories()
+    {
+        AwaitAudit();
+        RunUntil("a healthy archive after its advice was followed", () =>
+        {
+            var health = Cluster.Learners[0].Archiver!.EvaluateHealth();
+            if (health.Verdict is { Advice: ArchiveAdvice.AbandonOther, Other: { } other, History: var own })
+            {
+                using var archive = world.Open();
+                Abandonment.Abandon(archive, other, own, isForced: false);
+            }
+
+            return health.IsHealthy;
+        });
+        Judge.CheckAutomaticRecovery(Cluster);
     }
 }

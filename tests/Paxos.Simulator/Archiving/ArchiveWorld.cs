@@ -1,3 +1,4 @@
+using Paxos.Backup.Format;
 using Paxos.Backup.Writing;
 using Paxos.Protocol;
 
@@ -42,6 +43,9 @@ internal sealed class ArchiveWorld
 
     public SimulatedObjects Objects { get; }
 
+    /// <summary>The key file of the learners and of a restore.</summary>
+    public ArchiveKeys Keys { get; set; } = ArchiveKeys.None;
+
     public Counters Counters { get; } = new();
 
     /// <summary>Also those that have ended. Disks that were put back or cloned make another one with the same id.</summary>
@@ -55,6 +59,9 @@ internal sealed class ArchiveWorld
     public Action AfterStep { get; set; } = () => { };
 
     public static DateTimeOffset DateOf(long time) => new DateTimeOffset(2026, 1, 1, 0, 0, 0, TimeSpan.Zero).AddMilliseconds(time);
+
+    /// <param name="caller">Null for the judge, who meets no faults.</param>
+    public Archive Open(ModelLearner? caller = null) => Objects.Open(caller).WithKeys(Keys);
 
     public void Note(string subject, string text) =>
         trace.Note(Now, TraceKind.Event, new NodeId(subject, Role.Learner), default, System.Text.Encoding.UTF8.GetBytes(text), text);

@@ -1,3 +1,4 @@
+using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
 using Paxos.Backup.Writing;
 using Paxos.Protocol;
@@ -42,6 +43,11 @@ internal sealed class ModelLearner(ArchiveWorld world, ModelCluster cluster, int
 
     /// <summary>Since when it runs and applies each slot at once.</summary>
     public long CurrentSince => Math.Max(StartAt, lagsUntil);
+
+    /// <summary>Whether it reports its archive as healthy, or as faultless but for another history.</summary>
+    public bool ReportsCurrent => Archiver?.EvaluateHealth() is { } health && (health.IsHealthy
+        || (health.Verdict is { Advice: ArchiveAdvice.AbandonOther } verdict && health.Sentence == verdict.Sentence
+            && health.Lag <= world.Options.LagMax));
 
     public Origin? RestoredFrom { get; set; }
 
@@ -192,7 +198,7 @@ internal sealed class ModelLearner(ArchiveWorld world, ModelCluster cluster, int
     }
 
     private ArchiverHost CreateHost(ulong seed) =>
-        new(this, "archive", () => world.Objects.Open(this), cluster.Clocks[index], new Prng(seed), Warn);
+        new(this, "archive", () => world.Open(this), cluster.Clocks[index], new Prng(seed), Warn);
 
     private void Warn(string sentence) => world.Note(Title, sentence);
 

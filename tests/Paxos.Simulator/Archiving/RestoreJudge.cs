@@ -32,6 +32,9 @@ internal sealed class RestoreJudge(ArchiveWorld world)
     /// <summary>The true time from which nothing may be missing in the running cluster's history.</summary>
     public long WholeSince { get; set; }
 
+    /// <summary>Keys that have left the key file. A verification reads old objects too, and so needs them.</summary>
+    public List<byte[]> FormerKeys { get; } = [];
+
     public static HistoryId HistoryOf(ModelCluster cluster, ModelLearner learner) =>
         new(cluster.Id, learner.Archiver!.Progress.Record.Timeline);
 
@@ -68,16 +71,25 @@ internal sealed class RestoreJudge(ArchiveWorld world)
         }
     }
 
+    /// <summary>What must hold if the cluster reports a healthy archive after an audit.</summary>
+    public void CheckAutomaticRecovery(ModelCluster cluster)
+    {
+        if (Restore(new())?.State is not { } state || !Had(cluster, state))
+        {
+            throw new ViolationException("archive-health", $"H6: healthy, but a restore that names nothing misses the cluster. {refusal}");
+        }
+    }
+
     public Verification Verify(RestorePoint point)
     {
-        using var archive = world.Objects.Open();
+        using var archive = world.Open().WithKeys(new([null, .. FormerKeys]));
         return Verifier.Run(archive, point, new SimulatedClock(world), WorkProgress.None, _ => { });
     }
 
     /// <returns>Null for a refusal.</returns>
     public (ReplayedState State, bool MayLackWrites)? Restore(RestorePoint point)
     {
-        using var archive = world.Objects.Open();
+        using var archive = world.Open();
         var warnings = new List<string>();
         try
         {
@@ -104,7 +116,7 @@ internal sealed class RestoreJudge(ArchiveWorld world)
 
     private void CheckAnyPoint(ModelCluster cluster)
     {
-        using var archive = world.Objects.Open();
+        using var archive = world.Open();
         var timelines = archive.ListHistories().Where(id => id.ClusterId == cluster.Id).Select(id => (uint?)id.Timeline).Append(null);
         var point = new RestorePoint { ClusterId = world.Random.Chance(0.8) ? cluster.Id : null, Timeline = Pick([.. timelines]) };
         var slot = Pick(world.Random.Chance(0.5) ? cluster.Log : [.. cluster.Log.TakeLast(100)]);
@@ -147,13 +159,13 @@ internal sealed class RestoreJudge(ArchiveWorld world)
     private void CheckHealth(ModelCluster cluster, ModelLearner learner)
     {
         var due = world.Now - (long)world.Options.LagMax.TotalMilliseconds - SlackMilliseconds;
-        if (learner.Archiver?.EvaluateHealth() is not { IsHealthy: true } || learner.StartAt > due || RevisionAt(cluster, due) <= 1)
+        if (!learner.ReportsCurrent || learner.StartAt > due || RevisionAt(cluster, due) <= 1)
         {
             return;
         }
 
         // A learner answers for the writes that it has applied, however late they have reached it.
-        var least = Math.Min(RevisionAt(cluster, due), cluster[learner.Archiver.Position!.AppliedTo].Revision);
+        var least = Math.Min(RevisionAt(cluster, due), cluster[learner.Archiver!.Position!.AppliedTo].Revision);
         var state = Restore(new() { Running = HistoryOf(cluster, learner) })?.State;
         if (state is null || !Had(cluster, state) || state.Store.Revision < least)
         {

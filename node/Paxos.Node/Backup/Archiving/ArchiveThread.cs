@@ -18,6 +18,9 @@ internal sealed partial class ArchiveThread(
     NodeOptions options, EventLog events, NodeMeters meters, TimeProvider time, ILogger<ArchiveThread> logger)
     : IDisposable, ITickObserver, IStatusContributor
 {
+    private const string OtherStateCaveat =
+        "The restore source in the settings names another state: change it before you start with empty disks.";
+
     private static readonly TimeSpan IdlePause = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan FirstRetry = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan RetentionPause = TimeSpan.FromSeconds(1);
@@ -44,7 +47,15 @@ internal sealed partial class ArchiveThread(
 
         disk = new LearnerDisk(learner, storage.Files.Path, storage.Index, archive.BacklogBytes, time);
         var random = new Prng((ulong)Random.Shared.NextInt64());
-        var archiver = new Archiver(new ArchiverHost(disk, archive.Access.Location.ToString(), Open, time, random, Warn), archive.Options);
+        var restore = options.RestoreFrom?.Access.Location == archive.Access.Location ? options.RestoreFrom : null;
+        var host = new ArchiverHost(disk, archive.Access.Location.ToString(), Open, time, random, Warn)
+        {
+            RestorePoint = restore?.Point ?? new(),
+            ReadRestoreKeys = restore is { IsOptional: true, Access.KeyFile: var file } && file != archive.Access.KeyFile
+                ? () => ArchiveKeys.Read(file)
+                : null,
+        };
+        var archiver = new Archiver(host, archive.Options);
         Archiver = archiver;
         link = new LearnerLink(learner, archiver, meters.Clock, time);
         new Thread(() => Upload(archiver, archive)) { Name = "archive", IsBackground = true }.Start();
@@ -66,6 +77,11 @@ internal sealed partial class ArchiveThread(
 
         var url = options.Archive!.Access.Location.ToString();
         var archive = ArchiveStatus.Of(url, archiver.Progress, archiver.Position, archiver.EvaluateHealth());
+        if (archive.Healthy && archiver.Position is { Replica.IsReplica: false } position && RestoresOtherState(position.ClusterId))
+        {
+            archive = archive with { Sentence = $"{archive.Sentence} {OtherStateCaveat}" };
+        }
+
         string[] warnings =
         [
             archive.NeedsAttention ? archive.Sentence : "",
@@ -97,6 +113,9 @@ internal sealed partial class ArchiveThread(
             stopping.Dispose();
         }
     }
+
+    private bool RestoresOtherState(ulong clusterId) => options.RestoreFrom is { Access.Location: var location, Point: var point }
+        && (location != options.Archive!.Access.Location || !point.IsNewest || (point.ClusterId ?? clusterId) != clusterId);
 
     private Archive Open() => options.Archive!.Access.Open(Environment.GetEnvironmentVariable, stopping.Token);
 

@@ -34,7 +34,7 @@ internal static class ArchiveVerification
             var point = new RestorePoint { ClusterId = Archive.ParseClusterId(settings.Optional(SettingTable.ClusterId) ?? "") };
             var result = Verifier.Run(archive, point, time, new WorkProgress(Report), output.WriteLine);
             output.WriteLine(result.Describe(time.GetElapsedTime(startedAt)));
-            return result.Damage.Count == 0 ? NodeExitCode.Done : NodeExitCode.Failed;
+            return result.IsGood ? NodeExitCode.Done : NodeExitCode.Failed;
         }
         catch (BackupException failure)
         {

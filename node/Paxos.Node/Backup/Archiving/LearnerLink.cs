@@ -51,29 +51,10 @@ internal sealed class LearnerLink(Learner learner, Archiver archiver, WallClock 
         }
     }
 
-    // Null while the learner has no configuration, is being restored, or has diverged from the other learners.
     private LearnerPosition? ReadPosition(Membership membership)
     {
-        if (learner is not { Configuration: { } cluster, IsRestorePending: false, DivergedReason: "", Store: var store, Id.Name: var name })
-        {
-            return null;
-        }
-
-        // Right after a start, gossip may not know the other learners yet. So IsAlone also requires a cluster with a single acceptor.
         var learners = membership.AliveWith(Role.Learner);
-        hasSeenOtherLearners |= learners.Any(other => other != name);
-
-        // Size 0 is reserved for a store that was never written.
-        var bytes = store.IsBlank ? 0 : Math.Max(1, store.Bytes);
-        return new LearnerPosition(name, cluster.ClusterId, learner.AppliedTo, learner.Hash, learner.IntactSnapshotAt, bytes)
-        {
-            ChangedAt = learner.ArchiveFeed.ChangedAt,
-            NewWrites = learner.ArchiveFeed.TakeWrites(clock.ReadDate()),
-            ClusterTime = store.ClusterTime,
-            Keys = store.KeyCount,
-            Learners = learners,
-            IsAlone = !hasSeenOtherLearners && cluster.Acceptors.Count == 1,
-            RestoredFrom = learner.ArchiveFeed.RestoredFrom,
-        };
+        hasSeenOtherLearners |= learners.Any(other => other != learner.Id.Name);
+        return LearnerPosition.Of(learner, learners, hasSeenOtherLearners, clock.ReadDate());
     }
 }

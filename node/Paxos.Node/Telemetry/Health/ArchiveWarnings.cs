@@ -14,9 +14,14 @@ internal static class ArchiveWarnings
     /// <summary>The conditions that this node reports by gossip.</summary>
     public static IEnumerable<ReportedCondition> Report(NodeStatus? status)
     {
-        if (status?.Archive is { NeedsAttention: true } or { OtherClusters: not "" })
+        if (status?.Archive is { NeedsAttention: true })
         {
-            yield return new ReportedCondition(status.Archive.NeedsAttention ? Unhealthy : NotRestored);
+            yield return new ReportedCondition(Unhealthy);
+        }
+
+        if (status?.Archive is { OtherClusters: not "" })
+        {
+            yield return new ReportedCondition(NotRestored);
         }
 
         if (status is not null && Math.Abs(status.ClockOffsetMilliseconds) > ClockOffsetMillisecondsMax)
