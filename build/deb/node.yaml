@@ -213,8 +213,9 @@ autoCompactionRetention: 1h
 # bumpRevision: 1000000000
 
 # The client URLs of an etcd or of a cluster of this store, which a new cluster replicates; ignored if the store has
-# data of its own or was promoted. Client nodes read this setting, and those from here to replica-password-file. A
-# list; each item must be http://host:port or https://host:port, such as https://etcd1:2379. Default: none.
+# data of its own or was promoted. A learner with it ignores restore-from. Client nodes read it, and the settings from
+# here to replica-password-file. A list; each item must be http://host:port or https://host:port, such as
+# https://etcd1:2379. Default: none.
 # replicaOf:
 
 # The CAs of the source's certificates, as PEM. Must be a text that is not empty. Default: the system's CAs.
@@ -296,6 +297,11 @@ autoCompactionRetention: 1h
 # Whether the web UI shows keys and values to everybody who can open it, while the cluster has no users. The option
 # alone means true. Must be true or false.
 # pageShowKeys: false
+
+# Root's first password. If the store has no user root, the node adds it and enables authentication before it serves
+# anybody. A replica has its source's users instead. Client nodes read this setting. Must be a text that is not empty.
+# Default: none.
+# initialRootPasswordFile:
 
 # How long a token is valid after its login, and at each client node after its last use there. Client nodes read this
 # setting. Must be a whole number from 1 to 31536000.

@@ -14,7 +14,7 @@ public sealed partial class FolderTests
     private static readonly List<string> NodeLayers =
     [
         "Settings", "Telemetry", "Disk", "EventLoop", "Network", "FlowControl", "ClientApi", "Backup", "Replication", "Clustering",
-        "Observability", "Hosting",
+        "Lifecycle", "Observability", "Hosting",
     ];
 
     // Unneeded usings are compiler errors, so each one is a real dependency.

@@ -41,6 +41,7 @@ internal static class ReplicaOutput
         ["healthy"] = info.Healthy,
         ["readOnly"] = info.Stage != Stage.Primary,
         ["sentence"] = info.Sentence,
+        ["advice"] = info.Advice.ToJsonArray(),
         ["source"] = info.Source,
         ["sourceClusterId"] = info.SourceClusterId == 0 ? null : $"{info.SourceClusterId:x16}",
         ["sourceIsEtcd"] = info.SourceIsEtcd,

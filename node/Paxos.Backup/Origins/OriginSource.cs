@@ -5,6 +5,7 @@ using Paxos.Backup.Etcd;
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
+using Paxos.Protocol.Lifecycle;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store.Engine;
@@ -25,6 +26,11 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
 
     /// <summary>Whether starting without a restore is acceptable. It is not if <see cref="Point"/> names a recovery point.</summary>
     public bool IsOptional => AllowsEmpty && Point == new RestorePoint();
+
+    /// <summary>The archive to which the new cluster will write; null if it has none.</summary>
+    internal ArchiveAccess? OwnArchive { get; init; }
+
+    internal RestoreSetting Setting => IsOptional ? RestoreSetting.OrBlank : RestoreSetting.Explicit;
 
     /// <summary>Splits <c>SOURCE#POINT</c>.</summary>
     /// <exception cref="BackupException">The text is malformed.</exception>
@@ -74,6 +80,12 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
 
         if (IsOptional && !isFile && agreed is null && IsEmpty())
         {
+            if (OwnArchive is not null && OwnArchive.Location != Access.Location)
+            {
+                using var own = OwnArchive.Open(readVariable, cancellationToken);
+                ArchiveStart.CheckBlank($"{Access.Location}", own, request.ClusterId);
+            }
+
             return OriginLoaded.CreateEmpty();
         }
 
@@ -92,24 +104,9 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
         (KeyValueStore, Origin) LoadArchive()
         {
             using var archive = Access.Open(readVariable, cancellationToken);
-            var point = agreed switch
-            {
-                null => Point,
-                { ClusterId: not 0 } => RestorePoint.Of(agreed),
-                _ => throw Mismatch(agreed),
-            };
-            var plan = RestorePlan.Make(archive, point, DateTimeOffset.UtcNow);
-            var state = Replay.Run(plan, progress, warn, request.Spill).State;
-            var revision = state.Store.Revision;
-            if (!state.Store.Access.State.IsEnabled && state.AppliedTo < plan.History.End)
-            {
-                warn($"Authentication was disabled at revision {revision}, so the restored store is open to every client. "
-                    + "If it was enabled later, add the users again, and run 'paxosctl auth enable'.");
-            }
-
-            var clusterId = plan.History.Id.ClusterId;
-            var nextRevision = Bump == 0 ? revision : Math.Max(revision, plan.HighestRevision) + Bump;
-            return (state.Store, new Origin(clusterId, state.AppliedTo, revision, state.Hash.Value, nextRevision));
+            return agreed is { ClusterId: 0 }
+                ? throw Mismatch(agreed)
+                : ArchiveStart.Load(archive, this, request, DateTimeOffset.UtcNow, progress, warn);
         }
     }
 

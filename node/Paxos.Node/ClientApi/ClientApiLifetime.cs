@@ -11,21 +11,24 @@ namespace Paxos.Node.ClientApi;
 internal sealed class ClientApiLifetime : ITickObserver
 {
     private readonly Client? client;
+    private readonly NodeGate node;
     private readonly ClientRequests requests;
     private readonly ClientConnections connections;
 
     // Implements etcd's require-leader option, and cancels long-running calls at shutdown.
     private readonly LeaderRequirement leaderCheck;
 
-    public ClientApiLifetime(HostedRoles roles, ClientRequests requests, ClientConnections connections, LeaderRequirement leaderCheck)
+    public ClientApiLifetime(
+        HostedRoles roles, NodeGate node, ClientRequests requests, ClientConnections connections, LeaderRequirement leaderCheck)
     {
         client = roles.Find<Client>();
+        this.node = node;
         this.requests = requests;
         this.connections = connections;
         this.leaderCheck = leaderCheck;
 
         // Recovery from disk is complete by now. This restarts the startup timer, so that it excludes the recovery.
-        requests.OnDisksRead();
+        node.OnDisksRead();
     }
 
     public void AfterTick(HostedRoles roles, Instant now)
@@ -36,10 +39,7 @@ internal sealed class ClientApiLifetime : ITickObserver
         }
 
         leaderCheck.Observe(client.Leader.Length > 0);
-        if (client.NotReadyReason.Length == 0)
-        {
-            requests.Open();
-        }
+        node.Observe(isReady: client.NotReadyReason.Length == 0);
     }
 
     /// <summary>Sends callers to other nodes, and completes the requests in flight.</summary>
@@ -48,6 +48,6 @@ internal sealed class ClientApiLifetime : ITickObserver
         await connections.BeginCloseAsync(cancellationToken);
         await leaderCheck.StopAsync();
         await connections.WaitForCloseAsync(cancellationToken);
-        await requests.DrainAsync(requests.DrainTimeout, cancellationToken);
+        await requests.DrainAsync(requests.Timeouts.Drain, cancellationToken);
     }
 }

@@ -5,7 +5,6 @@ using Paxos.Node.ClientApi.OwnApi;
 using Paxos.Node.ClientApi.Reconfiguring;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.EventLoop;
-using Paxos.Node.FlowControl;
 using Paxos.Node.Network.Connections;
 using Paxos.Node.Settings;
 using Paxos.Protocol;
@@ -17,20 +16,13 @@ internal static class ClientApiServices
 {
     public static IServiceCollection AddClientApi(this IServiceCollection services, NodeOptions options)
     {
-        var client = new NodeId(options.Name, Role.Client);
-        services.AddSingleton(provider => new ClientRequests(provider.GetRequiredService<Inbox>(), client, TimeProvider.System)
-        {
-            ElectionTimeout = TimeSpan.FromMilliseconds(options.Protocol.ElectionMinimumMilliseconds),
-            Writes = provider.GetRequiredService<WriteGate>(),
-            Replica = new ReplicaGate(hasSource: options.Replica.Urls.Count > 0),
-        });
+        RequestStages.Register(services, options.Name, TimeSpan.FromMilliseconds(options.Protocol.ElectionMinimumMilliseconds));
         services.AddHook<IHostMessageHandler, ClientRequests>();
         services.AddSingleton(provider => new AcceptorsRequests(provider.GetRequiredService<Inbox>(), options.FindRole(Role.Proposer)));
         services.AddHook<IHostMessageHandler, AcceptorsRequests>();
         services.AddHook<ITickObserver, ClientApiLifetime>();
         services.OnShutdown<ClientApiLifetime>(ShutdownPhase.DrainCallers, (api, token) => api.DrainAsync(token));
 
-        services.AddSingleton<ResponseLog>();
         services.AddSingleton<AdminRelay>();
         services.AddSingleton<MemberCalls>();
         services.AddSingleton<StoreService>();

@@ -18,10 +18,11 @@ namespace Paxos.Node.Clustering;
 /// seconds too, to give them time to connect.
 /// </remarks>
 internal sealed partial class FormerClusterGuard(
-    NodeOptions options, FormerCluster former, ClientRequests requests, TimeProvider timeProvider, ILogger<FormerClusterGuard> logger)
+    NodeOptions options, FormerCluster former, NodeGate node, TimeProvider timeProvider, ILogger<FormerClusterGuard> logger)
 {
     /// <summary>While this file exists, a restart repeats the check before the new cluster serves.</summary>
     private const string MarkerName = "unconfirmed";
+    private const string HoldReason = "this node may belong to another cluster";
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
@@ -38,6 +39,7 @@ internal sealed partial class FormerClusterGuard(
 
     private readonly TaskCompletionSource cleared = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private bool isNewSoleMember;
+    private bool isHolding;
 
     /// <summary>Completes when a one-member cluster may serve.</summary>
     public Task Cleared => cleared.Task;
@@ -65,7 +67,7 @@ internal sealed partial class FormerClusterGuard(
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         // former.Callers are the former members that still connect. former.Obstacle is the reported reason why this node does not serve, or
-        // null. While requests.IsHeld is set, client requests are refused.
+        // null.
         while (former.IsRestoring)
         {
             SetObstacle(former.Callers is [_, ..] oldMembers ? DescribeRestore(oldMembers) : null);
@@ -80,15 +82,16 @@ internal sealed partial class FormerClusterGuard(
             {
                 BlockRequests(SetObstacle(DescribeLostData(oldMembers))!);
             }
-            else if (requests.IsHeld && timeProvider.GetElapsedTime(start) >= DetectionWindow)
+            else if (isHolding && timeProvider.GetElapsedTime(start) >= DetectionWindow)
             {
                 File.Delete(MarkerPath);
                 former.Obstacle = null;
-                requests.IsHeld = false;
+                isHolding = false;
+                node.Release(HoldReason);
                 cleared.TrySetResult();
             }
 
-            await Task.Delay(requests.IsHeld ? Interval : PeerTimes.BackoffMaximum, timeProvider, cancellationToken);
+            await Task.Delay(isHolding ? Interval : PeerTimes.BackoffMaximum, timeProvider, cancellationToken);
         }
     }
 
@@ -123,9 +126,10 @@ internal sealed partial class FormerClusterGuard(
 
     private void BlockRequests(string obstacle)
     {
-        if (!requests.IsHeld)
+        if (!isHolding)
         {
-            requests.IsHeld = true;
+            isHolding = true;
+            node.Hold(HoldReason);
             MarkerFiles.Write(
                 options.Data!,
                 MarkerName,

@@ -4,11 +4,11 @@ using Paxos.Api.Threading;
 using Paxos.Node.Backup;
 using Paxos.Node.Backup.Restore;
 using Paxos.Node.ClientApi;
-using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.Clustering;
 using Paxos.Node.Disk;
 using Paxos.Node.EventLoop;
 using Paxos.Node.FlowControl;
+using Paxos.Node.Lifecycle;
 using Paxos.Node.Network;
 using Paxos.Node.Network.Connections;
 using Paxos.Node.Network.Peers;
@@ -96,6 +96,9 @@ internal static partial class NodeApplication
         loader.OpenFolder();
         var restored = loader.Folder;
         StartChecks.Run(options, restored);
+
+        // A wrong file ends the start before the data folder is written.
+        app.Services.GetService<InitialRootPassword>();
         app.Services.GetRequiredService<CertificateWatcher>().Start(app.Lifetime.ApplicationStopping);
         foreach (var warning in options.Warnings.Concat(restored?.Warnings ?? []))
         {
@@ -125,9 +128,8 @@ internal static partial class NodeApplication
     {
         var wasEmpty = options.Data is { } data && !StartChecks.WasUsed(data);
 
-        // For a folder from etcd's snapshot restore: record that its import has started, and refuse client requests until it is done.
+        // For a folder from etcd's snapshot restore: record that its import has started.
         restored?.Claim();
-        services.GetRequiredService<ClientRequests>().IsHeld = restored is not null;
         services.GetRequiredService<FormerCluster>().IsRestoring = restored is not null;
         var runtime = services.GetRequiredService<NodeRuntime>();
         services.GetRequiredService<FormerClusterGuard>().Prepare(wasEmpty);
@@ -166,7 +168,6 @@ internal static partial class NodeApplication
         await services.GetRequiredService<RestoreLoader>().WaitAsync(cancellationToken);
         if (restored is not null)
         {
-            services.GetRequiredService<ClientRequests>().IsHeld = false;
             services.GetRequiredService<FormerCluster>().IsRestoring = false;
         }
 
@@ -193,6 +194,7 @@ internal static partial class NodeApplication
             .AddClientApi(options)
             .AddBackup()
             .AddReplication(options)
+            .AddLifecycle(options)
             .AddClustering()
             .AddObservability()
             .AddHosting(options);

@@ -18,7 +18,7 @@ internal sealed class FeederHost(
     SourceClient source,
     ReadBarrier barrier,
     EtcdStore store,
-    ClientRequests requests,
+    NodeGate node,
     INodeStatusSource status,
     NodeFailure failure,
     TimeProvider time) : BackgroundService
@@ -33,7 +33,7 @@ internal sealed class FeederHost(
     {
         try
         {
-            while (!requests.IsOpen || status.Last.ClusterNumber == 0)
+            while (!node.IsOpen || status.Last.ClusterNumber == 0)
             {
                 await Task.Delay(StartPollInterval, time, stoppingToken);
             }
@@ -62,7 +62,24 @@ internal sealed class FeederHost(
             {
                 slot = status.Last.AppliedSlot;
                 feeder.Use(it => it.Refresh());
+                await RefreshAccessAsync(cancellationToken);
             }
+        }
+    }
+
+    // A node without callers must know of users before it loses its learners, or it would then show its status and log to anybody.
+    private async Task RefreshAccessAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (!store.KnowsUsers)
+            {
+                await store.ReadSecretsAsync(string.Empty, RequestKind.SerializableRead, RefreshInterval, cancellationToken);
+            }
+        }
+        catch (RpcException)
+        {
+            // The next caller or the next change of the log causes another read.
         }
     }
 
@@ -70,12 +87,7 @@ internal sealed class FeederHost(
     {
         for (var hasWatch = false; !cancellationToken.IsCancellationRequested;)
         {
-            var (call, holdsWrites) = feeder.Use(it => (routine.Next(), it.HoldsWrites));
-            if (!holdsWrites)
-            {
-                requests.Replica.ReleaseWrites();
-            }
-
+            var call = feeder.Use(_ => routine.Next());
             if (hasWatch && call is not (ReadSourceChanges or StoreCall))
             {
                 hasWatch = false;
@@ -104,7 +116,7 @@ internal sealed class FeederHost(
         try
         {
             var kind = isQuery ? RequestKind.LinearizableRead : RequestKind.Write;
-            var deadline = StoreGateway.DeadlineMaximum + (isQuery ? requests.Allowance : requests.WriteAllowance);
+            var deadline = RequestTimeouts.Maximum + store.Timeouts.AllowanceFor(kind);
             call.Outcome = await store.TryRunAsync(Credentials.Node, call.Operation, kind, deadline, cancellationToken);
 
             // An older learner cannot hold a replica, so the setting must not keep its cluster from writing.

@@ -10,7 +10,7 @@ using Paxos.Protocol.Store;
 namespace Paxos.Node.Replication;
 
 /// <summary>For a replica's linearizable reads: asks the source for its revision, and waits until the replica has it.</summary>
-internal sealed class ReadBarrier(SharedFeeder feeder, SourceClient source, EtcdStore store, ClientRequests requests, TimeProvider time)
+internal sealed class ReadBarrier(SharedFeeder feeder, SourceClient source, EtcdStore store, ReplicaGate gate, TimeProvider time)
 {
     private const int PollMillisecondsMax = 50;
 
@@ -18,7 +18,7 @@ internal sealed class ReadBarrier(SharedFeeder feeder, SourceClient source, Etcd
     {
         while (true)
         {
-            await requests.Replica.ServeRoundAsync(() => CatchUpAsync(cancellationToken), cancellationToken);
+            await gate.ServeRoundAsync(() => CatchUpAsync(cancellationToken), cancellationToken);
         }
     }
 
@@ -57,7 +57,7 @@ internal sealed class ReadBarrier(SharedFeeder feeder, SourceClient source, Etcd
         var start = time.GetTimestamp();
         for (var pause = 0; revision < wanted; pause = Math.Min((2 * pause) + 1, PollMillisecondsMax))
         {
-            if (time.GetElapsedTime(start) > StoreGateway.DeadlineMaximum + requests.Allowance)
+            if (time.GetElapsedTime(start) > RequestTimeouts.Maximum + store.Timeouts.Allowance)
             {
                 return $"it is at revision {revision} of {wanted}";
             }

@@ -22,7 +22,17 @@ internal sealed class ReplicaService(
 {
     public override async Task<ReplicaInfo> GetStatus(GetReplicaStatusRequest request, ServerCallContext context)
     {
-        await ReadAsync(context);
+        RefuseIfOlder(StatusCode.FailedPrecondition);
+        var known = (ReplicaResult)await RunAsync(new ReadReplicaState(), Credentials.Node, context);
+        var access = await store.ReadSecretsAsync(
+            AccessTable.Root, RequestKind.LinearizableRead, store.DeadlineOf(context), context.CancellationToken);
+
+        // Where no root can log in, this status is how the owner learns why.
+        if (access.State.IsEnabled && (access.Users is [{ IsRoot: true }] || !known.State.IsReplica))
+        {
+            await ReadAsync(context);
+        }
+
         return Describe();
     }
 
@@ -67,13 +77,21 @@ internal sealed class ReplicaService(
 
     public override async Task<ReplicaMessage> Exchange(ReplicaMessage request, ServerCallContext context)
     {
+        // The response has the cluster's id, by which a cluster notices that it names itself as its source.
+        if (feeder.Use(it => it is { Known: not null, Mode: ClusterMode.Waiting }))
+        {
+            return Encode(new FailedResult(StoreError.ReplicaUnavailable, "it has no data, and waits for a source of its own"));
+        }
+
         // Root is checked here and not by the guard, which would write two audit lines a second for each replica.
         var root = new AuthorizeOperation(Right.Root);
         store.Cast<OperationResult>(await store.AuthorizeAsync(
             Credentials.Of(context), root, RequestKind.LinearizableRead, store.DeadlineOf(context), context.CancellationToken));
         RefuseIfOlder(StatusCode.Unimplemented);
-        var result = await RunAsync(Decode(request.Payload), context);
-        return new() { Payload = ByteString.CopyFrom(OperationResultCodec.Encode(result).Span), ClusterId = store.Cluster.Id };
+        return Encode(await RunAsync(Decode(request.Payload), Credentials.Of(context), context));
+
+        ReplicaMessage Encode(OperationResult result) =>
+            new() { Payload = ByteString.CopyFrom(OperationResultCodec.Encode(result).Span), ClusterId = store.Cluster.Id };
     }
 
     /// <summary>Accepts nothing that reads keys: a new replica has its source's keys before it has the users that protect them.</summary>
@@ -114,14 +132,14 @@ internal sealed class ReplicaService(
     private async Task<ReplicaResult> ReadAsync(ServerCallContext context)
     {
         RefuseIfOlder(StatusCode.FailedPrecondition);
-        return (ReplicaResult)await RunAsync(new ReadReplicaState(), context);
+        return (ReplicaResult)await RunAsync(new ReadReplicaState(), Credentials.Of(context), context);
     }
 
-    private async Task<OperationResult> RunAsync(Operation operation, ServerCallContext context)
+    private async Task<OperationResult> RunAsync(Operation operation, Credentials caller, ServerCallContext context)
     {
         var kind = OperationRules.IsReadOnly(operation) ? RequestKind.LinearizableRead : RequestKind.Write;
         var deadline = store.DeadlineOf(context, kind);
-        var result = await store.TryRunAsync(Credentials.Of(context), operation, kind, deadline, context.CancellationToken);
+        var result = await store.TryRunAsync(caller, operation, kind, deadline, context.CancellationToken);
         if (result is ReplicaResult known)
         {
             feeder.Use(it => it.Observe(known));
@@ -137,7 +155,8 @@ internal sealed class ReplicaService(
             throw new RpcException(new Status(StatusCode.FailedPrecondition, plan.Blocker));
         }
 
-        if (!isDryRun && plan.Command is { } command && await RunAsync(command, context) is ReplicaResult { IsAccepted: false })
+        if (!isDryRun && plan.Command is { } command
+            && await RunAsync(command, Credentials.Of(context), context) is ReplicaResult { IsAccepted: false })
         {
             throw new RpcException(new Status(StatusCode.Unavailable, "the replica's state changed meanwhile: repeat the command"));
         }
@@ -163,7 +182,10 @@ internal sealed class ReplicaService(
 
     private ReplicaInfo Describe()
     {
-        var (known, health) = feeder.Use(it => (it.Known!, it.Health));
+        var (known, health, mode, advice) = feeder.Use(it => (it.Known!, it.Health, it.Mode, it.Advice));
+
+        // The API has no stage before the copy.
+        known = mode == ClusterMode.Waiting ? known with { State = known.State with { Stage = ReplicaStage.Copying } } : known;
         var state = known.State;
         return new ReplicaInfo
         {
@@ -171,6 +193,7 @@ internal sealed class ReplicaService(
             State = health.Condition.ToString(),
             Healthy = health.IsHealthy,
             Sentence = health.Sentence,
+            Advice = { advice.Select(step => step.ToString()) },
             Source = state.Source.Length > 0 ? state.Source : feeder.Options.Source,
             SourceClusterId = state.SourceId,
             SourceIsEtcd = state is { SourceId: not 0, Report.Kind: SourceKind.Etcd },

@@ -1,6 +1,9 @@
+using System.Security.Cryptography;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
+using Paxos.Node.Telemetry.Metering;
 using Paxos.Protocol;
+using Paxos.Protocol.Lifecycle;
 using Paxos.Protocol.Replicating;
 using Paxos.Protocol.Store;
 
@@ -12,19 +15,22 @@ internal sealed partial class SharedFeeder : IStatusContributor
     private readonly Lock gate = new();
     private readonly List<(Pause Pause, TaskCompletionSource Ended)> pauses = [];
     private readonly Feeder feeder;
+    private readonly WallClock clock;
     private readonly TimeProvider time;
     private readonly ILogger<SharedFeeder> logger;
     private readonly long startedAt;
-    private ReplicaCondition logged = ReplicaCondition.Primary;
+    private (ReplicaCondition, StartDecision?) logged = (ReplicaCondition.Primary, null);
 
-    public SharedFeeder(NodeOptions options, TimeProvider time, ILogger<SharedFeeder> logger)
+    public SharedFeeder(NodeOptions options, NodeMeters meters, TimeProvider time, ILogger<SharedFeeder> logger)
     {
+        clock = meters.Clock;
         this.time = time;
         this.logger = logger;
         startedAt = time.GetTimestamp();
         Options = new FeederOptions(options.Name, string.Join(',', options.Replica.Urls))
         {
             EntryBytesMax = Math.Min(options.MaxRequestBytes, StoreLimits.EntryBytesMax),
+            TokenKey = RandomNumberGenerator.GetBytes(AccessTable.TokenKeyBytes),
         };
         feeder = new Feeder(Options);
     }
@@ -40,7 +46,7 @@ internal sealed partial class SharedFeeder : IStatusContributor
         lock (gate)
         {
             var now = new Instant((long)time.GetElapsedTime(startedAt).TotalMilliseconds);
-            feeder.Update(now, time.GetUtcNow().ToUnixTimeMilliseconds(), ClusterId);
+            feeder.Update(now, clock.ReadDate().Milliseconds, ClusterId);
             var output = input(feeder);
             foreach (var (_, ended) in pauses.Where(it => it.Pause.Until()))
             {
@@ -68,11 +74,12 @@ internal sealed partial class SharedFeeder : IStatusContributor
 
     public NodeStatus AddTo(NodeStatus status)
     {
-        var (known, health, holdsWrites) = Use(it => (it.Known, it.Health, it.HoldsWrites));
+        var (known, health, mode, start) = Use(it => (it.Known, it.Health, it.Mode, it.Start));
+        var isReadOnly = !ModeRules.Of(mode).AcceptsWrites;
         var state = known?.State ?? ReplicaState.Initial;
-        if (health.Condition != logged && !holdsWrites)
+        if ((health.Condition, start) != logged && known is not null)
         {
-            logged = health.Condition;
+            logged = (health.Condition, start);
             LogCondition(health.IsHealthy ? LogLevel.Information : LogLevel.Warning, health.Condition, health.Sentence);
         }
 
@@ -85,12 +92,12 @@ internal sealed partial class SharedFeeder : IStatusContributor
         return status with
         {
             Warnings = health.IsHealthy ? status.Warnings : [.. status.Warnings, $"Replication: {health.Sentence}."],
-            Service = state.IsReplica && status.Service.State < ClusterHealthState.ReadsOnly
+            Service = isReadOnly && known is not null && status.Service.State < ClusterHealthState.ReadsOnly
                 ? status.Service with { Sentence = $"{status.Service.Sentence}; it is a read-only replica ({health.Condition})" }
                 : status.Service,
             Replica = new ReplicaStatus
             {
-                ReadOnly = state.IsReplica || holdsWrites,
+                ReadOnly = isReadOnly,
                 State = health.Condition,
                 Healthy = health.IsHealthy,
                 Sentence = health.Sentence,

@@ -153,7 +153,11 @@ internal static class ArchiveSettings
             settings.Optional(RestoreKeyFile) ?? settings.Optional(KeyFile),
             settings.Optional(RestoreCredentials) ?? settings.Optional(Credentials),
             settings.Optional(RestoreCaFile) ?? settings.Optional(CaFile));
-        return new OriginSource(access, point, settings.Number(Bump)) { AllowsEmpty = settings.Text(RestoreAllowEmpty) == "true" };
+        return new OriginSource(access, point, settings.Number(Bump))
+        {
+            AllowsEmpty = settings.Text(RestoreAllowEmpty) == "true",
+            OwnArchive = BindAccess(settings),
+        };
     }
 
     // Nodes without the learner role accept but ignore these settings, so that all nodes can share one settings file.

@@ -124,6 +124,8 @@ internal sealed record NodeOptions
     /// <summary>Whether the web UI shows keys while there are no users.</summary>
     public bool ShowsKeys { get; init; }
 
+    public string? InitialRootPasswordFile { get; init; }
+
     /// <summary>The cost of new password hashes.</summary>
     public int BcryptCost { get; init; } = DefaultBcryptCost;
 

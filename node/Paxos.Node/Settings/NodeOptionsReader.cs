@@ -93,6 +93,7 @@ internal static class NodeOptionsReader
             HasFixedTokens = settings.Text(SecuritySettings.AuthTokenFixed) == "true",
             ListsMembersToAnybody = settings.Text(SecuritySettings.AnonymousMemberList) == "true",
             ShowsKeys = settings.Text(SecuritySettings.ShowKeys) == "true",
+            InitialRootPasswordFile = settings.Optional(SecuritySettings.InitialRootPasswordFile),
             BcryptCost = settings.Number(SecuritySettings.BcryptCost),
             PeerAddress = $"{host}:{settings.Number(SettingTable.PeerPort)}",
             ExpectsPeers = !IPAddress.IsLoopback(IPAddress.Parse(settings.Text(SettingTable.ListenAddress))),

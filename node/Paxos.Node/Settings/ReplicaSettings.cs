@@ -1,5 +1,3 @@
-using Paxos.Protocol;
-
 namespace Paxos.Node.Settings;
 
 /// <summary>The rows of <see cref="SettingTable"/> for replicating another cluster.</summary>
@@ -14,7 +12,8 @@ internal static class ReplicaSettings
         null,
         new("http://host:port or https://host:port, such as https://etcd1:2379", IsUrl),
         "The client URLs of an etcd or of a cluster of this store, which a new cluster replicates; ignored if the store has data of its "
-        + "own or was promoted. Client nodes read this setting, and those from here to replica-password-file")
+        + "own or was promoted. A learner with it ignores restore-from. Client nodes read it, and the settings from here to "
+        + "replica-password-file")
     {
         IsList = true,
         DefaultText = "none",
@@ -74,8 +73,7 @@ internal static class ReplicaSettings
         }
     }
 
-    // Other nodes accept but ignore these settings, so that all nodes can share one settings file.
-    public static ReplicaOptions Bind(GivenSettings settings) => !settings.HasRole(Role.Client) ? new() : new()
+    public static ReplicaOptions Bind(GivenSettings settings) => new()
     {
         Urls = [.. settings.Items(Source).Select(url => url.TrimEnd('/'))],
         CaFile = settings.Optional(CaFile),

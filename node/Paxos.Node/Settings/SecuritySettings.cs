@@ -105,6 +105,11 @@ internal static class SecuritySettings
         IsSwitch = true,
     };
 
+    public static Setting InitialRootPasswordFile { get; } = File(
+        "initial-root-password-file",
+        "Root's first password. If the store has no user root, the node adds it and enables authentication before it serves anybody. "
+        + "A replica has its source's users instead. Client nodes read this setting");
+
     public static Setting AuthTokenTtl { get; } = new(
         "auth-token-ttl",
         "seconds",
@@ -149,8 +154,8 @@ internal static class SecuritySettings
 
     public static IReadOnlyList<Setting> All { get; } =
     [
-        .. Pairs, ClusterName, MinVersion, MaxVersion, CipherSuites, AllowPlain, WebPasswordFile, ShowKeys, AuthTokenTtl, AuthTokenFixed,
-        AnonymousMemberList, BcryptCost,
+        .. Pairs, ClusterName, MinVersion, MaxVersion, CipherSuites, AllowPlain, WebPasswordFile, ShowKeys, InitialRootPasswordFile,
+        AuthTokenTtl, AuthTokenFixed, AnonymousMemberList, BcryptCost,
     ];
 
     /// <summary>Advice for an etcd flag that has no equivalent setting, in any of its spellings; null for other names.</summary>

@@ -203,6 +203,12 @@ internal sealed record NodeStatus
     /// <summary>Null unless this is a client node, and its cluster is a replica or the node has the setting <c>replica-of</c>.</summary>
     public ReplicaStatus? Replica { get; init; }
 
+    /// <summary>The cluster's mode, such as <c>Standby</c>; null unless this is a client node that knows it.</summary>
+    public string? Mode { get; init; }
+
+    /// <summary>Why a learner neither restores nor starts blank, such as <c>WaitBesideBackups</c>; otherwise null.</summary>
+    public string? Start { get; init; }
+
     /// <summary>Whether this node is what etcd calls a learner: a member that votes only after its promotion.</summary>
     [JsonIgnore]
     public bool AwaitsPromotion =>

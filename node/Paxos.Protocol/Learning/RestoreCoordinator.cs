@@ -2,6 +2,7 @@ using Paxos.Protocol.Learning.Values;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
+using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Protocol.Learning;
@@ -36,6 +37,13 @@ internal sealed class RestoreCoordinator(BaseNode node, AppliedState state, Snap
 
     /// <summary>Whether the store must not be served yet: a restore is expected, or its first snapshot is not durable.</summary>
     public bool IsPending => state.Machine.Store.IsBlank ? HasSource || chosenSource is not null : !IsDurable;
+
+    public ClusterMode Mode => (IsPending, state.Machine.Store) switch
+    {
+        (false, var store) => store.Replica.Mode,
+        (_, { IsBlank: true }) when loadError.Length > 0 && chosenSource is null => ClusterMode.Waiting,
+        _ => ClusterMode.Restoring,
+    };
 
     /// <summary>What the learner waits for while <see cref="IsPending"/> is true.</summary>
     public string WaitingReason

@@ -1,3 +1,4 @@
+using Paxos.Protocol.Lifecycle;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Protocol.Replicating;
@@ -16,13 +17,16 @@ internal sealed class ChangeStream(FeederContext context) : FeederWorker(context
 
     private protected override IEnumerable<FeederCall> Work()
     {
-        if (!Tenure.MayFollow)
+        if (!MayFollow())
         {
-            return [Wait(IdleMilliseconds, () => Tenure.MayFollow)];
+            return [Wait(IdleMilliseconds, MayFollow)];
         }
 
         return State.Stage == ReplicaStage.Copying ? new InitialCopy(Context, this).Run() : RecheckTooLarge().Concat(Follow());
     }
+
+    // A locked standby gets its users first. They protect the newer keys, and could not be copied once a compaction has stopped it.
+    private bool MayFollow() => Tenure.MayFollow && (State.Stage != ReplicaStage.Streaming || State.Users != LoginLock.Locked);
 
     // A replica may stay in this state for days, so its retries must not write the same changes to the log and the archive.
     private IEnumerable<FeederCall> RecheckTooLarge()

@@ -1,3 +1,4 @@
+using Paxos.Protocol.Lifecycle;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Protocol.Replicating;
@@ -6,7 +7,7 @@ namespace Paxos.Protocol.Replicating;
 /// A client node's part in replicating another cluster; see replica.md. The host runs all <see cref="Routines"/> side by side, one call of
 /// each at a time, and gives one input at a time.
 /// </summary>
-public sealed class Feeder
+public sealed partial class Feeder
 {
     private readonly FeederContext context;
     private readonly FeederElection election;
@@ -28,8 +29,17 @@ public sealed class Feeder
     /// <summary>The verdict on the replication.</summary>
     public ReplicaHealth Health => ReplicaHealth.Of(context, election);
 
-    /// <summary>Whether writes must wait, because one would keep a new cluster from becoming a replica.</summary>
-    public bool HoldsWrites => context.Options.Source.Length > 0 && context.Known is not { IsBlank: false };
+    internal ClusterMode Mode => context.Mode;
+
+    /// <summary>What a waiting cluster waits for; null in other modes.</summary>
+    internal StartDecision? Start => Mode == ClusterMode.Waiting ? election.Start.Decision : null;
+
+    internal IReadOnlyList<ReplicaAdvice> Advice => ReplicaHealth.Advise(Health.Condition, Mode, Start);
+
+    /// <summary>Why the node must refuse every caller unless the store has authentication enabled; null if it need not.</summary>
+    internal string? Closure => ModeRules.KnowsRights(Mode, context.State)
+        ? null
+        : $"this replica serves nobody until it has a copy of its source's users: {ReplicaHealth.OfAccess(context, election).Sentence}";
 
     /// <summary>Sets what the host knows. It precedes every other input.</summary>
     /// <param name="date">Unix time in milliseconds.</param>

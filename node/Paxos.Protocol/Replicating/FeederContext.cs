@@ -31,9 +31,12 @@ internal sealed class FeederContext(FeederOptions options)
 
     public ReplicaState State => Known?.State ?? ReplicaState.Initial;
 
+    /// <summary>A node with a source also waits while it has not read the store.</summary>
+    public ClusterMode Mode => Options.Source.Length > 0 && Known is not { IsBlank: false } ? ClusterMode.Waiting : State.Mode;
+
     public long Revision => Known?.Revision ?? 0;
 
-    public SourceIdentity Source => new(State.Source, State.SourceId, ClusterId);
+    public SourceIdentity Source => new(State.IsInitial ? Options.Source : State.Source, State.SourceId, ClusterId);
 
     public void Observe(ReplicaResult result)
     {

@@ -1,3 +1,4 @@
+using Paxos.Protocol.Lifecycle;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Protocol.Replicating;
@@ -14,7 +15,12 @@ internal sealed class FeederElection(FeederContext context) : FeederRoutine(cont
     private const long TakeoverMillisecondsMax = 60_000;
     private const long RecheckMilliseconds = 10_000;
 
+    // Callers are refused until this node sees that the users have arrived.
+    private const long RightsPollMilliseconds = 200;
+
     private Instant readableSince;
+
+    public ReplicaStart Start { get; } = new();
 
     /// <summary>Whether the state of a cluster that accepts writes should be read again.</summary>
     public bool IsStale { get; set; }
@@ -40,13 +46,19 @@ internal sealed class FeederElection(FeederContext context) : FeederRoutine(cont
             readableSince = Context.Now;
         }
 
+        if (failed is ProbeSource && Context.Mode == ClusterMode.Waiting)
+        {
+            Start.OnFailure(problem);
+        }
+
         var sequence = State.Sequence;
         if (failed is StoreCall && Context.Options.Source.Length == 0 && !State.IsReplica)
         {
             return [WaitAsPrimary(IdleMilliseconds)];
         }
 
-        return [new Pause(failed is StoreCall || State.IsReplica ? HeartbeatMilliseconds : RecheckMilliseconds, HasChanged)];
+        var isUrgent = failed is StoreCall || Context.Mode != ClusterMode.Primary;
+        return [new Pause(isUrgent ? HeartbeatMilliseconds : RecheckMilliseconds, HasChanged)];
 
         bool HasChanged() => sequence == 0 && State.IsReplica;
     }
@@ -80,9 +92,14 @@ internal sealed class FeederElection(FeederContext context) : FeederRoutine(cont
         {
             yield return WaitAsPrimary(IdleMilliseconds);
         }
-        else if (Context.Known!.IsBlank)
+        else if (Context.Mode == ClusterMode.Waiting)
         {
-            yield return new StoreCall(new StartReplica(Context.Options.Source));
+            var probe = new ProbeSource();
+            yield return probe;
+            Start.OnProbe(probe.Result.Replica);
+            yield return Start.Decision == StartDecision.Copy
+                ? new StoreCall(new StartReplica(Context.Options.Source))
+                : WaitAsPrimary(SourceMonitor.IntervalMilliseconds);
         }
         else
         {
@@ -103,7 +120,8 @@ internal sealed class FeederElection(FeederContext context) : FeederRoutine(cont
         {
             if (!seen.Report.IsCutOff)
             {
-                yield return new Pause(HeartbeatMilliseconds, () => State.Epoch != seen.Epoch);
+                var pause = ModeRules.KnowsRights(seen.Mode, seen) ? HeartbeatMilliseconds : RightsPollMilliseconds;
+                yield return new Pause(pause, () => State.Epoch != seen.Epoch);
                 yield break;
             }
 

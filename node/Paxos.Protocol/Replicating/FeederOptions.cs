@@ -24,4 +24,7 @@ public sealed record FeederOptions(string Name, string Source)
 
     /// <summary>The time between two comparisons.</summary>
     public long ComparisonPauseMilliseconds { get; init; } = 600_000;
+
+    /// <summary>A random key for tokens, with which the feeder enables authentication if the source demands a login.</summary>
+    internal ReadOnlyMemory<byte> TokenKey { get; init; }
 }

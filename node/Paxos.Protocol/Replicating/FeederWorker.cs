@@ -1,3 +1,4 @@
+using Paxos.Protocol.Lifecycle;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Protocol.Replicating;
@@ -60,11 +61,18 @@ internal abstract class FeederWorker(FeederContext context, FeederTask task) : F
 
         Tenure.Problems[task] = problem;
         retryMilliseconds = Math.Min(2 * retryMilliseconds, RetryMillisecondsMax);
-        return [OnProblem(problem) ?? Backoff()];
+        var next = OnProblem(problem) ?? Backoff();
+        return NeedsLock(problem) ? [Write(LoginLock.Create(Context.Options.TokenKey)), next] : [next];
     }
 
     /// <returns>The call to make instead of a pause.</returns>
     private protected virtual FeederCall? OnProblem(ReplicaProblem problem) => null;
+
+    // A watch is also refused for an old token, whereas these two routines have tried a new login. A copy without users is closed
+    // anyway, and a stopped replica ignores the command, so its client nodes refuse callers by the report.
+    private bool NeedsLock(ReplicaProblem problem) => problem.NeedsLogin && task is FeederTask.Monitor or FeederTask.Switchover
+        && State is { Fault: null } and not { IsCopying: true, Users.At: 0 } && State.Users != LoginLock.Locked
+        && !Context.Options.TokenKey.IsEmpty;
 
     // When the source comes back, the work continues at once.
     private Pause Backoff()

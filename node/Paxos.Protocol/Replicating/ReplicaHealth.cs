@@ -1,3 +1,4 @@
+using Paxos.Protocol.Lifecycle;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Protocol.Replicating;
@@ -9,12 +10,35 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
     private const long LagMillisecondsMax = 10_000;
     private const int CopyRestartsMax = 2;
     private const string Reinitialize = "run 'paxosctl replica reinit' to copy the source again";
+    private const string Restore = "remove replica-of (replicaOf in a PaxosCluster) and restore a backup";
 
     /// <summary>See <see cref="FeederReport.LagMilliseconds"/>.</summary>
     public long LagMilliseconds { get; init; }
 
     /// <summary>Whether nobody has to act.</summary>
     public bool IsHealthy => Condition < ReplicaCondition.Lagging;
+
+    /// <summary>The steps that the sentence names, the most cautious first; empty where no command or setting of a replica helps.</summary>
+    internal static ReplicaAdvice[] Advise(ReplicaCondition condition, ClusterMode mode, StartDecision? start = null)
+    {
+        ReplicaAdvice[] ifLost = mode switch
+        {
+            ClusterMode.Waiting => [ReplicaAdvice.Restore],
+            _ => ModeRules.Of(mode).IsRestorable ? [ReplicaAdvice.ForcePromote] : [],
+        };
+        return condition switch
+        {
+            _ when start == StartDecision.WaitForPromotion => [ReplicaAdvice.PromoteSource, ReplicaAdvice.Restore],
+            ReplicaCondition.SourceUnreachable => [ReplicaAdvice.ReachSource, .. ifLost],
+            ReplicaCondition.SourceReplaced => [ReplicaAdvice.ReachSource, .. ifLost, ReplicaAdvice.Reinitialize],
+            ReplicaCondition.SourceIsSelf => [ReplicaAdvice.ReachSource],
+            ReplicaCondition.SourceDenied => [ReplicaAdvice.GiveLogin],
+            ReplicaCondition.SourceCompacted or ReplicaCondition.SourceRestored or ReplicaCondition.Diverged
+                when mode != ClusterMode.Copying => [ReplicaAdvice.Reinitialize, ReplicaAdvice.ForcePromote],
+            ReplicaCondition.Fenced => [ReplicaAdvice.Promote, ReplicaAdvice.UndoFence],
+            _ => [],
+        };
+    }
 
     internal static ReplicaHealth Of(FeederContext context, FeederElection election)
     {
@@ -38,12 +62,16 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
         var health = state switch
         {
             { Fault: { } fault } => Of(fault, context.Revision),
-            _ when election.Problem is { } own => Of(own, state),
-            { Stage: not ReplicaStage.Fenced } when problem is not null => Of(problem, state),
+            _ when election.Problem is { } own => Of(own, state.Mode),
+            { Stage: not ReplicaStage.Fenced } when problem is not null => Of(problem, state.Mode),
             _ => OfStage(context.Known!, lag),
         };
         return health with { LagMilliseconds = lag };
     }
+
+    /// <summary>Like the verdict, but a refused login comes before what has stopped the replication.</summary>
+    internal static ReplicaHealth OfAccess(FeederContext context, FeederElection election) =>
+        context.State.Report.Problem is { NeedsLogin: true } refusal ? Of(refusal, context.Mode) : Of(context, election);
 
     internal static string DescribeLowRevision(long revision, long needed) =>
         $"a new copy needs the source at revision {needed} or later, because a store's revision never decreases, and it is at {revision}: "
@@ -65,8 +93,20 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
                 + "folders; otherwise remove the setting");
         }
 
-        return Of(election.Problem ?? new(ReplicaCondition.NoFeeder, "the node has not read the store yet"), context.State);
+        return election.Problem is null && context.Known is not null
+            ? OfWaiting(election.Start, source)
+            : Of(election.Problem ?? new(ReplicaCondition.NoFeeder, "the node has not read the store yet"), ClusterMode.Waiting);
     }
+
+    private static ReplicaHealth OfWaiting(ReplicaStart start, string source) => start switch
+    {
+        { Problem: { } problem } => Of(problem, ClusterMode.Waiting),
+        { Decision: StartDecision.WaitForPromotion } => new(
+            ReplicaCondition.SourceUnreachable,
+            $"{source} is itself a replica, and has not been seen to follow its source {start.Upstream}. If that was this cluster, "
+            + $"run 'paxosctl replica promote --force' at {source}, or {Restore}"),
+        _ => new(ReplicaCondition.Copying, $"connecting to {source}"),
+    };
 
     private static ReplicaHealth Of(ReplicaFault fault, long revision)
     {
@@ -78,20 +118,27 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
         };
         return new(
             fault.Condition,
-            $"{finding}. The replica keeps its data at revision {revision}: {Reinitialize}, "
+            $"{finding}. The replica keeps its data at revision {revision}, and its users are frozen: {Reinitialize}, "
             + "or 'paxosctl replica promote --force' if the replica's data is the better");
     }
 
-    private static ReplicaHealth Of(ReplicaProblem problem, ReplicaState state)
+    private static ReplicaHealth Of(ReplicaProblem problem, ClusterMode mode)
     {
         var detail = problem.Detail.TrimEnd('.');
-        var ifLost = state.IsCopying ? "" : "; if the source is lost, run 'paxosctl replica promote --force'";
+        var ifLost = Advise(problem.Condition, mode) switch
+        {
+            [_, ReplicaAdvice.Restore, ..] => $"; if the source is lost, {Restore}",
+            [_, ReplicaAdvice.ForcePromote, ..] => "; if the source is lost, run 'paxosctl replica promote --force'",
+            _ => "",
+        };
+        var frozen = mode != ClusterMode.Waiting ? ". Until then, the replica's users are frozen" : "";
         return new(problem.Condition, problem.Condition switch
         {
             ReplicaCondition.SourceUnreachable => $"the source is unavailable ({detail}): check it, the network and replica-of{ifLost}",
             ReplicaCondition.SourceDenied => $"the replica has no access to its source ({detail}): check replica-ca-file, "
-                + "replica-cert-file and replica-password-file, and that the user has the role root",
-            ReplicaCondition.SourceReplaced => $"{detail}: correct replica-of, or {Reinitialize}",
+                + $"replica-cert-file and replica-password-file, and that the user has the role root{frozen}",
+            ReplicaCondition.SourceReplaced => $"{detail}: correct replica-of{ifLost}. Only if that other cluster has the data that you "
+                + $"need, {Reinitialize}",
             ReplicaCondition.SourceIsSelf => $"{detail}: set replica-of to the client URLs of another cluster",
             ReplicaCondition.NoSpace => $"the source's data does not fit, and keys can be deleted only there. The replica {detail}",
             ReplicaCondition.NoFeeder => $"nothing is replicated ({detail}): check this cluster with 'paxosctl status'",

@@ -59,7 +59,7 @@ public static class ReplicaPlans
             return state.SourceId == 0 ? NotReplica : Done;
         }
 
-        if (state.IsCopying)
+        if (!state.Rules.IsRestorable)
         {
             return new(null, "the copy is incomplete, so not even --force promotes it: wait for it, or restore from a backup");
         }

@@ -40,9 +40,11 @@ internal sealed class Switchover : FeederWorker
             ReplicaStage.Fencing => Fence(),
             ReplicaStage.Fenced => WatchUsers(),
             ReplicaStage.Unfencing => Unfence(),
-            ReplicaStage.Copying => [Wait(IdleMilliseconds)],
-            _ => Tenure.MayFollow ? Poll() : [Wait(IdleMilliseconds, () => Tenure.MayFollow)],
+            _ => MayPoll() ? Poll() : [Wait(IdleMilliseconds, MayPoll)],
         };
+
+        // Users are taken only from the cluster with which the copy has begun.
+        bool MayPoll() => Tenure.MayFollow && State.SourceId != 0;
     }
 
     private protected override FeederCall? OnProblem(ReplicaProblem problem) => (IsObsolete, State.Stage, problem.Condition) switch
@@ -60,7 +62,10 @@ internal sealed class Switchover : FeederWorker
     {
         var startedAt = Context.Now;
         var target = Tenure.Probe!.Revision;
-        foreach (var call in CopyMetadata().Concat(metadata.CopyCompaction()))
+        var calls = State.Stage == ReplicaStage.Copying
+            ? metadata.CopyUsers(needsPasswords: false)
+            : CopyMetadata().Concat(metadata.CopyCompaction());
+        foreach (var call in calls)
         {
             yield return call;
         }

@@ -184,6 +184,9 @@ public sealed partial class Learner : AdoptingNode
         }
     }
 
+    /// <summary>The cluster's mode by this learner's state. Only client nodes know whether a blank cluster waits for a source.</summary>
+    internal Store.ClusterMode Mode => restore.Mode;
+
     /// <summary>The frozen views that it holds.</summary>
     internal IEnumerable<Store.Engine.StoreView> Views => clients.Responder.Views;
 

@@ -43,6 +43,9 @@ public sealed record AccessTable
     /// <summary>The approximate size of users and roles.</summary>
     internal long Bytes { get; private init; }
 
+    /// <summary>Whether authentication is enabled without a user root, as at a standby whose source has locked it out.</summary>
+    internal bool LacksRoot => State.IsEnabled && Users.GetValueOrDefault(Root) is not { IsRoot: true };
+
     internal AccessTable With(User user) =>
         this with { Users = Users.SetItem(user.Name, user), Bytes = Bytes + user.Bytes - (Users.GetValueOrDefault(user.Name)?.Bytes ?? 0) };
 

@@ -58,13 +58,17 @@ public sealed record ReplicaState
     public bool IsInitial => Sequence == 0;
 
     /// <summary>Whether applications' writes are refused.</summary>
-    public bool IsReplica => Stage != ReplicaStage.Primary;
+    public bool IsReplica => Mode != ClusterMode.Primary;
 
     /// <summary>Whether the initial copy is incomplete, so that no keys are served.</summary>
-    public bool IsCopying => Stage is ReplicaStage.Copying or ReplicaStage.Replaying;
+    public bool IsCopying => Mode == ClusterMode.Copying;
 
     /// <summary>Whether the source must stay fenced by <see cref="Term"/>.</summary>
     public bool HoldsFence => Stage is ReplicaStage.Fencing or ReplicaStage.Fenced;
+
+    internal ClusterMode Mode => ModeRules.ModeOf(this);
+
+    internal ModeRules Rules => ModeRules.Of(Mode);
 }
 
 /// <summary>The steps of a replica's life. The numeric values are serialized, and are those of <c>replica.proto</c>.</summary>
@@ -116,7 +120,17 @@ public sealed record ReplicaFault(ReplicaCondition Condition, long Revision);
 
 /// <summary>A failure that ends with its cause.</summary>
 /// <param name="Detail">It never contains keys or values.</param>
-public sealed record ReplicaProblem(ReplicaCondition Condition, string Detail);
+public sealed record ReplicaProblem(ReplicaCondition Condition, string Detail)
+{
+    // The text carries this, because nodes of 0.6.0 cannot decode another condition.
+    private const string LoginPrefix = "a login is required by ";
+
+    /// <summary>Whether the source has authentication enabled, and has refused the replica.</summary>
+    internal bool NeedsLogin => Condition == ReplicaCondition.SourceDenied && Detail.StartsWith(LoginPrefix, StringComparison.Ordinal);
+
+    /// <param name="detail">The source's URL, and what it said.</param>
+    internal static ReplicaProblem LoginRequired(string detail) => new(ReplicaCondition.SourceDenied, LoginPrefix + detail);
+}
 
 /// <summary>
 /// What the feeder knows and the store does not. It is replicated, so that all client nodes show it and the next feeder starts from it.

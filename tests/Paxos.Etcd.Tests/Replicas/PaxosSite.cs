@@ -50,6 +50,12 @@ internal sealed class PaxosSite : Site
         Variables["PAXOS_REPLICA_PASSWORD_FILE"] = $"{Folder}/password";
     }
 
+    public void SetInitialRoot(string password)
+    {
+        File.WriteAllText($"{Folder}/root", $"\uFEFF{password}\r\n");
+        Variables["PAXOS_INITIAL_ROOT_PASSWORD_FILE"] = $"{Folder}/root";
+    }
+
     public Task StartAsync()
     {
         Cluster.StartMissing();

@@ -69,6 +69,9 @@ internal abstract class Site : IAsyncDisposable
 
     public Task UntilSucceedsAsync(string line) => UntilAsync(line, "succeeds", outcome => outcome.ExitCode == 0);
 
+    public Task UntilRefusesAsync(string line, string pattern) =>
+        UntilAsync(line, $"says '{pattern}'", outcome => outcome.ExitCode != 0 && Regex.IsMatch(outcome.Error, pattern));
+
     /// <summary>Waits for a state of the replication, and returns the status.</summary>
     public async Task<JsonNode> UntilStateAsync(string state)
     {

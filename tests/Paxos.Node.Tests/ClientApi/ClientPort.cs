@@ -11,10 +11,13 @@ using Paxos.Node.ClientApi.OwnApi;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.EventLoop;
+using Paxos.Node.FlowControl;
 using Paxos.Node.Network.Connections;
 using Paxos.Node.Protos;
 using Paxos.Node.Settings.Memory;
+using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Logging;
+using Paxos.Node.Tests.Observability.Pages;
 using Paxos.Protocol;
 using Paxos.Protocol.Messages;
 
@@ -33,7 +36,7 @@ internal sealed class ClientPort : IAsyncDisposable
         Address = app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.Single();
         channel = GrpcChannel.ForAddress(Address);
         Store = new Store.StoreClient(channel);
-        role = new FakeClientRole(app.Services.GetRequiredService<Inbox>(), Requests, request => [answer(request)]);
+        role = new FakeClientRole(app.Services, request => [answer(request)]);
     }
 
     public string Address { get; }
@@ -41,6 +44,8 @@ internal sealed class ClientPort : IAsyncDisposable
     public Store.StoreClient Store { get; }
 
     public ClientRequests Requests => app.Services.GetRequiredService<ClientRequests>();
+
+    public NodeGate Node => app.Services.GetRequiredService<NodeGate>();
 
     public ResponseLog Responses => app.Services.GetRequiredService<ResponseLog>();
 
@@ -57,9 +62,9 @@ internal sealed class ClientPort : IAsyncDisposable
         builder.Services.AddGrpc(grpc => grpc.MaxReceiveMessageSize = NodePorts.RequestBytesMax);
         builder.Services.AddSingleton(new Inbox(Inbox.EnvelopesMax, Inbox.BytesMax));
         builder.Services.AddSingleton(TimeProvider.System);
-        builder.Services.AddSingleton(provider => new ClientRequests(
-            provider.GetRequiredService<Inbox>(), new NodeId("c1", Role.Client), TimeProvider.System));
-        builder.Services.AddSingleton<ResponseLog>().AddSingleton<KnownAccess>().AddSingleton<AuditLog>().AddSingleton<CallAudit>();
+        RequestStages.Register(builder.Services, "c1");
+        builder.Services.AddSingleton<INodeStatusSource>(new FakeStatusSource(StatusSamples.Everything));
+        builder.Services.AddSingleton<WriteGate>().AddSingleton<KnownAccess>().AddSingleton<AuditLog>().AddSingleton<CallAudit>();
         builder.Services.AddSingleton(MemoryShares.For(new MemoryLimit(256 << 20, MemorySource.Setting), [Role.Client]));
         builder.Services.AddSingleton<ResponseBudget>();
         builder.Services.AddSingleton<LogThrottle>();
@@ -71,6 +76,10 @@ internal sealed class ClientPort : IAsyncDisposable
         await app.StartAsync();
         return new ClientPort(app, answer);
     }
+
+    public void SetHealth(ClusterHealth health) =>
+        ((FakeStatusSource)app.Services.GetRequiredService<INodeStatusSource>()).Current =
+            StatusSamples.Everything with { Service = health };
 
     public async ValueTask DisposeAsync()
     {

@@ -45,7 +45,7 @@ public sealed class ClientRequestsTests
     [Fact]
     public async Task A_node_that_has_not_joined_rejects_requests_at_once()
     {
-        var requests = new ClientRequests(inbox, Client, TimeProvider.System);
+        var requests = TestRequests.Create(inbox, TimeProvider.System, isOpen: false);
 
         var reply = await SendAsync(requests);
 
@@ -88,12 +88,7 @@ public sealed class ClientRequestsTests
         Assert.Equal(ClientResponseKind.ResultUnknown, (await watching).Kind);
     }
 
-    private static ClientRequests Open(Inbox inbox)
-    {
-        var requests = new ClientRequests(inbox, Client, TimeProvider.System);
-        requests.Open();
-        return requests;
-    }
+    private static ClientRequests Open(Inbox inbox) => TestRequests.Create(inbox, TimeProvider.System);
 
     private static Task<ClientResponse> SendAsync(ClientRequests requests, CancellationToken cancellationToken = default) =>
         requests.SendAsync(new byte[] { 1 }, RequestKind.Write, TimeSpan.FromSeconds(1), Requester.Node, cancellationToken);

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.DependencyInjection;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.EventLoop;
 using Paxos.Protocol;
@@ -11,9 +12,11 @@ internal sealed class FakeClientRole : IDisposable
     private readonly CancellationTokenSource stopping = new();
     private readonly Thread thread;
 
-    public FakeClientRole(Inbox inbox, ClientRequests requests, Func<ClientRequest, IEnumerable<ClientResponse>> respond)
+    public FakeClientRole(IServiceProvider services, Func<ClientRequest, IEnumerable<ClientResponse>> respond)
     {
-        requests.Open();
+        var inbox = services.GetRequiredService<Inbox>();
+        var requests = services.GetRequiredService<ClientRequests>();
+        services.GetRequiredService<NodeGate>().Observe(isReady: true);
         thread = new Thread(() => Run(inbox, requests, respond)) { IsBackground = true };
         thread.Start();
     }

@@ -7,7 +7,6 @@ using Paxos.Node.ClientApi.Reconfiguring;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.EventLoop;
 using Paxos.Node.FlowControl.Scheduling;
-using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Metering;
 using Paxos.Node.Tests.ClientApi.Etcd;
 using Paxos.Node.Tests.Observability.Pages;
@@ -41,14 +40,11 @@ public sealed class SlowClusterLimitsTests
     [Fact]
     public void The_first_writes_get_the_time_of_a_slow_cluster_if_it_serves()
     {
-        requests.Health = ClusterHealth.Starting;
-        Assert.Equal(0, requests.WriteAllowance.TotalSeconds);
-
-        requests.Health = new(ClusterHealthState.Serves, MayFail: 1, "serves");
-        Assert.Equal((12, 0), (requests.WriteAllowance.TotalSeconds, requests.Allowance.TotalSeconds));
+        Assert.Equal(0, (requests.Timeouts with { IsRoleReady = false }).AllowanceFor(RequestKind.Write).TotalSeconds);
+        Assert.Equal((12, 0), (requests.Timeouts.AllowanceFor(RequestKind.Write).TotalSeconds, requests.Timeouts.Allowance.TotalSeconds));
 
         Write(TimeSpan.FromMilliseconds(5));
-        Assert.Equal(0, requests.WriteAllowance.TotalSeconds);
+        Assert.Equal(0, requests.Timeouts.AllowanceFor(RequestKind.Write).TotalSeconds);
     }
 
     [Fact]
@@ -98,7 +94,7 @@ public sealed class SlowClusterLimitsTests
     {
         Write(TimeSpan.FromMilliseconds(writeMilliseconds));
 
-        Assert.Equal(drainSeconds, requests.DrainTimeout.TotalSeconds);
+        Assert.Equal(drainSeconds, requests.Timeouts.Drain.TotalSeconds);
     }
 
     [Theory]
@@ -141,15 +137,10 @@ public sealed class SlowClusterLimitsTests
 
     private static HttpCallContext Call(DateTime deadline) => new(new DefaultHttpContext(), deadline);
 
-    private ClientRequests Open(TimeSpan electionTimeout)
-    {
-        var opened = new ClientRequests(inbox, new NodeId("c1", Role.Client), clock) { ElectionTimeout = electionTimeout };
-        opened.Open();
-        return opened;
-    }
+    private ClientRequests Open(TimeSpan electionTimeout) => TestRequests.Create(inbox, clock, electionTimeout: electionTimeout);
 
     private double LimitOfCall(DateTime deadline) =>
-        new StoreGateway(requests, new ResponseLog(), access: null!, audit: null!, clock, EtcdStatus.Conventions)
+        new StoreGateway(new(null!, null!, null!, null!, requests, null!, null!), status: null!, clock, EtcdStatus.Conventions)
             .DeadlineOf(Call(deadline)).TotalSeconds;
 
     private void Write(TimeSpan time, int count = 1)

@@ -133,12 +133,15 @@ public sealed class StoreServiceTests
             return Written(request);
         });
 
+        // With a leader, the first write would get the time of a slow cluster.
+        port.Node.Observe(isReady: false);
+
         await port.Store.AppendAsync(new AppendRequest());
         await port.Store.AppendAsync(new AppendRequest(), deadline: DateTime.UtcNow.AddSeconds(5));
         await port.Store.AppendAsync(new AppendRequest(), deadline: DateTime.UtcNow.AddHours(1));
 
         Assert.Equal(5_000, deadlines[0]);
-        Assert.InRange(deadlines[1], 1, 5_000 - (long)StoreGateway.ResponseMargin.TotalMilliseconds);
+        Assert.InRange(deadlines[1], 1, 5_000 - (long)RequestTimeouts.ResponseMargin.TotalMilliseconds);
         Assert.Equal(7_000, deadlines[2]);
     }
 
@@ -151,7 +154,7 @@ public sealed class StoreServiceTests
         const string Sentence = "does not serve: no majority, 1 of 3 acceptors, 2 needed; start acceptor1 or acceptor2";
         await using var port = await ClientPort.StartAsync(
             request => new ClientResponse(request.RequestId, kind, default, "no leader is known"));
-        port.Requests.Health = new ClusterHealth(ClusterHealthState.DoesNotServe, 0, Sentence);
+        port.SetHealth(new ClusterHealth(ClusterHealthState.DoesNotServe, 0, Sentence));
 
         var failure = await Assert.ThrowsAsync<RpcException>(async () => await port.Store.AppendAsync(new AppendRequest()));
 
@@ -164,7 +167,7 @@ public sealed class StoreServiceTests
     {
         await using var port = await ClientPort.StartAsync(
             request => new ClientResponse(request.RequestId, ClientResponseKind.Unavailable, default, "this node is shutting down"));
-        port.Requests.Health = new ClusterHealth(ClusterHealthState.Serves, 1, "serves, and 1 may fail");
+        port.SetHealth(new ClusterHealth(ClusterHealthState.Serves, 1, "serves, and 1 may fail"));
 
         var failure = await Assert.ThrowsAsync<RpcException>(async () => await port.Store.AppendAsync(new AppendRequest()));
 

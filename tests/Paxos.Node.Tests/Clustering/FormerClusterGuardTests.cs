@@ -1,12 +1,10 @@
 using Microsoft.Extensions.Logging.Abstractions;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.Clustering;
-using Paxos.Node.EventLoop;
 using Paxos.Node.Network.Peers;
 using Paxos.Node.Protos;
 using Paxos.Node.Settings;
 using Paxos.Node.Tests.Disk;
-using Paxos.Protocol;
 
 namespace Paxos.Node.Tests.Clustering;
 
@@ -52,8 +50,7 @@ public sealed class FormerClusterGuardTests
             "--listen-address", "0.0.0.0", "--advertise-address", "n1",
         ];
         var options = NodeOptionsReader.Read(settings, new Dictionary<string, string>(), out _)!;
-        var requests = new ClientRequests(new Inbox(Inbox.EnvelopesMax, Inbox.BytesMax), new NodeId("n1", Role.Client), clock);
-        var guard = new FormerClusterGuard(options, former, requests, clock, NullLogger<FormerClusterGuard>.Instance);
+        var guard = new FormerClusterGuard(options, former, new NodeGate(clock), clock, NullLogger<FormerClusterGuard>.Instance);
         guard.Prepare(wasEmpty: true);
 
         await clock.RunUntilAsync(Task.WhenAny(guard.RunAsync(limit.Token), guard.Cleared), within: TimeSpan.FromMilliseconds(100));

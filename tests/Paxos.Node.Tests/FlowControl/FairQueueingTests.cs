@@ -3,6 +3,7 @@ using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.EventLoop;
 using Paxos.Node.FlowControl.Scheduling;
 using Paxos.Node.Network.Connections;
+using Paxos.Node.Tests.ClientApi;
 using Paxos.Protocol;
 using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Messages;
@@ -23,8 +24,7 @@ public sealed class FairQueueingTests
 
     public FairQueueingTests()
     {
-        requests = new ClientRequests(inbox, new NodeId("c1", Role.Client), clock);
-        requests.Open();
+        requests = TestRequests.Create(inbox, clock);
     }
 
     [Theory]

@@ -34,13 +34,7 @@ public sealed class PageAccessTests : IAsyncLifetime, IDisposable
 
     public async Task InitializeAsync()
     {
-        node = NodeRun.Start(new(
-            NodeUnderTest.Path,
-            [
-                "etcd", $"--data-dir={folder.Sub("data")}", "--bcrypt-cost=4", $"--listen-client-urls={clientUrl}",
-                $"--advertise-client-urls={clientUrl}", $"--listen-metrics-urls={metricsUrl}", $"--listen-peer-urls={peerUrl}",
-                $"--initial-advertise-peer-urls={peerUrl}", $"--initial-cluster=default={peerUrl}",
-            ]));
+        Start();
         await Wait.UntilAsync("the node serves", async () => (await RunAsync("get", "key")).ExitCode == 0);
     }
 
@@ -91,7 +85,37 @@ public sealed class PageAccessTests : IAsyncLifetime, IDisposable
         await AssertStreamsEndAsync(Basic("guest"), () => AsRootAsync("user", "delete", "guest"));
     }
 
+    [Theory]
+    [Trait("Rule", "U4")]
+    [InlineData("PAXOS_REPLICA_OF", "source's users", "Auth.AuthStatus Auth.Authenticate Replica.Exchange Replica.GetStatus")]
+    [InlineData("PAXOS_RESTORE_FROM", "does not exist", "")]
+    public async Task A_cluster_that_waits_serves_only_probes_and_says_why(string setting, string reason, string unrefused)
+    {
+        await DisposeAsync();
+        node.Dispose();
+        Directory.Delete(folder.Sub("data"), recursive: true);
+
+        Start(setting == "PAXOS_REPLICA_OF" ? $"{setting}=http://127.0.0.1:{FreePorts.Take()}" : $"{setting}={folder.Sub("absent")}");
+
+        await Wait.UntilAsync(
+            "the status is refused", async () => (await RunAsync("status")).Error.Contains(reason, StringComparison.Ordinal));
+        using var channel = GrpcChannel.ForAddress(clientUrl);
+        Assert.Equal(unrefused, string.Join(' ', await AllMethods.FindUnrefusedAsync(channel, [], reason)));
+        Assert.Empty((await FindServedAsync(clientUrl, "")).Concat(await FindServedAsync(metricsUrl, "")).Except([.. Probes, "/healthz"]));
+        using var page = await SendAsync(clientUrl, "/view-logs", "");
+        Assert.Contains(reason, await page.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+    }
+
     private static string Basic(string user) => $"Basic {Convert.ToBase64String(Encoding.UTF8.GetBytes($"{user}:{Password}"))}";
+
+    private void Start(params string[] variables) => node = NodeRun.Start(new(
+        "env",
+        [
+            .. variables, NodeUnderTest.Path,
+            "etcd", $"--data-dir={folder.Sub("data")}", "--bcrypt-cost=4", $"--listen-client-urls={clientUrl}",
+            $"--advertise-client-urls={clientUrl}", $"--listen-metrics-urls={metricsUrl}", $"--listen-peer-urls={peerUrl}",
+            $"--initial-advertise-peer-urls={peerUrl}", $"--initial-cluster=default={peerUrl}",
+        ]));
 
     private async Task AssertStreamsEndAsync(string authorization, Func<Task> revoke)
     {
@@ -108,7 +132,10 @@ public sealed class PageAccessTests : IAsyncLifetime, IDisposable
         }
     }
 
-    private async Task AssertServedAsync(string url, string authorization, string[] expected)
+    private async Task AssertServedAsync(string url, string authorization, string[] expected) =>
+        Assert.Equal(string.Join(' ', expected.Order()), string.Join(' ', (await FindServedAsync(url, authorization)).Order()));
+
+    private async Task<List<string>> FindServedAsync(string url, string authorization)
     {
         var served = new List<string>();
         foreach (var pattern in RouteRules.ByPattern.Keys)
@@ -121,7 +148,7 @@ public sealed class PageAccessTests : IAsyncLifetime, IDisposable
             }
         }
 
-        Assert.Equal(string.Join(' ', expected.Order()), string.Join(' ', served.Order()));
+        return served;
     }
 
     private async Task<HttpResponseMessage> SendAsync(string url, string path, string authorization)

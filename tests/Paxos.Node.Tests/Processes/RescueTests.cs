@@ -69,8 +69,10 @@ public sealed class RescueTests(ITestOutputHelper output)
 
         await old["client1"].KillAsync();
         old["client1"].Start();
-        await old.UntilAsync("a stranger's plan", async () => (await PlanAsync(old)).Contains("--from learner1"));
-        await RunAsync(old, 1, "could not verify root", begin + "2");
+        string[] asStranger = ["--endpoints", old.Clients[0].Endpoint];
+        await old.UntilAsync("a stranger's plan is refused", async () =>
+            (await CommandLine.RunAsync([.. asStranger, "rescue", "plan"])).Error.Contains("etcdserver: no leader"));
+        Assert.NotEqual(0, (await CommandLine.RunAsync([.. asStranger, .. (begin + "2").Split(' ')])).ExitCode);
         Assert.False(File.Exists(file + "2"));
     }
 

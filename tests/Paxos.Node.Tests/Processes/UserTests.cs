@@ -1,7 +1,4 @@
-using System.Reflection;
 using System.Text;
-using Google.Protobuf;
-using Google.Protobuf.Reflection;
 using Grpc.Core;
 using Grpc.Net.Client;
 using Paxos.Node.ClientApi.Guarding;
@@ -11,6 +8,7 @@ using Paxos.Node.Tests.ClientApi.Users;
 using Paxos.Processes;
 using static Paxos.Node.Tests.ClientApi.Etcd.EtcdPort;
 using static Paxos.Node.Tests.ClientApi.Users.SampleUsers;
+using static Paxos.Node.Tests.Processes.AllMethods;
 
 namespace Paxos.Node.Tests.Processes;
 
@@ -18,18 +16,6 @@ namespace Paxos.Node.Tests.Processes;
 [Trait("Area", "node")]
 public sealed class UserTests
 {
-    private static readonly Marshaller<byte[]> Raw = new(bytes => bytes, bytes => bytes);
-
-    // Every service that the program has, so that a new one is tried without being named here.
-    private static readonly MethodDescriptor[] Methods =
-    [
-        .. typeof(KV).Assembly.GetTypes()
-            .Select(type => type.GetProperty("Descriptor", BindingFlags.Public | BindingFlags.Static)?.GetValue(null))
-            .OfType<ServiceDescriptor>()
-            .Where(service => service.Name is not ("Peer" or "Admin" or "RescueSource" or "Reports"))
-            .SelectMany(service => service.Methods),
-    ];
-
     [Fact]
     public void Every_method_has_a_rule_and_every_rule_a_method() => Assert.Equal(
         Methods.Select(method => $"/{method.Service.FullName}/{method.Name}").Order(),
@@ -257,49 +243,4 @@ public sealed class UserTests
 
     private static GrpcChannel Connect(ProcessCluster cluster, int client) =>
         GrpcChannel.ForAddress($"http://{cluster.Clients[client].Endpoint}");
-
-    private static async Task<string[]> FindUnrefusedAsync(GrpcChannel channel, Metadata caller, string refusal)
-    {
-        // Calls that need a quorum come first: the others pass at a node that knows of no users while its learner is slow.
-        var found = new List<string>();
-        foreach (var method in Methods.OrderBy(method => method.Name != "MemberAdd"))
-        {
-            if (!(await CallAsync(channel, method, caller)).EndsWith(refusal, StringComparison.Ordinal))
-            {
-                found.Add($"{method.Service.Name}.{method.Name}");
-            }
-        }
-
-        return [.. found.Order(StringComparer.Ordinal)];
-    }
-
-    // On the wire every kind of method takes one request and gives a first response in the same way.
-    private static async Task<string> CallAsync(GrpcChannel channel, MethodDescriptor method, Metadata caller)
-    {
-        using var call = channel.CreateCallInvoker().AsyncServerStreamingCall(
-            new Method<byte[], byte[]>(MethodType.ServerStreaming, method.Service.FullName, method.Name, Raw, Raw),
-            host: null,
-            new CallOptions(caller, DateTime.UtcNow + ProcessCluster.Timeout),
-            WithKeys(method.InputType).ToByteArray());
-        try
-        {
-            await call.ResponseStream.MoveNext();
-            return method.Name == "Watch" ? WatchResponse.Parser.ParseFrom(call.ResponseStream.Current).CancelReason : "answered";
-        }
-        catch (RpcException failure)
-        {
-            return failure.Status.Detail;
-        }
-    }
-
-    private static IMessage WithKeys(MessageDescriptor type)
-    {
-        var message = type.Parser.ParseFrom(ByteString.Empty);
-        foreach (var field in type.Fields.InFieldNumberOrder().Where(field => field.Name is "key" or "leader" or "create_request"))
-        {
-            field.Accessor.SetValue(message, field.FieldType == FieldType.Message ? WithKeys(field.MessageType) : ByteString.CopyFrom(1));
-        }
-
-        return message;
-    }
 }

@@ -8,7 +8,7 @@ public sealed class ReplicaGateTests
     [Trait("Rule", "Y4")]
     public async Task A_read_is_not_released_by_a_round_that_began_before_it()
     {
-        var gate = new ReplicaGate(hasSource: true);
+        var gate = new ReplicaGate();
         var caughtUp = new TaskCompletionSource<string?>();
         var early = gate.WaitToReadAsync(Timeout.InfiniteTimeSpan, CancellationToken.None);
         var round = gate.ServeRoundAsync(() => caughtUp.Task, CancellationToken.None);

@@ -1,10 +1,13 @@
+using Paxos.Backup.Origins;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
+using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.Disk;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
 using Paxos.Protocol;
+using Paxos.Protocol.Lifecycle;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Roles;
 using Paxos.Protocol.Store.Engine;
@@ -16,22 +19,31 @@ namespace Paxos.Node.Backup.Restore;
 /// <c>restore-from</c>.
 /// </summary>
 internal sealed partial class RestoreLoader(
-    NodeOptions options, Inbox inbox, RoleReader reader, SystemdNotifier systemd, TimeProvider time, ILogger<RestoreLoader> logger)
-    : IHostMessageHandler, IStatusContributor
+    NodeOptions options,
+    Inbox inbox,
+    RoleReader reader,
+    NodeGate node,
+    SystemdNotifier systemd,
+    TimeProvider time,
+    ILogger<RestoreLoader> logger) : IHostMessageHandler, IStatusContributor
 {
+    private const string HoldReason = "this node is loading restored data";
+
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan ReportInterval = TimeSpan.FromSeconds(2);
 
     private volatile string? progress;
     private volatile DataFolderException? fatalError;
     private volatile bool wasLoadRequested;
+    private volatile StartWaitException? wait;
     private string? lastFailure;
     private long reportedAt;
 
     /// <summary>Null unless the data folder is from a restore of etcd.</summary>
     public RestoredFolder? Folder { get; private set; }
 
-    public bool HasSource => Folder is not null || options.RestoreFrom is not null;
+    public bool HasSource => Folder is not null
+        || StartRule.Restores(options.RestoreFrom?.Setting ?? RestoreSetting.None, hasSource: options.Replica.Urls.Count > 0);
 
     /// <exception cref="DataFolderException">The data folder is a restored one that cannot be loaded.</exception>
     public void OpenFolder()
@@ -44,6 +56,16 @@ internal sealed partial class RestoreLoader(
                 $"{options.Data} was written by 'etcdutl snapshot restore', "
                 + $"and restore-from is {source.Access.Location}. Only one restore source is allowed: "
                 + "unset restore-from, or start with an empty data folder.");
+        }
+
+        // Another member's learner could serve sooner, but the cluster may not have started from this folder.
+        if (Folder is not null)
+        {
+            node.Hold(HoldReason);
+        }
+        else if (!HasSource && options.RestoreFrom is { IsOptional: false })
+        {
+            LogWarning("restore-from is ignored, because replica-of is set. To restore, remove replica-of from all nodes.");
         }
     }
 
@@ -60,7 +82,8 @@ internal sealed partial class RestoreLoader(
         return true;
     }
 
-    public NodeStatus AddTo(NodeStatus status) => progress is { } text ? status with { Reason = text } : status;
+    public NodeStatus AddTo(NodeStatus status) =>
+        status with { Reason = progress ?? status.Reason, Start = status.Ready ? null : wait?.Decision.ToString() };
 
     /// <summary>Completes when the restored store is durable, or immediately if there is no restore source.</summary>
     /// <exception cref="DataFolderException">The cluster was not restored from this folder.</exception>
@@ -82,6 +105,7 @@ internal sealed partial class RestoreLoader(
             var movedTo = (fatalError ?? await ReadAsync(learner => folder.Check(learner.Store), cancellationToken)) is { } mismatch
                 ? throw mismatch
                 : folder.MoveAside();
+            node.Release(HoldReason);
             LogLoaded(folder.KeyCount, folder.Revision, movedTo);
         }
         else if (!wasLoadRequested && !options.RestoreFrom!.IsOptional)
@@ -95,6 +119,12 @@ internal sealed partial class RestoreLoader(
 
     private Message Load(LoadOrigin request)
     {
+        // Finding that out takes a whole restore, and both ways on need a restart.
+        if (wait is { Decision: StartDecision.WaitAsFormerStandby } && request.Decided is null)
+        {
+            return new OriginNotLoaded(wait.Message);
+        }
+
         try
         {
             var work = new WorkProgress(Report);
@@ -103,6 +133,7 @@ internal sealed partial class RestoreLoader(
 
             // Finishes writing the large values that were moved to disk during the load.
             request.Spill?.Finish();
+            wait = null;
             return loaded;
         }
         catch (DataFolderException failure)
@@ -112,6 +143,7 @@ internal sealed partial class RestoreLoader(
         }
         catch (Exception failure) when (failure is BackupException or ValueWriteException or DiskException)
         {
+            wait = failure as StartWaitException;
             if (Interlocked.Exchange(ref lastFailure, failure.Message) != failure.Message)
             {
                 LogFailed(failure.Message);
@@ -143,7 +175,7 @@ internal sealed partial class RestoreLoader(
     [LoggerMessage(3217, LogLevel.Information, "The cluster has the {Keys} restored keys of revision {Revision}. {Folder} may be deleted.")]
     private partial void LogLoaded(int keys, long revision, string folder);
 
-    [LoggerMessage(3222, LogLevel.Error, "The restore source cannot be loaded. The node serves nothing, and retries: {Reason}")]
+    [LoggerMessage(3222, LogLevel.Error, "The restore source cannot be loaded. The node serves nothing, and waits: {Reason}")]
     private partial void LogFailed(string reason);
 
     [LoggerMessage(3223, LogLevel.Warning, "{Warning}")]

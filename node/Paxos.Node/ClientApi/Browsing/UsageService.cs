@@ -40,7 +40,9 @@ internal sealed class UsageService(
             caller, new GetUserOperation(caller.User), RequestKind.LinearizableRead, context.CancellationToken))
             .Names.Contains(AccessTable.Root);
         var (responses, unreachable) = await members.CallAllAsync(
-            member => member.Roles.Contains("client"), store.Traffic.ReadTop, (node, options) => node.GetNodeTopAsync(request, options));
+            member => member.Roles.Contains("client"),
+            store.Recorder.Traffic.ReadTop,
+            (node, options) => node.GetNodeTopAsync(request, options));
         var top = TopSummary.Of([.. responses.Select(response => response.Response)], isRoot ? null : caller.User);
         top.Missing.Add(unreachable);
         return top;

@@ -13,14 +13,11 @@ namespace Paxos.Node.ClientApi.Etcd;
 
 /// <summary>Runs store operations for the etcd services, with etcd's gRPC error codes and response headers. Thread-safe.</summary>
 internal sealed class EtcdStore(
-    ClientRequests requests,
-    ResponseLog responses,
-    KnownAccess access,
-    CallAudit audit,
+    RequestStages stages,
     INodeStatusSource nodeStatus,
     LeaderRequirement leaderRequirement,
     NodeOptions options,
-    TimeProvider timeProvider) : StoreGateway(requests, responses, access, audit, timeProvider, EtcdStatus.Conventions)
+    TimeProvider timeProvider) : StoreGateway(stages, nodeStatus, timeProvider, EtcdStatus.Conventions)
 {
     /// <summary>One heartbeat interval: no node has fresher knowledge of the leader than that.</summary>
     private static readonly TimeSpan RecentPutWindow = TimeSpan.FromMilliseconds(100);
@@ -46,7 +43,7 @@ internal sealed class EtcdStore(
         get
         {
             // Cached, because the node status changes a few times a second, while thousands of headers a second need it.
-            var current = nodeStatus.Current;
+            var current = StatusSource.Current;
             var last = Volatile.Read(ref cachedCluster);
             if (last is null || !ReferenceEquals(last.Status, current))
             {
@@ -63,12 +60,12 @@ internal sealed class EtcdStore(
 
     /// <summary>The members older than a version, including those that are down, because they read the log when they return.</summary>
     public IEnumerable<ClusterMember> FindOlderMembers(Version version) =>
-        nodeStatus.Current.Members.Where(member => ProgramVersion.IsOlder(member.Version, version));
+        StatusSource.Current.Members.Where(member => ProgramVersion.IsOlder(member.Version, version));
 
     /// <summary>The quotas that a caller may see. Empty if the learner predates quotas.</summary>
     /// <exception cref="RpcException">The store does not respond, or refuses the caller.</exception>
     public async Task<IReadOnlyList<QuotaUse>> ReadQuotasAsync(Credentials credentials, CancellationToken cancellationToken) =>
-        await TryRunAsync(credentials, new QuotasOperation(), RequestKind.LinearizableRead, DeadlineMaximum, cancellationToken)
+        await TryRunAsync(credentials, new QuotasOperation(), RequestKind.LinearizableRead, RequestTimeouts.Maximum, cancellationToken)
             is not FailedResult { Error: StoreError.Malformed } and var result ? Cast<QuotasResult>(result).Quotas : [];
 
     protected override void CheckCaller(ServerCallContext context) => leaderRequirement.Check(context);

@@ -12,7 +12,7 @@ namespace Paxos.Node.ClientApi.Guarding;
 
 /// <summary>Authorizes every call on a client port by its method's entry in <see cref="CallRules"/>, before the request is read.</summary>
 internal sealed class CallGuard(
-    StoreGateway store, ClientRequests requests, KnownAccess authState, CallAudit audit, SlowCallLog slowCalls, NodeOptions options)
+    StoreGateway store, NodeGate node, KnownAccess authState, CallAudit audit, SlowCallLog slowCalls, NodeOptions options)
 {
     /// <summary>
     /// A request header that marks a call let through without authentication, because this node believes that auth is disabled. If the call
@@ -24,6 +24,8 @@ internal sealed class CallGuard(
 
     /// <summary>Short, because tools wait only a second or two for a node's status.</summary>
     private static readonly TimeSpan QuickCheckTimeout = TimeSpan.FromMilliseconds(300);
+
+    private bool IsClosed => store.FindModeRefusal(isAccessCheck: false) is not null;
 
     /// <summary>Middleware for gRPC. The peer port has rules of its own.</summary>
     public Task InvokeAsync(HttpContext http, RequestDelegate next)
@@ -63,6 +65,16 @@ internal sealed class CallGuard(
         }
 
         var credentials = Credentials.Of(http);
+        if (rule is CallRule.ByStore or CallRule.Root && IsClosed)
+        {
+            await store.AdmitAsync(credentials, isAccessCheck: false, FindDeadline(http), http.RequestAborted);
+        }
+
+        if (rule == CallRule.ByStore)
+        {
+            return;
+        }
+
         var check = new AuthorizeOperation(rule == CallRule.UserWithoutQuorum ? Right.AnyUser : Right.Root);
         var result = rule == CallRule.Root
             ? await store.AuthorizeAsync(credentials, check, RequestKind.LinearizableRead, FindDeadline(http), http.RequestAborted)
@@ -84,9 +96,10 @@ internal sealed class CallGuard(
         }
     }
 
-    // ByStore methods need no check here, because the learner authorizes each of their operations when it runs them.
+    // Once the rights are known, ByStore methods need no check here: the learner authorizes each of their operations.
     private bool IsExempt(IMethod method) => (options.ListsMembersToAnybody && method.FullName == MemberList)
-        || (CallRules.ByMethod.TryGetValue(method.FullName, out var rule) && rule is CallRule.Anybody or CallRule.ByStore);
+        || (CallRules.ByMethod.TryGetValue(method.FullName, out var rule)
+            && (rule is CallRule.Anybody or CallRule.ByService || (rule == CallRule.ByStore && !IsClosed)));
 
     // The status keeps etcd's text, by which clients know that they must log in.
     private RpcException RefuseMemberListWithHint(Credentials credentials, Status refusal)
@@ -100,29 +113,34 @@ internal sealed class CallGuard(
     // gRPC parses grpc-timeout only later, in the handler. 20% is held back, so that the caller receives the reason for a failure.
     private static TimeSpan FindDeadline(HttpContext http) =>
         GrpcHeaders.FindTimeout(http) is { } timeout
-            ? TimeSpan.FromSeconds(Math.Clamp(0.8 * timeout.TotalSeconds, 0.001, StoreGateway.DeadlineMaximum.TotalSeconds))
-            : StoreGateway.DeadlineMaximum;
+            ? TimeSpan.FromSeconds(Math.Clamp(0.8 * timeout.TotalSeconds, 0.001, RequestTimeouts.Maximum.TotalSeconds))
+            : RequestTimeouts.Maximum;
 
-    // Needs no quorum. If no learner responds, the call is allowed (null) when auth is not known to be enabled, so that a broken node can
+    // Needs no quorum. If no learner responds, the call is allowed (null) when nothing points to users, so that a broken node can
     // still report its status, or when any user may call and the credentials can be verified locally.
     private async Task<OperationResult?> AuthorizeAtOneLearnerAsync(
         Credentials credentials, AuthorizeOperation check, CancellationToken cancellationToken)
     {
-        // IsOpen: this node has started to serve client requests.
-        if (!requests.IsOpen && !authState.IsEnabled)
+        if (!node.IsOpen && !authState.IsEnabled)
         {
-            return null;
+            return DecideAlone();
         }
 
         try
         {
-            var deadline = authState.IsEnabled && check.Right == Right.Root ? StoreGateway.DeadlineMaximum : QuickCheckTimeout;
+            var deadline = authState.IsEnabled && check.Right == Right.Root ? RequestTimeouts.Maximum : QuickCheckTimeout;
             return await store.AuthorizeAsync(credentials, check, RequestKind.SerializableRead, deadline, cancellationToken);
         }
         catch (RpcException) when (!authState.IsEnabled || check.Right == Right.AnyUser)
         {
-            return authState.IsEnabled && credentials.Identify(authState) is null ? credentials.Refusal : null;
+            return DecideAlone();
         }
+
+        FailedResult? DecideAlone() => store.FindModeRefusal(isAccessCheck: true) switch
+        {
+            { } refusal => throw refusal,
+            _ => authState.IsEnabled && credentials.Identify(authState) is null ? credentials.Refusal : null,
+        };
     }
 
     private async Task GuardAsync(HttpContext http, IMethod method, RequestDelegate next)

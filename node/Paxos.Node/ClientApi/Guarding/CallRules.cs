@@ -10,6 +10,9 @@ internal enum CallRule
     /// <summary>The store checks permissions: the learner authorizes each of the call's operations as the caller.</summary>
     ByStore,
 
+    /// <summary>The service checks the caller itself, and tells anybody why a replica does not know its rights.</summary>
+    ByService,
+
     Root,
 
     /// <summary>Any user, checked against one learner's state, because the call is needed most when there is no quorum.</summary>
@@ -49,7 +52,7 @@ internal static class CallRules
         ("paxos.v1.Rescue", CallRule.RootWithoutQuorum, "Plan Export"),
         ("paxos.v1.Backups", CallRule.RootWithoutQuorum, "GetArchive"),
         ("paxos.v1.Backups", CallRule.Root, "BackUp"),
-        ("paxos.v1.Replica", CallRule.ByStore, "GetStatus Exchange"),
+        ("paxos.v1.Replica", CallRule.ByService, "GetStatus Exchange"),
         ("paxos.v1.Replica", CallRule.Root, "Fence Promote Reinitialize"),
         ("paxos.Restoring", CallRule.Root, "Advance"),
         ("paxos.v1.Usage", CallRule.ByStore, "ListKeys ListVersions GetUsage GetTop ListQuotas"),

@@ -3,8 +3,8 @@ using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.ClientApi.Etcd.Responses;
 using Paxos.Node.ClientApi.Requests;
-using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos;
+using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Health;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
@@ -14,10 +14,8 @@ namespace Paxos.Node.ClientApi.OwnApi;
 
 /// <summary>The gRPC service Store, the node's own key-value API. client.proto documents its statuses.</summary>
 internal sealed class StoreService(
-    ClientRequests requests,
-    ResponseLog responses,
-    KnownAccess access,
-    CallAudit audit,
+    RequestStages stages,
+    INodeStatusSource status,
     ResponseBudget budget,
     SlowCallers slowCallers,
     TimeProvider timeProvider) : Store.StoreBase
@@ -25,7 +23,7 @@ internal sealed class StoreService(
     // The default deadline of 5 s outlasts an election, and is short enough for interactive use.
     private static readonly ApiConventions Conventions = new(TimeSpan.FromSeconds(5), ToStatus, ToStatus);
 
-    private readonly StoreGateway gateway = new(requests, responses, access, audit, timeProvider, Conventions);
+    private readonly StoreGateway gateway = new(stages, status, timeProvider, Conventions);
 
     public override async Task<WriteResponse> Append(AppendRequest request, ServerCallContext context)
     {

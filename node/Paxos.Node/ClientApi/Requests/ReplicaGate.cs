@@ -3,24 +3,14 @@ using Paxos.Protocol.Store;
 namespace Paxos.Node.ClientApi.Requests;
 
 /// <summary>
-/// Where requests wait for replication: writes until a new cluster has become a replica, and a replica's linearizable reads until it has
-/// its source's revision. Reads that wait at the same time share one round. Thread-safe.
+/// The stage at which a replica's linearizable reads wait until it has its source's revision. Reads that wait at the same time share one
+/// round. Thread-safe.
 /// </summary>
-/// <param name="hasSource">Whether the node has the setting <c>replica-of</c>.</param>
-internal sealed class ReplicaGate(bool hasSource)
+internal sealed class ReplicaGate
 {
     private readonly Lock gate = new();
-    private readonly TaskCompletionSource<string?> decided = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private TaskCompletionSource demand = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private TaskCompletionSource<string?> nextRound = new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-    public bool HoldsWrites => hasSource && !decided.Task.IsCompleted;
-
-    public void ReleaseWrites() => decided.TrySetResult(null);
-
-    /// <returns>Null, or why the write is refused.</returns>
-    public Task<FailedResult?> WaitToWriteAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
-        WaitAsync(decided.Task, "this node does not know yet whether its cluster is a replica", timeout, cancellationToken);
 
     /// <summary>Waits for a round that starts after this call.</summary>
     /// <returns>Null, or why the read is refused.</returns>
@@ -29,7 +19,7 @@ internal sealed class ReplicaGate(bool hasSource)
         lock (gate)
         {
             demand.TrySetResult();
-            return WaitAsync(nextRound.Task, DescribeRefusal("it has not caught up in time"), timeout, cancellationToken);
+            return WaitAsync(nextRound.Task, timeout, cancellationToken);
         }
     }
 
@@ -50,8 +40,7 @@ internal sealed class ReplicaGate(bool hasSource)
     private static string DescribeRefusal(string reason) =>
         $"a linearizable read at this replica needs its source ({reason}): read serializably, or see 'paxosctl replica status'";
 
-    private static async Task<FailedResult?> WaitAsync(
-        Task<string?> outcome, string ifLate, TimeSpan timeout, CancellationToken cancellationToken)
+    private static async Task<FailedResult?> WaitAsync(Task<string?> outcome, TimeSpan timeout, CancellationToken cancellationToken)
     {
         try
         {
@@ -59,7 +48,7 @@ internal sealed class ReplicaGate(bool hasSource)
         }
         catch (TimeoutException)
         {
-            return new(StoreError.ReplicaUnavailable, ifLate);
+            return new(StoreError.ReplicaUnavailable, DescribeRefusal("it has not caught up in time"));
         }
     }
 }

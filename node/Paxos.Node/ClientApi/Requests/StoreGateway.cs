@@ -4,9 +4,7 @@ using Paxos.Node.ClientApi.Users;
 using Paxos.Node.FlowControl.Scheduling;
 using Paxos.Node.Network;
 using Paxos.Node.Telemetry;
-using Paxos.Node.Telemetry.Health;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
@@ -14,54 +12,20 @@ using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Node.ClientApi.Requests;
 
-/// <summary>The default deadline and the error mapping of one client API. All APIs share the same store.</summary>
-/// <param name="DefaultDeadline">How long a call without a deadline may take.</param>
-/// <param name="ResponseStatus">The status of a request that the client role could not finish.</param>
-/// <param name="FailureStatus">The status of an operation that the store refuses.</param>
-internal sealed record ApiConventions(
-    TimeSpan DefaultDeadline, Func<ClientResponse, Status> ResponseStatus, Func<FailedResult, Status> FailureStatus)
-{
-    /// <summary>Whether calls wait while the node starts, instead of being refused. For clients that would not try another node.</summary>
-    public bool WaitsForStart { get; init; }
-}
-
 /// <summary>
-/// The common path from every client API to the store: validates an operation, attaches its caller and deadline, passes it to the client
-/// role (which sends it to the leader or a learner), and maps the result or failure to the API's statuses. Thread-safe.
+/// The way from every client API to the store: leads a request through the <see cref="RequestStages"/>. Every <c>deadline</c> here is a
+/// duration from now, not a point in time. Thread-safe.
 /// </summary>
-/// <remarks>
-/// Three steps are conditional. A write that enlarges the store first reserves space under the store's size limit, and may wait for it. An
-/// operation refused as unauthenticated is retried once, after this node has refreshed its cached auth state (<c>access</c>). A
-/// linearizable read at a replica is repeated once the replica has caught up with its source.
-/// Every <c>deadline</c> here is a duration from now, not a point in time.
-/// </remarks>
-internal class StoreGateway(
-    ClientRequests requests,
-    ResponseLog responses,
-    KnownAccess access,
-    CallAudit audit,
-    TimeProvider timeProvider,
-    ApiConventions conventions)
+internal class StoreGateway(RequestStages stages, INodeStatusSource status, TimeProvider timeProvider, ApiConventions conventions)
 {
-    /// <summary>
-    /// The longest deadline, as in etcd: five seconds, and two elections. It leaves a caller with more time the chance to try another node.
-    /// <see cref="ClientRequests.Allowance"/>, the extra time on a slow cluster, is added for applications' calls.
-    /// </summary>
-    public static readonly TimeSpan DeadlineMaximum = TimeSpan.FromSeconds(7);
+    /// <inheritdoc cref="CallerStage.KnowsUsers"/>
+    public bool KnowsUsers => stages.Caller.KnowsUsers;
 
-    /// <summary>
-    /// How long before the caller's deadline the node gives up and responds; at most a fifth of the caller's timeout is used for this. The
-    /// caller's timer started before the request arrived, so without a margin it would see only "deadline exceeded" and not the reason.
-    /// </summary>
-    public static readonly TimeSpan ResponseMargin = TimeSpan.FromSeconds(1);
+    public CallRecorder Recorder => stages.Recorder;
 
-    // The id of a request that has not reached the client role.
-    private const ulong NotSent = 0;
+    public RequestTimeouts Timeouts => stages.Queue.Timeouts;
 
-    /// <summary>Whether authentication is enabled, as far as this node has seen.</summary>
-    public bool KnowsUsers => access.IsEnabled;
-
-    public TrafficMeter Traffic => requests.Traffic;
+    protected INodeStatusSource StatusSource => status;
 
     /// <summary>Runs an operation for a call, and records the response for <c>paxosctl</c>.</summary>
     /// <exception cref="RpcException">The operation was not done; the status says why and whether it may have happened.</exception>
@@ -90,15 +54,7 @@ internal class StoreGateway(
         }
         finally
         {
-            var now = timeProvider.GetUtcNow();
-            var duration = timeProvider.GetElapsedTime(start);
-            var source = RequestSource.Of(credentials, operation);
-            var requestBytes = RequestSource.BytesOf(operation);
-            var responseBytes = RequestSource.BytesOf(result);
-            responses.Add(new LoggedResponse(summary, outcome, result is null ? 0 : RevisionOf(result), now, duration));
-            Traffic.Periods.Add(now, kind == RequestKind.Write, isDone: result is not null, duration);
-            Traffic.Add(now, source, summary.Verb, requestBytes + responseBytes, duration);
-            credentials.Trace?.AddOperation(source.Prefix, requestBytes, responseBytes);
+            stages.Recorder.Record(credentials, operation, kind, summary, result, outcome, timeProvider.GetElapsedTime(start));
         }
     }
 
@@ -110,65 +66,88 @@ internal class StoreGateway(
         where TResult : OperationResult
     {
         credentials.Trace?.AddOperation(RequestSource.Of(credentials, operation).Prefix, RequestSource.BytesOf(operation), 0);
-        var deadline = conventions.DefaultDeadline + AllowanceFor(kind);
+        var deadline = conventions.DefaultDeadline + Timeouts.AllowanceFor(kind);
         return Cast<TResult>(await TryRunAsync(credentials, operation, kind, deadline, cancellationToken));
     }
 
     /// <summary>Runs an operation without recording it. A refusal by the store is returned as a <see cref="FailedResult"/>.</summary>
     /// <exception cref="RpcException">The client role could not finish the request.</exception>
     /// <exception cref="OperationCanceledException">The token was cancelled; the operation may still happen.</exception>
-    public Task<OperationResult> TryRunAsync(
-        Credentials credentials, Operation operation, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken) =>
-        TryRunAsync(credentials, operation, new Route(kind), deadline, cancellationToken);
-
-    private async Task<OperationResult> TryRunAsync(
-        Credentials credentials, Operation operation, Route route, TimeSpan deadline, CancellationToken cancellationToken)
+    public async Task<OperationResult> TryRunAsync(
+        Credentials credentials, Operation operation, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken)
     {
-        if (conventions.WaitsForStart && !requests.IsOpen)
+        var start = timeProvider.GetTimestamp();
+        var left = deadline;
+        if (!stages.Node.IsOpen || stages.Mode.Closure is not null)
         {
-            using var waiting = credentials.Trace?.Measure(CallWait.Admission);
-            deadline = await requests.WaitForStartAsync(deadline, cancellationToken);
+            await AdmitAsync(credentials, RequestRules.IsAccessCheck(operation, kind), left, cancellationToken);
+            left = TimeLeft(deadline, start);
         }
 
-        if (CheckOperation(operation, route.Kind) is { } violation)
+        if (CheckOperation(operation, kind) is { } violation)
         {
             return violation;
         }
 
-        var start = timeProvider.GetTimestamp();
-        if (route.Kind == RequestKind.Write && requests.Replica.HoldsWrites && credentials != Credentials.Node)
+        for (var tried = Remedies.None; ; left = TimeLeft(deadline, start))
         {
-            return await requests.Replica.WaitToWriteAsync(deadline, cancellationToken)
-                ?? await TryRunAsync(credentials, operation, route, TimeLeft(deadline, start), cancellationToken);
-        }
+            var result = stages.Caller.TryAttach(credentials, operation) is { } withCaller
+                ? Receive(credentials, withCaller, await SendAsync(credentials, withCaller, kind, tried, left, cancellationToken))
+                : credentials.Refusal;
+            var remedy = RequestRules.FindRemedy(result, tried);
+            if (remedy == Remedies.None)
+            {
+                stages.Caller.Audit(credentials, operation, result);
+                return result;
+            }
 
-        var result = TryAddCaller(credentials, operation) is { } withCaller
-            ? DecodeAndAdmit(credentials, withCaller, await SendAsync(credentials, withCaller, route, deadline, cancellationToken))
-            : credentials.Refusal;
-        if (IsUnauthenticated(result))
-        {
-            result = await RefreshAuthAndRetryAsync(credentials, operation, route, TimeLeft(deadline, start), cancellationToken);
+            tried |= remedy;
+            if (await ApplyAsync(remedy, credentials, operation, kind, TimeLeft(deadline, start), cancellationToken) is { } failure)
+            {
+                return failure;
+            }
         }
-
-        if (result is FailedResult { Error: StoreError.NeedsSourceRevision })
-        {
-            var caughtUp = route with { IsCaughtUp = true };
-            return await requests.Replica.WaitToReadAsync(TimeLeft(deadline, start), cancellationToken)
-                ?? await TryRunAsync(credentials, operation, caughtUp, TimeLeft(deadline, start), cancellationToken);
-        }
-
-        if (CallerStatus.Find(result) is { } refusal)
-        {
-            audit.RecordRefusal(credentials, refusal, operation);
-        }
-        else if (result is FailedResult { Error: StoreError.PrefixFull } full)
-        {
-            // A prefix quota refusal goes to the audit log, because the ordinary log must not contain keys.
-            audit.RecordRefusal(credentials, new Status(StatusCode.ResourceExhausted, StoreErrorText.Of(full)), operation);
-        }
-
-        return result;
     }
+
+    /// <summary>Passes the node's start and the cluster's mode.</summary>
+    /// <param name="isAccessCheck">See <see cref="RequestRules.IsAccessCheck"/>.</param>
+    /// <exception cref="RpcException">The mode refuses the caller.</exception>
+    public async Task AdmitAsync(Credentials credentials, bool isAccessCheck, TimeSpan deadline, CancellationToken cancellationToken)
+    {
+        var start = timeProvider.GetTimestamp();
+        using var waiting = credentials.Trace?.Measure(CallWait.Admission);
+        if (conventions.WaitsForStart && !stages.Node.IsOpen && !(isAccessCheck && stages.Caller.LocalUsers is not null))
+        {
+            await stages.Node.WaitForStartAsync(deadline, cancellationToken);
+        }
+
+        if (credentials == Credentials.Node || FindModeRefusal(isAccessCheck) is null)
+        {
+            return;
+        }
+
+        // Authentication may have been enabled meanwhile, and then the store decides.
+        if (stages.Node.IsOpen)
+        {
+            await ReadSecretsAsync(string.Empty, RequestKind.SerializableRead, TimeLeft(deadline, start), cancellationToken);
+            await stages.Mode.WaitAsync(KnowsUsers ? TimeSpan.Zero : TimeLeft(deadline, start), cancellationToken);
+        }
+
+        if (FindModeRefusal(isAccessCheck) is { } refusal)
+        {
+            throw refusal;
+        }
+    }
+
+    /// <summary>The error for every caller while the cluster's rights are unknown; null if they are known.</summary>
+    public RpcException? FindModeRefusal(bool isAccessCheck) => stages.Mode.Closure switch
+    {
+        null => null,
+        var closure when KnowsUsers || (isAccessCheck && closure.AllowsDiagnosis) => null,
+        { IsPending: true } closure =>
+            conventions.ToException(new ClientResponse(0, ClientResponseKind.Unavailable, default, closure.Reason), status.Last.Service),
+        var closure => conventions.ToException(new FailedResult(StoreError.ReplicaUnavailable, closure.Reason)),
+    };
 
     /// <summary>Checks whether a caller has a permission. Any result but a <see cref="FailedResult"/> means yes.</summary>
     /// <exception cref="RpcException">The client role could not finish the request.</exception>
@@ -178,44 +157,37 @@ internal class StoreGateway(
         using var clusterWait = credentials.Trace?.Measure(CallWait.Cluster);
 
         // If auth is disabled, the check is not sent, because a learner that predates auth would reject it.
+        var isClosed = stages.Mode.Closure is not null;
         var state = KnowsUsers ? null : await ReadSecretsAsync(string.Empty, kind, deadline, cancellationToken);
-        return state is { State.IsEnabled: false } ? state : await TryRunAsync(credentials, check, kind, deadline, cancellationToken);
+        return state is { State.IsEnabled: false } && !isClosed
+            ? state
+            : await TryRunAsync(credentials, check, kind, deadline, cancellationToken);
     }
 
     /// <summary>Reads the auth state, including the token signing key, and the user with this name.</summary>
     /// <exception cref="RpcException">The client role could not finish the request.</exception>
     public async Task<AccessResult> ReadSecretsAsync(string name, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken)
     {
-        if (conventions.WaitsForStart && !requests.IsOpen)
-        {
-            deadline = await requests.WaitForStartAsync(deadline, cancellationToken);
-        }
-
         // A CalledOperation is an operation together with its caller's identity, here the node itself.
         var secrets = new CalledOperation(Caller.Node, new SecretsOperation(name));
-        if (ToResult(await SendAsync(Credentials.Node, secrets, new(kind), deadline, cancellationToken)) is AccessResult result)
+        if (!stages.Node.IsOpen)
         {
-            return result;
+            var start = timeProvider.GetTimestamp();
+            await AdmitAsync(Credentials.Node, RequestRules.IsAccessCheck(secrets, kind), deadline, cancellationToken);
+            deadline = TimeLeft(deadline, start);
         }
 
-        // The learner predates auth, so no user exists: users can be added only once all nodes support them (rule U3 in protocol.md).
-        var statistics = Cast<StatisticsResult>(
-            ToResult(await SendAsync(Credentials.Node, new StatisticsOperation(), new(kind), deadline, cancellationToken)));
-        return new AccessResult(statistics.Revision, AccessState.Initial, ClusterTime: 0);
-    }
+        // A learner that predates auth has no user: users can be added only once all nodes support them (rule U3 in protocol.md).
+        return await ReadAsync(secrets) as AccessResult ?? new AccessResult(
+            Cast<StatisticsResult>(await ReadAsync(new StatisticsOperation())).Revision, AccessState.Initial, ClusterTime: 0);
 
-    /// <summary>Counts the bytes of a streamed response, which were not in the request's result.</summary>
-    public void CountStreamedBytes(ServerCallContext context, Operation operation, long bytes)
-    {
-        var credentials = Credentials.Of(context);
-        credentials.User = audit.NameOf(credentials);
-        Traffic.AddBytes(RequestSource.Of(credentials, operation), bytes);
-        credentials.Trace?.AddOperation(prefix: default, requestBytes: 0, bytes);
+        async Task<OperationResult> ReadAsync(Operation read) =>
+            Receive(Credentials.Node, read, await SendAsync(Credentials.Node, read, kind, Remedies.None, deadline, cancellationToken));
     }
 
     /// <exception cref="RpcException">The result is a failure.</exception>
     public TResult Cast<TResult>(OperationResult result)
-        where TResult : OperationResult => result is FailedResult failed ? throw ToException(failed) : (TResult)result;
+        where TResult : OperationResult => result is FailedResult failed ? throw conventions.ToException(failed) : (TResult)result;
 
     /// <summary>How long the store may take for a call.</summary>
     /// <exception cref="RpcException">The caller's time is up.</exception>
@@ -223,27 +195,11 @@ internal class StoreGateway(
     {
         if (context.Deadline == DateTime.MaxValue)
         {
-            return conventions.DefaultDeadline + AllowanceFor(kind);
+            return conventions.DefaultDeadline + Timeouts.AllowanceFor(kind);
         }
 
         var callerTime = context.Deadline - timeProvider.GetUtcNow().UtcDateTime;
-        if (callerTime <= TimeSpan.Zero)
-        {
-            throw new RpcException(GrpcHeaders.Expired);
-        }
-
-        // Normally the store's deadline is before the caller's, so that the reason for a failure arrives in time. A very short deadline is
-        // not shortened while the cluster is writable, because the request will probably succeed.
-        var storeTime = callerTime < ResponseMargin && requests.Health?.State < ClusterHealthState.ReadsOnly ? callerTime + ResponseMargin
-            : callerTime - (callerTime / 5 < ResponseMargin ? callerTime / 5 : ResponseMargin);
-        var minimum = TimeSpan.FromMilliseconds(1);
-        var maximum = DeadlineMaximum + AllowanceFor(kind);
-        if (storeTime > maximum)
-        {
-            return maximum;
-        }
-
-        return storeTime < minimum ? minimum : storeTime;
+        return callerTime > TimeSpan.Zero ? Timeouts.ForCaller(callerTime, kind) : throw new RpcException(GrpcHeaders.Expired);
     }
 
     /// <summary>The rule that an operation breaks in this API, or null.</summary>
@@ -261,154 +217,55 @@ internal class StoreGateway(
     {
     }
 
-    private static bool IsUnauthenticated(OperationResult result) =>
-        result is FailedResult { Error: StoreError.NoCaller or StoreError.InvalidToken };
-
-    // This node's cached auth state may be stale. An operation refused as unauthenticated changed nothing, so it is safe to retry.
-    private async Task<OperationResult> RefreshAuthAndRetryAsync(
-        Credentials credentials, Operation operation, Route route, TimeSpan deadline, CancellationToken cancellationToken)
-    {
-        var start = timeProvider.GetTimestamp();
-        var readKind = credentials == Credentials.Node
-            || (route.Kind == RequestKind.SerializableRead && operation is StatisticsOperation or AuthorizeOperation)
-                ? RequestKind.SerializableRead
-                : RequestKind.LinearizableRead;
-        using var clusterWait = credentials.Trace?.Measure(CallWait.Cluster);
-        await ReadSecretsAsync(string.Empty, readKind, deadline, cancellationToken);
-        return TryAddCaller(credentials, operation) is { } withCaller
-            ? DecodeAndAdmit(
-                credentials, withCaller, await SendAsync(credentials, withCaller, route, TimeLeft(deadline, start), cancellationToken))
-            : credentials.Refusal;
-    }
-
-    // Not async, to save its overhead: the store capacity that a write needs (Growth, in bytes) is nearly always reserved immediately.
     private Task<ClientResponse> SendAsync(
-        Credentials credentials, Operation withCaller, Route route, TimeSpan deadline, CancellationToken cancellationToken)
-    {
-        var encoded = OperationCodec.Encode(withCaller);
-        var operation = route.IsCaughtUp ? OperationCodec.MarkAsCaughtUp(encoded) : encoded;
-        var requester = Requester.Of(credentials.Connection, withCaller, credentials.Trace);
-        var capacity = requester.Growth > 0 ? requests.Writes.TakeAsync(requester.Growth, withCaller, deadline, cancellationToken) : null;
-        return capacity is null or { IsCompletedSuccessfully: true, Result: null }
-            ? requests.SendAsync(operation, route.Kind, deadline, requester, cancellationToken)
-            : SendWhenReservedAsync(capacity, operation, route.Kind, requester, deadline, cancellationToken);
-    }
-
-    private async Task<ClientResponse> SendWhenReservedAsync(
-        Task<WriteVerdict?> capacity,
-        ReadOnlyMemory<byte> operation,
+        Credentials credentials,
+        Operation withCaller,
         RequestKind kind,
-        Requester requester,
+        Remedies tried,
         TimeSpan deadline,
         CancellationToken cancellationToken)
     {
-        var start = timeProvider.GetTimestamp();
-        try
+        if (stages.Caller.LocalUsers is { } users && RequestRules.IsAccessCheck(withCaller, kind))
         {
-            using var waiting = requester.Trace?.Measure(CallWait.Admission);
-            if (await capacity is { } rejection)
-            {
-                var refusal = new FailedResult(StoreError.QuotaExceeded, rejection.Sentence);
-                return new(NotSent, ClientResponseKind.Done, OperationResultCodec.Encode(refusal), string.Empty);
-            }
-        }
-        catch (TimeoutException)
-        {
-            var responseKind = requests.Health?.State >= ClusterHealthState.ReadsOnly
-                ? ClientResponseKind.Unavailable
-                : ClientResponseKind.Overloaded;
-            return new(NotSent, responseKind, default, "writes in flight have reserved the store's free capacity");
+            return Task.FromResult(new ClientResponse(0, ClientResponseKind.Done, OperationResultCodec.Encode(users.Read(withCaller)), ""));
         }
 
-        return await requests.SendAsync(operation, kind, TimeLeft(deadline, start), requester, cancellationToken);
+        var plain = OperationCodec.Encode(withCaller);
+        var encoded = tried.HasFlag(Remedies.CatchUp) ? OperationCodec.MarkAsCaughtUp(plain) : plain;
+        var requester = Requester.Of(credentials.Connection, withCaller, credentials.Trace);
+        return stages.Credit.SendAsync(withCaller, encoded, kind, deadline, requester, cancellationToken);
     }
 
-    // Attaches the caller's identity. Null if auth is enabled and the caller is unknown, so anonymous writes never reach the Paxos log.
-    private Operation? TryAddCaller(Credentials credentials, Operation operation)
+    private OperationResult Receive(Credentials credentials, Operation withCaller, ClientResponse response)
     {
-        var isEnabled = access.IsEnabled;
-        var caller = credentials.Identify(access);
-        credentials.User = caller?.Name ?? string.Empty;
-        credentials.Trace?.User = credentials.User;
-        return caller is null && isEnabled ? null : Caller.Wrap(caller, operation);
-    }
-
-    // Marks the credentials as authenticated (admitted) only on success, because some failures occur before the store checks them.
-    private OperationResult DecodeAndAdmit(Credentials credentials, Operation withCaller, ClientResponse response)
-    {
-        var result = ToResult(response);
-        if (result is not FailedResult)
-        {
-            credentials.Admit(Caller.Unwrap(withCaller).Caller, access.Uses);
-        }
-
-        return result;
-    }
-
-    private OperationResult ToResult(ClientResponse response)
-    {
-        var result = response.Kind == ClientResponseKind.Done ? OperationResultCodec.Decode(response.Result) : throw ToException(response);
-        if (result is AccessResult auth)
-        {
-            access.Observe(auth.State);
-        }
-
+        var result = response.Kind == ClientResponseKind.Done
+            ? OperationResultCodec.Decode(response.Result)
+            : throw ((stages.Node.IsOpen ? null : FindModeRefusal(isAccessCheck: true))
+                ?? conventions.ToException(response, status.Last.Service));
+        stages.Caller.OnResult(credentials, withCaller, result);
         OnResult(result);
-        return result is FailedResult { Error: StoreError.QuotaExceeded or StoreError.PrefixFull } full && response.RequestId != NotSent
-            ? requests.Writes.OnRefusal(full)
-            : result;
+        return stages.Credit.OnResult(response, result);
     }
 
-    private TimeSpan AllowanceFor(RequestKind kind) => kind == RequestKind.Write ? requests.WriteAllowance : requests.Allowance;
-
-    private TimeSpan TimeLeft(TimeSpan deadline, long start) =>
-        TimeSpan.FromMilliseconds(Math.Max(1, (deadline - timeProvider.GetElapsedTime(start)).TotalMilliseconds));
-
-    private Status StatusOf(FailedResult failed) =>
-        CallerStatus.Find(failed) ?? conventions.FailureStatus(failed with { Message = StoreErrorText.Of(failed) });
-
-    private RpcException ToException(FailedResult failed) => failed.Error switch
+    /// <returns>Null, or why the request cannot be sent again.</returns>
+    private async Task<FailedResult?> ApplyAsync(
+        Remedies remedy,
+        Credentials credentials,
+        Operation operation,
+        RequestKind kind,
+        TimeSpan deadline,
+        CancellationToken cancellationToken)
     {
-        StoreError.QuotaExceeded => ToException(StatusOf(failed), failed.Message),
-        StoreError.Corrupt => ToException(StatusOf(failed), HealthEvaluator.CorruptSentence),
-        StoreError.PrefixFull => new(StatusOf(failed), new Metadata { { GrpcHeaders.RefusalTrailer, StoreErrorText.Of(failed) } }),
-        _ => new(StatusOf(failed)),
-    };
+        if (remedy == Remedies.CatchUp)
+        {
+            return await stages.Replica.WaitToReadAsync(deadline, cancellationToken);
+        }
 
-    // On an unhealthy cluster, its health description replaces the reason for these three kinds. The others keep their own reason.
-    private RpcException ToException(ClientResponse response) =>
-        response.Kind is ClientResponseKind.Unavailable or ClientResponseKind.ResultUnknown or ClientResponseKind.NoSpace
-            && requests.Health is { State: >= ClusterHealthState.ReadsOnly, Sentence: var sentence }
-            ? ToException(conventions.ResponseStatus(response with { Reason = $"the cluster {sentence}" }), sentence)
-            : ToException(conventions.ResponseStatus(response), response.Kind == ClientResponseKind.Overloaded ? Advice(response) : null);
+        using var clusterWait = credentials.Trace?.Measure(CallWait.Cluster);
+        var readKind = RequestRules.KindOfRefresh(operation, kind, isOwnWork: credentials == Credentials.Node);
+        await ReadSecretsAsync(string.Empty, readKind, deadline, cancellationToken);
+        return null;
+    }
 
-    private static string Advice(ClientResponse overload) => $"{overload.Reason}; send fewer requests at once, or retry later";
-
-    private static RpcException ToException(Status status, string? health) => health is not null
-        ? new RpcException(status, new Metadata { { GrpcHeaders.ServiceTrailer, health } })
-        : new RpcException(status);
-
-    /// <summary>The store's revision in a result; 0 if it has none.</summary>
-    public static long RevisionOf(OperationResult result) => result switch
-    {
-        WrittenResult written => written.Revision,
-        DeletedResult deleted => deleted.Revision,
-        CompareAndSetResult compared => compared.Revision,
-        CompactedResult compacted => compacted.Revision,
-        RangeResult range => range.Revision,
-        TransactionResult transaction => transaction.Revision,
-        LeaseResult lease => lease.Revision,
-        RevokedResult revoked => revoked.Revision,
-        TimeToLiveResult lease => lease.Revision,
-        LeasesResult leases => leases.Revision,
-        AlarmResult alarm => alarm.Revision,
-        HashResult hash => hash.Revision,
-        AccessResult auth => auth.Revision,
-        StatisticsResult statistics => statistics.Revision,
-        ViewResult view => view.Revision,
-        _ => 0,
-    };
-
-    /// <param name="IsCaughtUp">Whether the replica has reached its source's revision since the read began.</param>
-    private readonly record struct Route(RequestKind Kind, bool IsCaughtUp = false);
+    private TimeSpan TimeLeft(TimeSpan deadline, long start) => RequestTimeouts.Left(deadline, timeProvider.GetElapsedTime(start));
 }

@@ -131,7 +131,7 @@ internal sealed class RescueService(
                 + $"Give the peer port of {request.Learner} as --endpoints.");
         }
 
-        if (state.ReadStore().Metadata.Replica.IsCopying)
+        if (!state.ReadStore().Metadata.Replica.Rules.IsRestorable)
         {
             throw Refusal("The cluster is a replica whose copy of its source is incomplete. Create a new replica instead.");
         }

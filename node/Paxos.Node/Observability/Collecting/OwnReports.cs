@@ -1,5 +1,5 @@
 using Grpc.Core;
-using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.ClientApi.Traffic;
 using Paxos.Node.Protos;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Events;
@@ -12,7 +12,7 @@ namespace Paxos.Node.Observability.Collecting;
 /// merges them into the cluster's overview and log. Thread-safe.
 /// </summary>
 internal sealed class OwnReports(
-    INodeStatusSource status, EventHistory events, ClientRequests requests, LogRing logs, TimeProvider timeProvider)
+    INodeStatusSource status, EventHistory events, TrafficMeter traffic, LogRing logs, TimeProvider timeProvider)
 {
     public const int LinesMax = 2_000;
 
@@ -53,7 +53,7 @@ internal sealed class OwnReports(
         return new()
         {
             Events = { events.Read() },
-            Periods = { requests.Traffic.Periods.Read(timeProvider.GetUtcNow()) },
+            Periods = { traffic.Periods.Read(timeProvider.GetUtcNow()) },
             StoreLimitBytes = current.Client is null ? 0 : current.EffectiveQuota.Bytes,
             BackupTime = current.Archive?.BackupAt?.ToUnixTimeMilliseconds() ?? 0,
             HasArchive = current.Archive is not null,

@@ -1,6 +1,6 @@
 using Grpc.Core;
 using Paxos.Node.ClientApi.Browsing;
-using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.ClientApi.Traffic;
 using Paxos.Node.Protos;
 using Paxos.Node.Telemetry;
 
@@ -8,7 +8,7 @@ namespace Paxos.Node.Observability.Collecting;
 
 /// <summary>The gRPC service Reports (activity.proto), by which other nodes fetch this node's reports on the peer port.</summary>
 /// <param name="queries">Null unless this is a client node.</param>
-internal sealed class ReportsService(INodeStatusSource status, OwnReports own, ClientRequests requests, PageQueries? queries = null)
+internal sealed class ReportsService(INodeStatusSource status, OwnReports own, TrafficMeter traffic, PageQueries? queries = null)
     : Reports.ReportsBase
 {
     public override Task<NodeActivity> GetReport(GetReportRequest request, ServerCallContext context) =>
@@ -19,7 +19,7 @@ internal sealed class ReportsService(INodeStatusSource status, OwnReports own, C
 
     public override Task<ClusterLog> GetNodeLog(GetLogRequest request, ServerCallContext context) => Task.FromResult(own.ReadLog(request));
 
-    public override Task<Top> GetNodeTop(GetTopRequest request, ServerCallContext context) => Task.FromResult(requests.Traffic.ReadTop());
+    public override Task<Top> GetNodeTop(GetTopRequest request, ServerCallContext context) => Task.FromResult(traffic.ReadTop());
 
     /// <summary>Runs a web UI query against the store, on behalf of a node that lacks the client role.</summary>
     public override async Task<JsonText> AskStore(PageQuestion request, ServerCallContext context) => queries is null

@@ -19,7 +19,7 @@ namespace Paxos.Node.Observability.Pages;
 /// The pages that etcd serves on its client port for probes, load balancers and collectors: <c>/health</c>, <c>/livez</c>,
 /// <c>/readyz</c>, <c>/version</c>, <c>/metrics</c>. A health check is a read of the store, unless a put has just succeeded.
 /// </summary>
-internal sealed class ClientPortPages(EtcdStore store, ClientRequests requests, INodeStatusSource status, NodeMeters meters)
+internal sealed class ClientPortPages(EtcdStore store, NodeGate node, INodeStatusSource status, NodeMeters meters)
 {
     private const string Json = "application/json";
     private const string SerializableRead = "serializable_read";
@@ -35,7 +35,7 @@ internal sealed class ClientPortPages(EtcdStore store, ClientRequests requests, 
         var status = services.GetRequiredService<INodeStatusSource>();
         var meters = services.GetRequiredService<NodeMeters>();
         var pages = new ClientPortPages(
-            services.GetRequiredService<EtcdStore>(), services.GetRequiredService<ClientRequests>(), status, meters);
+            services.GetRequiredService<EtcdStore>(), services.GetRequiredService<NodeGate>(), status, meters);
         var logs = services.GetRequiredService<LogRing>();
         var events = services.GetRequiredService<EventCounters>();
         var group = endpoints.MapGroup("");
@@ -87,7 +87,7 @@ internal sealed class ClientPortPages(EtcdStore store, ClientRequests requests, 
         foreach (var check in checks.Where(check => selected is null ? !query["exclude"].Contains(check) : check == selected))
         {
             // A node that does not accept requests yet (IsOpen) may be waiting for a quorum. It is alive: a restart would not help.
-            var reason = name == "livez" && !requests.IsOpen ? string.Empty : await CheckAsync(check, http.RequestAborted);
+            var reason = name == "livez" && !node.IsOpen ? string.Empty : await CheckAsync(check, http.RequestAborted);
             isHealthy &= reason.Length == 0;
             text.Append(reason.Length == 0 ? $"[+]{check} ok\n" : $"[-]{check} failed: {reason}\n");
         }
@@ -108,9 +108,9 @@ internal sealed class ClientPortPages(EtcdStore store, ClientRequests requests, 
     // The reason of a failure; empty when the store responds and has no alarms, apart from the excluded ones.
     private async Task<string> ProbeStoreAsync(bool isSerializable, string[] excluded, CancellationToken cancellationToken)
     {
-        if (store.HasRecentPut || !requests.IsOpen)
+        if (store.HasRecentPut || !node.IsOpen)
         {
-            return requests.IsOpen ? string.Empty : $"RANGE ERROR:{EtcdStatus.NoLeader.Detail}";
+            return node.IsOpen ? string.Empty : $"RANGE ERROR:{EtcdStatus.NoLeader.Detail}";
         }
 
         var kind = isSerializable ? RequestKind.SerializableRead : RequestKind.LinearizableRead;

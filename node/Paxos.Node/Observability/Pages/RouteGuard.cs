@@ -62,8 +62,13 @@ internal sealed class RouteGuard(
 
     private static bool IsWebPort(HttpContext http) => http.Features.Get<NodeListener>()?.Services == PortServices.Web;
 
-    private static Task RefuseAsync(HttpContext http, Right right)
+    private Task RefuseAsync(HttpContext http, Right right)
     {
+        if (store.FindModeRefusal(isAccessCheck: true) is { } closed)
+        {
+            return WebEndpoints.WriteErrorAsync(http, StatusCodes.Status503ServiceUnavailable, closed.Status.Detail);
+        }
+
         var user = right == Right.Root ? "a user with the role root" : "a user";
         http.Response.Headers.WWWAuthenticate = PageGuard.Challenge;
         return WebEndpoints.WriteErrorAsync(
@@ -93,7 +98,7 @@ internal sealed class RouteGuard(
             await RefreshAccessAsync(http);
         }
 
-        return !access.IsEnabled || IsWebPort(http);
+        return (!access.IsEnabled && store.FindModeRefusal(isAccessCheck: true) is null) || IsWebPort(http);
     }
 
     // A node learns that authentication is enabled only when the store refuses a request, so an idle node must send one.

@@ -1,6 +1,7 @@
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.Disk.Linux;
 using Paxos.Node.EventLoop;
+using Paxos.Node.FlowControl;
 using Paxos.Node.Network.Peers;
 using Paxos.Node.Settings;
 using Paxos.Node.Settings.Memory;
@@ -37,7 +38,8 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
     private readonly AddressBook addresses;
     private readonly PeerEvents peerEvents;
     private readonly FormerCluster formerCluster;
-    private readonly ClientRequests requests;
+    private readonly RequestStages requests;
+    private readonly WriteGate writes;
     private readonly NodeMeters meters;
     private readonly Client? client;
     private readonly EventLog eventLog;
@@ -68,7 +70,8 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         AddressBook addresses,
         PeerEvents peerEvents,
         FormerCluster formerCluster,
-        ClientRequests requests,
+        RequestStages requests,
+        WriteGate writes,
         NodeMeters meters,
         EventLog eventLog,
         IEnumerable<IStatusContributor> contributors,
@@ -83,6 +86,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         this.peerEvents = peerEvents;
         this.formerCluster = formerCluster;
         this.requests = requests;
+        this.writes = writes;
         this.meters = meters;
         client = Find<Client>()?.Role as Client;
         ownLearner = Find<Learner>()?.Role as Learner;
@@ -127,7 +131,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         var waiter = Interlocked.Exchange(ref nextReport, null);
 
         // Refresh at once when the leader changes or the node starts accepting requests, because tools query the leader right then.
-        var state = (client?.Leader, requests.IsOpen);
+        var state = (client?.Leader, requests.Node.IsOpen);
         if (waiter is not null || state != clientState
             || now.Since(reportedAt) >= (wasReadRecently ? ActiveIntervalMilliseconds : IdleIntervalMilliseconds))
         {
@@ -150,7 +154,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
             healthLog.Observe(current.Service, now);
             if (current.Learner is { } learner)
             {
-                requests.Traffic.Periods.SetStored(current.ReportedAt, learner.StoreBytes);
+                requests.Recorder.Traffic.Periods.SetStored(current.ReportedAt, learner.StoreBytes);
                 eventLog.History.FollowQuotas(learner.Quotas.Fullest);
             }
         }
@@ -202,12 +206,21 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
 
     private string FormatConditions(RoleFacts facts, NodeCondition condition)
     {
-        var statistics = CapacityText.Format(requests.Writes.Read(control => control.Report))
+        var statistics = CapacityText.Format(writes.Read(control => control.Report))
             .Select(entry => new ReportedCondition(entry.Name, entry.Detail))
             .ToList();
         if (diskFullIn is { } timeLeft)
         {
             statistics.Add(new ReportedCondition(ReportedCondition.DiskFullIn, ReportedCondition.FormatRoundedDown(timeLeft)));
+        }
+
+        if (ownLearner is not null && ReportedCondition.OfRestore(ownLearner) is { } restore)
+        {
+            statistics.Insert(0, restore);
+        }
+        else if (ownLearner is { Leader: "", Store.Access.State.IsEnabled: true })
+        {
+            statistics.Insert(0, new ReportedCondition(ReportedCondition.Users));
         }
 
         statistics.AddRange(ArchiveWarnings.Report(current));
@@ -251,15 +264,14 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
 
         // A slot that another node has applied is chosen, even if this process does not know the newest slots itself.
         var chosen = Math.Max(facts.ChosenTo.Number, applied);
-        var cluster = CreateClusterFacts(facts, condition, members) with { Writes = requests.Writes.Verdict };
+        var cluster = CreateClusterFacts(facts, condition, members) with { Writes = writes.Verdict };
 
         // Obstacle says why this node does not serve: it has formed a new cluster, but members of its previous one still connect.
         var health = formerCluster.Obstacle is { } obstacle ? HealthEvaluator.Down(obstacle) : HealthEvaluator.Evaluate(cluster);
-        requests.Health = health;
         var size = ownLearner?.Store is { } store
             ? new StoreSize(store.Bytes, store.Bytes - store.IndexBytes)
-            : requests.Writes.Read(control => control.Credit.Size) ?? default;
-        var quota = new EffectiveQuota(options.QuotaBytes, requests.Writes.Capacity.ProjectMemory(size));
+            : writes.Read(control => control.Credit.Size) ?? default;
+        var quota = new EffectiveQuota(options.QuotaBytes, writes.Capacity.ProjectMemory(size));
         return new NodeStatus
         {
             Name = options.Name,
@@ -297,7 +309,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
             Proposer = RoleStatusMapping.ToStatus(Find<Proposer>()?.Role as Proposer),
             Acceptor = Find<Acceptor>() is { } it ? RoleStatusMapping.ToStatus((Acceptor)it.Role, it.Disk, diskFullIn) : null,
             Learner = RoleStatusMapping.ToStatus(ownLearner),
-            Client = RoleStatusMapping.ToStatus(client, requests),
+            Client = RoleStatusMapping.ToStatus(client, requests.Queue),
         };
     }
 

@@ -154,10 +154,13 @@ internal sealed class SourceConnection : IDisposable
     {
         var request = new Protos.ReplicaMessage { Payload = ByteString.CopyFrom(OperationCodec.Encode(operation).Span) };
         var response = await CallAsync(call => new Protos.Replica.ReplicaClient(Channel).ExchangeAsync(request, call), timeout);
-        Check(new ResponseHeader { ClusterId = response.ClusterId }, target);
-        return OperationResultCodec.Decode(response.Payload.Memory) is TResult result
-            ? (response.ClusterId, result)
-            : throw new InvalidDataException($"the response is not a {typeof(TResult).Name}");
+        var result = OperationResultCodec.Decode(response.Payload.Memory);
+
+        // A cluster that has no data yet has not replaced the source.
+        Check(new ResponseHeader { ClusterId = response.ClusterId }, result is FailedResult ? target with { ClusterId = 0 } : target);
+        return result is TResult expected
+            ? (response.ClusterId, expected)
+            : throw new InvalidDataException((result as FailedResult)?.Message ?? $"the response is not a {typeof(TResult).Name}");
     }
 
     private async Task<SourceKind> DetectKindAsync()

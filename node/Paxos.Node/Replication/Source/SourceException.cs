@@ -44,9 +44,11 @@ internal sealed class SourceException(ReplicaProblem problem) : Exception(proble
         };
 
         // In TLS 1.3 a server refuses a client's certificate after the handshake, with an alert.
-        var isDenied = failure is TlsFileException || (failure is RpcException { Status: var status } && IsAboutLogin(status))
+        var isDenied = failure is TlsFileException
             || cause.InnerException is AuthenticationException || text.Contains(" alert ", StringComparison.Ordinal);
         var printable = string.Concat(text.Take(DetailLengthMax).Select(character => char.IsControl(character) ? ' ' : character));
-        return new(isDenied ? ReplicaCondition.SourceDenied : ReplicaCondition.SourceUnreachable, $"{url}: {printable}");
+        return failure is RpcException { Status: var status } && IsAboutLogin(status)
+            ? ReplicaProblem.LoginRequired($"{url}: {printable}")
+            : new(isDenied ? ReplicaCondition.SourceDenied : ReplicaCondition.SourceUnreachable, $"{url}: {printable}");
     }
 }

@@ -1,6 +1,7 @@
 using Paxos.Node.Settings;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Roles;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Telemetry.Health;
@@ -26,6 +27,12 @@ internal readonly record struct ReportedCondition(string Name, string Detail = "
 
     /// <summary>A statistic: the time until an acceptor's disk is full, while trimming is blocked.</summary>
     public const string DiskFullIn = "DiskFullIn";
+
+    /// <summary>A statistic: the cluster's mode, while a learner has not finished a restore.</summary>
+    public const string Mode = "Mode";
+
+    /// <summary>A statistic: a learner without a leader has authentication enabled. A client node that starts cannot ask it.</summary>
+    public const string Users = "Users";
 
     /// <summary>Statistics: the member's <see cref="ReportedTimings"/>.</summary>
     public const string Timings = "Timings";
@@ -56,6 +63,10 @@ internal readonly record struct ReportedCondition(string Name, string Detail = "
         };
         return $"{RoundingSteps.LastOrDefault(step => step <= count)} {unit}";
     }
+
+    /// <summary>Null unless the learner restores. Without a leader it has not begun, and the cluster has another problem.</summary>
+    public static ReportedCondition? OfRestore(Learner learner) =>
+        learner is { IsRestorePending: true, Leader.Length: > 0 } ? new(Mode, $"{learner.Mode}") : null;
 
     /// <summary>Parses a member's gossiped text; empty for a member that is ready.</summary>
     public static IReadOnlyList<ReportedCondition> Parse(string text) => text is "" or nameof(NodeCondition.Ready)

@@ -47,7 +47,7 @@ public sealed partial class KeyValueStore
     public long ClusterTime { get; private set; }
 
     /// <summary>The cluster time at which the first lease expires, in milliseconds; null if none does.</summary>
-    public long? FirstLeaseEnd => alarms.SuspendsLeaseExpiry || Replica.IsReplica ? null : leases.FirstEnd;
+    public long? FirstLeaseEnd => alarms.SuspendsLeaseExpiry || !Replica.Rules.AcceptsWrites ? null : leases.FirstEnd;
 
     /// <summary>Users and roles.</summary>
     public AccessTable Access => access.Table;
@@ -429,7 +429,7 @@ public sealed partial class KeyValueStore
             return new TimeToLiveResult(Revision, query.Lease, -1, 0, []);
         }
 
-        var secondsLeft = Replica.IsReplica ? lease.TimeToLiveSeconds : Math.Max(lease.EndsAt - ClusterTime, 0) / 1_000;
+        var secondsLeft = Replica.Rules.AcceptsWrites ? Math.Max(lease.EndsAt - ClusterTime, 0) / 1_000 : lease.TimeToLiveSeconds;
         var attachedKeys = new List<ReadOnlyMemory<byte>>();
         var bytesLeft = query.HasKeys ? StoreLimits.WriteResponseBytesMax : 0;
         foreach (var key in leases.KeysOf(lease.Id))

@@ -24,6 +24,13 @@ public static class OriginStep
     {
         var loaded = store.Current();
         store.Restore(loaded.Metadata with { ClusterTime = 0, Alarms = [], Replica = ReplicaState.Initial, StagedChanges = [] });
+
+        // Nobody could use such a store, and its keys are from the time when its source was open.
+        if (loaded.Metadata.Replica.IsReplica && store.Access.LacksRoot)
+        {
+            store.Restore(store.Access with { State = AccessState.Initial with { Revision = store.Access.State.Revision + 1 } });
+        }
+
         foreach (var lease in loaded.Leases)
         {
             var millisecondsLeft = keepsTimeLeft ? lease.EndsAt - loaded.Metadata.ClusterTime : lease.TimeToLiveSeconds * 1_000;

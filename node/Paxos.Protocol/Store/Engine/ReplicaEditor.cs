@@ -77,7 +77,7 @@ internal sealed class ReplicaEditor
         ReinitializeReplica it when it.Term == State.Term && !State.HoldsFence =>
             Enter(ReplicaStage.Copying) with { SourceId = 0, DemotedTerm = 0, BaseRevision = store.Revision + 2 },
         PromoteReplica it when it.Term == State.Term && State.Stage == ReplicaStage.Fenced => Promote(),
-        ForcePromotion it when !State.IsCopying && it.Revision > store.Revision => Force(it.Revision),
+        ForcePromotion it when State.Rules.IsRestorable && it.Revision > store.Revision => Force(it.Revision),
         ResumeSource it when it.SuccessorId == State.SourceId && it.Term == State.DemotedTerm => Promote(),
         _ => null,
     };

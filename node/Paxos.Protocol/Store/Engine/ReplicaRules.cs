@@ -20,7 +20,7 @@ public static class ReplicaRules
     /// <param name="isCaughtUp">Whether the store has a revision that the source reported after the read began.</param>
     public static FailedResult? FindLinearizableRefusal(ReplicaState state, Operation read, bool isCaughtUp)
     {
-        if (state.Stage is ReplicaStage.Primary or ReplicaStage.Fenced || state.IsCopying
+        if (state.Stage is ReplicaStage.Primary or ReplicaStage.Fenced || !state.Rules.ServesReads
             || Caller.Unwrap(read).Inner is not (RangeOperation or TransactionOperation or BoundedReadOperation))
         {
             return null;
@@ -37,7 +37,7 @@ public static class ReplicaRules
     /// <summary>Why a replica refuses an operation (rule Y1 in protocol.md); null if it does not.</summary>
     internal static FailedResult? FindRefusal(ReplicaState state, Operation operation)
     {
-        if (!state.IsReplica || operation is ReplicaOperation or StatisticsOperation or QuotasOperation or AlarmOperation
+        if (state.Rules.AcceptsWrites || operation is ReplicaOperation or StatisticsOperation or QuotasOperation or AlarmOperation
             or CompactOperation or TimeToLiveOperation { HasKeys: false } or (AccessQuery and not ExportAccessOperation))
         {
             return null;
@@ -45,7 +45,7 @@ public static class ReplicaRules
 
         if (OperationRules.IsReadOnly(operation) || operation is ViewOperation or TimeToLiveOperation)
         {
-            return state.IsCopying ? Incomplete : null;
+            return state.Rules.ServesReads ? null : Incomplete;
         }
 
         return new(StoreError.ReadOnlyReplica, $"this cluster is a read-only replica of {state.Source}: write there, or promote it");

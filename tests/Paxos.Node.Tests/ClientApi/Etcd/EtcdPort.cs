@@ -30,7 +30,6 @@ using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Telemetry.Metering;
 using Paxos.Node.Tests.Observability.Pages;
-using Paxos.Protocol;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;
 
@@ -47,8 +46,7 @@ internal sealed class EtcdPort : IAsyncDisposable
         Address = app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses
             .Single(address => address.Contains("127.0.0.1", StringComparison.Ordinal));
         Channel = GrpcChannel.ForAddress(Address, new GrpcChannelOptions { MaxReceiveMessageSize = null });
-        thread = new FakeClientRole(
-            app.Services.GetRequiredService<Inbox>(), app.Services.GetRequiredService<ClientRequests>(), Role.Take);
+        thread = new FakeClientRole(app.Services, Role.Take);
     }
 
     public StoreRole Role { get; }
@@ -112,9 +110,7 @@ internal sealed class EtcdPort : IAsyncDisposable
         services.AddSingleton(options!);
         services.AddSingleton(TimeProvider.System);
         services.AddSingleton(new Inbox(Inbox.EnvelopesMax, Inbox.BytesMax));
-        services.AddSingleton(provider => new ClientRequests(
-            provider.GetRequiredService<Inbox>(), new NodeId("client1", Paxos.Protocol.Role.Client), TimeProvider.System));
-        services.AddSingleton<ResponseLog>();
+        RequestStages.Register(services, "client1");
         services.AddSingleton<NodeFailure>();
         services.AddSingleton(Tests.Network.Peers.TestDialler.Create());
         services.AddSingleton<AdminRelay>();
@@ -123,7 +119,6 @@ internal sealed class EtcdPort : IAsyncDisposable
         services.AddSingleton<EventCounters>();
         services.AddSingleton<SlowCallLog>();
         services.AddFlowControl(options!);
-        services.AddSingleton(provider => provider.GetRequiredService<ClientRequests>().Writes);
         services.AddEtcd(options!);
         services.AddClientPortHttp();
         services.AddSingleton(MemoryShares.For(new MemoryLimit(options!.MemoryBytes ?? (1L << 30), MemorySource.Setting), options.Roles));

@@ -1,5 +1,7 @@
 using Google.Protobuf;
 using Grpc.Core;
+using Microsoft.Extensions.DependencyInjection;
+using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
@@ -119,6 +121,7 @@ public sealed class StoreCompactorTests
     public async Task No_call_takes_longer_than_seven_seconds()
     {
         await using var port = await EtcdPort.StartAsync();
+        port.Services.GetRequiredService<NodeGate>().Observe(isReady: false);
         var given = new List<long>();
         port.Role.Instead = (request, _) =>
         {

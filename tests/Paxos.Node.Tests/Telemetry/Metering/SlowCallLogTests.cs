@@ -7,13 +7,11 @@ using Microsoft.Extensions.Time.Testing;
 using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Etcd.Responses;
 using Paxos.Node.ClientApi.Requests;
-using Paxos.Node.EventLoop;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings.Memory;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Tests.ClientApi.Etcd;
 using Paxos.Node.Tests.ClientApi.Users;
-using Paxos.Protocol;
 using Paxos.Protocol.Store;
 using static Paxos.Node.Tests.ClientApi.Etcd.EtcdPort;
 
@@ -231,8 +229,7 @@ public sealed class SlowCallLogTests : IDisposable
     private Task<EtcdPort> StartAsync(params string[] settings) => EtcdPort.StartAsync(
         services => services
             .AddLogging(logging => logging.AddProvider(ring).AddFilter<LogRing>(level => level >= LogLevel.Warning))
-            .AddSingleton<TimeProvider>(clock)
-            .AddSingleton(provider => new ClientRequests(provider.GetRequiredService<Inbox>(), new NodeId("client1", Role.Client), clock)),
+            .AddSingleton<TimeProvider>(clock),
         quotaMebibytes: 0,
         settings);
 }

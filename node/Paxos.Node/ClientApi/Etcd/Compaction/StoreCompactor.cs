@@ -2,11 +2,9 @@ using Grpc.Core;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.EventLoop;
-using Paxos.Node.FlowControl;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
 using Paxos.Protocol;
-using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
@@ -19,14 +17,13 @@ namespace Paxos.Node.ClientApi.Etcd.Compaction;
 /// alarm is disarmed.
 /// </summary>
 /// <remarks>
-/// Every client node (a node that serves the API) runs this loop, but normally only the one reported as etcd's leader compacts. The loop
-/// also feeds <c>WriteGate</c>, this node's admission control for writes. The gate admits writes against a credit: a share of the store's
-/// free space, in bytes. Each read of the store's size, between <c>BeginCheck</c> and <c>EndCheck</c>, renews that credit.
+/// Every client node (a node that serves the API) runs this loop, but normally only the one reported as etcd's leader compacts.
 /// </remarks>
 internal sealed partial class StoreCompactor(
     EtcdStore store,
     ClientRequests requests,
-    WriteGate writes,
+    NodeGate node,
+    CreditRenewal credit,
     INodeStatusSource status,
     NodeOptions options,
     NodeFailure failure,
@@ -47,18 +44,15 @@ internal sealed partial class StoreCompactor(
     private readonly long startedAt = timeProvider.GetTimestamp();
     private readonly RetentionRule retention = new(options.RetainedTime, options.RetainedRevisions);
     private readonly QuotaRule quota = new(options.QuotaBytes);
-    private long? lastMemoryLimit;
     private ulong slotAtLastCheck = status.Last.AppliedSlot;
     private long requestsAtLastCheck;
     private TimeSpan nextReport;
 
     private TimeSpan Now => timeProvider.GetElapsedTime(startedAt);
 
-    private bool NeedsAlarm => writes.Read(control => control.Credit.NeedsAlarm);
-
     public override Task StartAsync(CancellationToken cancellationToken)
     {
-        writes.Update(control => control.Credit.SetLimits(options.QuotaBytes, control.Credit.Capacity));
+        credit.Start();
         return base.StartAsync(cancellationToken);
     }
 
@@ -75,9 +69,7 @@ internal sealed partial class StoreCompactor(
             while (true)
             {
                 await Task.Delay(DemandIntervalMin, timeProvider, stoppingToken);
-
-                // Demand completes when writes need a size check ahead of schedule.
-                await Task.WhenAny(writes.Demand, Task.Delay(delay, timeProvider, stoppingToken));
+                await Task.WhenAny(credit.Demand, Task.Delay(delay, timeProvider, stoppingToken));
                 stoppingToken.ThrowIfCancellationRequested();
                 delay = await CheckAsync(stoppingToken);
             }
@@ -97,12 +89,12 @@ internal sealed partial class StoreCompactor(
     /// <returns>The time until the next check.</returns>
     private async Task<TimeSpan> CheckAsync(CancellationToken cancellationToken)
     {
-        UpdateEffectiveQuota();
+        quota.Quota = credit.ReadEffectiveQuota();
 
         // A new applied slot also counts as activity: other nodes' writes use up the free space on which this node's credit is based.
         var slot = status.Last.AppliedSlot;
-        var isAtLimit = writes.Read(control => control.FollowsLimit);
-        var isIdle = requests.Total == requestsAtLastCheck && (slot == slotAtLastCheck || !requests.IsOpen) && !writes.Demand.IsCompleted;
+        var isAtLimit = credit.IsAtLimit;
+        var isIdle = requests.Total == requestsAtLastCheck && (slot == slotAtLastCheck || !node.IsOpen) && !credit.Demand.IsCompleted;
         if (isIdle && !isAtLimit && !retention.IsDue(Now))
         {
             return QuotaRule.IntervalMax;
@@ -112,12 +104,12 @@ internal sealed partial class StoreCompactor(
         {
             if (!quota.IsEnabled && !isAtLimit && !retention.IsDue(Now))
             {
-                EndCheck(writes.BeginCheck(), statistics: null);
+                credit.RenewUnread();
                 return QuotaRule.IntervalMax;
             }
 
             var statistics = await ReadStatisticsAsync(cancellationToken);
-            await RefreshPrefixQuotasAsync(cancellationToken);
+            await credit.RefreshPrefixQuotasAsync(Now, cancellationToken);
             if (retention.FindRevisionToCompact(Now, statistics, IsLeading) is { } expiredRevision)
             {
                 await CompactAsync(expiredRevision, cancellationToken);
@@ -140,36 +132,10 @@ internal sealed partial class StoreCompactor(
         }
     }
 
-    private void UpdateEffectiveQuota()
-    {
-        var (capacity, size) = writes.Read(control => (control.Credit.Capacity, control.Credit.Size));
-
-        // ProjectMemory estimates the store size at which the smallest learner's memory would be full.
-        var limit = new EffectiveQuota(options.QuotaBytes, capacity.ProjectMemory(size ?? default));
-        quota.Quota = limit.Bytes;
-        if (capacity.Memory?.Bytes != lastMemoryLimit && limit.Warning is { } warning)
-        {
-            LogLimit(warning);
-        }
-
-        lastMemoryLimit = capacity.Memory?.Bytes;
-    }
-
-    // After a write was refused by a prefix quota, polls the usage to notice when there is space again.
-    private async Task RefreshPrefixQuotasAsync(CancellationToken cancellationToken)
-    {
-        if (writes.Read(control => control.Prefix.IsTracked))
-        {
-            var read = await store.RunAsync<QuotasResult>(
-                Credentials.Node, new QuotasOperation(), RequestKind.SerializableRead, cancellationToken);
-            writes.Update(control => control.Prefix.OnQuotas(read.Quotas, Now));
-        }
-    }
-
     private async Task<StatisticsResult> KeepBelowQuotaAsync(StatisticsResult statistics, CancellationToken cancellationToken)
     {
         // Learners before 0.5.0 do not report the size without history. It is then known only after a full compaction.
-        var withoutHistory = options.CompactsForQuota && (quota.NeedsMinimum(statistics.Bytes) || NeedsAlarm)
+        var withoutHistory = options.CompactsForQuota && (quota.NeedsMinimum(statistics.Bytes) || credit.NeedsAlarm)
             ? await ReadLiveStatisticsAsync(cancellationToken)
             : null;
         if (withoutHistory is not null)
@@ -178,7 +144,7 @@ internal sealed partial class StoreCompactor(
         }
 
         statistics = options.CompactsForQuota ? await CompactForQuotaAsync(statistics, cancellationToken) : statistics;
-        if (NeedsAlarm && withoutHistory?.Bytes + writes.Read(control => control.Credit.NeededBytes) <= quota.Quota)
+        if (credit.NeedsAlarm && withoutHistory?.Bytes + credit.NeededBytes <= quota.Quota)
         {
             // The current keys fit, so the excess is history that is not freed yet, or that other nodes have written meanwhile.
             statistics = await FreeCompactedAsync(cancellationToken);
@@ -188,11 +154,11 @@ internal sealed partial class StoreCompactor(
             }
         }
 
-        if (NeedsAlarm)
+        if (credit.NeedsAlarm)
         {
             var alarm = new AlarmOperation(store.Cluster.Self, AlarmKind.StoreFull, IsRaised: true);
             await store.RunAsync<AlarmResult>(Credentials.Node, alarm, RequestKind.Write, cancellationToken);
-            LogAlarm(statistics.Bytes >> 10, writes.Read(control => control.Credit.AlarmCause!.Describe()));
+            LogAlarm(statistics.Bytes >> 10, credit.AlarmCause);
             statistics = await ReadStatisticsAsync(cancellationToken);
         }
 
@@ -204,7 +170,7 @@ internal sealed partial class StoreCompactor(
         for (var round = 0; round < RoundsMax; round++)
         {
             // A write that does not fit counts as if it were stored.
-            var projected = NeedsAlarm ? statistics with { Bytes = Math.Max(statistics.Bytes, quota.Quota + 1) } : statistics;
+            var projected = credit.NeedsAlarm ? statistics with { Bytes = Math.Max(statistics.Bytes, quota.Quota + 1) } : statistics;
             if (quota.FindRevisionToCompact(Now, projected, IsLeading) is not { } target)
             {
                 break;
@@ -218,7 +184,7 @@ internal sealed partial class StoreCompactor(
                 quota.SetMinimum(statistics.Bytes);
             }
 
-            if (!NeedsAlarm)
+            if (!credit.NeedsAlarm)
             {
                 break;
             }
@@ -245,33 +211,16 @@ internal sealed partial class StoreCompactor(
     // Every read renews the credit, so that writes do not wait for the end of a slow compaction.
     private async Task<StatisticsResult> ReadStatisticsAsync(CancellationToken cancellationToken)
     {
-        var check = writes.BeginCheck();
-        StatisticsResult? statistics = null;
-        try
-        {
-            return statistics = await store.RunAsync<StatisticsResult>(
-                Credentials.Node, new StatisticsOperation(), RequestKind.SerializableRead, cancellationToken);
-        }
-        finally
-        {
-            EndCheck(check, statistics);
-        }
-    }
-
-    private void EndCheck(SizeCheck check, StatisticsResult? statistics)
-    {
-        StoreSize? size = statistics is null
-            ? null
-            : new(statistics.Bytes, statistics.SeparatedBytes, statistics.Alarms.Any(alarm => alarm.Kind == AlarmKind.StoreFull));
-        writes.Update(control => control.Credit.EndCheck(check, size));
-        UpdateEffectiveQuota();
+        var statistics = await credit.ReadAsync(cancellationToken);
+        quota.Quota = credit.ReadEffectiveQuota();
+        return statistics;
     }
 
     private async Task<StatisticsResult?> ReadLiveStatisticsAsync(CancellationToken cancellationToken) => await store.TryRunAsync(
         Credentials.Node,
         new StatisticsOperation(OmitsHistory: true),
         RequestKind.SerializableRead,
-        StoreGateway.DeadlineMaximum,
+        RequestTimeouts.Maximum,
         cancellationToken) as StatisticsResult;
 
     private Task<CompactedResult> CompactAsync(long revision, CancellationToken cancellationToken) =>
@@ -282,7 +231,7 @@ internal sealed partial class StoreCompactor(
     {
         var statistics = await ReadStatisticsAsync(cancellationToken);
         var batchesMax = KeyValueStore.SweepBatchesMax(statistics.Bytes);
-        for (var batch = 1; batch <= batchesMax && (quota.IsNear(statistics.Bytes) || NeedsAlarm); batch++)
+        for (var batch = 1; batch <= batchesMax && (quota.IsNear(statistics.Bytes) || credit.NeedsAlarm); batch++)
         {
             // Each log batch frees part of the compacted history. This no-op write forces one more batch.
             await store.RunAsync<TimeToLiveResult>(
@@ -312,7 +261,4 @@ internal sealed partial class StoreCompactor(
         + "To free space, delete keys and compact old revisions. "
         + "Then clear the alarm with 'paxosctl alarm disarm'.")]
     private partial void LogAlarm(long kibibytes, string limit);
-
-    [LoggerMessage(2304, LogLevel.Warning, "{Warning}")]
-    private partial void LogLimit(string warning);
 }

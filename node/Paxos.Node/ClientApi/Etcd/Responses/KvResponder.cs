@@ -54,7 +54,7 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
             result = await RunAtOlderLearnerAsync(operation, kind, summary, context);
         }
 
-        var header = store.HeaderAt(StoreGateway.RevisionOf(result));
+        var header = store.HeaderAt(ResultRevision.Of(result));
 
         // Settle resizes the reservation to the result, and returns false if that exceeds the connection's share of memory.
         if (reservation is not null && !budget.Settle(reservation, result)
@@ -96,7 +96,7 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
             result = await RunAtOlderLearnerAsync(range, kind, summary, context);
         }
 
-        var header = store.HeaderAt(StoreGateway.RevisionOf(result));
+        var header = store.HeaderAt(ResultRevision.Of(result));
         if (result is RangeResult small && !CutAnswer.IsTruncated(range, small))
         {
             await target.WriteAsync(new() { RangeResponse = EtcdResponses.ToResponse(small, header) }, context.CancellationToken);
@@ -106,7 +106,7 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
         var opened = result as ViewResult;
         var scans = new CutAnswer(range, opened?.Outline ?? result, header.Revision).Scans;
         using var stream = await views.OpenAsync(context, Credentials.Of(context), scans, opened, context.CancellationToken);
-        store.CountStreamedBytes(context, range, stream.Sizes[0].Bytes);
+        store.Recorder.CountStreamedBytes(context, range, stream.Sizes[0].Bytes);
         var finalChunk = new RangeResponse { Header = header, More = stream.Sizes[0].More, Count = stream.Sizes[0].Count };
         await CreateWriter(context).WriteChunksAsync(stream, finalChunk);
     }
@@ -136,7 +136,7 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
     private async Task<(CutAnswer, StreamedResponse)?> TryStreamAsync(
         Operation operation, OperationResult result, ServerCallContext context)
     {
-        var outline = new CutAnswer(operation, ResponseSizes.WithoutKeys(result), StoreGateway.RevisionOf(result));
+        var outline = new CutAnswer(operation, ResponseSizes.WithoutKeys(result), ResultRevision.Of(result));
         try
         {
             return (outline, await OpenAsync(outline, opened: null, context, countedBytes: RequestSource.BytesOf(result)));
@@ -154,7 +154,7 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
             ? throw Exhausted($"in a transaction whose response exceeds {StoreLimits.WriteResponseBytesMax} bytes, "
                 + "a range must come before or after all writes to its keys")
             : await views.OpenAsync(context, Credentials.Of(context), truncated.Scans, opened, context.CancellationToken);
-        store.CountStreamedBytes(context, truncated.Scans[0].Source, stream.Sizes.Sum(size => size.Bytes) - countedBytes);
+        store.Recorder.CountStreamedBytes(context, truncated.Scans[0].Source, stream.Sizes.Sum(size => size.Bytes) - countedBytes);
         return stream;
     }
 

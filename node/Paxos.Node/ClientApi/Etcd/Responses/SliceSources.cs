@@ -53,7 +53,7 @@ internal sealed class LearnerView(StoreGateway store, Credentials credentials, V
         .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
     private Task<OperationResult> RunOnLearnerAsync(ViewStep operation, CancellationToken cancellationToken) =>
-        store.TryRunAsync(credentials, operation, RequestKind.SerializableRead, StoreGateway.DeadlineMaximum, cancellationToken);
+        store.TryRunAsync(credentials, operation, RequestKind.SerializableRead, RequestTimeouts.Maximum, cancellationToken);
 }
 
 /// <summary>A view in this process's memory.</summary>

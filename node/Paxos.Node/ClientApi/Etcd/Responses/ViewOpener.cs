@@ -108,6 +108,6 @@ internal sealed class ViewOpener(EtcdStore store, ResponseBudget budget, INodeSt
         return result is FailedResult { Error: StoreError.FutureRevision } ? await RunAsync(RequestKind.LinearizableRead) : result;
 
         Task<OperationResult> RunAsync(RequestKind kind) =>
-            store.TryRunAsync(credentials, open, kind, StoreGateway.DeadlineMaximum, cancellationToken);
+            store.TryRunAsync(credentials, open, kind, RequestTimeouts.Maximum, cancellationToken);
     }
 }

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using Google.Protobuf;
 using Grpc.Core;
+using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
@@ -14,8 +15,13 @@ namespace Paxos.Node.ClientApi.Etcd.Services;
 
 /// <summary>etcd's Auth service: logins, users, roles and permissions.</summary>
 internal sealed class AuthService(
-    EtcdStore store, LeaderRequirement leaders, PasswordHasher hasher, LoginCheck logins, CallAudit audit, NodeOptions options)
-    : Auth.AuthBase
+    EtcdStore store,
+    ModeGate mode,
+    LeaderRequirement leaders,
+    PasswordHasher hasher,
+    LoginCheck logins,
+    CallAudit audit,
+    NodeOptions options) : Auth.AuthBase
 {
     private static readonly KeyGrant AllKeysGrant = new(KeyAccess.ReadWrite, new KeyRange(default, KeyRange.Unbounded));
 
@@ -161,7 +167,18 @@ internal sealed class AuthService(
     {
         leaders.Check(context);
         using var clusterWait = CallTrace.Of(HttpCallContext.RequestOf(context))?.Measure(CallWait.Cluster);
-        return await store.ReadSecretsAsync(name, kind, store.DeadlineOf(context), context.CancellationToken);
+        var isPending = mode.Closure is { IsPending: true, AllowsDiagnosis: false };
+        var secrets = await ReadAsync();
+        if (secrets.State.IsEnabled || !isPending)
+        {
+            return secrets;
+        }
+
+        // A client that is told that authentication is disabled may never log in.
+        await mode.WaitAsync(store.DeadlineOf(context), context.CancellationToken);
+        return await ReadAsync();
+
+        Task<AccessResult> ReadAsync() => store.ReadSecretsAsync(name, kind, store.DeadlineOf(context), context.CancellationToken);
     }
 
     private async Task<ResponseHeader> ChangeAsync(AccessOperation operation, string description, ServerCallContext context)

@@ -32,6 +32,7 @@ internal static class EtcdApi
         services.AddSingleton<PieceBudget>();
         services.AddSingleton<StreamAdmission>();
         services.AddHostedService(provider => provider.GetRequiredService<StreamAdmission>());
+        services.AddSingleton<CreditRenewal>();
         services.AddHostedService<StoreCompactor>();
         services.AddSingleton<EtcdStore>();
         services.AddSingleton<ResponseBudget>();

@@ -162,7 +162,7 @@ internal sealed class MaintenanceService(
         var start = timeProvider.GetTimestamp();
         while (status.Current.Leader != name)
         {
-            if (timeProvider.GetElapsedTime(start) >= StoreGateway.DeadlineMaximum)
+            if (timeProvider.GetElapsedTime(start) >= RequestTimeouts.Maximum)
             {
                 throw new RpcException(EtcdStatus.Timeout);
             }

@@ -17,7 +17,7 @@ internal sealed class MemberChanges(
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
     /// <summary>etcd's request timeout, extended on a slow cluster.</summary>
-    private TimeSpan Timeout => StoreGateway.DeadlineMaximum + LatencyAllowance;
+    private TimeSpan Timeout => RequestTimeouts.Maximum + LatencyAllowance;
 
     /// <summary>
     /// How long a call waits for a change to be complete, not only started, because callers stop a removed member at once. Below
@@ -25,8 +25,8 @@ internal sealed class MemberChanges(
     /// </summary>
     private TimeSpan CompletionTimeout => TimeSpan.FromSeconds(3) + LatencyAllowance;
 
-    // requests.Allowance is one request's extra time on a slow cluster. A change takes several commits and an election.
-    private TimeSpan LatencyAllowance => 4 * requests.Allowance;
+    // The allowance is one request's extra time on a slow cluster. A change takes several commits and an election.
+    private TimeSpan LatencyAllowance => 4 * requests.Timeouts.Allowance;
 
     /// <summary>Waits until this node's status has caught up with the leader's membership.</summary>
     public Task RefreshAsync(ServerCallContext context) => RepeatAsync((state, _) => Task.FromResult(IsLocalStatusCurrent(state)), context);

@@ -84,7 +84,7 @@ internal sealed class SnapshotSender(EtcdStore store, ViewOpener views, SlowCall
     {
         // Skip the export if auth was never used (IsInitial), because a learner that predates auth would reject it.
         var auth =
-            await store.ReadSecretsAsync(string.Empty, RequestKind.LinearizableRead, StoreGateway.DeadlineMaximum, cancellationToken);
+            await store.ReadSecretsAsync(string.Empty, RequestKind.LinearizableRead, RequestTimeouts.Maximum, cancellationToken);
         if (auth.State.IsInitial)
         {
             return new BackupAccess(auth.State, [], []);

@@ -17,7 +17,7 @@ internal sealed class WatchService(
     ViewOpener views,
     SlowCallers slowCallers,
     CallerLimits limits,
-    PieceBudget chunkBudget) : Watch.WatchBase
+    PieceBudget chunkBudget) : Protos.Etcd.Watch.WatchBase
 {
     // Time for a write in flight to finish. Cancelling it would reset the stream, and the caller would not get the final status.
     private static readonly TimeSpan WriteGracePeriod = TimeSpan.FromMilliseconds(500);

@@ -112,7 +112,7 @@ internal sealed class WatchRegistry : IWatchHost, IDisposable
 
     void IWatchHost.Signal(WatchSession session, SessionSignal signal) => (signals ??= []).Add(((WatchStream)session.Owner, signal));
 
-    void IWatchHost.OnLagging(CreateWatch watch, bool isLagging) => store.Traffic.SetLagging(
+    void IWatchHost.OnLagging(CreateWatch watch, bool isLagging) => store.Recorder.Traffic.SetLagging(
         watch, isLagging ? RequestSource.Of(((WatchOwner)watch.Caller).Credentials, watch.Keys.From) : null);
 
     void IWatchHost.OnEnded(CreateWatch watch)

@@ -1,0 +1,98 @@
+using System.Security.Cryptography;
+using Grpc.Core;
+using Paxos.Node.ClientApi.Etcd;
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.ClientApi.Users;
+using Paxos.Node.EventLoop;
+using Paxos.Node.Replication;
+using Paxos.Protocol.Lifecycle;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.Lifecycle;
+
+/// <summary>Carries out the steps of <see cref="InitialRoot"/> once after each start, while callers wait.</summary>
+internal sealed partial class InitialRootService(
+    InitialRootPassword password,
+    EtcdStore store,
+    PasswordHasher hasher,
+    SharedFeeder feeder,
+    ModeMonitor monitor,
+    NodeGate node,
+    NodeFailure failure,
+    TimeProvider time,
+    ILogger<InitialRootService> logger) : BackgroundService
+{
+    private static readonly TimeSpan StepInterval = TimeSpan.FromMilliseconds(50);
+
+    private InitialRoot? plan;
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        try
+        {
+            while (!node.IsOpen || !await TryStepAsync(stoppingToken))
+            {
+                await Task.Delay(StepInterval, time, stoppingToken);
+            }
+
+            monitor.OnRootSettled();
+        }
+        catch (Exception bug) when (!stoppingToken.IsCancellationRequested)
+        {
+            failure.ExitForBug(bug);
+        }
+    }
+
+    /// <returns>Whether nothing is left to do.</returns>
+    private async Task<bool> TryStepAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (await PlanAsync(cancellationToken) is not { } step)
+            {
+                return true;
+            }
+
+            await store.RunAsync<OperationResult>(Credentials.Node, step, RequestKind.Write, cancellationToken);
+            if (step is EnableAuthOperation or CopyUsers)
+            {
+                LogCreated();
+            }
+        }
+        catch (RpcException)
+        {
+            // The store does not respond, or another node was faster. The next plan starts from what the store has.
+        }
+
+        return false;
+    }
+
+    private async Task<Operation?> PlanAsync(CancellationToken cancellationToken)
+    {
+        const RequestKind Read = RequestKind.LinearizableRead;
+        var known = await store.RunAsync<ReplicaResult>(Credentials.Node, new ReadReplicaState(), Read, cancellationToken);
+        feeder.Use(it => it.Observe(known));
+        var access = await store.ReadSecretsAsync(AccessTable.Root, Read, RequestTimeouts.Maximum, cancellationToken);
+        var root = access.Users is [var found] ? found : null;
+        var hasPassword = root is not null && !access.State.IsEnabled && await hasher.VerifyAsync(password.Text, root.PasswordHash);
+        plan ??= new(await hasher.HashAsync(password.Text, hashed: ""), RandomNumberGenerator.GetBytes(AccessTable.TokenKeyBytes));
+        var step = plan.Plan(feeder.Use(it => it.Mode), known.State, access.State, root, hasPassword);
+        if (step is null && root is not null && !access.State.IsEnabled)
+        {
+            LogIgnored();
+        }
+
+        return step;
+    }
+
+    [LoggerMessage(3810, LogLevel.Information, "Authentication is enabled, and root has the password of initial-root-password-file.")]
+    private partial void LogCreated();
+
+    [LoggerMessage(
+        3811,
+        LogLevel.Warning,
+        "initial-root-password-file is ignored, because the store has a user root. Authentication is disabled: "
+        + "run 'paxosctl auth enable', or remove the setting.")]
+    private partial void LogIgnored();
+}

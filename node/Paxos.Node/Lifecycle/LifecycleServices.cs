@@ -1,0 +1,28 @@
+using Paxos.Node.EventLoop;
+using Paxos.Node.Settings;
+using Paxos.Node.Telemetry;
+using Paxos.Protocol;
+
+namespace Paxos.Node.Lifecycle;
+
+/// <summary>Registers what keeps a client node closed until its cluster's rights are known.</summary>
+internal static class LifecycleServices
+{
+    public static IServiceCollection AddLifecycle(this IServiceCollection services, NodeOptions options)
+    {
+        if (!options.Roles.Contains(Role.Client))
+        {
+            return services;
+        }
+
+        services.AddHook<ITickObserver, ModeMonitor>();
+        services.AddHook<IStatusContributor, ModeMonitor>();
+        if (options.InitialRootPasswordFile is { } path)
+        {
+            services.AddSingleton(_ => new InitialRootPassword(path));
+            services.AddHostedService<InitialRootService>();
+        }
+
+        return services;
+    }
+}

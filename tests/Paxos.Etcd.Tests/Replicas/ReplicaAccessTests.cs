@@ -1,0 +1,80 @@
+namespace Paxos.Etcd.Tests.Replicas;
+
+/// <summary>A replica gives nobody what its source would refuse.</summary>
+[Trait("Rule", "U4")]
+public sealed class ReplicaAccessTests : ReplicaOfEtcd
+{
+    private const string NoUser = "user name is empty";
+    private const string Read = "get colour --consistency s";
+
+    [Fact]
+    public async Task The_sources_users_apply_during_the_copy()
+    {
+        await Source.RunAsync($"put large {new string('x', 20_000)}", "compaction 3");
+        await Source.EnableUsersAsync();
+        Replica.SetSource(Source);
+        Replica.SetSourceLogin("root", "top");
+        Replica.Variables["PAXOS_MAX_REQUEST_BYTES"] = "10000";
+
+        await Replica.StartAsync();
+
+        await Replica.AssertRefusesAsync("logs", $"{NoUser}|source's users");
+        await Replica.UntilSucceedsAsync("logs --user root:top");
+        await Replica.AssertRefusesAsync("alarm disarm", NoUser);
+        await Replica.AssertRefusesAsync("replica status", NoUser);
+        await Replica.AssertRefusesAsync($"{Read} --user root:top", "copying");
+    }
+
+    [Fact]
+    public async Task A_standby_is_locked_when_its_source_demands_a_login_and_follows_once_it_has_one()
+    {
+        await Replica.ReplicateAsync(Source);
+
+        await Source.EnableUsersAsync();
+
+        await Replica.UntilRefusesAsync(Read, NoUser);
+        await Source.KillAsync();
+        await Replica.RestartAsync();
+        await Replica.AssertRefusesAsync(Read, NoUser);
+        await Source.StartAsync();
+        await Source.RunAsync("put colour red");
+        Replica.SetSourceLogin("root", "top");
+        Replica.Login = Source.Login;
+        await Replica.RestartAsync();
+        await Replica.UntilStateAsync("Streaming");
+        await Replica.AssertEqualsAsync(Source);
+    }
+
+    [Fact]
+    public async Task A_locked_standby_without_a_root_says_why_and_can_be_given_one()
+    {
+        await Replica.ReplicateAsync(Source);
+        await Replica.KillAsync();
+        await Source.EnableUsersAsync();
+        await Replica.StartAsync();
+        await Replica.UntilRefusesAsync(Read, NoUser);
+        Assert.Equal("GiveLogin", $"{(await Replica.UntilStateAsync("SourceDenied"))["advice"]![0]}");
+        await Source.KillAsync();
+
+        Replica.SetInitialRoot("rescue");
+        await Replica.RestartAsync();
+
+        await Replica.UntilSucceedsAsync("replica promote --force --yes --user root:rescue");
+        Assert.Equal("green", await Replica.GetAsync("colour --user root:rescue"));
+    }
+
+    [Fact]
+    public async Task A_stopped_replica_refuses_everybody_while_its_source_demands_a_login()
+    {
+        await Replica.ReplicateAsync(Source);
+        await Replica.KillAsync();
+        await Source.RunAsync("put a 1", "put a 2", "put a 3", "compaction 5");
+        await Replica.StartAsync();
+        await Replica.UntilStateAsync("SourceCompacted");
+
+        await Source.EnableUsersAsync();
+
+        await Replica.UntilRefusesAsync(Read, "replica-password-file");
+        await Replica.AssertRefusesAsync($"snapshot save {Replica.Folder}/stolen.db", "source's users");
+    }
+}
