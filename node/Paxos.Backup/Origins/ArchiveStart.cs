@@ -19,7 +19,8 @@ internal static class ArchiveStart
     /// <exception cref="BackupException">The cluster must not start blank, or its archive cannot be listed.</exception>
     public static void CheckBlank(string restoreUrl, Archive own, ulong clusterId)
     {
-        var others = new HistoryCatalog(own).All.Where(history => history.Id.ClusterId != clusterId && history.Bases.Count > 0).ToList();
+        var others = new HistoryCatalog(own).All
+            .Where(history => history.Id.ClusterId != clusterId && history is { Bases.Count: > 0, IsAbandoned: false }).ToList();
         var facts = new StartFacts(RestoreSetting.OrBlank, Archive: ArchiveFinding.Empty, HasOtherBackups: others.Count > 0);
         if (StartRule.Decide(facts) is not StartDecision.Blank and var decision)
         {

@@ -7,7 +7,11 @@ namespace Paxos.Protocol.Replicating;
 internal sealed class MetadataCopy(FeederContext context, FeederWorker worker)
 {
     private const long DayMilliseconds = 86_400_000;
+    private const long CheapCheckMilliseconds = 350;
     private const int LeaseBytes = 64;
+
+    /// <summary>Whether the users can be checked often. At etcd 3.4 a check reads every user and role.</summary>
+    public bool IsVersionCheap { get; private set; }
 
     private Tenure Tenure => worker.Tenure;
 
@@ -49,9 +53,11 @@ internal sealed class MetadataCopy(FeederContext context, FeederWorker worker)
     /// <param name="needsPasswords">Whether to copy even an unchanged version, if that may hide a changed password.</param>
     public IEnumerable<FeederCall> CopyUsers(bool needsPasswords)
     {
+        var askedAt = context.Now;
         var check = new ReadUsersVersion();
         yield return check;
         var (version, isExact) = check.Result;
+        IsVersionCheap = isExact || context.Now.Since(askedAt) < CheapCheckMilliseconds;
         var own = context.State.Users;
         var isDue = needsPasswords || Math.Abs(context.Date - own.At) > DayMilliseconds;
         if (own.At != 0 && version == own.Version && (isExact || !isDue))

@@ -10,6 +10,8 @@ internal sealed class SourceMonitor(FeederContext context) : FeederWorker(contex
     // The readers of a demoted cluster wait until it follows its successor.
     private const long PromotionPollMilliseconds = 50;
 
+    private (FeederReport? Report, Instant At) previous;
+
     private protected override long RetryMillisecondsMax => 1_000;
 
     private protected override IEnumerable<FeederCall> Work()
@@ -28,7 +30,7 @@ internal sealed class SourceMonitor(FeederContext context) : FeederWorker(contex
 
         ClearProblem();
         Tenure.Probe = source;
-        Tenure.AddSample(source.Revision, startedAt);
+        AddSample(source, startedAt);
         Tenure.Report = Tenure.Report with
         {
             Kind = State.HoldsFence ? Tenure.Report.Kind : source.Kind,
@@ -51,6 +53,23 @@ internal sealed class SourceMonitor(FeederContext context) : FeederWorker(contex
         Tenure.Probe = null;
         Tenure.Report = Tenure.Report with { IsCutOff = true };
         return null;
+    }
+
+    // A source that follows a third cluster is only as current as its own report says. The two clusters' clocks may differ, so a report
+    // counts when it is new, and is dated by the probe before it.
+    private void AddSample(SourceProbe source, Instant startedAt)
+    {
+        var report = source.Replica.Report;
+        if (!source.Replica.IsReplica || source.Replica.SourceId == Context.ClusterId)
+        {
+            Tenure.AddSample(source.Revision, startedAt);
+        }
+        else if (previous.Report is not null && previous.Report != report)
+        {
+            Tenure.AddSample(source.Revision, previous.At.Plus(-report.LagMilliseconds - IntervalMilliseconds));
+        }
+
+        previous = (report, startedAt);
     }
 
     private FeederCall? CorrectFence(ReplicaState before, SourceProbe source)

@@ -13,6 +13,7 @@ internal sealed class Switchover : FeederWorker
     // Polling takes at most a twentieth of the time, however many leases and users there are.
     private const int PollPauseFactor = 20;
     private const long PollMillisecondsMax = 60_000;
+    private const long UsersPollMilliseconds = 7_000;
     private const long FencedPollMilliseconds = 500;
     private const long FenceLagMillisecondsMax = 1_000;
     private const long CatchUpMillisecondsMax = 30_000;
@@ -72,6 +73,17 @@ internal sealed class Switchover : FeederWorker
 
         ClearProblem();
         var pause = Math.Clamp(PollPauseFactor * Context.Now.Since(startedAt), PollMillisecondsMin, PollMillisecondsMax);
+
+        // A right that was taken away does not wait for the leases' turn.
+        for (; pause > UsersPollMilliseconds && metadata.IsVersionCheap && !IsCopyComplete(); pause -= UsersPollMilliseconds)
+        {
+            yield return Wait(UsersPollMilliseconds, IsCopyComplete);
+            foreach (var call in Tenure.MayFollow ? metadata.CopyUsers(needsPasswords: false) : [])
+            {
+                yield return call;
+            }
+        }
+
         yield return Wait(pause, IsCopyComplete);
         if (IsCopyComplete())
         {
