@@ -359,6 +359,12 @@ internal sealed class Counters
     /// <summary>Writes answered at a cluster time of a day or more.</summary>
     public long OldWrites { get; set; }
 
+    /// <summary>Procedures and accidents that an owner has lived through.</summary>
+    public long Episodes { get; set; }
+
+    /// <summary>Steps that an owner took because a status advised them.</summary>
+    public long AdviceFollowed { get; set; }
+
     /// <summary>Adds another run's counts to these.</summary>
     public void Add(Counters other)
     {

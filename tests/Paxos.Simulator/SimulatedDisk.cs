@@ -64,6 +64,9 @@ internal sealed class SimulatedDisk(NodeId role, World world, bool isLazy)
         }
     }
 
+    /// <summary>Where the slots are in its journal, since it was last opened.</summary>
+    public JournalIndex? Index { get; private set; }
+
     /// <summary>Why the last start could not trust it; null when it could.</summary>
     public string? Quarantine { get; private set; }
 
@@ -110,7 +113,8 @@ internal sealed class SimulatedDisk(NodeId role, World world, bool isLazy)
 
         world.Counters.TornTails += recovered.TornBytes > 0 ? 1 : 0;
         journal = new SimulatedJournal(this, world, storage);
-        reader = new SimulatedVoteReader(this, world, storage.Journal.Index);
+        Index = storage.Journal.Index;
+        reader = new SimulatedVoteReader(this, world, Index);
         if (isLazy || Blocks.IsClean)
         {
             ReportDurable([.. recovered.Records.Where(record => record is not (FaultyRecord or NewestGroupRecord))]);

@@ -110,7 +110,7 @@ internal sealed class SimulatedProcess
         bornAt = world.Agenda.Now;
         clockOffset = random.Next(0, 1_000_000_000) + world.Faults.AgeMilliseconds;
         clockRate = world.Faults.DrawClockRate(world.Random);
-        tickMilliseconds = world.Conditions is null ? world.Random.Next(5, 15) : 50;
+        tickMilliseconds = world.Conditions is null ? world.Random.Next(5, 15) : world.TickMilliseconds;
         pausedUntil = 0;
         frozenFor = 0;
         lastReading = 0;
@@ -134,6 +134,7 @@ internal sealed class SimulatedProcess
             DrawCache() with { JoinOnly = isJoinOnly, HasRestoreSource = world.Origins.ContainsKey(Name) })
         {
             ValueFiles = Values,
+            ReadDate = world.ReadDate,
         };
         Values.Open();
         world.Note(TraceKind.Start, new NodeId(Name, default), default, [], null);
@@ -160,6 +161,8 @@ internal sealed class SimulatedProcess
                 node.Recover(record);
             }
         }
+
+        world.Started(this);
 
         // A role gets a tick before its first message.
         Tick(Incarnation);

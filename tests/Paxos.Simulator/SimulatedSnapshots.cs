@@ -62,6 +62,12 @@ internal sealed class SimulatedSnapshots(NodeId owner, World world)
         }
     }
 
+    /// <summary>The durable snapshot of a slot; null if it is gone or damaged.</summary>
+    public (SnapshotManifest Manifest, SnapshotChunk[] Chunks, SnapshotAddresses? Addresses)? Open(Slot slot) =>
+        durable.FindLast(file => file.Manifest!.Slot == slot && file.IsWhole()) is { } found
+            ? (found.Manifest!, [.. found.Chunks.Values.Select(chunk => new SnapshotChunk(chunk))], found.Addresses)
+            : null;
+
     /// <summary>The power fails.</summary>
     public void Crash()
     {

@@ -47,6 +47,9 @@ internal sealed class World
     /// <summary>Called with every message that leaves its sender.</summary>
     public event Action<Envelope>? Sending;
 
+    /// <summary>Called when a process has started, and its roles have recovered.</summary>
+    public event Action<SimulatedProcess>? ProcessStarted;
+
     /// <summary>Called when a process has crashed.</summary>
     public event Action<SimulatedProcess>? ProcessCrashed;
 
@@ -66,7 +69,10 @@ internal sealed class World
     public Dictionary<string, Func<LoadOrigin, Message>> Origins { get; } = [];
 
     /// <summary>Virtual time.</summary>
-    public Agenda Agenda { get; } = new();
+    public Agenda Agenda { get; init; } = new();
+
+    /// <summary>The wall clock with which leaders date their batches; null for none.</summary>
+    public Func<Protocol.Log.CommitDate>? ReadDate { get; set; }
 
     /// <summary>The one source of randomness.</summary>
     public Prng Random { get; }
@@ -94,6 +100,9 @@ internal sealed class World
 
     /// <summary>What is slow for good; null in a run whose faults all end. With it, processes keep time as real nodes do.</summary>
     public LastingConditions? Conditions { get; set; }
+
+    /// <summary>The time between the ticks of a process under <see cref="Conditions"/>.</summary>
+    public long TickMilliseconds { get; init; } = 50;
 
     /// <summary>Whether learners keep large values apart.</summary>
     public bool HasValueFiles { get; init; }
@@ -184,6 +193,9 @@ internal sealed class World
     /// <summary>Notes something at the present time.</summary>
     public void Note(TraceKind what, NodeId subject, NodeId other, ReadOnlySpan<byte> bytes, object? detail) =>
         Trace.Note(Agenda.Now, what, subject, other, bytes, detail);
+
+    /// <summary>A process tells that it has started.</summary>
+    public void Started(SimulatedProcess process) => ProcessStarted?.Invoke(process);
 
     /// <summary>A process tells that it has crashed; the kernel of the others notices closed connections after a while.</summary>
     public void Crashed(SimulatedProcess process)

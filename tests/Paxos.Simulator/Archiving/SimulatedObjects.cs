@@ -7,10 +7,8 @@ namespace Paxos.Simulator.Archiving;
 /// <summary>An object store that lists in pages, is slow, and fails before or after a call has had its effect.</summary>
 internal sealed class SimulatedObjects(ArchiveWorld world, bool isFolder)
 {
-    private const int PageNames = 25;
-
-    private readonly Volume volume = new();
-    private readonly Volume mountPoint = new();
+    private readonly ObjectVolume volume = new();
+    private readonly ObjectVolume mountPoint = new();
     private bool hasSlowCall;
 
     public bool IsFolder => isFolder;
@@ -30,7 +28,7 @@ internal sealed class SimulatedObjects(ArchiveWorld world, bool isFolder)
 
     public void FlipBit(string name) => volume.Contents[name][^1]++;
 
-    private TResult Call<TResult>(ModelLearner? caller, Func<Volume, TResult> call)
+    private TResult Call<TResult>(ModelLearner? caller, Func<ObjectVolume, TResult> call)
     {
         if (caller is null)
         {
@@ -66,53 +64,12 @@ internal sealed class SimulatedObjects(ArchiveWorld world, bool isFolder)
         }
     }
 
-    private bool Change(ModelLearner? caller, string what, Action<Volume> change) => Call(caller, target =>
+    private bool Change(ModelLearner? caller, string what, Action<ObjectVolume> change) => Call(caller, target =>
     {
         world.Note(caller?.Title ?? "judge", what);
         change(target);
         return true;
     });
-
-    private sealed class Volume
-    {
-        public List<string> Names { get; } = [];
-
-        public Dictionary<string, byte[]> Contents { get; } = [];
-
-        public void Write(string name, byte[] content)
-        {
-            if (!Contents.ContainsKey(name))
-            {
-                Names.Insert(IndexAfter(name), name);
-            }
-
-            Contents[name] = content;
-        }
-
-        public void Delete(string name)
-        {
-            if (Contents.Remove(name))
-            {
-                Names.RemoveAt(IndexAfter(name) - 1);
-            }
-        }
-
-        public List<string> ListPage(string folder, string after)
-        {
-            var page = new List<string>();
-            while (page.Count < PageNames
-                && Names.ElementAtOrDefault(IndexAfter(folder + after + (after.EndsWith('/') ? "~" : ""))) is { } next
-                && next.StartsWith(folder, StringComparison.Ordinal))
-            {
-                after = next.IndexOf('/', folder.Length) is >= 0 and var slash ? next[folder.Length..(slash + 1)] : next[folder.Length..];
-                page.Add(after);
-            }
-
-            return page;
-        }
-
-        private int IndexAfter(string name) => Names.BinarySearch(name, StringComparer.Ordinal) is var at && at >= 0 ? at + 1 : ~at;
-    }
 
     private sealed class Connection(SimulatedObjects objects, ModelLearner? caller) : IObjectStore
     {
@@ -128,19 +85,8 @@ internal sealed class SimulatedObjects(ArchiveWorld world, bool isFolder)
 
         public byte[]? Read(string name) => objects.Call(caller, volume => volume.Contents.GetValueOrDefault(name)?.ToArray());
 
-        public IEnumerable<string> List(string folder, string after = "")
-        {
-            for (var isFull = true; isFull;)
-            {
-                var page = objects.Call(caller, volume => volume.ListPage(folder, after));
-                isFull = page.Count == PageNames;
-                foreach (var name in page)
-                {
-                    after = name;
-                    yield return name;
-                }
-            }
-        }
+        public IEnumerable<string> List(string folder, string after = "") =>
+            ObjectVolume.List(after, from => objects.Call(caller, volume => volume.ListPage(folder, from)));
 
         public void Delete(string name) => objects.Change(caller, $"deletes {name}", volume => volume.Delete(name));
 

@@ -11,8 +11,7 @@ internal static class FeatureDraw
     public const Feature OfLifecycle = Feature.Archive | Feature.Encryption | Feature.KeyRotation | Feature.Restore | Feature.DiskLoss
         | Feature.Standby | Feature.EtcdSource | Feature.Switchover | Feature.Failover;
 
-    private const double LifecycleShare = 0;
-    private const double FaultsShare = 0.9;
+    private const double LifecycleShare = 0.5;
 
     // A run's own generator starts from the plain seed, and must not repeat these draws.
     private const ulong Salt = 0x5EED_FEA7_0000_0000;
@@ -37,7 +36,7 @@ internal static class FeatureDraw
         var drawn = Feature.None;
         foreach (var feature in All)
         {
-            drawn |= random.Chance(feature == Feature.Faults ? FaultsShare : density) ? feature : Feature.None;
+            drawn |= random.Chance(ShareOf(feature) ?? density) ? feature : Feature.None;
         }
 
         return WithPrerequisites(drawn & ~excluded);
@@ -49,4 +48,12 @@ internal static class FeatureDraw
 
     /// <summary>As on a command line.</summary>
     public static string Format(Feature features) => features.ToString().Replace(" ", "", StringComparison.Ordinal);
+
+    // While an etcd is the primary, no primary is restored or loses its disks.
+    private static double? ShareOf(Feature feature) => feature switch
+    {
+        Feature.Faults => 0.9,
+        Feature.EtcdSource => 0.25,
+        _ => null,
+    };
 }

@@ -23,6 +23,7 @@ internal sealed record Scenario(ulong Seed, Feature Features, RunOptions Options
     public ISeededRun Start() => this switch
     {
         { IsMixed: false } when Preset.Of(Seed).Script is { } script => script(this),
+        _ when Has(FeatureDraw.OfLifecycle) => new Lifecycle.LifecycleRun(this),
         _ when Has(Feature.Faults) => new FaultRun(this),
         _ => new SlowRun(this),
     };

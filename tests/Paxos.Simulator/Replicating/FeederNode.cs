@@ -1,4 +1,3 @@
-using Paxos.Protocol;
 using Paxos.Protocol.Replicating;
 using Paxos.Protocol.Store;
 
@@ -10,44 +9,34 @@ internal sealed class FeederNode(ReplicaWorld world, StoreCluster cluster, Feede
     private const long WatchPollMilliseconds = 100;
 
     private readonly long clockOffset = 1_800_000_000_000 + world.Random.Next(-2_000, 2_000);
-    private readonly List<(Pause Pause, Action Resume)> pauses = [];
-    private Feeder feeder = new(options);
+    private FeederLoop? loop;
     private ModelSource source = new(world);
-    private long frozenUntil;
 
     public string Name => options.Name;
 
     public bool IsCutOff { get; set; }
 
-    public ReplicaHealth Health => Update().Health;
+    public ReplicaHealth Health => loop!.Feeder.Health;
 
     /// <summary>Starts anew, with the loss of all that it knew.</summary>
     public void Restart(long afterMilliseconds, int? entryBytesMax = null)
     {
         options = options with { EntryBytesMax = entryBytesMax ?? options.EntryBytesMax };
-        var started = feeder = new Feeder(options);
+        loop?.Stop();
+        loop = new FeederLoop(world.Agenda, options, clockOffset, () => cluster.Id, Run) { FrozenUntil = loop?.FrozenUntil ?? 0 };
         source = new ModelSource(world);
-        pauses.Clear();
-        foreach (var routine in started.Routines)
-        {
-            world.Agenda.After(afterMilliseconds, () => Step(started, routine));
-        }
+        loop.Start(afterMilliseconds);
     }
 
-    public void Freeze(long milliseconds) => frozenUntil = world.Agenda.Now + milliseconds;
+    public void Freeze(long milliseconds) => loop!.FrozenUntil = world.Agenda.Now + milliseconds;
 
-    public void Refresh()
-    {
-        Update().Refresh();
-        EndPauses();
-    }
+    public void Refresh() => loop!.Refresh();
 
     /// <summary>Reads the state, as a call of paxosctl does.</summary>
     public ReplicaResult ReadState()
     {
         var known = (ReplicaResult)cluster.Run(new ReadReplicaState(), asNode: true);
-        Update().Observe(known);
-        EndPauses();
+        loop!.Observe(known);
         return known;
     }
 
@@ -58,49 +47,15 @@ internal sealed class FeederNode(ReplicaWorld world, StoreCluster cluster, Feede
         return probe;
     }
 
-    private Feeder Update()
+    private void Run(FeederCall call, Action<ReplicaProblem?> respond)
     {
-        feeder.Update(new Instant(world.Agenda.Now), world.Agenda.Now + clockOffset, cluster.Id);
-        return feeder;
-    }
-
-    private void Step(Feeder owner, FeederRoutine routine)
-    {
-        if (owner != Update())
+        if (call is StoreCall own)
         {
-            return;
+            world.Call(own.Operation is not ReplicaQuery, () => Apply(own), respond, () => cluster.Run(own.Operation, asNode: true));
         }
-
-        if (frozenUntil > world.Agenda.Now)
+        else
         {
-            world.Agenda.After(frozenUntil - world.Agenda.Now, () => Step(owner, routine));
-            return;
-        }
-
-        Run(routine.Next(), () => Step(owner, routine));
-        EndPauses();
-    }
-
-    private void Run(FeederCall call, Action resume)
-    {
-        switch (call)
-        {
-            case Pause pause:
-                pauses.Add((pause, resume));
-                world.Agenda.After(pause.Milliseconds, () => End(pause));
-                break;
-            case StoreCall own:
-                world.Call(own.Operation is not ReplicaQuery, () => Apply(own), Respond, () => cluster.Run(own.Operation, asNode: true));
-                break;
-            default:
-                Send(source, (SourceCall)call, Respond, waited: 0);
-                break;
-        }
-
-        void Respond(ReplicaProblem? problem)
-        {
-            call.Failure ??= problem;
-            resume();
+            Send(source, (SourceCall)call, respond, waited: 0);
         }
     }
 
@@ -126,18 +81,6 @@ internal sealed class FeederNode(ReplicaWorld world, StoreCluster cluster, Feede
         if (isWrite && world.LossRate > 0 && world.Random.Chance(0.3))
         {
             world.Agenda.After(world.Random.Next(0, 20_000), () => link.Serve(call));
-        }
-    }
-
-    private void EndPauses() => pauses.FindAll(it => it.Pause.Until()).ForEach(it => End(it.Pause));
-
-    // Time passes, so that a routine that spins fails a test of liveness and does not hang the run.
-    private void End(Pause pause)
-    {
-        if (pauses.FindIndex(it => ReferenceEquals(it.Pause, pause)) is >= 0 and var index)
-        {
-            world.Agenda.After(1, pauses[index].Resume);
-            pauses.RemoveAt(index);
         }
     }
 }

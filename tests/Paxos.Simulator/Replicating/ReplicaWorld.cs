@@ -32,7 +32,7 @@ internal sealed class ReplicaWorld
 
     public Prng Random { get; }
 
-    public Agenda Agenda { get; } = new();
+    public Agenda Agenda { get; init; } = new();
 
     public Counters Counters { get; } = new();
 

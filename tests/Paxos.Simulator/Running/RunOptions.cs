@@ -14,6 +14,9 @@ internal sealed record RunOptions(IReadOnlyList<string> Without, int OperationsM
     /// <summary>The features that are on in the place of the seed's own; null for those.</summary>
     public Feature? Features { get; init; }
 
+    /// <summary>Whether an owner also makes the mistakes that the product is known not to survive.</summary>
+    public bool TriesKnownLimits { get; init; }
+
     /// <summary>The options as they stand on a command line; empty for the whole run.</summary>
     public override string ToString() => string.Join(' ', Words());
 
@@ -22,6 +25,11 @@ internal sealed record RunOptions(IReadOnlyList<string> Without, int OperationsM
         if (Features is { } features)
         {
             yield return $"--features {FeatureDraw.Format(features)}";
+        }
+
+        if (TriesKnownLimits)
+        {
+            yield return "--known-limits";
         }
 
         if (Without.Count > 0)

@@ -37,6 +37,7 @@ internal sealed record SimulatorArguments
           --first-seed N        the first of them (default 1)
           --preset NAME         count seeds from the first one of this preset; an unknown name prints them all
           --features A,B        these features are on in the place of the seed's own; an unknown name prints them all
+          --known-limits        owners also make the mistakes that replication is known not to survive
           --jobs N              threads to run them on (1 to 64, default 2)
           --trace               print every line of the trace
           --without A,B         faults that do not happen; an unknown name prints them all
@@ -111,6 +112,7 @@ internal sealed record SimulatorArguments
                 Mutation(values.GetValueOrDefault("--mutation", string.Empty)))
             {
                 Features = values.TryGetValue("--features", out var features) ? Features(features) : null,
+                TriesKnownLimits = values.ContainsKey("--known-limits"),
             },
         };
     }
@@ -138,7 +140,7 @@ internal sealed record SimulatorArguments
             var option = arguments[index];
             var value = option switch
             {
-                "--trace" or "--mutations" or "--help" => string.Empty,
+                "--trace" or "--known-limits" or "--mutations" or "--help" => string.Empty,
                 "--seed" or "--seeds" or "--first-seed" or "--jobs" or "--operations" or "--mutation-seeds" or "--known-seeds"
                     or "--minimise" or "--without" or "--mutation" or "--preset" or "--features" => ++index < arguments.Count
                         ? arguments[index]

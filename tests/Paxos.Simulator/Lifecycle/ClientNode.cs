@@ -1,0 +1,177 @@
+using Paxos.Protocol;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Replicating;
+using Paxos.Protocol.Store;
+using Paxos.Simulator.Lifecycle.Owning;
+using Paxos.Simulator.Replicating;
+
+namespace Paxos.Simulator.Lifecycle;
+
+/// <summary>What a node has around its client role, for one incarnation: the feeder, the gateway, and the replica's commands.</summary>
+internal sealed class ClientNode
+{
+    private const long StartPollMilliseconds = 100;
+    private const long RefreshMilliseconds = 2_000;
+    private const long DeadlineMilliseconds = 3_000;
+    private const long WatchMilliseconds = 1_000;
+
+    private readonly Region region;
+    private readonly ClusterSite site;
+    private readonly SimulatedProcess process;
+    private readonly int incarnation;
+    private readonly SourceLink link;
+    private readonly FeederLoop loop;
+    private bool hasOpened;
+
+    public ClientNode(Region region, ClusterSite site, SimulatedProcess process)
+    {
+        this.region = region;
+        this.site = site;
+        this.process = process;
+        incarnation = process.Incarnation;
+        link = new SourceLink(region, site);
+        var options = new FeederOptions(process.Name, site.Manifest.Source ?? "")
+        {
+            PageKeys = region.Pick([4, 2_000]),
+            HistoryRevisions = region.Pick([2, 10_000]),
+            CommandBytes = 8_000,
+            TokenKey = region.DrawTokenKey(),
+        };
+        loop = new FeederLoop(region.Agenda, options, Region.StartDate, () => site.Id, Run);
+        region.Agenda.After(0, Poll);
+    }
+
+    public bool IsOpen => hasOpened && process.Incarnation == incarnation;
+
+    public Feeder Feeder => loop.Feeder;
+
+    /// <summary>A call at the client port.</summary>
+    public void Serve(Caller? caller, Operation operation, RequestKind kind, Action<OperationResult?> respond)
+    {
+        if (Feeder.Closure is not { } closure)
+        {
+            Send(caller, operation, kind, respond);
+            return;
+        }
+
+        Send(Caller.Node, new SecretsOperation(""), RequestKind.SerializableRead, secrets =>
+        {
+            if (secrets is AccessResult { State.IsEnabled: true })
+            {
+                Send(caller, operation, kind, respond);
+            }
+            else
+            {
+                respond(new FailedResult(StoreError.ReplicaUnavailable, closure));
+            }
+        });
+    }
+
+    /// <summary>Reads the state, as <c>paxosctl replica status</c> does.</summary>
+    public ReplicaResult? ReadState() => region.Await<OperationResult?>(
+        done => Send(Caller.Node, new ReadReplicaState(), RequestKind.LinearizableRead, done)) as ReplicaResult;
+
+    /// <summary>Runs a command of <c>paxosctl replica</c>.</summary>
+    public Outcome Run(OwnerCommand command)
+    {
+        var read = Call(new ReadReplicaState(), RequestKind.LinearizableRead);
+        if (read is not ReplicaResult known)
+        {
+            region.Note($"{site.Name} says: {read}");
+            return read is null ? Outcome.Unknown : Outcome.Refused;
+        }
+
+        var plan = Plan(command, known);
+        if (plan.IsRefused)
+        {
+            region.Note($"{site.Name} says: {plan.Blocker}");
+            return Outcome.Refused;
+        }
+
+        return plan.Command is null || Call(plan.Command, RequestKind.Write) is ReplicaResult { IsAccepted: true }
+            ? Outcome.Done
+            : Outcome.Unknown;
+    }
+
+    private ReplicaPlan Plan(OwnerCommand command, ReplicaResult known)
+    {
+        var isEtcdUp = ReplicaPlans.NeedsStoppedSource(known.State) && Probe(known.State.SourceId).Failure is null;
+        return command switch
+        {
+            OwnerCommand.Fence => ReplicaPlans.Fence(known, Feeder.Health, Probe(known.State.SourceId).Result, site.Id, site.Name),
+            OwnerCommand.UndoFence => ReplicaPlans.Unfence(known.State),
+            OwnerCommand.Reinitialize => ReplicaPlans.Reinitialize(known, Probe(clusterId: 0)),
+            _ => ReplicaPlans.Promote(known, isEtcdUp ? [Sites.Etcd] : [], isForced: command == OwnerCommand.ForcePromotion),
+        };
+
+        ProbeSource Probe(ulong clusterId)
+        {
+            var probe = new ProbeSource { Target = new(known.State.Source, clusterId, site.Id) };
+            probe.Failure = region.Await<ReplicaProblem?>(done => link.Send(probe, done));
+            return probe;
+        }
+    }
+
+    private OperationResult? Call(Operation operation, RequestKind kind) =>
+        region.Await<OperationResult?>(done => Serve(Region.Root, operation, kind, done));
+
+    private void Send(Caller? caller, Operation operation, RequestKind kind, Action<OperationResult?> respond)
+    {
+        if (!IsOpen)
+        {
+            respond(null);
+            return;
+        }
+
+        var deadline = kind == RequestKind.Watch ? WatchMilliseconds : DeadlineMilliseconds;
+        site.Book.Send(process, caller, operation, kind, deadline, entry =>
+        {
+            if (entry.Result is ReplicaResult known)
+            {
+                loop.Observe(known);
+            }
+
+            respond(entry.Result);
+        });
+    }
+
+    private void Run(FeederCall call, Action<ReplicaProblem?> respond)
+    {
+        if (!IsOpen)
+        {
+            loop.Stop();
+        }
+        else if (call is StoreCall own)
+        {
+            Send(Caller.Node, own.Operation, own.Operation is ReplicaQuery ? RequestKind.LinearizableRead : RequestKind.Write, result =>
+            {
+                own.Outcome = result;
+                respond(result is null ? new(ReplicaCondition.NoFeeder, "the store does not respond") : null);
+            });
+        }
+        else
+        {
+            link.Send((SourceCall)call, respond);
+        }
+    }
+
+    private void Poll()
+    {
+        if (process.Incarnation != incarnation)
+        {
+            return;
+        }
+
+        if (hasOpened)
+        {
+            loop.Refresh();
+        }
+        else if (process.NodeOf(Role.Client)!.NotReadyReason.Length == 0)
+        {
+            hasOpened = true;
+            loop.Start(afterMilliseconds: 0);
+        }
+
+        region.Agenda.After(hasOpened ? RefreshMilliseconds : StartPollMilliseconds, Poll);
+    }
+}

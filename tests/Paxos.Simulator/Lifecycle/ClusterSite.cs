@@ -1,0 +1,153 @@
+using Paxos.Backup.Origins;
+using Paxos.Backup.Reading;
+using Paxos.Backup.Storage;
+using Paxos.Backup.Writing;
+using Paxos.Protocol;
+using Paxos.Protocol.Lifecycle;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Engine;
+using Paxos.Simulator.Applications;
+using Paxos.Simulator.Features;
+using Paxos.Simulator.Lifecycle.Owning;
+
+namespace Paxos.Simulator.Lifecycle;
+
+/// <summary>A cluster of real roles with its feeders and archivers, from its empty folders until it loses them.</summary>
+internal sealed class ClusterSite : ISite
+{
+    private readonly Region region;
+    private readonly List<ClientNode> clients = [];
+    private readonly List<ArchivingNode> archiving = [];
+    private readonly Dictionary<Disks.BlockDisk, LearnerDisk> folders = [];
+    private BackupException? restoreFailure;
+
+    public ClusterSite(Region region, string name)
+    {
+        this.region = region;
+        Name = name;
+        World = SitePlan.Build(region, name);
+        Book = new RequestBook(World) { ReadsViews = region.Scenario.Has(Feature.Views), SliceTimes = 50 };
+        World.ProcessStarted += OnStart;
+    }
+
+    public string Name { get; }
+
+    public World World { get; }
+
+    public RequestBook Book { get; }
+
+    public Manifest Manifest { get; set; } = new();
+
+    public bool IsUp { get; private set; }
+
+    public ulong Id => World.Checkers.Formed?.ClusterId ?? 0;
+
+    public KeyValueStore NewestStore => World.Learners().MaxBy(learner => learner.AppliedTo.Number)!.Store;
+
+    public List<Archiver> Archivers => [.. archiving.Where(node => node.IsUp).Select(node => node.Archiver)];
+
+    public ClientNode? PickClient() => clients.FindAll(node => node.IsOpen) is [_, ..] open ? region.Pick(open) : null;
+
+    public void Start(Manifest manifest)
+    {
+        Manifest = manifest;
+        IsUp = true;
+        restoreFailure = null;
+        World.Origins.Clear();
+        var setting = manifest.Restore is { } restore ? Restores.SourceOf(restore).Setting : RestoreSetting.None;
+        if (StartRule.Restores(setting, hasSource: manifest.Source is not null))
+        {
+            World.Topology.NamesOf(Role.Learner).ToList().ForEach(name => World.Origins.Add(name, Load));
+        }
+
+        World.StartAll();
+    }
+
+    public void Stop(bool isGraceful)
+    {
+        IsUp = false;
+        archiving.FindAll(node => isGraceful && node.IsUp).ForEach(node => node.Work(isLast: true));
+        clients.Clear();
+        archiving.Clear();
+        foreach (var process in World.Processes.Where(process => process.IsUp))
+        {
+            process.Crash(isPowerLost: !isGraceful && region.Random.Chance(0.5));
+        }
+    }
+
+    public void Send(Caller? caller, Operation operation, RequestKind kind, Action<OperationResult?> respond)
+    {
+        if (PickClient() is { } node)
+        {
+            node.Serve(caller, operation, kind, respond);
+        }
+        else
+        {
+            respond(null);
+        }
+    }
+
+    public SiteStatus? ReadStatus()
+    {
+        if (IsUp && World.Learners().All(learner => learner.IsRestorePending))
+        {
+            return new SiteStatus(region.GetUtcNow(), Id, restoreFailure?.Message ?? "restoring")
+            {
+                IsWaiting = true,
+                Start = restoreFailure is { InnerException: null }
+                    ? (restoreFailure as StartWaitException)?.Decision ?? StartDecision.Restore
+                    : null,
+            };
+        }
+
+        if (PickClient() is not { } node || node.ReadState() is not { State: var state })
+        {
+            return null;
+        }
+
+        var health = node.Feeder.Health;
+        var archive = Archivers is [_, ..] running ? region.Pick(running).EvaluateHealth() : null;
+        return new SiteStatus(region.GetUtcNow(), Id, $"{health.Condition}: {health.Sentence}. {archive?.Sentence}")
+        {
+            IsWaiting = node.Feeder.Mode == ClusterMode.Waiting,
+            Start = node.Feeder.Start,
+            IsCopying = state.IsCopying,
+            Replication = health.Condition,
+            SourceId = state.IsReplica ? state.SourceId : 0,
+            Lag = TimeSpan.FromMilliseconds(health.LagMilliseconds),
+            IsArchiveHealthy = archive is { IsHealthy: true },
+            LacksKey = archive?.Verdict?.Advice == ArchiveAdvice.AddKey,
+            HasRivals = archive?.Verdict?.Advice == ArchiveAdvice.AbandonOther,
+        };
+    }
+
+    private void OnStart(SimulatedProcess process)
+    {
+        if (process.Plan.Has(Role.Client))
+        {
+            clients.Add(new ClientNode(region, this, process));
+        }
+
+        if (process.Plan.Has(Role.Learner) && Manifest.Archive is not null)
+        {
+            var blocks = process.DiskOf(Role.Learner).Blocks;
+            folders.TryAdd(blocks, new LearnerDisk(process));
+            archiving.Add(new ArchivingNode(region, this, process, folders[blocks]));
+        }
+    }
+
+    private Message Load(LoadOrigin request)
+    {
+        try
+        {
+            restoreFailure = null;
+            return Restores.Load(region, Manifest, request, isNode: true, region.Note);
+        }
+        catch (BackupException failure)
+        {
+            restoreFailure = failure;
+            return new OriginNotLoaded(failure.Message);
+        }
+    }
+}

@@ -1,0 +1,75 @@
+using Paxos.Backup.Writing;
+using Paxos.Node.Disk.Journals;
+using Paxos.Protocol;
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Roles;
+using Paxos.Protocol.Snapshots;
+
+namespace Paxos.Simulator.Lifecycle;
+
+/// <summary>The archiver's way to a simulated learner's journal, snapshots and value files. It lasts as long as the folder.</summary>
+internal sealed class LearnerDisk(SimulatedProcess process) : ILearnerDisk
+{
+    private ReadOnlyMemory<byte> saved;
+
+    private Learner Learner => (Learner)process.NodeOf(Role.Learner)!;
+
+    private SimulatedDisk Disk => process.DiskOf(Role.Learner);
+
+    public IReadOnlyList<Batch>? ReadLog(Slot first, int bytesMax)
+    {
+        var request = new JournalReadRequest(new SlotRange(first, first.Plus((ulong)Math.Min(bytesMax, 1_000))), bytesMax);
+        var votes = ((JournalReadResponse)new VoteReader(Disk.Index!, request).Read(Disk.Blocks)).Votes;
+        var batches = votes.TakeWhile((vote, index) => vote.Slot == first.Plus((ulong)index)).Select(vote => vote.Batch).ToList();
+        return batches.Count == 0 && MeasureFrom(first) > 0 ? null : batches;
+    }
+
+    public long MeasureLogAfter(Slot slot) => MeasureFrom(slot.Next);
+
+    // A node keeps the value files open while the learner deletes them. Here they are read at once.
+    public IOpenSnapshot? OpenSnapshot(Slot slot)
+    {
+        if (process.Snapshots.Open(slot) is not var (manifest, chunks, addresses))
+        {
+            return null;
+        }
+
+        if (addresses is null)
+        {
+            return new WholeSnapshot(manifest, chunks);
+        }
+
+        var expander = new SnapshotExpander(manifest, index => chunks[index], addresses, process.Values);
+        while (expander.Manifest is null)
+        {
+            expander.HashNext();
+        }
+
+        var expanded = Enumerable.Range(0, expander.Manifest.Chunks.Count).Select(expander.ReadChunk);
+        return new WholeSnapshot(expander.Manifest, [.. expanded.Select(chunk => new SnapshotChunk(chunk.Bytes.ToArray()))]);
+    }
+
+    public void RequestSnapshot(Slot least) => Learner.RequestSnapshot(least);
+
+    public void Repair(DamagedValueException damage) => Learner.Repair(damage);
+
+    public ReadOnlyMemory<byte> LoadRecord() => saved;
+
+    public bool SaveRecord(ReadOnlyMemory<byte> record)
+    {
+        saved = record.ToArray();
+        return true;
+    }
+
+    private long MeasureFrom(Slot first) => Disk.Index!.Find(new SlotRange(first, new Slot(ulong.MaxValue))).Sum(it => (long)it.Bytes);
+
+    private sealed record WholeSnapshot(SnapshotManifest Manifest, SnapshotChunk[] Chunks) : IOpenSnapshot
+    {
+        public SnapshotChunk ReadChunk(int index) => Chunks[index];
+
+        public void Dispose()
+        {
+        }
+    }
+}

@@ -1,0 +1,45 @@
+using Paxos.Protocol.Lifecycle;
+using Paxos.Protocol.Replicating;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Simulator.Lifecycle.Owning;
+
+/// <summary>What the statuses of a site say.</summary>
+/// <param name="At">When they were read.</param>
+/// <param name="Text">Their sentences, for people.</param>
+internal sealed record SiteStatus(DateTimeOffset At, ulong ClusterId, string Text)
+{
+    /// <summary>Whether the store has not started: it is blank and waits, or is being restored.</summary>
+    public bool IsWaiting { get; init; }
+
+    /// <summary>Why it waits. <see cref="StartDecision.Restore"/> stands for a restore source that cannot be loaded.</summary>
+    public StartDecision? Start { get; init; }
+
+    /// <summary>Whether it is a replica with an incomplete copy, whatever its condition.</summary>
+    public bool IsCopying { get; init; }
+
+    public ReplicaCondition Replication { get; init; }
+
+    /// <summary>0 for a primary, also for one that was promoted.</summary>
+    public ulong SourceId { get; init; }
+
+    public TimeSpan Lag { get; init; }
+
+    public bool IsArchiveHealthy { get; init; }
+
+    /// <summary>Whether the archive's status asks for a key that the key file lacks.</summary>
+    public bool LacksKey { get; init; }
+
+    /// <summary>Whether the archive's status asks to abandon another history.</summary>
+    public bool HasRivals { get; init; }
+
+    /// <summary>Whether the replica's status names this step.</summary>
+    public bool Advises(ReplicaAdvice step)
+    {
+        var started = IsCopying ? ClusterMode.Copying : ClusterMode.Standby;
+        return ReplicaHealth.Advise(Replication, IsWaiting ? ClusterMode.Waiting : started, Start).Contains(step);
+    }
+
+    /// <summary>The same without what changes all the time.</summary>
+    public SiteStatus Summarize() => this with { At = default, Text = "", Lag = default };
+}
