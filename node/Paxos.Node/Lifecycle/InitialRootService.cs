@@ -31,7 +31,7 @@ internal sealed partial class InitialRootService(
     {
         try
         {
-            while (!node.IsOpen || !await TryStepAsync(stoppingToken))
+            while (!node.IsOpen || monitor.IsRestoring || !await TryStepAsync(stoppingToken))
             {
                 await Task.Delay(StepInterval, time, stoppingToken);
             }

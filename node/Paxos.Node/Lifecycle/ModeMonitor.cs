@@ -20,6 +20,7 @@ internal sealed class ModeMonitor : ITickObserver, IStatusContributor
     private readonly CallerStage callers;
     private readonly bool hasSourceLogin;
     private volatile bool isRootPending;
+    private volatile bool isRestoring;
     private ClusterMode? mode;
 
     public ModeMonitor(SharedFeeder feeder, NodeGate node, ModeGate gate, CallerStage callers, HostedRoles roles, NodeOptions options)
@@ -35,6 +36,8 @@ internal sealed class ModeMonitor : ITickObserver, IStatusContributor
         AfterTick(roles, now: default);
     }
 
+    public bool IsRestoring => isRestoring;
+
     public void OnRootSettled() => isRootPending = false;
 
     public void AfterTick(HostedRoles roles, Instant now)
@@ -44,15 +47,18 @@ internal sealed class ModeMonitor : ITickObserver, IStatusContributor
             callers.Observe(own.Store, node.IsOpen);
         }
 
-        // A node that is open asks a learner that serves. Others may only be behind.
-        var (stored, closure) = feeder.Use(it => (it.Known is null ? (ClusterMode?)null : it.Mode, it.Closure));
+        // A learner without the restore's settings serves a blank store, in which one write would prevent the restore. Once the store has
+        // data, a restoring learner is only behind.
+        var (store, stored, closure) = feeder.Use(it => (it.Known, it.Mode, it.Closure));
         var known = new NodeMode(
-            stored,
+            store is null ? null : stored,
             closure,
-            node.IsOpen ? null : FindRestore(roles),
+            store is { IsBlank: false } ? null : FindRestore(roles),
             ExpectsUsers: isRootPending || (!node.IsOpen && roles.Membership.Members.Any(ReportsUsers)),
-            hasSourceLogin);
+            hasSourceLogin,
+            node.IsOpen);
         mode = known.Mode;
+        isRestoring = known.Restore is not null;
         gate.Closure = known.Closure;
     }
 

@@ -28,12 +28,19 @@ internal sealed class ReplicaService(
             AccessTable.Root, RequestKind.LinearizableRead, store.DeadlineOf(context), context.CancellationToken);
 
         // Where no root can log in, this status is how the owner learns why.
-        if (access.State.IsEnabled && (access.Users is [{ IsRoot: true }] || !known.State.IsReplica))
+        var lacksRoot = access.State.IsEnabled && known.State.IsReplica && access.Users is not [{ IsRoot: true }];
+        if (access.State.IsEnabled && !lacksRoot)
         {
             await ReadAsync(context);
         }
 
-        return Describe();
+        var info = Describe();
+        if (lacksRoot)
+        {
+            info.Sentence += ". It is locked and has no user root: before a promotion, restart a node with initial-root-password-file";
+        }
+
+        return info;
     }
 
     public override async Task<ReplicaInfo> Fence(FenceRequest request, ServerCallContext context)

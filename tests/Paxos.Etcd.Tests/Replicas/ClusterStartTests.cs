@@ -1,3 +1,4 @@
+using Paxos.Etcd.Tests.Transcripts;
 using Paxos.Processes;
 
 namespace Paxos.Etcd.Tests.Replicas;
@@ -64,6 +65,25 @@ public sealed class ClusterStartTests
         await site.RestartAsync();
         await site.AssertRefusesAsync("get colour", "user name is empty");
         Assert.Equal("green", await site.GetAsync("colour --user root:first"));
+    }
+
+    [Fact]
+    public async Task No_write_overtakes_a_restore_whose_settings_only_one_node_has_yet()
+    {
+        await using var site = new PaxosSite(nodes: 3);
+        var first = site.Cluster.Nodes[0];
+        site.SetInitialRoot("first");
+        first.Variables = new Dictionary<string, string>(site.Variables) { ["PAXOS_RESTORE_FROM"] = $"{site.Folder}/absent" };
+        site.Variables["PAXOS_REPLICA_OF"] = $"http://127.0.0.1:{FreePorts.Take()}";
+
+        site.Cluster.StartMissing();
+
+        // Only a node that is served by another node's learner gives this status.
+        await site.Cluster.UntilAsync("the first node reads the store", async () => (await AskFirstAsync("replica status")).Output != "");
+        Assert.Contains("until it is restored", (await AskFirstAsync("put a 1")).Error, StringComparison.Ordinal);
+        Assert.Contains("AuthRevision: 1", (await AskFirstAsync("auth status")).Output, StringComparison.Ordinal);
+
+        Task<Outcome> AskFirstAsync(string line) => site.TryAsync(line, port: first.ClientPort);
     }
 
     [Fact]

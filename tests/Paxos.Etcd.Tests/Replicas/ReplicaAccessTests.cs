@@ -55,6 +55,7 @@ public sealed class ReplicaAccessTests : ReplicaOfEtcd
         await Replica.UntilRefusesAsync(Read, NoUser);
         Assert.Equal("GiveLogin", $"{(await Replica.UntilStateAsync("SourceDenied"))["advice"]![0]}");
         await Source.KillAsync();
+        await Replica.AssertRefusesAsync("replica status", "initial-root-password-file");
 
         Replica.SetInitialRoot("rescue");
         await Replica.RestartAsync();

@@ -24,10 +24,10 @@ internal abstract class Site : IAsyncDisposable
 
     public abstract ValueTask DisposeAsync();
 
-    public Task<Outcome> TryAsync(string line, string input = "")
+    public Task<Outcome> TryAsync(string line, string input = "", int? port = null)
     {
         var command = new Transcripts.Command(line, input);
-        List<string> options = ["--endpoints", Urls];
+        List<string> options = ["--endpoints", port is { } only ? UrlOf(only) : Urls];
         if (Tls?.Files is { } files)
         {
             var root = files.User("root");
