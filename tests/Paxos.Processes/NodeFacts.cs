@@ -7,6 +7,9 @@ namespace Paxos.Processes;
 /// <param name="document">Its <c>/status.json</c>.</param>
 internal sealed class NodeFacts(JsonObject document)
 {
+    /// <summary>The whole status.</summary>
+    public JsonObject Document => document;
+
     /// <summary>Its condition.</summary>
     public string Condition => (string)document["condition"]!;
 

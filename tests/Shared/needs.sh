@@ -15,7 +15,7 @@ needs_of() {
         'strace strace'
       ;;
     etcd)
-      printf '%s\n' "$linker" 'ip iproute2' 'curl curl' 'patroni patroni python3-etcd' {etcd,pg_controldata}' artifacts' \
+      printf '%s\n' "$linker" 'ip iproute2' 'curl curl' 'patroni patroni python3-etcd' {etcd,minio,pg_controldata}' artifacts' \
         'psql postgresql-client' 'go golang-go' 'node nodejs' 'npm npm' 'mypy mypy' 'flake8 flake8'
       # The samples' libraries have no programs, so their packages' names stand for them.
       for name in golang-etcd-server-dev python3-etcd3; do

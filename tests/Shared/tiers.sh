@@ -99,7 +99,8 @@ build() {
 start_tests() {
   local name=$1-$2
   start "$name" "$DOTNET" test "$(assembly_of "$2")" --nologo ${3:+--filter "$3"} --logger 'console;verbosity=quiet' \
-    --blame-hang-timeout 10m --blame-hang-dump-type none --logger "trx;LogFileName=$name.trx" --results-directory "$RESULTS/$name"
+    --blame-hang-timeout "${hang_timeout:-10m}" --blame-hang-dump-type none \
+    --logger "trx;LogFileName=$name.trx" --results-directory "$RESULTS/$name"
 }
 
 run_tests() {
@@ -236,7 +237,10 @@ test_etcd_and_kubernetes() {
   wait_if_long
   if has_tier etcd; then
     start patroni tests/applications/patroni.sh
-    start_tests etcd Paxos.Etcd.Tests
+    start_tests etcd Paxos.Etcd.Tests 'Suite!=owner'
+    wait_if_long
+    # Its long test takes an hour.
+    hang_timeout=100m start_tests owner Paxos.Etcd.Tests Suite=owner
     wait_if_long
     priority=(flock --close "$RESULTS/first.queue")
     start manual tests/applications/manual.sh

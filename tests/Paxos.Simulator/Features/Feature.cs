@@ -1,6 +1,6 @@
 namespace Paxos.Simulator.Features;
 
-/// <summary>The switches of a <see cref="Scenario"/>.</summary>
+/// <summary>The switches of a scenario.</summary>
 [Flags]
 internal enum Feature
 {

@@ -47,7 +47,7 @@ internal sealed class Owner
         while (Episodes < episodes)
         {
             Episodes++;
-            LiveThrough(ListAccidents().Concat(ListChores()).Concat(archives.ListEpisodes()).Concat(replicas.ListEpisodes()));
+            LiveThrough(ListEpisodes());
 
             // The next trouble often comes before the last one is cleared up.
             if (habits.Chance(0.3))
@@ -60,6 +60,25 @@ internal sealed class Owner
 
         advice.Settle(isThorough: true);
         fleet.Present.ForEach(fleet.Recovery.Check);
+    }
+
+    /// <summary>Lives through the named episodes, and clears up after each.</summary>
+    /// <exception cref="ViolationException">A checker has found something.</exception>
+    public void Run(IReadOnlyList<string> episodes)
+    {
+        Install();
+        foreach (var name in episodes)
+        {
+            Episodes++;
+            var episode = ListEpisodes().FirstOrDefault(it => it.Method.Name == name)
+                ?? throw new InvalidOperationException($"The episode {name} is not possible with {string.Join("; ", fleet.Present)}.");
+            LiveThrough([episode]);
+
+            // A restore is judged only once a write is overdue in the archive.
+            fleet.Pass(fleet.Deployment.Times.RecoveryPoint);
+            advice.Settle(isThorough: true);
+            fleet.Present.ForEach(fleet.Recovery.Check);
+        }
     }
 
     private void Install()
@@ -92,6 +111,9 @@ internal sealed class Owner
         fleet.Deployment.Note($"episode {episode.Method.Name}");
         episode();
     }
+
+    private IEnumerable<Action> ListEpisodes() =>
+        ListAccidents().Concat(ListChores()).Concat(archives.ListEpisodes()).Concat(replicas.ListEpisodes());
 
     private IEnumerable<Action> ListChores() => habits.Select(
         (KillNode, Feature.None, habits.Has(Feature.Faults)),
