@@ -101,7 +101,7 @@ public sealed partial class Replay
         + $"{Date.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss.fff'Z'}: restore that, or a later backup.";
 
     private void TrackCompleteState() =>
-        LastComplete = State.Store.Replica.IsCopying ? LastComplete : new CompleteState(State.AppliedTo, State.Store.Revision, CurrentAt);
+        LastComplete = State.Store.Replica.Rules.IsRestorable ? new(State.AppliedTo, State.Store.Revision, CurrentAt) : LastComplete;
 
     private bool HasReached(RecoveryTarget target) => target.Until?.Invoke(State.Store.Replica) == true
         || State.AppliedTo >= target.SlotMax || (State.AppliedTo >= target.SlotMin && State.Store.Revision >= target.Revision);

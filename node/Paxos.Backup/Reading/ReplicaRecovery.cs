@@ -43,7 +43,7 @@ internal sealed class ReplicaRecovery(RestorePlan plan, WorkProgress progress, V
     {
         var (result, slot) = ReplayOrFindSlot(warn);
         result ??= ReplayTo(slot);
-        if (result.State.Store.Replica.IsCopying)
+        if (!result.State.Store.Replica.Rules.IsRestorable)
         {
             throw CreateCopyError(result);
         }
@@ -67,7 +67,7 @@ internal sealed class ReplicaRecovery(RestorePlan plan, WorkProgress progress, V
     {
         try
         {
-            var target = new RecoveryTarget { Until = replica => !MayLag(replica) || (!replica.IsCopying && FindCurrentAt(replica) >= at) };
+            var target = new RecoveryTarget { Until = it => !MayLag(it) || (it.Rules.IsRestorable && FindCurrentAt(it) >= at) };
             return replay.ApplyTo(target) ? new CompleteState(replay.State.AppliedTo, replay.State.Store.Revision, replay.Date) : null;
         }
         catch (BackupException failure) when (failure is DamagedArchiveException || failure.MissingKey is not null)
@@ -86,7 +86,7 @@ internal sealed class ReplicaRecovery(RestorePlan plan, WorkProgress progress, V
             return (null, CheckCurrent(replay, at, warn));
         }
 
-        if (replica.IsCopying && plan.Point.IsNewest)
+        if (!replica.Rules.IsRestorable && plan.Point.IsNewest)
         {
             var last = FindLastComplete(replay);
             warn($"The cluster was a replica whose new copy was incomplete. This is its last complete state, of {last}.");
@@ -94,14 +94,14 @@ internal sealed class ReplicaRecovery(RestorePlan plan, WorkProgress progress, V
         }
 
         // A copy has its revision before it has its keys. The backup that follows it has both.
-        return replica.IsCopying && plan.History.Bases.LastOrDefault(name => name.Revision == plan.Point.Revision) is { } backup
+        return !replica.Rules.IsRestorable && plan.History.Bases.LastOrDefault(name => name.Revision == plan.Point.Revision) is { } backup
             ? (null, backup.Slot)
             : (replay, Slot.None);
     }
 
     private Slot CheckCurrent(Replay replay, DateTimeOffset at, Action<string> warn)
     {
-        var wasCopying = replay.State.Store.Replica.IsCopying;
+        var wasCopying = !replay.State.Store.Replica.Rules.IsRestorable;
         var before = FindLastComplete(replay);
         var wasCurrent = !wasCopying && (plan.IsBeyondEnd ? replay.Date : at) - before.At <= LagMax;
         var after = CatchUp(replay, at);

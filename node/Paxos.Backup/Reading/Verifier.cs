@@ -109,7 +109,7 @@ public sealed class Verifier
     private void TrackCopy(Replay current)
     {
         hasCompleteState |= current.LastComplete is not null;
-        endsInCopy = current.State.Store.Replica.IsCopying;
+        endsInCopy = !current.State.Store.Replica.Rules.IsRestorable;
     }
 
     private void Verify(BaseName? selected)

@@ -108,7 +108,8 @@ public sealed record ArchiveHealth(
         {
             History = new(position.ClusterId, record.Timeline),
         },
-        _ when position.Replica.IsCopying => ArchiveVerdict.OfCopy(new(position.ClusterId, record.Timeline), record.Tail.Base is not null),
+        _ when !position.Replica.Rules.IsRestorable =>
+            ArchiveVerdict.OfCopy(new(position.ClusterId, record.Timeline), record.Tail.Base is not null),
         { Verdict.Outcome: RestoreOutcome.IncompleteCopy } => record.Verdict with { Outcome = RestoreOutcome.NoBackup },
         _ => record.Verdict,
     };

@@ -70,7 +70,7 @@ internal sealed class BaseBackups(ArchiveContext context) : IDisposable
     public void TrackCopy()
     {
         var replica = context.Position.Replica;
-        if (replica.IsCopying || replica.IsInitial)
+        if (!replica.Rules.IsRestorable || replica.IsInitial)
         {
             completeCopy = null;
         }
@@ -117,7 +117,7 @@ internal sealed class BaseBackups(ArchiveContext context) : IDisposable
     {
         var tail = context.Tail;
         var position = context.Position;
-        dueSince = IsDue(tail) && !position.Replica.IsCopying ? dueSince ?? context.Time.GetTimestamp() : null;
+        dueSince = IsDue(tail) && position.Replica.Rules.IsRestorable ? dueSince ?? context.Time.GetTimestamp() : null;
         if (dueSince is null || IsBackingOff)
         {
             return false;

@@ -137,7 +137,8 @@ internal sealed class LogUpload(ArchiveContext context)
             history.WriteTag(first, TagKind.LogKey);
         }
 
-        if (context.Position.Replica.IsCopying && (taggedCopy.History != history.Id || taggedCopy.Slot <= context.Tail.Base?.Slot))
+        if (!context.Position.Replica.Rules.IsRestorable
+            && (taggedCopy.History != history.Id || taggedCopy.Slot <= context.Tail.Base?.Slot))
         {
             history.WriteTag(first, TagKind.Copy);
             taggedCopy = (history.Id, first);

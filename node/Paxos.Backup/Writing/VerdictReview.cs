@@ -17,7 +17,7 @@ internal sealed class VerdictReview(ArchiveContext context, BaseBackups backups)
     /// <summary>Reviews between two audits, if the verdict may have changed.</summary>
     public void Step()
     {
-        var isCopying = context.Position.Replica.IsCopying;
+        var isCopying = !context.Position.Replica.Rules.IsRestorable;
         var awaitsBackup = isCopying || context.Tail.NeedsBase || backups.Wanted > Slot.None;
         var mayHaveRecovered = context.Record.Verdict?.IsRestorable != true && !awaitsBackup
             && (reviewed.Base != context.Tail.Base || context.Time.HasPassed(reviewed.At, IntervalsPerRecheck * context.Options.Interval));
@@ -30,7 +30,7 @@ internal sealed class VerdictReview(ArchiveContext context, BaseBackups backups)
     public void Review(ArchiveAudit audit)
     {
         var verdict = Judge(audit);
-        var isCopying = context.Position.Replica.IsCopying;
+        var isCopying = !context.Position.Replica.Rules.IsRestorable;
         var needsBase = verdict.Outcome is RestoreOutcome.MissingKey or RestoreOutcome.Damaged or RestoreOutcome.EarlierCopy;
         if (needsBase && !isCopying && !context.Tail.NeedsBase && backups.Wanted == Slot.None)
         {

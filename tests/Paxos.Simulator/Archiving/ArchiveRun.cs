@@ -64,6 +64,10 @@ internal sealed class ArchiveRun : ISeededRun
         {
             AbandonOtherHistories();
         }
+        else if (Cluster.Learners.Count > 1)
+        {
+            OvertakeUploader();
+        }
     }
 
     /// <summary>Ends the cluster, and starts another one after a while.</summary>
@@ -106,6 +110,24 @@ internal sealed class ArchiveRun : ISeededRun
                     .Select(it => $"{it.Title} follows {it.Archiver?.Progress.Record.Uploader}: {it.Archiver?.EvaluateHealth().Sentence}");
                 throw new ViolationException("archive-progress", $"waited {SettleSecondsMax} s for {what}. {string.Join(' ', states)}");
             }
+        }
+    }
+
+    // A learner that stops uploads what the lagging uploader has not applied yet. Random faults rarely line up like this.
+    private void OvertakeUploader()
+    {
+        Settle();
+        var uploader = Uploader;
+        var history = RestoreJudge.HistoryOf(Cluster, uploader);
+        uploader.Lag(seconds: 10);
+        world.Run(4);
+        Cluster.Learners.First(learner => learner != uploader).Stop(seconds: 10);
+        uploader.Crash(seconds: 0);
+        world.Run(15);
+        Settle();
+        if (RestoreJudge.HistoryOf(Cluster, Uploader) != history)
+        {
+            throw new ViolationException("archive-window", $"H2: {uploader.Title} has begun a timeline, although it only lagged");
         }
     }
 

@@ -72,6 +72,8 @@ internal sealed class ModelLearner(ArchiveWorld world, ModelCluster cluster, int
         StartAt = world.Now + (seconds * 1_000);
     }
 
+    public void Lag(long seconds) => lagsUntil = world.Now + (seconds * 1_000);
+
     /// <summary>Uploads the rest first, as at SIGTERM.</summary>
     public void Stop(long seconds)
     {

@@ -41,7 +41,7 @@ internal sealed class BackupsService(ArchiveThread thread, AdminRelay relay, INo
 
             var state = Describe(archiver);
             state.WantedSlot = slot;
-            if (state.Failure.Length == 0 && archiver.Position is { Replica.IsCopying: true })
+            if (state.Failure.Length == 0 && archiver.Position is { Replica.Rules.IsRestorable: false })
             {
                 state.Failure = "The replica's copy of its source is incomplete, and the backup is made after it. "
                     + "Wait for that with 'paxosctl replica status --wait 10m'.";
