@@ -34,6 +34,7 @@ public static class Planner
         var plan = new PlanBuilder();
         ClaimRule.Apply(view, plan);
         CertificateRule.Apply(view, plan);
+        AccessRule.HoldWorkloads(view, plan);
         ObjectRule.Apply(view, plan);
         LeftoverRule.Apply(view, plan);
         LostDiskRule.Apply(view, plan);

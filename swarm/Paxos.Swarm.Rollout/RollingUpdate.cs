@@ -89,10 +89,14 @@ internal sealed class RollingUpdate(
         var clock = Stopwatch.StartNew();
         while (true)
         {
+            // Such a replica may refuse the nodes' status, and this update may be what it waits for. It serves no keys yet.
+            var isIncomplete = await members.ReadIncompleteReplicaAsync(cancellationToken) is not null;
             var nodes = new List<RunningNode>();
             foreach (var service in services)
             {
-                var (isReady, isLeader) = await members.ReadStateAsync(service, cancellationToken);
+                var (isReady, isLeader) = isIncomplete
+                    ? (service.Task.Runs, false)
+                    : await members.ReadStateAsync(service, cancellationToken);
                 var isCurrent = target.IsCurrent(service, services, hosts);
                 nodes.Add(new RunningNode(service.Node, service.Role, isCurrent, service.Task.Runs, isReady, isLeader));
             }

@@ -83,6 +83,24 @@ internal sealed class StackCertificates(CommandContext context, PaxosCluster clu
         ],
     };
 
+    /// <summary>
+    /// Gives root's password to the client nodes of a new stack with authentication, so that it is never open. A running stack keeps what
+    /// it has: a change of users must restart nothing, and applications must not be locked out before their users exist.
+    /// </summary>
+    /// <exception cref="CommandFailure">The password's file cannot be used.</exception>
+    public StackPlan AddInitialRoot(StackPlan stack, IReadOnlyList<StackService> running)
+    {
+        if (!cluster.Spec.Tls.IsEnabled || FindRootSecret(running) is not { } secret)
+        {
+            return stack;
+        }
+
+        var services = stack.Services.Select(service => service.Roles.Contains(NodeNames.Client)
+            ? service.With(NodeStart.RootVariable, secret.Path) with { Secrets = [.. service.Secrets, secret] }
+            : service);
+        return stack with { Services = [.. services] };
+    }
+
     /// <summary>Checks that a rolling update is possible: nodes with old and new certificates must trust each other.</summary>
     /// <exception cref="CommandFailure">A running node's certificate has expired, or the CAs do not match.</exception>
     public void CheckRollable(StackPlan stack, IReadOnlyList<StackService> services)
@@ -104,6 +122,25 @@ internal sealed class StackCertificates(CommandContext context, PaxosCluster clu
                     + $"right folder with --tls-folder, or {DowntimeHint}");
             }
         }
+    }
+
+    private ServiceSecret? FindRootSecret(IReadOnlyList<StackService> running)
+    {
+        if (running.Any(service => service.Roles.Contains(NodeNames.Client)))
+        {
+            return running.Select(service => KeptSettings.SecretOf(service.Spec, NodeStart.RootSetting)).OfType<string>()
+                .Select(name => new ServiceSecret(NodeStart.RootSetting, name, File: null)).FirstOrDefault();
+        }
+
+        if (!NodeStart.CreatesRoot(cluster.Spec))
+        {
+            return null;
+        }
+
+        var path = Path.Combine(folder.Root, StackUsers.RootFile);
+        return StackUsers.ReadOrCreatePassword(context, AuthSpec.Root, path).Contains('\n')
+            ? throw CommandFailure.Usage($"The password of root must be one line. '{path}' has several. Correct it, or remove it.")
+            : Secret(NodeStart.RootSetting, AuthSpec.Root, path, salt: folder.Server.ReadKey().Text);
     }
 
     private ServiceSecret[] SecretsOf(string node) =>

@@ -46,6 +46,7 @@ internal sealed class StackDeployment(
 
         var hosts = await SwarmHosts.ReadAsync(docker, cancellationToken);
         await StackLayout.CheckAsync(docker, cluster, services, hosts, cancellationToken);
+        await StackReplica.CheckRemovalsAsync(() => new(context, services, hosts, access), services, stack, cancellationToken);
         await new PlacementLabels(context, docker, hosts, Name)
             .EnsureAsync([.. stack.Services.SelectMany(service => service.Constraints)], cancellationToken);
         var pinned = await new ImageResolver(context, docker, hosts).ResolveAsync(image, cancellationToken);
@@ -91,6 +92,7 @@ internal sealed class StackDeployment(
         certificates.Ensure(stack, hosts.All);
         var users = new StackUsers(context, cluster.Spec.Auth, access, hosts, timeout);
         users.ReadPasswords();
+        stack = certificates.AddInitialRoot(stack, services);
         var change = BuildChange(certificates.Secure(stack, desired), image, services, hosts);
         if (!allowDowntime)
         {

@@ -63,6 +63,31 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
         return (!isPublished && service.Task.Runs, false);
     }
 
+    /// <summary>
+    /// The status of a replica that waits for its source or copies it; null for any other cluster. Until such a replica has its source's
+    /// users, this is the only call that its client ports accept.
+    /// </summary>
+    public async Task<ReplicaInfo?> ReadIncompleteReplicaAsync(CancellationToken cancellationToken)
+    {
+        if (!StackReplica.NamesSource(services))
+        {
+            return null;
+        }
+
+        try
+        {
+            var replica = await Connection.CallAsync(
+                Effect.None,
+                (channel, options) => new Replica.ReplicaClient(channel.Invoker).GetStatusAsync(new(), options),
+                cancellationToken);
+            return replica.Stage is ReplicaInfo.Types.Stage.Copying or ReplicaInfo.Types.Stage.Replaying ? replica : null;
+        }
+        catch (CommandFailure)
+        {
+            return null;
+        }
+    }
+
     /// <exception cref="CommandFailure">No client node responds.</exception>
     public async Task<IReadOnlyDictionary<string, NodeRecord>> ReadAllAsync(CancellationToken cancellationToken)
     {

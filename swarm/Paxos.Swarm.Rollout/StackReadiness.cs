@@ -16,6 +16,8 @@ namespace Paxos.Swarm.Rollout;
 internal sealed class StackReadiness(CommandContext context, DockerCli docker, string stack, StackAccess access)
 {
     private const string LogLines = "20";
+    private const int ReasonsMax = 5;
+    private static readonly TimeSpan StartTime = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>A probe with its connection and TLS takes up to four round trips, which is 2.4 s to a distant region.</summary>
@@ -31,6 +33,7 @@ internal sealed class StackReadiness(CommandContext context, DockerCli docker, s
     {
         var clock = Stopwatch.StartNew();
         var progress = new ProgressLine(context.Environment);
+        var shown = new HashSet<string>(StringComparer.Ordinal);
         while (true)
         {
             var services = await StackState.ReadExistingAsync(docker, stack, cancellationToken);
@@ -50,6 +53,14 @@ internal sealed class StackReadiness(CommandContext context, DockerCli docker, s
                 admit = null;
                 clock.Restart();
                 continue;
+            }
+
+            // A restore that waits for its owner should not look like a slow start until the timeout.
+            var learner = reasons.Find(it => it.Service.Task.Runs && it.Service.Roles.Contains(NodeNames.Learner));
+            if (clock.Elapsed > StartTime && learner.Service is not null && shown.Count < ReasonsMax && shown.Add(learner.Reason))
+            {
+                progress.End();
+                context.WriteWarning($"{learner.Service.Node} is not ready: {PrintableText.FromText(learner.Reason)}");
             }
 
             progress.Show($"{services.Count - reasons.Count} of {services.Count} nodes are ready.");

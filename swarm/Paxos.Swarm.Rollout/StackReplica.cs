@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
+using Paxos.Node.Protos;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Swarm.Rollout.Docker;
@@ -11,7 +12,7 @@ namespace Paxos.Swarm.Rollout;
 internal static class StackReplica
 {
     public static bool NamesSource(IEnumerable<StackService> services) =>
-        services.Any(service => service.Variables.Contains(NodeImage.VariableOf(NodeReplica.SourceSetting)));
+        services.Any(service => service.Variables.Contains(NodeStart.SourceVariable));
 
     /// <summary>Docker would notice a missing secret only when it reaches a client node, in the middle of a rolling update.</summary>
     /// <exception cref="CommandFailure">A secret of <c>spec.replicaOf</c> does not exist.</exception>
@@ -30,10 +31,28 @@ internal static class StackReplica
         }
     }
 
+    /// <exception cref="CommandFailure">The deployment would remove a node with a disk from a replica that waits or copies.</exception>
+    public static async Task CheckRemovalsAsync(
+        Func<StackMembers> connect, IReadOnlyList<StackService> services, StackPlan desired, CancellationToken cancellationToken)
+    {
+        var removed = services.Where(it => it.HasDisk).Select(it => it.Node).Except(desired.Services.Select(it => it.Name)).ToList();
+        using var members = removed.Count > 0 ? connect() : null;
+        if (members is not null && await members.ReadIncompleteReplicaAsync(cancellationToken) is { } replica)
+        {
+            throw CommandFailure.Rejected($"{string.Join(", ", removed)} cannot be removed before the replica has its copy. No service was "
+                + $"changed. Keep the number of nodes until then. {Describe(ToJson(replica))}");
+        }
+    }
+
     /// <summary>Returns <c>replica</c> from a client node's status; null if the cluster has none, or no node responds.</summary>
     public static async Task<JsonNode?> ReadAsync(
         StackMembers members, IReadOnlyList<StackService> services, CancellationToken cancellationToken)
     {
+        if (await members.ReadIncompleteReplicaAsync(cancellationToken) is { } incomplete)
+        {
+            return ToJson(incomplete);
+        }
+
         foreach (var client in services.Where(service => service.Task.Runs && service.Roles.Contains(NodeNames.Client)))
         {
             if (await members.ReadStatusAsync(client.Node, cancellationToken) is { } status && (bool)status["ready"]!)
@@ -64,4 +83,20 @@ internal static class StackReplica
         return (bool?)replica["readOnly"] != true ? state : $"{state}\nLag: {(long?)replica["lagMilliseconds"]} ms, at revision "
             + $"{(long?)replica["revision"]} of {(long?)replica["sourceRevision"]}. Last compared: {compared}.";
     }
+
+    // The same fields as in a node's status.
+    private static JsonObject ToJson(ReplicaInfo incomplete) => new()
+    {
+        ["readOnly"] = true,
+        ["state"] = incomplete.State,
+        ["healthy"] = incomplete.Healthy,
+        ["sentence"] = incomplete.Sentence,
+        ["source"] = incomplete.Source,
+        ["revision"] = incomplete.Revision,
+        ["sourceRevision"] = incomplete.SourceRevision,
+        ["lagMilliseconds"] = incomplete.LagMilliseconds,
+        ["comparedAt"] = null,
+        ["comparedRevision"] = incomplete.ComparedRevision,
+        ["feeder"] = incomplete.Feeder,
+    };
 }

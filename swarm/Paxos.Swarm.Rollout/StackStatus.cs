@@ -51,8 +51,7 @@ internal sealed class StackStatus(CommandContext context, DockerCli docker, stri
         SwarmHosts hosts,
         CancellationToken cancellationToken)
     {
-        using var nodes = members.Count == 0 ? null : new StackMembers(context, services, hosts, access);
-        var replica = nodes is null ? null : await StackReplica.ReadAsync(nodes, services, cancellationToken);
+        var replica = await ReadReplicaAsync(services, hosts, hasMembers: members.Count > 0, cancellationToken);
         StackRow[] rows =
         [
             .. services.Select(service => new StackRow(
@@ -91,6 +90,21 @@ internal sealed class StackStatus(CommandContext context, DockerCli docker, stri
                 context.WriteWarning(
                     $"the certificates have been due for renewal since {earliest.Due:u}. Renew them: paxosctl swarm renew -f FILE");
             }
+        }
+    }
+
+    // A replica that waits lists no members, but says why it waits.
+    private async Task<JsonNode?> ReadReplicaAsync(
+        IReadOnlyList<StackService> services, SwarmHosts hosts, bool hasMembers, CancellationToken cancellationToken)
+    {
+        try
+        {
+            using var nodes = new StackMembers(context, services, hosts, access);
+            return await StackReplica.ReadAsync(nodes, hasMembers ? services : [], cancellationToken);
+        }
+        catch (CommandFailure) when (!hasMembers)
+        {
+            return null;
         }
     }
 

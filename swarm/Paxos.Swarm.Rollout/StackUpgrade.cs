@@ -1,6 +1,7 @@
 using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
 using Paxos.Operator.Api;
+using Paxos.Operator.Api.Nodes;
 using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout;
@@ -10,6 +11,7 @@ internal sealed class StackUpgrade(CommandContext context, DockerCli docker, str
     : IRollingUpdateTarget
 {
     private string pinnedImage = "";
+    private string? source;
 
     public string Goal => image;
 
@@ -41,6 +43,8 @@ internal sealed class StackUpgrade(CommandContext context, DockerCli docker, str
                 + $"{image} is older: choose a later image.");
         }
 
+        source = services.Select(service => KeptSettings.VariableOf(service.Spec, NodeStart.SourceVariable))
+            .FirstOrDefault(urls => urls is not null);
         pinnedImage = await new ImageResolver(context, docker, hosts).ResolveAsync(image, cancellationToken);
         var changed = await new RollingUpdate(context, docker, stack, access, this, allowDowntime).RunAsync(timeout, cancellationToken);
         context.Printer.PrintMessage(changed == 0 ? $"Every node already runs {image}." : $"Upgraded {changed} nodes to {image}.");
@@ -72,12 +76,28 @@ internal sealed class StackUpgrade(CommandContext context, DockerCli docker, str
             options.AddRange("--label-add", label, "--container-label-add", label);
             options.AddRange(settings.Added.SelectMany(variable => new[] { "--env-add", variable }));
             options.AddRange(settings.Removed.SelectMany(variable => new[] { "--env-rm", variable }));
+            options.AddRange(ListStartOptions(service, version));
         }
 
         options.AddRange(constraints.SelectMany(constraint => new[] { "--constraint-add", constraint }));
         await docker.RunAsync(
             ["service", "update", "--detach", "--quiet", "--with-registry-auth", "--no-resolve-image", .. options, service.Name],
             cancellationToken);
+    }
+
+    private string[] ListStartOptions(StackService service, string version)
+    {
+        var restores = service.Role == NodeNames.Learner && service.Variables.Contains(NodeImage.VariableOf("begin-from"));
+        if (restores && source is not null)
+        {
+            return VersionSettings.HasModes(version)
+                ? ["--env-add", $"{NodeStart.SourceVariable}={source}"]
+                : ["--env-rm", NodeStart.SourceVariable];
+        }
+
+        return !VersionSettings.HasModes(version) && KeptSettings.SecretOf(service.Spec, NodeStart.RootSetting) is { } secret
+            ? ["--secret-rm", secret]
+            : [];
     }
 
     private async Task<bool> UsesReplicationAsync(

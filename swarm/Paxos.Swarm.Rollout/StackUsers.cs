@@ -13,6 +13,8 @@ namespace Paxos.Swarm.Rollout;
 /// <summary>Reconciles a stack's users and roles with the resource, authenticating with root's certificate.</summary>
 internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAccess access, SwarmHosts hosts, TimeSpan timeout)
 {
+    public const string RootFile = "root-password";
+
     /// <summary>bcrypt ignores bytes beyond this length, so nodes reject longer passwords.</summary>
     private const int PasswordBytesMax = 72;
 
@@ -27,12 +29,13 @@ internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAcc
             return;
         }
 
-        ReadOrCreatePassword(AuthSpec.Root, "root-password");
+        var folder = access.OpenFolder().Root;
+        passwords[AuthSpec.Root] = ReadOrCreatePassword(context, AuthSpec.Root, Path.Combine(folder, RootFile));
         foreach (var user in auth.PresentUsers.Where(user => user.HasPassword))
         {
             // Secret names cannot contain an underscore, so SECRET.KEY never collides with user_NAME.
             var file = user.PasswordSecret is { } secret ? $"{secret.Name}.{secret.Key}" : $"user_{user.Name}";
-            ReadOrCreatePassword(user.Name, Path.Combine("passwords", file));
+            passwords[user.Name] = ReadOrCreatePassword(context, user.Name, Path.Combine(folder, "passwords", file));
         }
     }
 
@@ -60,9 +63,9 @@ internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAcc
         }
     }
 
-    private void ReadOrCreatePassword(string user, string file)
+    /// <exception cref="CommandFailure">The file has no password.</exception>
+    public static string ReadOrCreatePassword(CommandContext context, string user, string path)
     {
-        var path = Path.Combine(access.OpenFolder().Root, file);
         if (!Path.Exists(path))
         {
             SecretFile.WriteAll((path, RandomNumberGenerator.GetHexString(32, lowercase: true) + "\n"));
@@ -71,7 +74,7 @@ internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAcc
 
         var password = SecretFile.Read($"The password of {user} in", path).Text.TrimEnd('\r', '\n');
         var bytes = Encoding.UTF8.GetByteCount(password);
-        passwords[user] = bytes is > 0 and <= PasswordBytesMax ? password : throw CommandFailure.Usage(
+        return bytes is > 0 and <= PasswordBytesMax ? password : throw CommandFailure.Usage(
             $"The password of {user} must have 1 to {PasswordBytesMax} bytes. '{path}' has {bytes}. Correct it, or remove it to get a "
             + "random one.");
     }

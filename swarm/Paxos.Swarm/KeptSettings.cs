@@ -58,6 +58,10 @@ internal static class KeptSettings
     public static string? VariableOf(JsonNode spec, string name) => ListOf(spec, "Env")
         .Select(variable => ((string)variable!).Split('=', 2)).FirstOrDefault(variable => variable[0] == name)?[^1];
 
+    /// <summary>The name of the secret that a running service has for a setting; null if it has none.</summary>
+    public static string? SecretOf(JsonNode spec, string setting) =>
+        (string?)ListOf(spec, "Secrets").FirstOrDefault(secret => (string?)secret!["File"]?["Name"] == setting)?["SecretName"];
+
     private static string VolumePrefix(ServicePlan acceptor) => $"{acceptor.Name}-epoch";
 
     // A starting node must reach one of its seed acceptors, so the list must be longer than the number of tolerated failures.

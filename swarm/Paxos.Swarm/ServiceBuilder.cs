@@ -37,12 +37,12 @@ internal static class ServiceBuilder
         };
     }
 
-    // Only learners use the archives, and only client nodes connect to a source.
+    // Only learners use the archives.
     private static ClusterSpec SpecFor(ClusterSpec spec, string role)
     {
         var roles = NodeNames.RolesOf(spec.Layout, role);
-        spec = roles.Contains(NodeNames.Learner) ? spec : spec with { Backup = null, Bootstrap = null };
-        return roles.Contains(NodeNames.Client) ? spec : spec with { ReplicaOf = null };
+        spec = spec with { ReplicaOf = NodeStart.SourceFor(spec, roles) };
+        return roles.Contains(NodeNames.Learner) ? spec : spec with { Backup = null, Bootstrap = null };
     }
 
     // The user's secrets, each mounted once: the docker CLI orders two mounts of one secret randomly, and a changed order restarts the

@@ -87,7 +87,7 @@ internal static partial class ServiceTls
         ];
         return settings.Where(entry => entry.Value is not null)
             .Aggregate(
-                service with { Secrets = [.. secrets, .. service.Secrets.Where(secret => secret.File is null)] },
+                service with { Secrets = [.. secrets, .. service.Secrets.ExceptBy(secrets.Select(it => it.Setting), it => it.Setting)] },
                 (plan, entry) => plan.With(NodeImage.VariableOf(entry.Setting), entry.Value!));
     }
 

@@ -26,6 +26,7 @@ internal static class VersionSettings
         var removed = DefaultVariables(Newest).Keys.Except(supported.Keys)
             .Concat(ChangesAcceptors(version) ? [] : [KeptSettings.JoinOnly, .. OptionalSettings.Select(NodeImage.VariableOf)])
             .Concat(IsAtLeast(version, NodeVersion.PreferredLeaders) ? [] : [NodeImage.VariableOf("preferred-leaders")])
+            .Concat(HasModes(version) ? [] : [NodeStart.RootVariable])
             .Where(variables.Contains);
         return ([.. added], [.. removed]);
     }
@@ -39,6 +40,9 @@ internal static class VersionSettings
 
     /// <summary>Whether a version can replicate a cluster. A tag that is not a version number is assumed to.</summary>
     public static bool HasReplicas(string version) => IsAtLeast(version, NodeVersion.Replicas);
+
+    /// <summary>Whether a version has the settings of <see cref="NodeStart"/>. A tag that is not a version number is assumed to.</summary>
+    public static bool HasModes(string version) => IsAtLeast(version, NodeVersion.Modes);
 
     private static bool IsAtLeast(string version, string minimum) =>
         !Version.TryParse(version.Split('-')[0], out var numbers) || numbers >= Version.Parse(minimum);

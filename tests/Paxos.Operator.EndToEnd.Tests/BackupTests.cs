@@ -72,6 +72,41 @@ public sealed class BackupTests(ITestOutputHelper output) : TestbedTests
         await orders.UntilEventAsync("Warning", "ArchiveHasOtherClusters", "spec.bootstrap");
     }
 
+    [LocalFact(isLong: true)]
+    public async Task A_cluster_with_users_waits_for_its_lost_source_restores_without_it_and_is_never_open()
+    {
+        var orders = new TestCluster(Testbed, "orders");
+        var cluster = new TestCluster(Testbed, "combined");
+        await CreateAsync(orders);
+        await AppendAsync(orders, "kept");
+        await orders.UntilAsync("there is a backup", it => it["status"]!["backup"]?["lastBackup"] is not null);
+        await orders.KubectlAsync("delete", "pxc", "orders");
+
+        await cluster.ApplyAsync(Manifests.Sample("combined.yaml", Versions) + $$"""
+              tls: {source: Operator}
+              auth: {enabled: true}
+              replicaOf: {endpoints: ['http://127.0.0.1:1']}
+              bootstrap: {fromBackup: { {{Archive}}, allowEmpty: true} }
+            """);
+        await cluster.UntilReadyAsync();
+        var wait = await cluster.UntilConditionAsync("ReplicaHealthy", "False", "SourceUnreachable");
+        output.WriteLine(wait);
+        Assert.Contains("replicaOf", wait, StringComparison.Ordinal);
+        var tls = await cluster.LoadAsync("combined-trust");
+
+        await cluster.PatchAsync("""{"replicaOf": null}""");
+        await cluster.EventuallyAsync("a login is demanded", async () =>
+        {
+            var hasAllPods = (await cluster.PodsAsync()).Count(pod => pod.IsClient && pod.Address.Length > 0) == 3;
+            var response = hasAllPods ? await cluster.PutAsync(tls, "anonymous") : "";
+            Assert.NotEqual("OK", response);
+            return response == "etcdserver: user name is empty";
+        });
+
+        Assert.Equal("Restored", (string?)(await cluster.UntilReadyAsync())["status"]!["restore"]!["phase"]);
+        Assert.Equal("OK", await cluster.PutAsync(tls, "any", "root", (await cluster.SecretAsync("combined-root"))["password"]));
+    }
+
     // The testbed's volumes are local, so the archive draws all learners to one host.
     [LocalFact(isLong: true)]
     public async Task The_host_of_all_learners_may_not_fail_and_its_loss_brings_no_advice_to_delete_their_claims()

@@ -8,8 +8,8 @@ namespace Paxos.Cli.Connections;
 /// <param name="tls">Null for plaintext.</param>
 internal sealed class ReadinessProbe(TimeSpan timeout, ClientTls? tls = null) : IDisposable
 {
-    // A longer response cannot come from a node, so it is not shown.
-    private const int ReasonLengthMax = 300;
+    // A longer response cannot come from a node, so it is not shown. A restore that waits may list several histories.
+    private const int ReasonLengthMax = 2_000;
 
     private readonly HttpClient client =
         new(new SocketsHttpHandler { UseProxy = false, SslOptions = tls?.CreateOptions() }) { Timeout = timeout };

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Node.Protos;
@@ -18,8 +19,23 @@ internal static class GossipWait
     /// <summary>
     /// Waits up to ten seconds until every client node reports that the cluster tolerates a node failure, as a healthy local cluster does.
     /// </summary>
-    /// <returns>Whether all of them do.</returns>
-    public static async Task<bool> UntilClientsKnowAsync(IReadOnlyList<Endpoint> endpoints, CancellationToken cancellationToken)
+    /// <returns>A note for the user if not all of them do; otherwise null.</returns>
+    public static async Task<string?> WaitAsync(IReadOnlyList<Endpoint> endpoints, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await UntilClientsKnowAsync(endpoints, cancellationToken)
+                ? null
+                : $"Not every node knows yet that the others are ready, so '{ShellCommands.Program} status' may lag behind.";
+        }
+        catch (CommandFailure failure) when (failure.ExitCode == PaxosctlExitCode.Unreachable)
+        {
+            // A replica that waits for its source has started, but refuses this call, and says why.
+            return $"The nodes run, but do not serve yet: {failure.Message}";
+        }
+    }
+
+    private static async Task<bool> UntilClientsKnowAsync(IReadOnlyList<Endpoint> endpoints, CancellationToken cancellationToken)
     {
         var clock = Stopwatch.StartNew();
         foreach (var endpoint in endpoints)

@@ -196,10 +196,9 @@ internal static class LocalCommand
         }
 
         // Skip the wait if some acceptors are not members: the cluster may then never report that it tolerates a failure.
-        if (report.NonMembers == 0 && !await GossipWait.UntilClientsKnowAsync(directory.Endpoints, cancellationToken))
+        if (report.NonMembers == 0 && await GossipWait.WaitAsync(directory.Endpoints, cancellationToken) is { } note)
         {
-            context.Printer.PrintMessage("Not every node knows yet that the others are ready, so "
-                + $"'{ShellCommands.Program} status' may lag behind.");
+            context.Printer.PrintMessage(note);
         }
 
         if (location.Path != DefaultDirectory.InWorkingFolder)

@@ -178,12 +178,13 @@ internal static class SwarmCommand
             certificates.Ensure(stack, hosts: []);
 
             // Adds the certificates and the spec's TLS settings to the stack's services.
-            stack = certificates.Secure(stack, ServiceTls.StageOf(cluster.Spec.Tls));
+            stack = certificates.Secure(certificates.AddInitialRoot(stack, running: []), ServiceTls.StageOf(cluster.Spec.Tls));
         }
 
         if (cluster.Spec.Auth.Enabled)
         {
-            context.WriteWarning("warning: a stack file cannot create users. A new cluster has no authentication until you run: paxosctl "
+            var state = VersionSettings.HasModes(cluster.Spec.Version) ? "admits only root" : "has no authentication";
+            context.WriteWarning($"warning: a stack file cannot create users. A new cluster {state} until you run: paxosctl "
                 + $"swarm deploy -f {file}");
         }
 

@@ -60,4 +60,7 @@ public static class FeatureVersions
 
     /// <summary>Replica clusters, and being fenced by one.</summary>
     public static readonly Version Replicas = new(0, 6, 0);
+
+    /// <summary>The setting <c>--initial-root-password-file</c>, and learners that prefer a source to a restore.</summary>
+    internal static readonly Version Modes = new(0, 7, 0);
 }

@@ -46,6 +46,9 @@ public static partial class NodeVersion
     /// <summary>Replica clusters.</summary>
     public static readonly string Replicas = FeatureVersions.Replicas.ToString();
 
+    /// <summary>Root's first password from a file, and learners that prefer a source to a restore.</summary>
+    internal static readonly string Modes = FeatureVersions.Modes.ToString();
+
     /// <summary>Whether nodes of this version can change their acceptors.</summary>
     public static bool CanReconfigure(string version) => IsAtLeast(version, Reconfiguration);
 

@@ -47,5 +47,33 @@ internal static class BackupRules
         {
             findings.AddError("service-account", "spec.learners.serviceAccount.name", $"{AccountRule} It is {account}.");
         }
+
+        if (restore is not null && FindConflict(cluster.Spec, restore) is { } conflict)
+        {
+            findings.AddWarning("bootstrap-conflict", "spec.bootstrap.fromBackup", conflict);
+        }
+    }
+
+    // These are warnings, because a cluster that has its data runs well with each of them.
+    private static string? FindConflict(ClusterSpec spec, FromBackupSpec restore)
+    {
+        var target = restore.At ?? restore.Revision ?? restore.Name;
+        return restore switch
+        {
+            _ when spec.ReplicaOf is not null && !NodeStart.SkipsRestore(spec) =>
+                $"spec.bootstrap beside spec.replicaOf needs version {NodeVersion.Modes}: with {spec.Version}, a replica that loses its "
+                + "disks restores itself and becomes a second primary. Upgrade, or remove spec.bootstrap.",
+            { AllowEmpty: not true } => null,
+            _ when target is not null =>
+                $"spec.bootstrap.fromBackup.allowEmpty has no effect beside the recovery target {target}. "
+                + "Remove the target for automatic recovery of the newest state, or else allowEmpty.",
+            _ when spec.Backup is { } backup && PlaceOf(backup.Destination) != PlaceOf(restore.Destination) =>
+                $"spec.bootstrap.fromBackup recovers automatically from {PlaceOf(restore.Destination)}, but spec.backup writes to "
+                + $"{PlaceOf(backup.Destination)}. Give both the same destination, unless the one is a mirror of the other.",
+            _ => null,
+        };
+
+        static string PlaceOf(DestinationSpec place) =>
+            place.S3 is { } s3 ? $"s3://{s3.Bucket}/{s3.Prefix?.Trim('/')}" : $"the claim {place.Volume?.ClaimName}";
     }
 }

@@ -10,7 +10,7 @@ namespace Paxos.Operator.Planning.Issuing;
 public sealed class UserPasswords
 {
     /// <summary>The limit of bcrypt.</summary>
-    private const int BytesMax = 72;
+    internal const int BytesMax = 72;
 
     private readonly SortedDictionary<string, string> byUser = new(StringComparer.Ordinal);
     private readonly List<string> faults = [];

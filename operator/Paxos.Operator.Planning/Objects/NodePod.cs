@@ -125,7 +125,8 @@ internal static class NodePod
             .. NodeEnvironment.Build(cluster, identity, layout, isForHash),
             .. PodTls.Variables(cluster, identity, tls),
             .. identity.Has(NodeNames.Learner) ? PodArchive.AddTo(pod, archiveSpec, areSecretsOptional: !isForHash) : [],
-            .. identity.Has(NodeNames.Client) ? PodReplica.AddTo(pod, cluster.Spec) : [],
+            .. PodReplica.AddTo(pod, cluster.Spec with { ReplicaOf = NodeStart.SourceFor(cluster.Spec, identity.Roles) }),
+            .. identity.Has(NodeNames.Client) && NodeStart.CreatesRoot(cluster.Spec) ? PodRoot.AddTo(template, cluster) : [],
             .. extras.Env,
         ];
         return template;

@@ -41,6 +41,9 @@ public static class ObjectMetadata
     /// <summary>The annotation of a pod with its seeds (the acceptors that it contacts first); absent for the initial acceptors.</summary>
     public const string SeedsAnnotation = $"{ClusterLabels.Prefix}seeds";
 
+    /// <summary>On a pod: the Secret from which it reads root's first password.</summary>
+    internal const string RootAnnotation = "paxos.dev/initial-root";
+
     /// <summary>The annotation of an acceptor's pod with its claim, because cached pods have no spec; absent for the first claim.</summary>
     public const string ClaimAnnotation = $"{ClusterLabels.Prefix}claim";
 

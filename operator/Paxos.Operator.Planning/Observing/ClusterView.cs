@@ -29,7 +29,12 @@ public sealed partial class ClusterView
         Restore = RestoreProgress.Follow(cluster, observed, isFormed: cluster.Status.Initialized == true || ClusterIds.Count > 0, now);
         ArchiveSuspendedSince = ArchiveSuspension.Decide(cluster, observed, now);
         var status = cluster.Status with { Restore = Restore, Backup = new() { SuspendedSince = ArchiveSuspendedSince } };
-        Desired = DesiredObjects.Build(cluster with { Status = status }, ClusterId, Learners.Replicas, Membership.Layout, TlsStage);
+
+        // For pods, authentication means only that they create root.
+        PodsCreateRoot = PodRoot.IsWanted(cluster, observed);
+        var auth = cluster.Spec.Auth with { Enabled = PodsCreateRoot };
+        var forPods = cluster with { Status = status, Spec = cluster.Spec with { Auth = auth } };
+        Desired = DesiredObjects.Build(forPods, ClusterId, Learners.Replicas, Membership.Layout, TlsStage);
         Nodes = BuildNodeViews();
         Leader = FindLeader();
         Replica = ReplicaView.Of(cluster, OfRole(NodeNames.Client));
@@ -56,6 +61,9 @@ public sealed partial class ClusterView
     internal RestoreStatus? Restore { get; }
 
     public ReplicaView Replica { get; }
+
+    /// <summary>Whether the client nodes mount root's Secret.</summary>
+    internal bool PodsCreateRoot { get; }
 
     /// <summary>Since when the learners run without the backup volume, because it kept them from starting; null if they do not.</summary>
     internal DateTimeOffset? ArchiveSuspendedSince { get; }

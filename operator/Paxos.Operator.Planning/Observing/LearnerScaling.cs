@@ -52,6 +52,11 @@ public sealed record LearnerScaling(int Replicas, string Obstacle)
             return $"{leaving.Name} is still stopping.";
         }
 
+        if (observed.AwaitsData)
+        {
+            return "the cluster has not finished its restore or its copy.";
+        }
+
         var members = acceptors.Members.Select(AcceptorNumbers.NameOf);
         if (members.FirstOrDefault(name => observed.ReportOf(name)?.Acceptor is null) is { } unresponsive)
         {

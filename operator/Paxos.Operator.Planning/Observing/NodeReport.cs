@@ -63,6 +63,9 @@ public sealed partial record NodeReport
     /// <summary>Null unless the node is a client node of a cluster that names a source, or is a replica.</summary>
     public ReplicaReport? Replica { get; init; }
 
+    /// <summary>The cluster's mode, such as <c>Waiting</c>; null unless it is a client node of version 0.7.0 or later.</summary>
+    public string? Mode { get; init; }
+
     /// <summary>The file system of its data folder; null for a diskless node, and before version 0.6.0.</summary>
     public DiskReport? Disk { get; init; }
 
@@ -138,6 +141,9 @@ public sealed partial record NodeReport
 
         /// <summary>The ID of the archive's current history branch, like a PostgreSQL timeline.</summary>
         public string? Timeline { get; init; }
+
+        /// <summary>What a restore would meet, such as <c>MissingKey</c>; null before version 0.7.0.</summary>
+        public string? Verdict { get; init; }
 
         /// <summary>The start of the newest window that can be restored; only the uploader knows it.</summary>
         public DateTimeOffset? RestorableFrom { get; init; }

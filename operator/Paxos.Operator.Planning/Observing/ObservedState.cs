@@ -41,6 +41,9 @@ public sealed record ObservedState
     /// <summary>The operator's recent drift corrections.</summary>
     public IReadOnlyList<Repair> Repairs { get; init; } = [];
 
+    /// <summary>Whether the cluster waits for its data, restores it or copies it. No node with a disk is removed meanwhile.</summary>
+    internal bool AwaitsData => Reports.Any(report => report.Mode is "Waiting" or "Restoring" or "Copying");
+
     /// <summary>Whether quotas need reconciling: the spec lists some, or the store still has some from an earlier spec.</summary>
     public bool HasQuotasToKeep(PaxosCluster cluster) =>
         cluster.Spec.Quotas.Count > 0 || Reports.Any(report => report.Learner?.Quotas?.Managed > 0);

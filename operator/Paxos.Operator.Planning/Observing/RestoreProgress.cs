@@ -37,10 +37,19 @@ internal static class RestoreProgress
         }
 
         var source = NodeArchive.SourceOf(from);
+        var newest = observed.Reports.Where(report => report.Ready).Max(report => report.Learner?.Revision);
+        if (NodeStart.SkipsRestore(cluster.Spec))
+        {
+            // While the store is empty, removing spec.replicaOf must still lead to the restore.
+            return newest > EmptyStoreRevision
+                ? new RestoreStatus { Phase = RestoreStatus.Ignored, Source = source, FinishedAt = now }
+                : new RestoreStatus { Phase = RestoreStatus.Pending, Source = source };
+        }
 
-        // The hashes of the pod templates that are configured with this restore source.
+        // The hashes of the pod templates that restore from this source.
         var hashesWithSource = observed.Objects.OfType<V1StatefulSet>().Select(workload => workload.Spec.Template)
-            .Where(template => template.Spec.Containers.Any(container => container.Env?.Any(one => one.Value == source) == true))
+            .Where(template => HasVariable(template, one => one.Value == source))
+            .Where(template => cluster.Spec.ReplicaOf is not null || !HasVariable(template, one => one.Name == NodeStart.SourceVariable))
             .Select(template => template.GetAnnotation(ObjectMetadata.TemplateHash))
             .ToList();
 
@@ -48,7 +57,7 @@ internal static class RestoreProgress
         var wasEmpty = !isFormed || previous?.Phase == RestoreStatus.Restoring
             || (previous is null && cluster.Status.Initialized == true && hashesWithSource.Count > 0);
         var unfinished = new RestoreStatus { Phase = wasEmpty ? RestoreStatus.Restoring : RestoreStatus.Pending, Source = source };
-        if (observed.Reports.Where(report => report.Ready).Max(report => report.Learner?.Revision) is not { } revision)
+        if (newest is not { } revision)
         {
             return unfinished;
         }
@@ -76,4 +85,7 @@ internal static class RestoreProgress
         var phase = wasEmpty && from.AllowEmpty == true ? RestoreStatus.Empty : RestoreStatus.Ignored;
         return unfinished with { Phase = phase, FinishedAt = now };
     }
+
+    private static bool HasVariable(V1PodTemplateSpec template, Func<V1EnvVar, bool> matches) =>
+        template.Spec.Containers.Any(container => container.Env?.Any(matches) == true);
 }

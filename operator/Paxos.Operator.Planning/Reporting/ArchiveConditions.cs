@@ -103,6 +103,14 @@ public static class ArchiveConditions
         {
             conditions.Add(Healthy, "Unknown", "ArchiveNotReported", "No learner that is configured for archiving has responded yet.");
         }
+        else if (preferred is { Healthy: false, Verdict: "IncompleteCopy" })
+        {
+            conditions.Add(Healthy, "Unknown", "ReplicaCopying", preferred.Sentence);
+        }
+        else if (preferred is { Healthy: false, Verdict: not (null or "" or "Restorable" or "NoBackup" or "Gap" or "Damaged") })
+        {
+            conditions.Add(Healthy, false, "ArchiveNotRestorable", preferred.Sentence);
+        }
         else
         {
             // The node's message contains a timestamp, which would change the status at every reconciliation.
@@ -126,8 +134,9 @@ public static class ArchiveConditions
             && view.Restore is { FinishedAt: not null } restore
             && (restore.Phase != RestoreStatus.Restored || restore.Source != NodeArchive.SourceOf(from)))
         {
+            var cause = NodeStart.SkipsRestore(view.Cluster.Spec) ? "spec.replicaOf takes precedence" : "the store was in use already";
             conditions.Add(BootstrapIgnored, true, Reasons.StoreNotEmpty,
-                $"spec.bootstrap is ignored, because the store was in use already: {NodeArchive.SourceOf(from)} is not restored.");
+                $"spec.bootstrap is ignored, because {cause}: {NodeArchive.SourceOf(from)} is not restored.");
         }
     }
 

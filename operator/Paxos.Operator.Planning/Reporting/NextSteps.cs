@@ -26,7 +26,8 @@ public static class NextSteps
         [Reasons.LayoutMismatch] =
             "Create the PaxosCluster again with the spec.layout that its existing PVCs were made for, or under another name.",
         [Reasons.HostShared] = $"See where the pods run: kubectl get pods {Selector} -o wide. Add hosts, or change spec.placement.",
-        [Reasons.ArchiveFailing] = "Correct spec.backup, or the Secret, bucket or volume that it names. The learners retry automatically.",
+        [Reasons.ArchiveFailing] = "Follow the message, or correct spec.backup, or the Secret, bucket or volume that it names. "
+            + "The learners retry automatically.",
         [Reasons.ArchiveSuspended] = "Repair the archive's volume, then: kubectl paxos restart {cluster} -n {namespace} --role learners.",
         [Reasons.ReplicationFailing] = "Follow the message of the condition ReplicaHealthy. The source's URLs and Secrets are in "
             + $"spec.replicaOf: {Edit}. The replica keeps its data meanwhile.",

@@ -100,6 +100,7 @@ internal static class AcceptorChangeRule
         var isBudgetStale = plan.Actions.Any(it => it is ApplyObject { Target: V1PodDisruptionBudget, Reason: not Reasons.FieldHeld });
         (bool Applies, string Text)[] obstacles =
         [
+            (names.Count < report.Names.Count && view.Observed.AwaitsData, "the cluster to finish its restore or its copy"),
             (notReadyToJoin.Count > 0, $"{string.Join(", ", notReadyToJoin)} to respond to the leader with an empty disk"),
             (notVoting.Count > (grows ? 0 : (names.Count - 1) / 2), $"{string.Join(", ", notVoting)} to vote"),
             (grows && isBudgetStale, "the disruption budget"),

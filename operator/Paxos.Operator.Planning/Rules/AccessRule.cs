@@ -1,7 +1,9 @@
 using Paxos.Operator.Api.Access;
+using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Issuing;
+using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Rules;
@@ -57,7 +59,7 @@ internal static class AccessRule
         {
             plan.Actions.Add(new ChangeAccess(report.Pod, changes));
         }
-        else if (!auth.Enabled)
+        else if (!auth.Enabled && !PodRoot.IsMounted(view.Observed))
         {
             plan.Actions.Add(new DeleteObject(rootSecret.Secret, Reasons.ObjectNotWanted));
         }
@@ -65,6 +67,24 @@ internal static class AccessRule
         // The deadline counts from the latest pod replacement, so that a rolling update does not use it up.
         void AddWait(string reason, string message) =>
             plan.AddWait(new PlannedWait("users", reason, message, view.LastDisruptedAt + PlannedWait.ProgressDeadline));
+    }
+
+    /// <summary>Keeps client nodes that create root from being started or replaced while they could not read its password.</summary>
+    public static void HoldWorkloads(ClusterView view, PlanBuilder plan)
+    {
+        var name = view.Observed.Secrets.Names.Root;
+        var password = view.Observed.Secrets.Own(name)?.Password();
+        if (!view.PodsCreateRoot || (password is not null && UserPasswords.IsValid(password) && !password.Contains('\n')))
+        {
+            return;
+        }
+
+        plan.HeldWorkloads.UnionWith(view.OfRole(NodeNames.Client).Select(node => node.Identity.Workload));
+        plan.AddWait(new PlannedWait(
+            "users",
+            password is null ? Reasons.UsersPending : Reasons.SecretUnusable,
+            $"Client nodes start only when Secret/{name} has a password of one line and at most {UserPasswords.BytesMax} bytes.",
+            view.UnreadySince + PlannedWait.ProgressDeadline));
     }
 
     // A replica has its source's users. Applying the spec after a promotion can lock applications out, so that is announced beforehand.

@@ -129,8 +129,8 @@ public sealed class NodeSettingTests
                 .. ReplicaSettings.All.Select(setting => setting.Name),
                 "cert-file", "key-file", "trusted-ca-file", "client-cert-auth", "client-cert-optional", "client-cert-allowed-hostname",
                 "client-crl-file", "peer-cert-file", "peer-key-file", "peer-trusted-ca-file", "peer-crl-file", "cluster-name",
-                "tls-min-version", "tls-max-version", "cipher-suites", "allow-plain", "web-password-file", "auth-token-ttl",
-                "auth-token-fixed", "anonymous-member-list", "bcrypt-cost", "config"],
+                "tls-min-version", "tls-max-version", "cipher-suites", "allow-plain", "web-password-file",
+                "initial-root-password-file", "auth-token-ttl", "auth-token-fixed", "anonymous-member-list", "bcrypt-cost", "config"],
             SettingTable.All.Select(setting => setting.Name).Except(said));
     }
 

@@ -18,7 +18,7 @@ public sealed class CelRuleTests
     private static readonly string[] Validators =
     [
         "ClusterRules", "PublishRules", "PlacementRules", "PodTemplateRules", "ServiceRules", "CompactionRules", "SecurityRules",
-        "QuotaRules", "LayoutRules", "ReplicaRules",
+        "QuotaRules", "LayoutRules", "ReplicaRules", "BackupRules",
     ];
 
     // Rules that only the validator checks, each with the reason.
@@ -32,6 +32,7 @@ public sealed class CelRuleTests
         ["auth-lists"] = "As above.",
         ["quota-list"] = "As above.",
         ["quota-overlap"] = "It is a warning, because nested quotas are valid.",
+        ["bootstrap-conflict"] = "It is a warning, because released versions accept these resources.",
         ["replica-plaintext"] = "It is a warning, because a source may have users and no TLS.",
         ["server-names"] = "Older servers cannot parse addresses.",
         ["auth-off"] = "It is a warning, because users are switched off for a while without deleting the lists.",

@@ -64,6 +64,8 @@ internal sealed class SimulatedCluster
 
     public string ServiceState { get; set; } = "Serves";
 
+    public string? Mode { get; set; }
+
     public List<string> Alarms { get; } = [];
 
     public Dictionary<string, NodeReport.ArchiveReport> Archives { get; } = [];
@@ -326,6 +328,7 @@ internal sealed class SimulatedCluster
         Tls = Secrets.Report(pod),
         Service = Sentence is null ? null : new(ServiceState, 1, Sentence),
         Alarms = Alarms,
+        Mode = Mode,
         Archive = Archives.GetValueOrDefault(pod.Node),
         Replica = Replicas.GetValueOrDefault(pod.Node),
         Proposer = pod.Has(NodeNames.Proposer) ? new(Leader == pod.Node ? "Leading" : "Standby", "0.7.1") : null,

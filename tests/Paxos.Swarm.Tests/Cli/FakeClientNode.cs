@@ -38,6 +38,9 @@ internal sealed class FakeClientNode : ClientNode.ClientNodeBase, IAsyncDisposab
     /// <summary>The section <c>replica</c> of each status, as JSON.</summary>
     public string Replica { get; set; } = "null";
 
+    /// <summary>Why it waits for its source, and refuses all other calls; null if it does not.</summary>
+    public string? Wait { get; set; }
+
     /// <summary>Starts it; without a leader it is a node of a version that cannot change acceptors.</summary>
     public static async Task<FakeClientNode> StartAsync(FakeLeader? leader = null)
     {
@@ -53,6 +56,7 @@ internal sealed class FakeClientNode : ClientNode.ClientNodeBase, IAsyncDisposab
         client.application = builder.Build();
         client.application.UseRouting();
         client.application.MapGrpcService<FakeClientNode>();
+        client.application.MapGrpcService<FakeReplica>();
         if (leader is not null)
         {
             client.application.MapGrpcService<FakeLeader>();
@@ -66,6 +70,7 @@ internal sealed class FakeClientNode : ClientNode.ClientNodeBase, IAsyncDisposab
 
     public override Task<MemberStatusResponse> MemberStatus(MemberStatusRequest request, ServerCallContext context)
     {
+        RefuseWhileWaiting();
         var ready = Unready.ContainsKey(request.Name) ? "false" : "true";
         var state = request.Name == leader ? "Leading" : "Standby";
         var proposer = request.Name.StartsWith(NodeNames.Proposer, StringComparison.Ordinal) ? $$"""{"state":"{{state}}"}""" : "null";
@@ -87,6 +92,7 @@ internal sealed class FakeClientNode : ClientNode.ClientNodeBase, IAsyncDisposab
 
     public override Task<NodesResponse> Nodes(NodesRequest request, ServerCallContext context)
     {
+        RefuseWhileWaiting();
         var response = new NodesResponse();
         var status = StaleResponses-- > 0 ? "Forming" : "Alive";
         foreach (var (name, role) in new[] { ("proposer1", "proposer"), ("acceptor1", "acceptor"), ("learner1", "learner") })
@@ -110,5 +116,19 @@ internal sealed class FakeClientNode : ClientNode.ClientNodeBase, IAsyncDisposab
     {
         await application!.StopAsync();
         await application.DisposeAsync();
+    }
+
+    private void RefuseWhileWaiting()
+    {
+        if (Wait is not null)
+        {
+            throw new RpcException(new Status(StatusCode.Unavailable, "this replica serves nobody yet"));
+        }
+    }
+
+    internal sealed class FakeReplica(FakeClientNode node) : Replica.ReplicaBase
+    {
+        public override Task<ReplicaInfo> GetStatus(GetReplicaStatusRequest request, ServerCallContext context) => Task.FromResult(
+            node.Wait is { } wait ? new() { Stage = ReplicaInfo.Types.Stage.Copying, Sentence = wait } : new ReplicaInfo());
     }
 }

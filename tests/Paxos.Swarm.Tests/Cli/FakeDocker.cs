@@ -81,7 +81,7 @@ internal sealed class FakeDocker : IDisposable
         Write("swarm", """{"LocalNodeState":"active","ControlAvailable":true,"NodeID":"host1id"}""");
         WriteHosts(Host("host1id", "host1"));
         Write("network", "{}");
-        Write("images", "paxos-node:0.1.0 sha256:111\npaxos-node:0.6.0 sha256:222\n");
+        Write("images", "paxos-node:0.1.0 sha256:111\npaxos-node:0.6.0 sha256:222\npaxos-node:0.7.0 sha256:777\n");
         Write("registry", "");
     }
 

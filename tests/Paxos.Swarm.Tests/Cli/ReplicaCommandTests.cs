@@ -73,5 +73,46 @@ public sealed class ReplicaCommandTests : IDisposable
         Assert.Empty(docker.Deployments);
     }
 
+    [Fact]
+    [Trait("Area", "slow")]
+    public async Task A_stack_that_waits_for_its_source_says_why_takes_a_correction_and_loses_no_disk()
+    {
+        await using var client = await FakeClientNode.StartAsync();
+        client.Wait = "Promote the other, or restore.";
+        var quotas = new StackCase("everything").Read().Spec.Quotas;
+        ClusterSpec Right(ClusterSpec spec) => spec with { Version = "0.7.0", ReplicaOf = Source, Quotas = quotas };
+        docker.Run(FakeDocker.Documented(client.Port, spec => Right(spec) with { ReplicaOf = new() { Endpoints = ["https://typo:1"] } }));
+        docker.Run(FakeDocker.Documented(client.Port, Right), afterDeployment: true);
+        var resource = docker.WriteResource(client.Port, Right);
+
+        var shrunk = await RunAsync($"swarm scale learners=1 -f {resource}");
+        Assert.Contains("learner2 cannot be removed", shrunk.Error, StringComparison.Ordinal);
+        Assert.Empty(docker.Deployments);
+
+        var corrected = await RunAsync($"swarm deploy --timeout 20s -f {resource}");
+        Assert.True(corrected.ExitCode == 0, corrected.Error);
+        Assert.Equal(["client1", "client2"], docker.Deployments);
+        Assert.Contains(client.Wait, corrected.Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [Trait("Area", "slow")]
+    public async Task Learners_with_a_restore_learn_of_the_source_by_a_deployment_and_by_an_upgrade()
+    {
+        await using var client = await FakeClientNode.StartAsync();
+        var restore = new FromBackupSpec { Destination = new() { S3 = new() { Bucket = "backups" } }, AllowEmpty = true };
+        PaxosCluster Of(string version) => FakeDocker.Documented(
+            client.Port, spec => spec with { Version = version, ReplicaOf = Source, Bootstrap = new() { FromBackup = restore } });
+        IEnumerable<string> WithSource(string version) => StackGenerator.Generate(Of(version)).Services
+            .Where(service => service.Environment.ContainsKey("PAXOS_REPLICA_OF")).Select(service => service.Name);
+        docker.Run(Of("0.6.0"));
+
+        await RunAsync("swarm upgrade --image paxos-node:0.7.0");
+
+        var upgraded = docker.Calls.Where(call => call.Contains("--env-add PAXOS_REPLICA_OF=https://etcd1:2379", StringComparison.Ordinal));
+        Assert.Equal(["learner1", "learner2"], upgraded.Select(call => call.Split('_')[^1]));
+        Assert.Equal(["learner1", "learner2"], WithSource("0.7.0").Except(WithSource("0.6.0")));
+    }
+
     private Task<Outcome> RunAsync(string verb) => CommandLine.RunAsync(docker.Program, "", verb.Split(' '));
 }

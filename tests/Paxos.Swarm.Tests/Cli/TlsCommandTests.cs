@@ -11,6 +11,8 @@ namespace Paxos.Swarm.Tests.Cli;
 [Trait("Area", "slow")]
 public sealed class TlsCommandTests : IAsyncLifetime, IDisposable
 {
+    private const string RootVariable = "PAXOS_INITIAL_ROOT_PASSWORD_FILE";
+
     private static readonly TlsSpec Required = new() { Source = TlsSource.Operator };
 
     private readonly FakeDocker docker = new();
@@ -151,6 +153,46 @@ public sealed class TlsCommandTests : IAsyncLifetime, IDisposable
 
         Assert.Contains("uses TLS, which requires version 0.4.0", outcome.Error, StringComparison.Ordinal);
         Assert.Empty(docker.Updated);
+    }
+
+    [Theory]
+    [InlineData("0.7.0", "client1 client2")]
+    [InlineData("0.6.0", "")]
+    public async Task Client_nodes_of_a_new_stack_get_roots_password_if_they_know_the_setting(string version, string nodes)
+    {
+        var outcome = await RunAsync("generate", spec => WithUsers(spec) with { Version = version, Tls = Required });
+
+        var stack = YamlJson.Read(outcome.Output).Single();
+        var given = stack["services"]!.AsObject().Where(service => service.Value!["environment"]![RootVariable] is not null).ToList();
+        Assert.Equal(nodes, string.Join(' ', given.Select(service => service.Key)));
+        Assert.All(given, service =>
+        {
+            var mount = service.Value!["secrets"]!.AsArray()[^1]!;
+            Assert.Equal($"/run/secrets/{mount["target"]}", (string?)service.Value["environment"]![RootVariable]);
+            Assert.Equal(Path.Combine(Folder.Root, "root-password"), (string?)stack["secrets"]![(string)mount["source"]!]!["file"]);
+        });
+        Assert.Equal(given.Count == 0, VersionSettings.Change(version, [RootVariable]).Removed.Contains(RootVariable));
+    }
+
+    // A renewal lists all that differs, and stops before it calls a node.
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_running_stack_neither_gains_nor_loses_roots_first_password(bool hasIt)
+    {
+        static ClusterSpec Change(ClusterSpec spec) => WithUsers(spec) with { Version = "0.7.0", Tls = Required };
+        var stack = await GenerateAsync(Required);
+        docker.Run(FakeDocker.Documented(client.Port, Change), change: service =>
+        {
+            var secrets = stack["services"]![service.Name]!["secrets"]!.AsArray()
+                .Select(secret => new ServiceSecret((string)secret!["target"]!, (string)secret["source"]!, File: ""));
+            ServiceSecret[] root = hasIt && service.Role == "client" ? [new("initial-root-password-file", "paxos_root_old", "")] : [];
+            return service.WithTls(TlsStage.Required, [.. secrets, .. root]).With("OTHER", "1");
+        });
+
+        var outcome = await RunAsync("renew", Change);
+
+        Assert.Contains("differs from the stack in OTHER.", outcome.Error, StringComparison.Ordinal);
     }
 
     private static Func<ClusterSpec, ClusterSpec> Spec(TlsSpec tls) => spec => spec with { Version = "0.6.0", Tls = tls };

@@ -1697,7 +1697,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "80a83edc6e1894bf"
+    paxos.dev/applied-hash: "7d50f2c06eaa079e"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -1732,7 +1732,7 @@ spec:
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
         paxos.dev/account-hash: "59c624a5f248bd1d"
-        paxos.dev/template-hash: "173f82f03178438e"
+        paxos.dev/template-hash: "7e34fd878297ea94"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -1853,6 +1853,8 @@ spec:
           value: "/etc/paxos/begin-credentials"
         - name: PAXOS_BEGIN_CA_FILE
           value: "/etc/paxos/begin-ca-file/ca.crt"
+        - name: PAXOS_REPLICA_OF
+          value: "https://etcd1:2379,https://etcd2:2379"
         - name: TZ
           value: UTC
         - name: ROLE

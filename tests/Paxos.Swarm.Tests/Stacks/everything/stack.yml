@@ -801,6 +801,7 @@ services:
       PAXOS_BEGIN_KEY_FILE: "/run/secrets/archive-key-file"
       PAXOS_BEGIN_CREDENTIALS: "/run/secrets/begin-credentials"
       PAXOS_BEGIN_CA_FILE: "/run/secrets/begin-ca-file"
+      PAXOS_REPLICA_OF: "https://etcd1:2379,https://etcd2:2379"
       TZ: UTC
       ROLE: reader
     networks:
@@ -948,6 +949,7 @@ services:
       PAXOS_BEGIN_KEY_FILE: "/run/secrets/archive-key-file"
       PAXOS_BEGIN_CREDENTIALS: "/run/secrets/begin-credentials"
       PAXOS_BEGIN_CA_FILE: "/run/secrets/begin-ca-file"
+      PAXOS_REPLICA_OF: "https://etcd1:2379,https://etcd2:2379"
       TZ: UTC
       ROLE: reader
     networks:
@@ -1095,6 +1097,7 @@ services:
       PAXOS_BEGIN_KEY_FILE: "/run/secrets/archive-key-file"
       PAXOS_BEGIN_CREDENTIALS: "/run/secrets/begin-credentials"
       PAXOS_BEGIN_CA_FILE: "/run/secrets/begin-ca-file"
+      PAXOS_REPLICA_OF: "https://etcd1:2379,https://etcd2:2379"
       TZ: UTC
       ROLE: reader
     networks:

@@ -1,0 +1,27 @@
+using Paxos.Operator.Api.Resource;
+
+namespace Paxos.Operator.Api.Nodes;
+
+/// <summary>The settings that decide how a cluster with an empty store starts, for both Kubernetes and Swarm.</summary>
+internal static class NodeStart
+{
+    public const string RootSetting = "initial-root-password-file";
+
+    public static readonly string RootVariable = NodeImage.VariableOf(RootSetting);
+    public static readonly string SourceVariable = NodeImage.VariableOf(NodeReplica.SourceSetting);
+
+    /// <summary>Whether the client nodes of a new cluster enable authentication themselves, before they serve anybody.</summary>
+    public static bool CreatesRoot(ClusterSpec spec) => spec.Auth.Enabled && NodeVersion.IsAtLeast(spec.Version, NodeVersion.Modes);
+
+    /// <summary>Whether the spec has a source and a restore, and the nodes take the source.</summary>
+    public static bool SkipsRestore(ClusterSpec spec) =>
+        spec is { ReplicaOf: not null, Bootstrap: not null } && NodeVersion.IsAtLeast(spec.Version, NodeVersion.Modes);
+
+    /// <summary>What a node gets of <c>spec.replicaOf</c>. A learner must know of it, or it would restore a second primary.</summary>
+    public static ReplicaSpec? SourceFor(ClusterSpec spec, IEnumerable<string> roles) => spec.ReplicaOf switch
+    {
+        var source when roles.Contains(NodeNames.Client) => source,
+        { } source when roles.Contains(NodeNames.Learner) && SkipsRestore(spec) => new() { Endpoints = source.Endpoints },
+        _ => null,
+    };
+}
