@@ -89,8 +89,9 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
         {
             return new(
                 ReplicaCondition.Ignored,
-                $"replica-of is ignored, because the store has data of its own: to replicate {source}, start all nodes with empty data "
-                + "folders; otherwise remove the setting");
+                $"replica-of is ignored, because the store has data of its own. If {source} is this cluster's standby, repair that one, "
+                + "and keep this data. To discard this data and become a replica, start all nodes with empty data folders; otherwise "
+                + "remove the setting");
         }
 
         return election.Problem is null && context.Known is not null

@@ -139,5 +139,29 @@ internal sealed class ReplicaRun : ISeededRun
         admin.PromoteAndWait(replica);
         replica.Run(clients.Put("promoted"));
         admin.Settle();
+        if (!source.IsEtcd && world.SyncMilliseconds < 1_000)
+        {
+            CheckUsersFollow(replica, source);
+            CheckLagOfChain(source);
+        }
+    }
+
+    private void CheckUsersFollow(StoreCluster primary, StoreCluster replica)
+    {
+        primary.Run(new AddRoleOperation("last"));
+        world.Agenda.Run(9_000 + (50 * world.LatencyMax));
+        ReplicaWorld.Expect(replica.Store.Access.Roles.ContainsKey("last"), "replica-liveness", () => $"{replica} lacks a new role.");
+    }
+
+    // A switch makes the former primary's other replica the end of a chain.
+    private void CheckLagOfChain(StoreCluster middle)
+    {
+        if (Ours.Find(it => it.State.IsReplica && it.State.Source == middle.Name) is { } last)
+        {
+            middle.Nodes.ForEach(node => node.IsCutOff = true);
+            world.Agenda.Run(30_000);
+            var lag = last.Nodes.Min(node => node.Health.LagMilliseconds);
+            ReplicaWorld.Expect(lag > 20_000, "replica-status", () => $"the lag of {last} is {lag} ms after 30 s without the primary.");
+        }
     }
 }
