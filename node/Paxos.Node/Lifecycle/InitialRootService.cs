@@ -31,7 +31,7 @@ internal sealed partial class InitialRootService(
     {
         try
         {
-            while (!node.IsOpen || monitor.IsRestoring || !await TryStepAsync(stoppingToken))
+            while (!node.IsOpen || monitor.AwaitsData || !await TryStepAsync(stoppingToken))
             {
                 await Task.Delay(StepInterval, time, stoppingToken);
             }
@@ -49,9 +49,11 @@ internal sealed partial class InitialRootService(
     {
         try
         {
-            if (await PlanAsync(cancellationToken) is not { } step)
+            var (step, mode) = await PlanAsync(cancellationToken);
+            if (step is null)
             {
-                return true;
+                // Another node may still restore a waiting cluster, and this one must then stay closed until root exists.
+                return mode != ClusterMode.Waiting;
             }
 
             await store.RunAsync<OperationResult>(Credentials.Node, step, RequestKind.Write, cancellationToken);
@@ -68,7 +70,7 @@ internal sealed partial class InitialRootService(
         return false;
     }
 
-    private async Task<Operation?> PlanAsync(CancellationToken cancellationToken)
+    private async Task<(Operation? Step, ClusterMode Mode)> PlanAsync(CancellationToken cancellationToken)
     {
         const RequestKind Read = RequestKind.LinearizableRead;
         var known = await store.RunAsync<ReplicaResult>(Credentials.Node, new ReadReplicaState(), Read, cancellationToken);
@@ -77,13 +79,14 @@ internal sealed partial class InitialRootService(
         var root = access.Users is [var found] ? found : null;
         var hasPassword = root is not null && !access.State.IsEnabled && await hasher.VerifyAsync(password.Text, root.PasswordHash);
         plan ??= new(await hasher.HashAsync(password.Text, hashed: ""), RandomNumberGenerator.GetBytes(AccessTable.TokenKeyBytes));
-        var step = plan.Plan(feeder.Use(it => it.Mode), known.State, access.State, root, hasPassword);
+        var mode = feeder.Use(it => it.Mode);
+        var step = plan.Plan(mode, known.State, access.State, root, hasPassword);
         if (step is null && root is not null && !access.State.IsEnabled)
         {
             LogIgnored();
         }
 
-        return step;
+        return (step, mode);
     }
 
     [LoggerMessage(3810, LogLevel.Information, "Authentication is enabled, and root has the password of initial-root-password-file.")]

@@ -20,7 +20,7 @@ internal sealed class ModeMonitor : ITickObserver, IStatusContributor
     private readonly CallerStage callers;
     private readonly bool hasSourceLogin;
     private volatile bool isRootPending;
-    private volatile bool isRestoring;
+    private volatile bool awaitsData;
     private ClusterMode? mode;
 
     public ModeMonitor(SharedFeeder feeder, NodeGate node, ModeGate gate, CallerStage callers, HostedRoles roles, NodeOptions options)
@@ -36,7 +36,8 @@ internal sealed class ModeMonitor : ITickObserver, IStatusContributor
         AfterTick(roles, now: default);
     }
 
-    public bool IsRestoring => isRestoring;
+    /// <summary>Whether the cluster waits or restores, so that it is not known yet whose users it will have.</summary>
+    public bool AwaitsData => awaitsData;
 
     public void OnRootSettled() => isRootPending = false;
 
@@ -50,15 +51,16 @@ internal sealed class ModeMonitor : ITickObserver, IStatusContributor
         // A learner without the restore's settings serves a blank store, in which one write would prevent the restore. Once the store has
         // data, a restoring learner is only behind.
         var (store, stored, closure) = feeder.Use(it => (it.Known, it.Mode, it.Closure));
+        var isWaiting = store is not null && stored == ClusterMode.Waiting;
         var known = new NodeMode(
             store is null ? null : stored,
             closure,
             store is { IsBlank: false } ? null : FindRestore(roles),
-            ExpectsUsers: isRootPending || (!node.IsOpen && roles.Membership.Members.Any(ReportsUsers)),
+            ExpectsUsers: (isRootPending && !isWaiting) || (!node.IsOpen && roles.Membership.Members.Any(ReportsUsers)),
             hasSourceLogin,
             node.IsOpen);
         mode = known.Mode;
-        isRestoring = known.Restore is not null;
+        awaitsData = isWaiting || known.Restore is not null;
         gate.Closure = known.Closure;
     }
 
