@@ -22,10 +22,7 @@ internal sealed class ReplicaService(
 {
     public override async Task<ReplicaInfo> GetStatus(GetReplicaStatusRequest request, ServerCallContext context)
     {
-        RefuseIfOlder(StatusCode.FailedPrecondition);
-        var known = (ReplicaResult)await RunAsync(new ReadReplicaState(), Credentials.Node, context);
-        var access = await store.ReadSecretsAsync(
-            AccessTable.Root, RequestKind.LinearizableRead, store.DeadlineOf(context), context.CancellationToken);
+        var (known, access) = await ReadAsNodeAsync(context);
 
         // Where no root can log in, this status is how the owner learns why.
         var lacksRoot = access.State.IsEnabled && known.State.IsReplica && access.Users is not [{ IsRoot: true }];
@@ -74,10 +71,13 @@ internal sealed class ReplicaService(
 
     public override async Task<ReplicaInfo> Reinitialize(ReinitializeRequest request, ServerCallContext context)
     {
-        var known = await ReadAsync(context);
+        // A stopped replica gets its source's new users only by a new copy, so nobody could log in to ask for one.
+        var (stored, access) = await ReadAsNodeAsync(context);
+        var caller = stored.State.Fault is not null && !access.State.IsEnabled ? Credentials.Node : Credentials.Of(context);
+        var known = (ReplicaResult)await RunAsync(new ReadReplicaState(), caller, context);
         using var anySource = new SourceClient(options.Replica);
         var probe = await ProbeAsync(anySource, TargetOf(known) with { ClusterId = 0 });
-        var info = await CarryOutAsync(ReplicaPlans.Reinitialize(known, probe), request.DryRun, context);
+        var info = await CarryOutAsync(ReplicaPlans.Reinitialize(known, probe), request.DryRun, context, caller);
         info.Source = probe.Failure is null ? probe.Result.Urls : info.Source;
         return info;
     }
@@ -142,6 +142,15 @@ internal sealed class ReplicaService(
         return (ReplicaResult)await RunAsync(new ReadReplicaState(), Credentials.Of(context), context);
     }
 
+    private async Task<(ReplicaResult Known, AccessResult Root)> ReadAsNodeAsync(ServerCallContext context)
+    {
+        RefuseIfOlder(StatusCode.FailedPrecondition);
+        var known = (ReplicaResult)await RunAsync(new ReadReplicaState(), Credentials.Node, context);
+        var access = await store.ReadSecretsAsync(
+            AccessTable.Root, RequestKind.LinearizableRead, store.DeadlineOf(context), context.CancellationToken);
+        return (known, access);
+    }
+
     private async Task<OperationResult> RunAsync(Operation operation, Credentials caller, ServerCallContext context)
     {
         var kind = OperationRules.IsReadOnly(operation) ? RequestKind.LinearizableRead : RequestKind.Write;
@@ -155,7 +164,7 @@ internal sealed class ReplicaService(
         return store.Cast<OperationResult>(result);
     }
 
-    private async Task<ReplicaInfo> CarryOutAsync(ReplicaPlan plan, bool isDryRun, ServerCallContext context)
+    private async Task<ReplicaInfo> CarryOutAsync(ReplicaPlan plan, bool isDryRun, ServerCallContext context, Credentials? caller = null)
     {
         if (plan.IsRefused)
         {
@@ -163,7 +172,7 @@ internal sealed class ReplicaService(
         }
 
         if (!isDryRun && plan.Command is { } command
-            && await RunAsync(command, Credentials.Of(context), context) is ReplicaResult { IsAccepted: false })
+            && await RunAsync(command, caller ?? Credentials.Of(context), context) is ReplicaResult { IsAccepted: false })
         {
             throw new RpcException(new Status(StatusCode.Unavailable, "the replica's state changed meanwhile: repeat the command"));
         }

@@ -64,9 +64,12 @@ public sealed class ReplicaAccessTests : ReplicaOfEtcd
         Assert.Equal("green", await Replica.GetAsync("colour --user root:rescue"));
     }
 
-    [Fact]
-    public async Task A_stopped_replica_refuses_everybody_while_its_source_demands_a_login()
+    [Theory]
+    [InlineData("wrong")]
+    [InlineData("top")]
+    public async Task A_stopped_replica_whose_source_gets_users_refuses_everything_but_a_new_copy(string password)
     {
+        Replica.SetSourceLogin("root", password);
         await Replica.ReplicateAsync(Source);
         await Replica.KillAsync();
         await Source.RunAsync("put a 1", "put a 2", "put a 3", "compaction 5");
@@ -75,7 +78,12 @@ public sealed class ReplicaAccessTests : ReplicaOfEtcd
 
         await Source.EnableUsersAsync();
 
-        await Replica.UntilRefusesAsync(Read, "replica-password-file");
+        await Replica.UntilRefusesAsync(Read, "source's users");
         await Replica.AssertRefusesAsync($"snapshot save {Replica.Folder}/stolen.db", "source's users");
+        Replica.SetSourceLogin("root", "top");
+        Replica.Login = Source.Login;
+        await Replica.UntilSucceedsAsync("replica reinit --yes");
+        await Replica.UntilStateAsync("Streaming");
+        await Replica.AssertEqualsAsync(Source);
     }
 }

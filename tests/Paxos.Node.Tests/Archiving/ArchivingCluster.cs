@@ -19,7 +19,7 @@ internal static class ArchivingCluster
     }
 
     /// <summary>Waits until the archive has all that was acknowledged so far.</summary>
-    public static async Task UntilArchivedAsync(this ProcessCluster cluster)
+    public static async Task UntilArchivedAsync(this ProcessCluster cluster, params string[] login)
     {
         using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
         var learner = cluster.Of("learner")[0];
@@ -27,7 +27,7 @@ internal static class ArchivingCluster
         // A node's status may be a second old, and would then name a slot before the last writes.
         var now = DateTimeOffset.UtcNow;
         await cluster.UntilAsync("the status is current", async () => (await cluster.Of("client")[0].LookAsync())?.ReportedAt > now);
-        var status = await cluster.ControlAsync("endpoint", "status", "-w", "json");
+        var status = await cluster.ControlAsync([.. login, "endpoint", "status", "-w", "json"]);
         var slot = (ulong)JsonNode.Parse(status.Output)![0]!["Status"]!["raftIndex"]!;
         await cluster.UntilAsync($"the archive has slot {slot}", async () =>
             JsonNode.Parse(await http.GetStringAsync(new Uri($"http://127.0.0.1:{learner.WebPort}/status.json")))!["archive"]

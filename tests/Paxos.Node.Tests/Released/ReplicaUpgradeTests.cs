@@ -11,6 +11,8 @@ namespace Paxos.Node.Tests.Released;
 [Trait("Area", "node")]
 public sealed class ReplicaUpgradeTests(ITestOutputHelper output) : IDisposable
 {
+    private const string Login = "--user=root:top";
+
     private readonly ScratchFolder folder = new();
     private int written;
 
@@ -48,7 +50,7 @@ public sealed class ReplicaUpgradeTests(ITestOutputHelper output) : IDisposable
         await AssertFollowsAsync(standby, primary);
         foreach (var (cluster, name) in new[] { (primary, "primary"), (standby, "standby") })
         {
-            await cluster.UntilArchivedAsync();
+            await cluster.UntilArchivedAsync(Login);
             await RunAsync(cluster, "backup", "verify", "--archive", folder.Sub(name));
             var restored = await RunAsync(cluster, "backup", "restore", "--archive", folder.Sub(name), "-w=json");
             Assert.Equal(written + 1, (long)JsonNode.Parse(restored)!["revision"]!);
@@ -60,7 +62,7 @@ public sealed class ReplicaUpgradeTests(ITestOutputHelper output) : IDisposable
     private static async Task<string> RunAsync(ProcessCluster cluster, params string[] arguments)
     {
         var running = cluster.Nodes.First(node => node.IsRunning);
-        var outcome = await Cli.CommandLine.RunAsync([$"--endpoints=127.0.0.1:{running.ClientPort}", "--user=root:top", .. arguments]);
+        var outcome = await Cli.CommandLine.RunAsync([$"--endpoints=127.0.0.1:{running.ClientPort}", Login, .. arguments]);
         Assert.True(outcome.ExitCode == 0, outcome.Output + outcome.Error);
         return outcome.Output;
     }
@@ -69,7 +71,7 @@ public sealed class ReplicaUpgradeTests(ITestOutputHelper output) : IDisposable
     {
         await RunAsync(source, "put", $"key/{written++}", "value");
         await RunAsync(replica, "replica", "status", "--wait=2m");
-        string[] read = ["get", "key/", "--prefix", "--timeout=10s"];
+        string[] read = ["get", "key/", "--prefix"];
         Assert.Equal(await RunAsync(source, read), await RunAsync(replica, read));
     }
 

@@ -21,6 +21,7 @@ internal sealed class CallGuard(
     public const string UncheckedHeader = "paxos-unchecked";
 
     private const string MemberList = "/etcdserverpb.Cluster/MemberList";
+    private const string Reinitialize = "/paxos.v1.Replica/Reinitialize";
 
     /// <summary>Short, because tools wait only a second or two for a node's status.</summary>
     private static readonly TimeSpan QuickCheckTimeout = TimeSpan.FromMilliseconds(300);
@@ -96,8 +97,10 @@ internal sealed class CallGuard(
         }
     }
 
-    // Once the rights are known, ByStore methods need no check here: the learner authorizes each of their operations.
+    // Once the rights are known, ByStore methods need no check here: the learner authorizes each of their operations. Until then, the
+    // service decides about Reinitialize.
     private bool IsExempt(IMethod method) => (options.ListsMembersToAnybody && method.FullName == MemberList)
+        || (method.FullName == Reinitialize && IsClosed)
         || (CallRules.ByMethod.TryGetValue(method.FullName, out var rule)
             && (rule is CallRule.Anybody or CallRule.ByService || (rule == CallRule.ByStore && !IsClosed)));
 
