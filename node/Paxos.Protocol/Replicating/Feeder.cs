@@ -39,7 +39,7 @@ public sealed partial class Feeder
     /// <summary>Why the node must refuse every caller unless the store has authentication enabled; null if it need not.</summary>
     internal string? Closure => ModeRules.KnowsRights(Mode, context.State)
         ? null
-        : $"this replica serves nobody until it has a copy of its source's users: {ReplicaHealth.OfAccess(context, election).Sentence}";
+        : $"this replica serves nobody until it has a copy of its source's users: {Health.Sentence}";
 
     /// <summary>Sets what the host knows. It precedes every other input.</summary>
     /// <param name="date">Unix time in milliseconds.</param>

@@ -69,10 +69,6 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
         return health with { LagMilliseconds = lag };
     }
 
-    /// <summary>Like the verdict, but a refused login comes before what has stopped the replication.</summary>
-    internal static ReplicaHealth OfAccess(FeederContext context, FeederElection election) =>
-        context.State.Report.Problem is { NeedsLogin: true } refusal ? Of(refusal, context.Mode) : Of(context, election);
-
     internal static string DescribeLowRevision(long revision, long needed) =>
         $"a new copy needs the source at revision {needed} or later, because a store's revision never decreases, and it is at {revision}: "
         + "wait for more writes, or recreate the replica with empty data folders";

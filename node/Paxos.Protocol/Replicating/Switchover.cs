@@ -19,12 +19,14 @@ internal sealed class Switchover : FeederWorker
     private const long CatchUpMillisecondsMax = 30_000;
 
     private readonly MetadataCopy metadata;
+    private readonly FrozenUsersCheck frozenUsers;
     private (ReplicaStage Stage, long Term) step;
 
     public Switchover(FeederContext context)
         : base(context, FeederTask.Switchover)
     {
         metadata = new MetadataCopy(context, this);
+        frozenUsers = new FrozenUsersCheck(context, this);
     }
 
     private protected override bool IsObsolete => base.IsObsolete || step != (State.Stage, State.Term);
@@ -41,7 +43,8 @@ internal sealed class Switchover : FeederWorker
             ReplicaStage.Fencing => Fence(),
             ReplicaStage.Fenced => WatchUsers(),
             ReplicaStage.Unfencing => Unfence(),
-            _ => MayPoll() ? Poll() : [Wait(IdleMilliseconds, MayPoll)],
+            _ when State.Fault is not null => frozenUsers.Run(),
+            _ => MayPoll() ? Poll() : [Wait(IdleMilliseconds, () => MayPoll() || State.Fault is not null)],
         };
 
         // Users are taken only from the cluster with which the copy has begun.

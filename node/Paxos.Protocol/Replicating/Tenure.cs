@@ -50,7 +50,9 @@ internal sealed class Tenure
         var stage = context.State.Stage;
         var hasCopied = Succeeded.Contains(FeederTask.Changes)
             && (stage == ReplicaStage.Copying || Succeeded.Contains(FeederTask.Switchover));
-        if (hasCopied || !MayFollow || stage > ReplicaStage.Streaming)
+        var staysClosed = context.State.Fault is not null && Report.Problem is { NeedsLogin: true }
+            && !Succeeded.Contains(FeederTask.Switchover);
+        if (hasCopied || (!MayFollow && !staysClosed) || stage > ReplicaStage.Streaming)
         {
             Report = Report with { Problem = null };
         }

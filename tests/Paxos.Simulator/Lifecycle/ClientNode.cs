@@ -74,6 +74,7 @@ internal sealed class ClientNode
     /// <summary>Runs a command of <c>paxosctl replica</c>.</summary>
     public Outcome Run(OwnerCommand command)
     {
+        var isOpenToAnybody = command == OwnerCommand.Reinitialize && Feeder is { Closure: not null, Known.State.Fault: not null };
         var read = Call(new ReadReplicaState(), RequestKind.LinearizableRead);
         if (read is not ReplicaResult known)
         {
@@ -91,6 +92,10 @@ internal sealed class ClientNode
         return plan.Command is null || Call(plan.Command, RequestKind.Write) is ReplicaResult { IsAccepted: true }
             ? Outcome.Done
             : Outcome.Unknown;
+
+        OperationResult? Call(Operation operation, RequestKind kind) => isOpenToAnybody
+            ? region.Await<OperationResult?>(done => Send(Region.Root, operation, kind, done))
+            : region.Await<OperationResult?>(done => Serve(Region.Root, operation, kind, done));
     }
 
     private ReplicaPlan Plan(OwnerCommand command, ReplicaResult known)
@@ -111,9 +116,6 @@ internal sealed class ClientNode
             return probe;
         }
     }
-
-    private OperationResult? Call(Operation operation, RequestKind kind) =>
-        region.Await<OperationResult?>(done => Serve(Region.Root, operation, kind, done));
 
     private void Send(Caller? caller, Operation operation, RequestKind kind, Action<OperationResult?> respond)
     {
