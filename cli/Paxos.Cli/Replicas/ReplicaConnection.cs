@@ -31,8 +31,12 @@ internal sealed class ReplicaConnection(CommandContext context)
     public Task<ReplicaInfo> PromoteAsync(PromoteRequest request, CancellationToken cancellationToken) =>
         ChangeAsync((client, options) => client.PromoteAsync(request, options), request.DryRun, cancellationToken);
 
-    public Task<ReplicaInfo> ReinitializeAsync(ReinitializeRequest request, CancellationToken cancellationToken) =>
-        ChangeAsync((client, options) => client.ReinitializeAsync(request, options), request.DryRun, cancellationToken);
+    public async Task<ReplicaInfo> ReinitializeAsync(ReinitializeRequest request, CancellationToken cancellationToken)
+    {
+        // This chooses the endpoint. A stopped replica that serves nobody would fail the usual health check.
+        await ReadAsync(cancellationToken);
+        return await ChangeAsync((client, options) => client.ReinitializeAsync(request, options), request.DryRun, cancellationToken);
+    }
 
     /// <summary>Waits for a healthy replica, whose nodes may still be starting.</summary>
     public async Task<ReplicaInfo> WaitForCopyAsync(TimeSpan limit, CancellationToken cancellationToken)
