@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text.Json.Nodes;
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
+using Paxos.Backup.Writing;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
+using Paxos.Backup.Writing;
 using Paxos.Cli.Output;
 
 namespace Paxos.Cli.Archives;

@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
+using Paxos.Backup.Writing;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
@@ -109,7 +110,9 @@ internal static class BackupCommand
             point = await arguments.CompleteAsync(point, parsed, context, cancellationToken);
             var clock = Stopwatch.StartNew();
             var verification = await ArchiveArguments.RunAsync(
-                context, it => Verifier.Run(archive, point, context.Environment.Time, it, context.WriteWarning), cancellationToken);
+                context,
+                it => RestoreForecast.Verify(archive, point, context.Environment.Time, it, context.WriteWarning),
+                cancellationToken);
 
             // Proven counts the base backups that match a replay of the log onto the previous backup.
             var document = new JsonObject

@@ -12,7 +12,7 @@ public sealed record Verification(int Proven, long Revisions, IReadOnlyList<stri
 {
     public HistoryId History { get; init; }
 
-    /// <summary>What a restore of the newest state would meet; null if one intact backup was verified.</summary>
+    /// <summary>What a restore of the newest state would meet; null if that was not judged.</summary>
     internal ArchiveVerdict? Verdict { get; init; }
 
     internal bool IsGood => Damage.Count == 0 && Verdict?.IsRestorable != false;
@@ -81,7 +81,7 @@ public sealed class Verifier
         return new Verification(verifier.matchedBackups, verifier.revisions, verifier.damage.ConvertAll(it => it.Sentence))
         {
             History = history.Id,
-            Verdict = verifier.Judge(archive, point),
+            Verdict = verifier.endsInCopy ? ArchiveVerdict.OfCopy(history.Id, verifier.hasCompleteState) : null,
         };
     }
 
@@ -97,14 +97,6 @@ public sealed class Verifier
             warn($"The result could not be recorded in the archive: {failure.Message}");
         }
     }
-
-    // The replay also knows of a copy that has no tag.
-    private ArchiveVerdict? Judge(Archive archive, RestorePoint point) => point switch
-    {
-        _ when endsInCopy => ArchiveVerdict.OfCopy(history.Id, hasCompleteState),
-        { Backup: not null } => null,
-        _ => new RestoreForecast().Judge(archive, point.Running == history.Id ? point : point with { Running = null }),
-    };
 
     private void TrackCopy(Replay current)
     {

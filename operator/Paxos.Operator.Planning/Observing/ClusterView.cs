@@ -31,7 +31,7 @@ public sealed partial class ClusterView
         var status = cluster.Status with { Restore = Restore, Backup = new() { SuspendedSince = ArchiveSuspendedSince } };
 
         // For pods, authentication means only that they create root.
-        PodsCreateRoot = PodRoot.IsWanted(cluster, observed);
+        PodsCreateRoot = RootSecretMount.IsWanted(cluster, observed);
         var auth = cluster.Spec.Auth with { Enabled = PodsCreateRoot };
         var forPods = cluster with { Status = status, Spec = cluster.Spec with { Auth = auth } };
         Desired = DesiredObjects.Build(forPods, ClusterId, Learners.Replicas, Membership.Layout, TlsStage);

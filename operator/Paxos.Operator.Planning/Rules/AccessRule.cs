@@ -3,7 +3,6 @@ using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Issuing;
-using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Rules;
@@ -59,7 +58,7 @@ internal static class AccessRule
         {
             plan.Actions.Add(new ChangeAccess(report.Pod, changes));
         }
-        else if (!auth.Enabled && !PodRoot.IsMounted(view.Observed))
+        else if (!auth.Enabled && !RootSecretMount.IsMounted(view.Observed))
         {
             plan.Actions.Add(new DeleteObject(rootSecret.Secret, Reasons.ObjectNotWanted));
         }

@@ -104,7 +104,7 @@ internal sealed class ScriptedLearner : ILearnerDisk
     }
 
     public Verification Verify(Archive archive, string? backup = null) =>
-        Verifier.Run(archive, new() { ClusterId = ClusterId, Backup = backup }, Clock, WorkProgress.None, Assert.Fail);
+        RestoreForecast.Verify(archive, new() { ClusterId = ClusterId, Backup = backup }, Clock, WorkProgress.None, Assert.Fail);
 
     public Archiver NewArchiver(Func<Archive> open, string name = "learner1", string url = "memory")
     {

@@ -31,7 +31,8 @@ public sealed class SeveralHistoriesTests : IDisposable
         var names = objects.Objects.Keys.ToList();
         Assert.Equal((ArchiveCondition.Unhealthy, ArchiveAdvice.AbandonOther), (kept.Health.Condition, kept.Health.Verdict!.Advice));
         Assert.Equal(RestoreOutcome.SeveralHistories, new RestoreForecast().Judge(objects.Open(), new()).Outcome);
-        Assert.False(Verifier.Run(objects.Open(), new() { Running = kept.Id }, kept.Learner.Clock, WorkProgress.None, Assert.Fail).IsGood);
+        Assert.False(
+            RestoreForecast.Verify(objects.Open(), new() { Running = kept.Id }, kept.Learner.Clock, WorkProgress.None, Assert.Fail).IsGood);
         Assert.Throws<BackupException>(() => Choose());
 
         Abandonment.Abandon(objects.Open(), kept.Health.Verdict.Other!.Value, running: null, isForced: false);

@@ -1,4 +1,5 @@
 using Paxos.Backup.Reading;
+using Paxos.Backup.Writing;
 using Paxos.Protocol;
 using Paxos.Simulator.Running;
 

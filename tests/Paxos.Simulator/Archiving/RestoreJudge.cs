@@ -1,6 +1,7 @@
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
+using Paxos.Backup.Writing;
 using Paxos.Protocol.Snapshots;
 using Paxos.Testing.Store;
 
@@ -83,7 +84,7 @@ internal sealed class RestoreJudge(ArchiveWorld world)
     public Verification Verify(RestorePoint point)
     {
         using var archive = world.Open().WithKeys(new([null, .. FormerKeys]));
-        return Verifier.Run(archive, point, new SimulatedClock(world), WorkProgress.None, _ => { });
+        return RestoreForecast.Verify(archive, point, new SimulatedClock(world), WorkProgress.None, _ => { });
     }
 
     /// <returns>Null for a refusal.</returns>

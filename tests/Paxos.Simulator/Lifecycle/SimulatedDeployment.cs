@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
+using Paxos.Backup.Writing;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Simulator.Features;
@@ -128,7 +129,7 @@ internal sealed class SimulatedDeployment(Region region) : IDeployment
         try
         {
             using var opened = region.Bucket.Open(archive, keys, isNode: false);
-            return Verifier.Run(opened, new RestorePoint(), region, WorkProgress.None, Note).IsGood;
+            return RestoreForecast.Verify(opened, new RestorePoint(), region, WorkProgress.None, Note).IsGood;
         }
         catch (BackupException)
         {

@@ -1,6 +1,7 @@
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
+using Paxos.Backup.Writing;
 using Paxos.Node.Settings;
 using Paxos.Node.Settings.Memory;
 
@@ -32,7 +33,7 @@ internal static class ArchiveVerification
         {
             using var archive = access.Open(environment.GetValueOrDefault, CancellationToken.None);
             var point = new RestorePoint { ClusterId = Archive.ParseClusterId(settings.Optional(SettingTable.ClusterId) ?? "") };
-            var result = Verifier.Run(archive, point, time, new WorkProgress(Report), output.WriteLine);
+            var result = RestoreForecast.Verify(archive, point, time, new WorkProgress(Report), output.WriteLine);
             output.WriteLine(result.Describe(time.GetElapsedTime(startedAt)));
             return result.IsGood ? NodeExitCode.Done : NodeExitCode.Failed;
         }

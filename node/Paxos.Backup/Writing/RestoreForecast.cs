@@ -1,9 +1,9 @@
 using Paxos.Backup.Format;
+using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
-using Paxos.Backup.Writing;
 using Paxos.Protocol.Log;
 
-namespace Paxos.Backup.Reading;
+namespace Paxos.Backup.Writing;
 
 /// <summary>
 /// Plans the restore of the newest state without running it, for the archive's health, <c>backup list</c> and <c>backup verify</c>. The
@@ -13,6 +13,17 @@ internal sealed class RestoreForecast
 {
     // Where each history ended at the last call, so that the logs of former clusters are not listed again and again.
     private Dictionary<HistoryId, Slot> knownEnds = [];
+
+    /// <summary>Runs the <see cref="Verifier"/>, and adds the verdict unless one backup is named.</summary>
+    public static Verification Verify(Archive archive, RestorePoint point, TimeProvider time, WorkProgress progress, Action<string> warn)
+    {
+        // The replay's own verdict comes first, because it also knows of a copy that has no tag.
+        var result = Verifier.Run(archive, point, time, progress, warn);
+        return result.Verdict is not null || point.Backup is not null ? result : result with
+        {
+            Verdict = new RestoreForecast().Judge(archive, point.Running == result.History ? point : point with { Running = null }),
+        };
+    }
 
     /// <param name="point">The restore's settings. With a running cluster, the restore must arrive at that cluster's history.</param>
     /// <param name="audit">A fresh audit of the running cluster's history, if the caller has one.</param>

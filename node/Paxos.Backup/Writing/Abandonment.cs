@@ -1,7 +1,8 @@
 using Paxos.Backup.Format;
+using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
 
-namespace Paxos.Backup.Reading;
+namespace Paxos.Backup.Writing;
 
 /// <summary>Sets a history aside, so that only a restore that names it takes it. None of its backups or log is deleted.</summary>
 internal static class Abandonment
