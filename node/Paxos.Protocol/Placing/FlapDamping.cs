@@ -21,14 +21,18 @@ internal sealed class FlapDamping(BaseNode node)
     private Instant transferredAt;
     private long backoffMilliseconds;
     private long roundTripAsLeader;
+    private uint? measuredEpoch;
 
     public bool MayTransfer => SinceTransfer >= backoffMilliseconds;
 
     /// <summary>
     /// A lower bound for the round trip that this proposer reports. For a while after a transfer it is the one measured as leader, so that
-    /// the leadership does not bounce back.
+    /// the leadership does not bounce back. That measurement says nothing about other acceptors.
     /// </summary>
-    public long RoundTripMin => SinceTransfer < RoundTripRetentionFactor * backoffMilliseconds ? roundTripAsLeader : 0;
+    public long RoundTripMin =>
+        measuredEpoch == node.Configuration?.Epoch && SinceTransfer < RoundTripRetentionFactor * backoffMilliseconds
+            ? roundTripAsLeader
+            : 0;
 
     private long SinceTransfer => node.Now.Since(transferredAt);
 
@@ -38,5 +42,6 @@ internal sealed class FlapDamping(BaseNode node)
             Math.Clamp(SinceTransfer < ResetMilliseconds ? 2 * backoffMilliseconds : 0, BackoffMillisecondsMin, BackoffMillisecondsMax);
         transferredAt = node.Now;
         roundTripAsLeader = roundTrip;
+        measuredEpoch = node.Configuration?.Epoch;
     }
 }
