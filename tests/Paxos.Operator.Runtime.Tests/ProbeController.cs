@@ -15,11 +15,14 @@ internal sealed class ProbeController(ProbeScript script) : IEntityController<Wi
     private async Task<ReconciliationResult> CallAsync(Widget entity, bool isDeleted, CancellationToken cancellationToken)
     {
         var call = new ProbeCall(entity.Metadata.Name, (int?)entity.Spec?["size"] ?? 0, isDeleted, entity);
+
+        // A test that has seen this call may set what the next one does.
+        var act = script.Act;
         script.Enter(call);
         try
         {
             await script.Calls.Writer.WriteAsync(call, cancellationToken);
-            return await script.Act(call, cancellationToken);
+            return await act(call, cancellationToken);
         }
         finally
         {
