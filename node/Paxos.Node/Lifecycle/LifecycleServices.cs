@@ -5,7 +5,7 @@ using Paxos.Protocol;
 
 namespace Paxos.Node.Lifecycle;
 
-/// <summary>Registers what keeps a client node closed until its cluster's rights are known.</summary>
+/// <summary>Registers what keeps a client node closed until its cluster's rights are known, and what ends its watches.</summary>
 internal static class LifecycleServices
 {
     public static IServiceCollection AddLifecycle(this IServiceCollection services, NodeOptions options)
@@ -17,6 +17,7 @@ internal static class LifecycleServices
 
         services.AddHook<ITickObserver, ModeMonitor>();
         services.AddHook<IStatusContributor, ModeMonitor>();
+        services.AddHook<ITickObserver, WatchGateFeed>();
         if (options.InitialRootPasswordFile is { } path)
         {
             services.AddSingleton(_ => new InitialRootPassword(path));

@@ -12,10 +12,11 @@ namespace Paxos.Node.ClientApi.Etcd.Services;
 /// etcd's Election service. Candidates queue up as keys under the election's name; the owner of the oldest key is the leader, and that
 /// key's value is the proclaimed value.
 /// </summary>
-internal sealed class ElectionService(EtcdStore store, WatchRegistry watches, LeaderRequirement leaders) : Election.ElectionBase
+internal sealed class ElectionService(EtcdStore store, WatchRegistry watches, WatchGate gate, LeaderRequirement leaders)
+    : Election.ElectionBase
 {
     public override Task<CampaignResponse> Campaign(CampaignRequest request, ServerCallContext context) =>
-        leaders.RunAsync(context, cancellation => EtcdErrors.MapToUnknownAsync(async () =>
+        leaders.RunAsync(context, gate.Guard(cancellation => EtcdErrors.MapToUnknownAsync(async () =>
         {
             var queue = QueueOf(context);
             var lease = await queue.GetOrGrantLeaseAsync(request.Lease, cancellation);
@@ -31,7 +32,7 @@ internal sealed class ElectionService(EtcdStore store, WatchRegistry watches, Le
                     Lease = lease,
                 },
             };
-        }));
+        })));
 
     public override Task<ProclaimResponse> Proclaim(ProclaimRequest request, ServerCallContext context) =>
         EtcdErrors.MapToUnknownAsync(async () =>
@@ -59,14 +60,14 @@ internal sealed class ElectionService(EtcdStore store, WatchRegistry watches, Le
 
     public override Task Observe(
         LeaderRequest request, IServerStreamWriter<LeaderResponse> responseStream, ServerCallContext context) =>
-        leaders.RunAsync(context, cancellation => EtcdErrors.MapToUnknownAsync<bool>(async () =>
+        leaders.RunAsync(context, gate.Guard(cancellation => EtcdErrors.MapToUnknownAsync<bool>(async () =>
         {
             var queue = QueueOf(context);
             while (true)
             {
                 await ObserveLeaderAsync(queue, request.Name, responseStream, cancellation);
             }
-        }));
+        })));
 
     private static LeaderKey RequireLeaderKey(LeaderKey? leader) => leader ?? throw EtcdErrors.Unknown("\"leader\" field must be provided");
 

@@ -29,6 +29,7 @@ internal static class EtcdApi
         var leaderTimeout = TimeSpan.FromMilliseconds(3L * options.Protocol.ElectionMaximumMilliseconds);
         services.AddSingleton(provider => new LeaderRequirement(leaderTimeout, provider.GetRequiredService<TimeProvider>()));
         services.AddSingleton<WatchRegistry>();
+        services.AddSingleton<WatchGate>();
         services.AddSingleton<PieceBudget>();
         services.AddSingleton<StreamAdmission>();
         services.AddHostedService(provider => provider.GetRequiredService<StreamAdmission>());

@@ -9,10 +9,11 @@ using Paxos.Protocol.Store;
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
 /// <summary>etcd's Lock service. Callers queue up as keys under the lock's name, and the owner of the oldest key holds the lock.</summary>
-internal sealed class LockService(EtcdStore store, WatchRegistry watches, LeaderRequirement leaders) : Protos.Etcd.Lock.LockBase
+internal sealed class LockService(EtcdStore store, WatchRegistry watches, WatchGate gate, LeaderRequirement leaders)
+    : Protos.Etcd.Lock.LockBase
 {
     public override Task<LockResponse> Lock(LockRequest request, ServerCallContext context) =>
-        leaders.RunAsync(context, cancellation => EtcdErrors.MapToUnknownAsync(async () =>
+        leaders.RunAsync(context, gate.Guard(cancellation => EtcdErrors.MapToUnknownAsync(async () =>
         {
             var queue = new WaiterQueue(store, watches, Credentials.Of(context));
             var lease = await queue.GetOrGrantLeaseAsync(request.Lease, cancellation);
@@ -20,7 +21,7 @@ internal sealed class LockService(EtcdStore store, WatchRegistry watches, Leader
             return ownKey is not null
                 ? new LockResponse { Header = store.HeaderAt(revision), Key = UnsafeByteOperations.UnsafeWrap(ownKey.Key) }
                 : throw EtcdErrors.Unknown("mutex: session is expired");
-        }));
+        })));
 
     public override Task<UnlockResponse> Unlock(UnlockRequest request, ServerCallContext context) =>
         EtcdErrors.MapToUnknownAsync(async () =>
