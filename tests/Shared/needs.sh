@@ -12,14 +12,14 @@ needs_of() {
     node)
       printf '%s\n' "$linker" 'chromium|chromium-browser|google-chrome chromium' 'perl perl' 'setsid util-linux' 'iptables iptables' \
         'tc iproute2' 'mkfs.ext4 e2fsprogs' 'curl curl' 'openssl openssl' {weed,minio}' artifacts' 'node nodejs' 'npm npm' \
-        'strace strace'
+        'strace strace' 'spin spin' 'gcc gcc libc6-dev'
       ;;
     etcd)
-      printf '%s\n' "$linker" 'ip iproute2' 'curl curl' 'patroni patroni python3-etcd' {etcd,minio,pg_controldata}' artifacts' \
+      printf '%s\n' "$linker" 'ip iproute2' 'curl curl' 'patroni patroni python3-etcd' {etcd,haproxy,minio,pg_controldata}' artifacts' \
         'psql postgresql-client' 'go golang-go' 'node nodejs' 'npm npm' 'mypy mypy' 'flake8 flake8'
-      # The samples' libraries have no programs, so their packages' names stand for them.
-      for name in golang-etcd-server-dev python3-etcd3; do
-        [[ $(dpkg-query --show --showformat '${db:Status-Status}' "$name" 2> /dev/null) == installed ]] || echo "$name $name"
+      # The libraries of the samples and of HAProxy have no programs, so their packages' names stand for them.
+      for name in golang-etcd-server-dev python3-etcd3 $(libraries_of haproxy); do
+        [[ $(dpkg-query --show --showformat '${db:Status-Status}' "$name" 2> /dev/null) == installed* ]] || echo "$name $name"
       done
       ;;
     kubernetes)
@@ -47,11 +47,17 @@ needs_of() {
   esac
 }
 
+# Prints the libraries that a package needs, which differ between the releases of Debian.
+libraries_of() {
+  apt-cache depends "$1" 2> /dev/null | awk '$1 == "Depends:" && $2 ~ /^lib/ { print $2 }'
+}
+
 # Prints the lines of needs_of whose programs are missing. Arguments: the tiers.
 missing_needs() {
   local tier line programs
   local folders=${KUBEBUILDER_ASSETS:+$KUBEBUILDER_ASSETS:}$PATH:artifacts/kubernetes/bin:artifacts/seaweedfs/bin:artifacts/actionlint/bin
   folders+=:artifacts/etcd/usr/bin:artifacts/docker-registry/usr/bin:artifacts/promtool/usr/bin:artifacts/postgresql/bin:artifacts/minio/bin
+  folders+=:artifacts/haproxy/usr/sbin
   for tier in "$@"; do
     needs_of "$tier"
   done | sort -u | while read -r line; do
@@ -94,11 +100,17 @@ install_packages() {
 }
 
 # Arguments: the tiers.
-install_needs() {
-  local missing packages
-  missing=$(missing_needs "$@")
-  mapfile -t packages < <(grep -v ' artifacts$' <<< "$missing" | cut -s -d ' ' -f 2- | tr ' ' '\n')
+install_missing_packages() {
+  local packages
+  mapfile -t packages < <(missing_needs "$@" | grep -v ' artifacts$' | cut -s -d ' ' -f 2- | tr ' ' '\n')
   install_packages "${packages[@]}"
+}
+
+# Arguments: the tiers.
+install_needs() {
+  local missing
+  missing=$(missing_needs "$@")
+  install_missing_packages "$@"
   if grep -qE '^(kube|helm)' <<< "$missing"; then
     say "Fetching Kubernetes"
     bounded 900 build/install-kubernetes.sh
@@ -110,6 +122,11 @@ install_needs() {
   if grep -q '^docker-registry ' <<< "$missing"; then
     unpack_server docker-registry docker-registry
   fi
+  if grep -q '^haproxy ' <<< "$missing"; then
+    unpack_server haproxy haproxy
+  fi
+  # Only now has a new machine the package lists that name HAProxy's libraries.
+  install_missing_packages "$@"
   if grep -q '^promtool ' <<< "$missing"; then
     unpack_server promtool prometheus
   fi

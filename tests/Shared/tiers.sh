@@ -183,6 +183,7 @@ start_computing() {
   fi
   ! has_tier etcd || start sample-linters tests/samples/lint.sh
   if has_tier node; then
+    start models tests/models/check.sh
     start_seeds "$seeds" 1 node
     start mutations "$DOTNET" "$(assembly_of Paxos.Simulator.Planted)" --mutations --known-seeds tests/Paxos.Simulator/Caught.txt
     start_tests node Paxos.Simulator.Tests Area=node
@@ -244,6 +245,7 @@ test_etcd_and_kubernetes() {
     wait_if_long
     priority=(flock --close "$RESULTS/first.queue")
     start manual tests/applications/manual.sh
+    start etcd-recovery tests/applications/etcd-recovery.sh
     priority=()
   fi
 }

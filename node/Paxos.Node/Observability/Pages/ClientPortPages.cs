@@ -19,7 +19,7 @@ namespace Paxos.Node.Observability.Pages;
 /// The pages that etcd serves on its client port for probes, load balancers and collectors: <c>/health</c>, <c>/livez</c>,
 /// <c>/readyz</c>, <c>/version</c>, <c>/metrics</c>. A health check is a read of the store, unless a put has just succeeded.
 /// </summary>
-internal sealed class ClientPortPages(EtcdStore store, NodeGate node, INodeStatusSource status, NodeMeters meters)
+internal sealed class ClientPortPages(EtcdStore store, NodeGate node, WritableCheck writable, INodeStatusSource status, NodeMeters meters)
 {
     private const string Json = "application/json";
     private const string SerializableRead = "serializable_read";
@@ -34,8 +34,9 @@ internal sealed class ClientPortPages(EtcdStore store, NodeGate node, INodeStatu
         var services = endpoints.ServiceProvider;
         var status = services.GetRequiredService<INodeStatusSource>();
         var meters = services.GetRequiredService<NodeMeters>();
+        var writable = ActivatorUtilities.CreateInstance<WritableCheck>(services);
         var pages = new ClientPortPages(
-            services.GetRequiredService<EtcdStore>(), services.GetRequiredService<NodeGate>(), status, meters);
+            services.GetRequiredService<EtcdStore>(), services.GetRequiredService<NodeGate>(), writable, status, meters);
         var logs = services.GetRequiredService<LogRing>();
         var events = services.GetRequiredService<EventCounters>();
         var group = endpoints.MapGroup("");
@@ -43,7 +44,7 @@ internal sealed class ClientPortPages(EtcdStore store, NodeGate node, INodeStatu
         group.MapGet("/health", (RequestDelegate)pages.WriteHealthAsync);
         group.MapGet("/livez/{check?}", (RequestDelegate)(http => pages.WriteChecksAsync(http, "livez", SerializableRead)));
         group.MapGet("/readyz/{check?}", (RequestDelegate)(http =>
-            pages.WriteChecksAsync(http, "readyz", DataCorruption, SerializableRead, LinearizableRead, NonLearner)));
+            pages.WriteChecksAsync(http, "readyz", DataCorruption, SerializableRead, LinearizableRead, NonLearner, WritableCheck.Name)));
         group.MapGet("/version", (RequestDelegate)(http => WriteAsync(http, Json, Versions())));
         group.MapGet("/metrics", CreateMetricsHandler(status, logs, events, meters));
         group.MapGet("/debug/vars", (RequestDelegate)(http => WriteAsync(http, Json, NodeJson.Serialize(status.Current))));
@@ -84,10 +85,13 @@ internal sealed class ClientPortPages(EtcdStore store, NodeGate node, INodeStatu
 
         var text = new StringBuilder();
         var isHealthy = true;
-        foreach (var check in checks.Where(check => selected is null ? !query["exclude"].Contains(check) : check == selected))
+
+        // A standby is ready although it is not writable.
+        var included = checks.Where(check => check != WritableCheck.Name && !query["exclude"].Contains(check));
+        foreach (var check in selected is null ? included : [selected])
         {
             // A node that does not accept requests yet (IsOpen) may be waiting for a quorum. It is alive: a restart would not help.
-            var reason = name == "livez" && !node.IsOpen ? string.Empty : await CheckAsync(check, http.RequestAborted);
+            var reason = name == "livez" && !node.IsOpen ? string.Empty : await CheckAsync(check, query, http.RequestAborted);
             isHealthy &= reason.Length == 0;
             text.Append(reason.Length == 0 ? $"[+]{check} ok\n" : $"[-]{check} failed: {reason}\n");
         }
@@ -97,8 +101,10 @@ internal sealed class ClientPortPages(EtcdStore store, NodeGate node, INodeStatu
         await WriteAsync(http, PlainText, isHealthy && !query.ContainsKey("verbose") ? "ok\n" : text.ToString());
     }
 
-    private async Task<string> CheckAsync(string check, CancellationToken cancellationToken) => check switch
+    private async Task<string> CheckAsync(string check, IQueryCollection query, CancellationToken cancellationToken) => check switch
     {
+        WritableCheck.Name => await writable.RunAsync(
+            query["exclude"].Contains(NodeStatus.NameOf(AlarmKind.StoreFull), StringComparer.OrdinalIgnoreCase), cancellationToken),
         NonLearner => status.Current.AwaitsPromotion ? "not supported for learner" : string.Empty,
         DataCorruption => (await ProbeStoreAsync(isSerializable: true, [NodeStatus.NameOf(AlarmKind.StoreFull)], cancellationToken))
             .Replace("ALARM", "alarm activated:", StringComparison.Ordinal),
