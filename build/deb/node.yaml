@@ -214,7 +214,7 @@ autoCompactionRetention: 1h
 
 # The client URLs of an etcd or of a cluster of this store, which a new cluster replicates; ignored if the store has
 # data of its own or was promoted. A learner with it ignores restore-from. Client nodes read it, and the settings from
-# here to replica-password-file. A list; each item must be http://host:port or https://host:port, such as
+# here to replica-auto-resync. A list; each item must be http://host:port or https://host:port, such as
 # https://etcd1:2379. Default: none.
 # replicaOf:
 
@@ -232,6 +232,14 @@ autoCompactionRetention: 1h
 
 # A file with that user's password. Must be a text that is not empty. Default: no login.
 # replicaPasswordFile:
+
+# The most that the background comparison reads from the source in a day; 0 turns it off. Must be a whole number from
+# 0 to 1048576.
+# replicaCompareMebibytes: 32768
+
+# Whether a replica of an etcd resynchronizes by itself after a compaction. A restored etcd can look like a compacted
+# one. Must be true or false.
+# replicaAutoResync: false
 
 # The certificate of the client ports and the web port, which then speak TLS: PEM, with any intermediates after it.
 # Must be a text that is not empty. Default: none.

@@ -16,7 +16,7 @@ internal sealed record BenchArguments
         """
         Usage: dotnet run -c Release --project tests/Paxos.Bench -- all|PART … [OPTION …]
           against goals      documented, catch-up, snapshots, keys, archive, restore, page, usage, large, operator, fan-out, greedy,
-                             replica, replica-size
+                             replica, replica-size, replica-source, replica-resync
           beside etcd        loads, pods, requests, memory, failover; under memory limits (cgroups): absence, lists, flood
           at a distance      zones, regions, cloud: beside etcd, with imitated delays of links and syncs; they need strace
           alone              growth, sizing, acceptors, security, stages

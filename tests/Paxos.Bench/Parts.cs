@@ -19,7 +19,7 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
     private static readonly string[] Comparing =
     [
         "loads", "zones", "regions", "cloud", "pods", "requests", "paired", "memory", "failover", "absence", "lists", "flood", "large",
-        "replica", "replica-size",
+        "replica", "replica-size", "replica-source", "replica-resync",
     ];
 
     private readonly OverloadParts overload = new(arguments, progress);
@@ -29,7 +29,7 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
     [
         "documented", "loads", "zones", "regions", "cloud", "pods", "requests", "memory", "failover", "absence", "lists", "flood",
         "fan-out", "greedy", "growth", "catch-up", "snapshots", "keys", "archive", "restore", "page", "usage", "large", "sizing",
-        "replica", "replica-size", "acceptors", "security", "operator", "stages",
+        "replica", "replica-size", "replica-source", "replica-resync", "acceptors", "security", "operator", "stages",
     ];
 
     /// <summary>The versions of the other programs in a part, each after a semicolon.</summary>
@@ -83,6 +83,10 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
                 return Goals(await new Restoring(arguments.Mebibytes, progress).MeasureAsync());
             case "replica":
                 return Goals(await new ReplicaLag(arguments, Seconds(60), progress).MeasureAsync());
+            case "replica-source":
+                return Goals(await new SourceCosts(arguments, progress).MeasureAsync());
+            case "replica-resync":
+                return Goals([await new ReplicaSize(arguments, progress).MeasureResyncAsync()]);
             case "replica-size":
                 return Goals(await new ReplicaSize(arguments, progress).MeasureAsync());
             case "page":

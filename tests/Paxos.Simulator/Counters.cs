@@ -353,6 +353,8 @@ internal sealed class Counters
 
     public long ReplicaBadDays { get; set; }
 
+    public long Resynchronizations { get; set; }
+
     /// <summary>Writes answered by a cluster that is permanently slow.</summary>
     public long SlowWrites { get; set; }
 

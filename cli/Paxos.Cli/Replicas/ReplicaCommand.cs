@@ -19,6 +19,8 @@ internal static class ReplicaCommand
             CreateStatus(binder),
             CreateFence(binder),
             CreatePromote(binder),
+            CompareCommand.Create(binder),
+            CreateResync(binder),
             CreateReinit(binder),
         };
 
@@ -119,6 +121,27 @@ internal static class ReplicaCommand
             // No force is sent if the plan needed none, so that nothing is lost without a warning.
             var after = await replica.PromoteAsync(new() { Force = losses.Length > 0 }, cancellationToken);
             ReplicaOutput.PrintResult(context, after, ReplicaText.Promoted(after), losses);
+        });
+    }
+
+    private static Command CreateResync(CommandBinder binder)
+    {
+        var wait = CreateWait();
+        var yes = CreateYes();
+        var command = new Command("resync", "Copies the keys that differ, after a compaction has stopped the replica.") { wait, yes };
+        return binder.Bind(command, async (parsed, context, cancellationToken) =>
+        {
+            var replica = new ReplicaConnection(context);
+            var request = new ResynchronizeRequest { DryRun = !parsed.GetValue(yes) };
+            var info = await replica.ResynchronizeAsync(request, cancellationToken);
+            if (request.DryRun)
+            {
+                ReplicaOutput.PrintPlan(context, info, ReplicaText.ResyncPlan(info));
+                return;
+            }
+
+            info = await replica.WaitAsync(ReplicaGoal.Resync, info, parsed.GetValue(wait) ?? DefaultWait, cancellationToken);
+            ReplicaOutput.PrintResult(context, info, [$"The replica follows its source, at revision {info.Revision}."]);
         });
     }
 

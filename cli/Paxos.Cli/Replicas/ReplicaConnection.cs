@@ -20,6 +20,7 @@ internal sealed class ReplicaConnection(CommandContext context)
 
     // Endpoints that have never responded are probably wrong, so they are retried only for 'status --wait'.
     private volatile bool expectsResponse;
+    private volatile bool isReplicaService;
 
     private delegate AsyncUnaryCall<ReplicaInfo> ReplicaCall(Replica.ReplicaClient client, CallOptions options);
 
@@ -37,6 +38,15 @@ internal sealed class ReplicaConnection(CommandContext context)
         await ReadAsync(cancellationToken);
         return await ChangeAsync((client, options) => client.ReinitializeAsync(request, options), request.DryRun, cancellationToken);
     }
+
+    public async Task<ReplicaInfo> ResynchronizeAsync(ResynchronizeRequest request, CancellationToken cancellationToken)
+    {
+        await ReadAsync(cancellationToken);
+        return await ChangeAsync((client, options) => client.ResynchronizeAsync(request, options), request.DryRun, cancellationToken);
+    }
+
+    public Task<ReplicaInfo> CompareAsync(CompareReplicaRequest request, CancellationToken cancellationToken) =>
+        ChangeAsync((client, options) => client.CompareAsync(request, options), isDryRun: true, cancellationToken);
 
     /// <summary>Waits for a healthy replica, whose nodes may still be starting.</summary>
     public async Task<ReplicaInfo> WaitForCopyAsync(TimeSpan limit, CancellationToken cancellationToken)
@@ -137,7 +147,9 @@ internal sealed class ReplicaConnection(CommandContext context)
     {
         try
         {
-            return new(await call(new(channel.Invoker), options));
+            var info = await call(new(channel.Invoker), options);
+            isReplicaService = true;
+            return new(info);
         }
         catch (RpcException exception) when (exception.StatusCode == StatusCode.FailedPrecondition)
         {
@@ -145,7 +157,9 @@ internal sealed class ReplicaConnection(CommandContext context)
         }
         catch (RpcException exception) when (exception.StatusCode == StatusCode.Unimplemented)
         {
-            return new(null, $"{channel.Endpoint} is an etcd, or a node older than 0.6.0. Give the replica's client nodes as --endpoints.");
+            return new(null, isReplicaService
+                ? $"{channel.Endpoint} is too old for this command. Upgrade the replica's nodes."
+                : $"{channel.Endpoint} is an etcd, or a node older than 0.6.0. Give the replica's client nodes as --endpoints.");
         }
         finally
         {

@@ -40,7 +40,14 @@ internal sealed record ReplicaGoal(
         TimeSpan.FromMilliseconds(250),
         "The cluster continues by itself. 'paxosctl replica status --wait 1h' waits for it.");
 
-    private static bool HasStopped(ReplicaInfo info) => info.State
+    public static ReplicaGoal Resync { get; } = Copy with
+    {
+        FindFailure = info => HasStopped(info) || info.State == nameof(ReplicaCondition.NoSpace) ? ReplicaText.State(info) : null,
+    };
+
+    // An incomplete copy starts again by itself.
+    private static bool HasStopped(ReplicaInfo info) =>
+        info is { Resynchronizing: false, Stage: not (Stage.Copying or Stage.Replaying) } && info.State
         is nameof(ReplicaCondition.SourceCompacted) or nameof(ReplicaCondition.SourceRestored) or nameof(ReplicaCondition.Diverged);
 
     private static string? FindFenceFailure(ReplicaInfo info) => info.Stage switch

@@ -53,6 +53,7 @@ internal static class ReplicaOutput
         ["comparedRevision"] = info.ComparedRevision,
         ["comparedKeys"] = info.ComparedKeys,
         ["comparingKeys"] = info.ComparingKeys,
+        ["resynchronizing"] = info.Resynchronizing,
         ["feeder"] = info.Feeder,
         ["fenceFailure"] = info.FenceFailure,
         ["fenceBlocker"] = info.FenceBlocker,

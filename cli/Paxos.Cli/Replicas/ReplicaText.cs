@@ -26,6 +26,7 @@ internal static class ReplicaText
 
     public static string Progress(ReplicaInfo info) => info switch
     {
+        { Resynchronizing: true } => $"Resynchronizing: {info.ComparingKeys} of {info.Keys} keys are compared.",
         { Healthy: false } => $"Waiting: the state is {PrintableText.FromText(info.State)}.",
         { Stage: Stage.Checking } => $"Comparing: {info.ComparingKeys} of {info.Keys} keys. The source still accepts writes.",
         { Stage: Stage.Fencing } => $"Fencing: at revision {info.Revision} of {info.SourceRevision}.",
@@ -96,6 +97,15 @@ internal static class ReplicaText
     [
         $"Promoted: this cluster accepts writes, from revision {(info.PromotedRevision > 0 ? info.PromotedRevision : info.Revision)} on.",
         "Point the applications at it.",
+    ];
+
+    public static string[] ResyncPlan(ReplicaInfo info) => info.Healthy ? ["Leave the replica as it is, because it follows its source."] :
+    [
+        $"Compare all keys ({info.Keys}) with {Source(info)}, and stop at any sign of a restore. "
+            + $"Meanwhile revision {info.Revision} can be promoted by force.",
+        "Take the source's users and the keys that differ, and delete the keys that it lacks. "
+            + "If the source may have lost data, first run 'paxosctl snapshot save FILE'.",
+        "Compact the history, so that watchers list again.",
     ];
 
     public static string[] ReinitPlan(ReplicaInfo info) =>

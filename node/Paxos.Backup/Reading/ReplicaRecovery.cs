@@ -48,6 +48,13 @@ internal sealed class ReplicaRecovery(RestorePlan plan, WorkProgress progress, V
             throw CreateCopyError(result);
         }
 
+        if (result.State.Store.Replica is { IsResynchronized: true, BaseRevision: var resumedAt } && plan.Point.Revision < resumedAt)
+        {
+            throw new BackupException(
+                $"The cluster was a replica that never had revision {plan.Point.Revision}: its source had compacted it. "
+                + $"Restore revision {resumedAt}, or one before that gap; 'paxosctl history' lists them.");
+        }
+
         if (result.IsLagging && plan.Point.IsNewest)
         {
             warn(DescribeLag(result.CurrentAt));

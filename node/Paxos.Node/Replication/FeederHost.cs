@@ -3,6 +3,7 @@ using Paxos.Node.ClientApi.Etcd;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.EventLoop;
+using Paxos.Node.FlowControl;
 using Paxos.Node.Replication.Source;
 using Paxos.Node.Telemetry;
 using Paxos.Protocol.Gossip;
@@ -19,6 +20,7 @@ internal sealed class FeederHost(
     ReadBarrier barrier,
     EtcdStore store,
     NodeGate node,
+    WriteGate writes,
     INodeStatusSource status,
     NodeFailure failure,
     TimeProvider time) : BackgroundService
@@ -39,6 +41,7 @@ internal sealed class FeederHost(
             }
 
             feeder.ClusterId = status.Last.ClusterNumber;
+            UpdateMembers();
             var routines = feeder.Use(it => it.Routines).Select(routine => RunAsync(routine, stoppingToken));
             await await Task.WhenAny([.. routines, RefreshAsync(stoppingToken), barrier.RunAsync(stoppingToken)]);
         }
@@ -58,6 +61,11 @@ internal sealed class FeederHost(
     {
         for (var slot = 0UL; ; await Task.Delay(RefreshInterval, time, cancellationToken))
         {
+            if (feeder.Use(it => it.Mode) != ClusterMode.Primary)
+            {
+                UpdateMembers();
+            }
+
             if (slot != status.Last.AppliedSlot || feeder.Use(it => it.Known) is null)
             {
                 slot = status.Last.AppliedSlot;
@@ -65,6 +73,13 @@ internal sealed class FeederHost(
                 await RefreshAccessAsync(cancellationToken);
             }
         }
+    }
+
+    private void UpdateMembers()
+    {
+        var older = store.FindOlderMembers(FeatureVersions.Resync).FirstOrDefault()?.Name;
+        var capacity = writes.Capacity;
+        feeder.Use(it => it.UpdateMembers(older, capacity));
     }
 
     // A node without callers must know of users before it loses its learners, or it would then show its status and log to anybody.
@@ -107,7 +122,13 @@ internal sealed class FeederHost(
     private async Task RunAsync(StoreCall call, CancellationToken cancellationToken)
     {
         var isQuery = call.Operation is ReplicaQuery;
-        if (call.Operation is StartReplica && store.FindOlderMembers(FeatureVersions.Replicas).FirstOrDefault() is { } older)
+        var needed = call.Operation switch
+        {
+            StartReplica => FeatureVersions.Replicas,
+            StageDifference or ApplyDifference => FeatureVersions.Resync,
+            _ => null,
+        };
+        if (needed is not null && store.FindOlderMembers(needed).FirstOrDefault() is { } older)
         {
             call.Failure = new(ReplicaCondition.NoFeeder, $"{older.Name} must be upgraded from version {older.Version}");
             return;

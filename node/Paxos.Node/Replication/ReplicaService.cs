@@ -71,14 +71,28 @@ internal sealed class ReplicaService(
 
     public override async Task<ReplicaInfo> Reinitialize(ReinitializeRequest request, ServerCallContext context)
     {
-        // A stopped replica gets its source's new users only by a new copy, so nobody could log in to ask for one.
-        var (stored, access) = await ReadAsNodeAsync(context);
-        var caller = stored.State.Fault is not null && !access.State.IsEnabled ? Credentials.Node : Credentials.Of(context);
-        var known = (ReplicaResult)await RunAsync(new ReadReplicaState(), caller, context);
+        var (known, caller) = await ReadForRepairAsync(context);
         using var anySource = new SourceClient(options.Replica);
         var probe = await ProbeAsync(anySource, TargetOf(known) with { ClusterId = 0 });
         var info = await CarryOutAsync(ReplicaPlans.Reinitialize(known, probe), request.DryRun, context, caller);
         info.Source = probe.Failure is null ? probe.Result.Urls : info.Source;
+        return info;
+    }
+
+    public override async Task<ReplicaInfo> Resynchronize(ResynchronizeRequest request, ServerCallContext context)
+    {
+        var (known, caller) = await ReadForRepairAsync(context);
+        var probe = await ProbeAsync(source, TargetOf(known));
+        return await CarryOutAsync(feeder.Use(it => it.PlanResync(probe)), request.DryRun, context, caller);
+    }
+
+    public override async Task<ReplicaInfo> Compare(CompareReplicaRequest request, ServerCallContext context)
+    {
+        var known = await ReadAsync(context);
+        var comparison = new RequestedComparison(feeder, source, operation => RunAsync(operation, Credentials.Of(context), context));
+        var page = await comparison.RunAsync(known, TargetOf(known), request.From);
+        var info = Describe();
+        info.ComparedPage = page;
         return info;
     }
 
@@ -151,6 +165,14 @@ internal sealed class ReplicaService(
         return (known, access);
     }
 
+    // A stopped replica gets its source's new users only by a repair, so nobody could log in to ask for one.
+    private async Task<(ReplicaResult Known, Credentials Caller)> ReadForRepairAsync(ServerCallContext context)
+    {
+        var (stored, access) = await ReadAsNodeAsync(context);
+        var caller = stored.State.Fault is not null && !access.State.IsEnabled ? Credentials.Node : Credentials.Of(context);
+        return ((ReplicaResult)await RunAsync(new ReadReplicaState(), caller, context), caller);
+    }
+
     private async Task<OperationResult> RunAsync(Operation operation, Credentials caller, ServerCallContext context)
     {
         var kind = OperationRules.IsReadOnly(operation) ? RequestKind.LinearizableRead : RequestKind.Write;
@@ -198,7 +220,7 @@ internal sealed class ReplicaService(
 
     private ReplicaInfo Describe()
     {
-        var (known, health, mode, advice) = feeder.Use(it => (it.Known!, it.Health, it.Mode, it.Advice));
+        var (known, health, mode, advice, isHealing) = feeder.Use(it => (it.Known!, it.Health, it.Mode, it.Advice, it.IsResynchronizing));
 
         // The API has no stage before the copy.
         known = mode == ClusterMode.Waiting ? known with { State = known.State with { Stage = ReplicaStage.Copying } } : known;
@@ -221,6 +243,7 @@ internal sealed class ReplicaService(
             ComparedRevision = state.Report.Compared.Revision,
             ComparedKeys = state.Report.Compared.Keys,
             ComparingKeys = state.Report.ComparingKeys,
+            Resynchronizing = isHealing,
             Feeder = state.Feeder,
             FenceFailure = state.FenceFailure,
             FenceBlocker = ReplicaPlans.Fence(known, health, source: null, store.Cluster.Id, ownUrls: "").Blocker,

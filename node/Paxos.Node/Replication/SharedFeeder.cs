@@ -30,6 +30,9 @@ internal sealed partial class SharedFeeder : IStatusContributor
         Options = new FeederOptions(options.Name, string.Join(',', options.Replica.Urls))
         {
             EntryBytesMax = Math.Min(options.MaxRequestBytes, StoreLimits.EntryBytesMax),
+            QuotaBytes = options.QuotaBytes,
+            ComparisonDailyBytes = options.Replica.ComparisonDailyBytes,
+            ResyncsFromEtcd = options.Replica.ResyncsFromEtcd,
             TokenKey = RandomNumberGenerator.GetBytes(AccessTable.TokenKeyBytes),
         };
         feeder = new Feeder(Options);

@@ -13,7 +13,7 @@ internal static class ReplicaSettings
         new("http://host:port or https://host:port, such as https://etcd1:2379", IsUrl),
         "The client URLs of an etcd or of a cluster of this store, which a new cluster replicates; ignored if the store has data of its "
         + "own or was promoted. A learner with it ignores restore-from. Client nodes read it, and the settings from here to "
-        + "replica-password-file")
+        + "replica-auto-resync")
     {
         IsList = true,
         DefaultText = "none",
@@ -45,7 +45,22 @@ internal static class ReplicaSettings
         DefaultText = "no login",
     };
 
-    public static IReadOnlyList<Setting> All { get; } = [Source, CaFile, CertFile, KeyFile, User, PasswordFile];
+    public static Setting CompareMebibytes { get; } = new(
+        "replica-compare-mebibytes",
+        "number",
+        "32768",
+        SettingRule.Number(0, 1_048_576),
+        "The most that the background comparison reads from the source in a day; 0 turns it off");
+
+    public static Setting AutoResync { get; } = new(
+        "replica-auto-resync",
+        "word",
+        "false",
+        SettingRule.Boolean,
+        "Whether a replica of an etcd resynchronizes by itself after a compaction. A restored etcd can look like a compacted one");
+
+    public static IReadOnlyList<Setting> All { get; } =
+        [Source, CaFile, CertFile, KeyFile, User, PasswordFile, CompareMebibytes, AutoResync];
 
     public static bool IsUrl(string text) =>
         text.Split("://", 2) is ["http" or "https", var address] && NamedEndpoint.IsAddress(address.TrimEnd('/'))
@@ -81,6 +96,8 @@ internal static class ReplicaSettings
         KeyFile = settings.Optional(KeyFile),
         User = settings.Text(User),
         PasswordFile = settings.Optional(PasswordFile),
+        ComparisonDailyBytes = (long)settings.Number(CompareMebibytes) << 20,
+        ResyncsFromEtcd = settings.Text(AutoResync) == "true",
     };
 }
 
@@ -99,4 +116,8 @@ internal sealed record ReplicaOptions
     public string User { get; init; } = string.Empty;
 
     public string? PasswordFile { get; init; }
+
+    public long ComparisonDailyBytes { get; init; }
+
+    public bool ResyncsFromEtcd { get; init; }
 }

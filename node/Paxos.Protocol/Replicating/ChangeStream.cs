@@ -15,18 +15,47 @@ internal sealed class ChangeStream(FeederContext context) : FeederWorker(context
     // The source's oldest revision, if the last watch was cancelled because of it.
     private long compactRevision;
 
-    private protected override IEnumerable<FeederCall> Work()
-    {
-        if (!MayFollow())
-        {
-            return [Wait(IdleMilliseconds, MayFollow)];
-        }
-
-        return State.Stage == ReplicaStage.Copying ? new InitialCopy(Context, this).Run() : RecheckTooLarge().Concat(Follow());
-    }
+    // It outlives failures, so that a retry does not survey the source again.
+    private InitialCopy? copy;
+    private bool isChained;
 
     // A locked standby gets its users first. They protect the newer keys, and could not be copied once a compaction has stopped it.
-    private bool MayFollow() => Tenure.MayFollow && (State.Stage != ReplicaStage.Streaming || State.Users != LoginLock.Locked);
+    private bool AwaitsUsers => State.Stage == ReplicaStage.Streaming && State.Users == LoginLock.Locked;
+
+    private protected override IEnumerable<FeederCall> Work()
+    {
+        if (!Tenure.IsInContact)
+        {
+            return [Wait(IdleMilliseconds, () => Tenure.IsInContact)];
+        }
+
+        isChained = CollapsedChanges.MayComeFrom(Tenure.Probe!, Context.ClusterId);
+        copy = State.Stage == ReplicaStage.Copying ? copy ?? new InitialCopy(Context, this) : null;
+        return copy?.Run() ?? CheckAndFollow(Tenure.Breaks);
+    }
+
+    private IEnumerable<FeederCall> CheckAndFollow(long breaks)
+    {
+        var history = new HistoryCheck(Context, this);
+        foreach (var call in history.Run())
+        {
+            yield return call;
+        }
+
+        if (!history.HasPassed)
+        {
+            // If the check has found a restore, the store keeps that fault.
+            yield return Stop(ReplicaCondition.SourceCompacted, Context.Revision + 2);
+            yield break;
+        }
+
+        Tenure.CheckedBreaks = breaks;
+        var calls = AwaitsUsers ? [Wait(IdleMilliseconds, () => !AwaitsUsers || !Tenure.MayFollow)] : RecheckTooLarge().Concat(Follow());
+        foreach (var call in calls)
+        {
+            yield return call;
+        }
+    }
 
     // A replica may stay in this state for days, so its retries must not write the same changes to the log and the archive.
     private IEnumerable<FeederCall> RecheckTooLarge()
@@ -62,7 +91,7 @@ internal sealed class ChangeStream(FeederContext context) : FeederWorker(context
         compactRevision = 0;
         var continues = false;
         var heardAt = Context.Now;
-        while (State.Fault is null)
+        while (Tenure.MayFollow)
         {
             var read = new ReadSourceChanges();
             yield return read;
@@ -103,18 +132,43 @@ internal sealed class ChangeStream(FeederContext context) : FeederWorker(context
     {
         if (Entries.FindTooLarge(read.Changes, Context.Options.EntryBytesMax) is not { } large)
         {
-            yield return Write(new ApplyChanges(read.Changes, continues, read.IsComplete));
-            yield break;
+            return Apply(new ApplyChanges(read.Changes, continues, read.IsComplete));
         }
 
         // The earlier revisions are applied first, so that a forced promotion does not lose them.
         var earlier = read.Changes.TakeWhile(change => change.ModRevision < large.ModRevision).ToList();
-        if (earlier.Count > 0)
+        return (earlier.Count > 0 ? Apply(new ApplyChanges(earlier, continues, IsComplete: true)) : []).Append(Refuse(large));
+    }
+
+    private IEnumerable<FeederCall> Apply(ApplyChanges command)
+    {
+        if (!isChained || !command.Continues || command.Changes[0].ModRevision == command.Changes[^1].ModRevision)
         {
-            yield return Write(new ApplyChanges(earlier, continues, IsComplete: true));
+            return ExpandAndWrite(command);
         }
 
-        yield return Refuse(large);
+        // The store does not show staged changes, so their revision is completed before it is asked for later ones.
+        var rest = command.Changes.TakeWhile(change => change.ModRevision == command.Changes[0].ModRevision).ToList();
+        return ExpandAndWrite(command with { Changes = rest, IsComplete = true })
+            .Concat(ExpandAndWrite(command with { Changes = [.. command.Changes.Skip(rest.Count)], Continues = false }));
+    }
+
+    private IEnumerable<FeederCall> ExpandAndWrite(ApplyChanges command)
+    {
+        if (isChained && Context.OlderNode is null && CollapsedChanges.ListKeys(command.Changes) is { Count: > 0 } keys)
+        {
+            var own = new StoreCall(new ReadExistingKeys(keys));
+            yield return own;
+            command = command with { Changes = [.. CollapsedChanges.Expand(command.Changes, own.Result)] };
+        }
+
+        yield return Write(command);
+
+        // A resynchronization lacks the deletions of its own revision, so no watch may start there.
+        if (State.IsResynchronized && Context.Known!.CompactRevision == State.BaseRevision && Context.Revision > State.BaseRevision)
+        {
+            yield return Write(new CopyCompaction(State.BaseRevision + 1));
+        }
     }
 
     private Pause Refuse(KeyValue large) => Fail(ReplicaCondition.TooLarge, Entries.DescribeTooLarge(large, Context.Options.EntryBytesMax));

@@ -1,3 +1,4 @@
+using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Lifecycle;
 using Paxos.Protocol.Store;
 
@@ -17,7 +18,11 @@ public sealed partial class Feeder
     {
         context = new FeederContext(options);
         election = new FeederElection(context);
-        Routines = [election, new SourceMonitor(context), new ChangeStream(context), new Switchover(context), new StoreComparison(context)];
+        Routines =
+        [
+            election, new SourceMonitor(context), new ChangeStream(context), new Switchover(context), new StoreComparison(context),
+            new Resynchronization(context),
+        ];
     }
 
     /// <summary>The routines.</summary>
@@ -30,6 +35,11 @@ public sealed partial class Feeder
     public ReplicaHealth Health => ReplicaHealth.Of(context, election);
 
     internal ClusterMode Mode => context.Mode;
+
+    internal bool IsResynchronizing => ResyncRules.IsRunning(context);
+
+    /// <inheritdoc cref="FeederContext.OlderNode"/>
+    internal string? OlderNode => context.OlderNode;
 
     /// <summary>What a waiting cluster waits for; null in other modes.</summary>
     internal StartDecision? Start => Mode == ClusterMode.Waiting ? election.Start.Decision : null;
@@ -55,4 +65,13 @@ public sealed partial class Feeder
 
     /// <summary>Says that the cluster may have been fenced. A cluster that accepts writes does not poll, so that it can be idle.</summary>
     public void Refresh() => election.IsStale = true;
+
+    /// <summary>Sets what gossip says of the own cluster.</summary>
+    internal void UpdateMembers(string? olderNode, StoreCapacity capacity)
+    {
+        context.OlderNode = olderNode;
+        context.Capacity = capacity;
+    }
+
+    internal ReplicaPlan PlanResync(ProbeSource probe) => ResyncRules.Plan(context, probe);
 }

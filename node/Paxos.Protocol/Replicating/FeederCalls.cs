@@ -40,7 +40,16 @@ public abstract record SourceCall<TResult> : SourceCall
 public sealed record ProbeSource : SourceCall<SourceProbe>;
 
 /// <summary>Reads the keys of a range at a revision.</summary>
-public sealed record ReadSourceRange(KeyRange Range, long Revision, long Limit) : SourceCall<SourcePage>;
+public sealed record ReadSourceRange(KeyRange Range, long Revision, long Limit) : SourceCall<SourcePage>
+{
+    internal bool HasCountOnly { get; init; }
+
+    /// <summary>It saves an etcd no memory, because that loads the values anyway.</summary>
+    internal bool HasKeysOnly { get; init; }
+
+    /// <summary>Not for an etcd, which then loads the whole range, whatever the limit.</summary>
+    internal long MinModRevision { get; init; }
+}
 
 /// <summary>Counts all keys at a revision.</summary>
 public sealed record CountSourceKeys(long Revision) : SourceCall<long>;
@@ -111,6 +120,9 @@ public sealed record SourcePage(IReadOnlyList<KeyValue> Keys, bool More)
 
     /// <summary>Whether the response exceeded what the host receives at once, which is more than two of the largest entries.</summary>
     public bool IsTooLarge { get; init; }
+
+    /// <summary>The number of keys in the whole range.</summary>
+    internal long Count { get; init; }
 }
 
 /// <summary>Changes from a watch.</summary>

@@ -1,3 +1,4 @@
+using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Protocol.Replicating;
@@ -13,6 +14,11 @@ internal sealed class FeederContext(FeederOptions options)
     public long Date { get; set; }
 
     public ulong ClusterId { get; set; }
+
+    /// <summary>A node of this cluster that is older than version 0.7.0; null if there is none.</summary>
+    public string? OlderNode { get; set; }
+
+    public StoreCapacity Capacity { get; set; } = StoreCapacity.Unknown;
 
     /// <summary>The newest result of the store; null before the first.</summary>
     public ReplicaResult? Known { get; private set; }
@@ -47,7 +53,7 @@ internal sealed class FeederContext(FeederOptions options)
 
         HasSeenReport |= Known is not null && result.State.Report != State.Report;
         ChangedAt = result.State.Sequence > State.Sequence ? Now : ChangedAt;
-        Known = result with { Leases = [], Digest = null };
+        Known = result with { Leases = [], Digest = null, Summaries = null };
         Tenure = Tenure?.Epoch == State.Epoch ? Tenure : null;
     }
 }

@@ -25,6 +25,18 @@ public sealed record FeederOptions(string Name, string Source)
     /// <summary>The time between two comparisons.</summary>
     public long ComparisonPauseMilliseconds { get; init; } = 600_000;
 
+    /// <summary>The most that the background comparison reads from the source in a day; 0 turns it off.</summary>
+    internal long ComparisonDailyBytes { get; init; } = 32L << 30;
+
+    /// <summary>Whether a replica of an etcd is resynchronized without a request.</summary>
+    internal bool ResyncsFromEtcd { get; init; }
+
+    /// <summary>The store's quota; 0 for none.</summary>
+    internal long QuotaBytes { get; init; }
+
+    /// <summary>The intended size of a response from the source.</summary>
+    internal long PageBytes => 4L * CommandBytes;
+
     /// <summary>A random key for tokens, with which the feeder enables authentication if the source demands a login.</summary>
     internal ReadOnlyMemory<byte> TokenKey { get; init; }
 }

@@ -59,6 +59,7 @@ internal abstract class FeederWorker(FeederContext context, FeederTask task) : F
             return [];
         }
 
+        Tenure.Breaks += IsBreak(problem) ? 1 : 0;
         Tenure.Problems[task] = problem;
         retryMilliseconds = Math.Min(2 * retryMilliseconds, RetryMillisecondsMax);
         var next = OnProblem(problem) ?? Backoff();
@@ -67,6 +68,9 @@ internal abstract class FeederWorker(FeederContext context, FeederTask task) : F
 
     /// <returns>The call to make instead of a pause.</returns>
     private protected virtual FeederCall? OnProblem(ReplicaProblem problem) => null;
+
+    private bool IsBreak(ReplicaProblem problem) => task is FeederTask.Monitor or FeederTask.Changes
+        && problem.Condition is >= ReplicaCondition.SourceUnreachable and <= ReplicaCondition.SourceIsSelf;
 
     // A watch is also refused for an old token, whereas these two routines have tried a new login. A copy without users is closed
     // anyway, and a stopped replica ignores the command, so its client nodes refuse callers by the report.

@@ -7,9 +7,19 @@ namespace Paxos.Protocol.Replicating;
 internal sealed class InitialCopy(FeederContext context, FeederWorker worker)
 {
     private const int FirstPageKeys = 16;
-    private const int CommandsPerPage = 4;
 
-    public IEnumerable<FeederCall> Run() => context.State.BaseRevision == context.Revision ? CopyPages() : Begin();
+    // Null for a cluster of this store.
+    private SourceSizes? sizes;
+    private (ulong SourceId, long Revision) surveyedFor;
+
+    public IEnumerable<FeederCall> Run() => context.State.BaseRevision == context.Revision ? Prepare().Concat(CopyPages()) : Begin();
+
+    private IEnumerable<FeederCall> Survey(SourceKind kind, long revision)
+    {
+        surveyedFor = default;
+        sizes = kind == SourceKind.Etcd ? new SourceSizes(context.Options, revision) : null;
+        return sizes is null ? [] : [new SurveySource(sizes)];
+    }
 
     private IEnumerable<FeederCall> Begin()
     {
@@ -22,16 +32,46 @@ internal sealed class InitialCopy(FeederContext context, FeederWorker worker)
             yield return worker.Fail(ReplicaCondition.SourceRestored, ReplicaHealth.DescribeLowRevision(high, lowest));
         }
 
+        foreach (var call in Survey(probe.Result.Kind, high))
+        {
+            yield return call;
+        }
+
         // A later attempt takes no history, which may be compacted soon, or have the value that was too large.
         var low = Math.Max(lowest, high - (context.State.BaseRevision == 0 ? context.Options.HistoryRevisions : 0));
-        var oldest = new OldestRevisionSearch(low, high);
+        var oldest = new OldestRevisionSearch(Math.Max(low, sizes?.FindHistoryStart() ?? low), high);
         foreach (var call in oldest.Run())
         {
             yield return call;
         }
 
+        surveyedFor = (probe.Result.ClusterId, oldest.Found);
         yield return worker.Write(new BeginCopy(probe.Result.ClusterId, oldest.Found));
         worker.ClearProblem();
+    }
+
+    // A key counts for more here than in etcd, so an equal quota may not be enough. That should not show only at the end of a long copy.
+    private IEnumerable<FeederCall> Prepare()
+    {
+        var wanted = (context.State.SourceId, context.Revision);
+        foreach (var call in surveyedFor == wanted ? [] : Survey(worker.Tenure.Report.Kind, context.Revision))
+        {
+            yield return call;
+        }
+
+        surveyedFor = wanted;
+        if (sizes is null)
+        {
+            yield break;
+        }
+
+        var count = new ReadSourceRange(new(Entries.FirstKey, KeyRange.Unbounded), context.Revision, Limit: 0) { HasCountOnly = true };
+        yield return count;
+        var (least, most) = sizes.EstimateStoreBytes(count.Result.Count);
+        if (Entries.DescribeOverQuota(least, most, context.Options) is { } need)
+        {
+            yield return worker.Fail(ReplicaCondition.NoSpace, need);
+        }
     }
 
     private IEnumerable<FeederCall> CopyPages()
@@ -47,14 +87,14 @@ internal sealed class InitialCopy(FeederContext context, FeederWorker worker)
             copiedKeys = (int)copied.Result.Digest.Keys;
         }
 
-        for (var limit = (long)Math.Min(FirstPageKeys, context.Options.PageKeys); !from.IsEmpty;)
+        var rest = new ReadSourceRange(new(from, KeyRange.Unbounded), context.Revision, FirstPageKeys);
+        for (var pager = new SourcePager(context.Options, rest, sizes); !pager.IsDone;)
         {
-            var read = new ReadSourceRange(new(from, KeyRange.Unbounded), context.Revision, limit);
+            var read = pager.Next();
             yield return read;
             var page = read.Result;
-            if (page.IsTooLarge && limit > 1)
+            if (!pager.TryAdvance(read))
             {
-                limit = Math.Max(1, limit / 16);
                 continue;
             }
 
@@ -65,11 +105,6 @@ internal sealed class InitialCopy(FeederContext context, FeederWorker worker)
             }
 
             copiedKeys = Math.Max(0, copiedKeys - page.Keys.Count);
-
-            // The source has no limit in bytes, so the number of keys follows their size.
-            var fitting = limit * CommandsPerPage * context.Options.CommandBytes / Math.Max(1, page.Keys.Sum(Entries.BytesOf));
-            limit = Math.Clamp(fitting, 1, Math.Min(2 * limit, context.Options.PageKeys));
-            from = page is { More: true, Keys: [.., var last] } ? (byte[])[.. last.Key.Span, 0] : [];
         }
 
         yield return worker.MoveTo(ReplicaStage.Replaying);
@@ -82,16 +117,9 @@ internal sealed class InitialCopy(FeederContext context, FeederWorker worker)
             yield return worker.Stop(ReplicaCondition.SourceCompacted, context.Revision);
         }
 
-        if (page.IsTooLarge)
+        if (Entries.FindProblem(page, context.Options) is { } problem)
         {
-            yield return worker.Fail(
-                ReplicaCondition.TooLarge,
-                $"a value of the source has more than {StoreLimits.EntryBytesMax} bytes: shrink it, and run 'paxosctl replica reinit'");
-        }
-
-        if (Entries.FindTooLarge(page.Keys, context.Options.EntryBytesMax) is { } large)
-        {
-            yield return worker.Fail(ReplicaCondition.TooLarge, Entries.DescribeTooLarge(large, context.Options.EntryBytesMax));
+            yield return worker.Fail(problem.Condition, problem.Detail);
         }
 
         foreach (var part in Entries.Split(page.Keys, Entries.BytesOf, context.Options.CommandBytes))

@@ -73,6 +73,17 @@ internal sealed class MetadataCopy(FeederContext context, FeederWorker worker)
             yield return worker.Fail(ReplicaCondition.TooLarge, $"the users cannot be copied. {refusal.Message} Change them at the source");
         }
 
+        var history = new HistoryCheck(context, worker);
+        foreach (var call in history.RunForUsers((version, isExact)))
+        {
+            yield return call;
+        }
+
+        if (!history.HasPassed)
+        {
+            yield break;
+        }
+
         // Users that changed during the download belong to no known version, and are copied again.
         check = new ReadUsersVersion();
         yield return check;

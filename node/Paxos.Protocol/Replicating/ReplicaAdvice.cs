@@ -12,6 +12,9 @@ internal enum ReplicaAdvice
     /// <summary>Only if the source has the data that is needed.</summary>
     Reinitialize,
 
+    /// <summary>Like <see cref="Reinitialize"/>, but the replica can be promoted meanwhile.</summary>
+    Resynchronize,
+
     Promote,
     UndoFence,
 

@@ -33,6 +33,8 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
             ReplicaCondition.SourceReplaced => [ReplicaAdvice.ReachSource, .. ifLost, ReplicaAdvice.Reinitialize],
             ReplicaCondition.SourceIsSelf => [ReplicaAdvice.ReachSource],
             ReplicaCondition.SourceDenied => [ReplicaAdvice.GiveLogin],
+            ReplicaCondition.SourceCompacted when mode == ClusterMode.Standby =>
+                [ReplicaAdvice.Resynchronize, ReplicaAdvice.Reinitialize, ReplicaAdvice.ForcePromote],
             ReplicaCondition.SourceCompacted or ReplicaCondition.SourceRestored or ReplicaCondition.Diverged
                 when mode != ClusterMode.Copying => [ReplicaAdvice.Reinitialize, ReplicaAdvice.ForcePromote],
             ReplicaCondition.Fenced => [ReplicaAdvice.Promote, ReplicaAdvice.UndoFence],
@@ -61,6 +63,7 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
             : state.Report.Problem;
         var health = state switch
         {
+            { MayResynchronize: true, Fault: { } fault } => new(fault.Condition, ResyncRules.Describe(context)),
             { Fault: { } fault } => Of(fault, context.Revision),
             _ when election.Problem is { } own => Of(own, state.Mode),
             { Stage: not ReplicaStage.Fenced } when problem is not null => Of(problem, state.Mode),
@@ -111,7 +114,7 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
         {
             ReplicaCondition.SourceCompacted => $"the source has compacted its history before revision {fault.Revision}",
             ReplicaCondition.SourceRestored => $"the source has lost or rewritten revision {fault.Revision}, as after a restore",
-            _ => $"the replica and its source differ at revision {fault.Revision}",
+            _ => $"the replica and its source differ at revision {fault.Revision}; 'paxosctl replica compare' shows where",
         };
         return new(
             fault.Condition,

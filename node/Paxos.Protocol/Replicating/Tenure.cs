@@ -41,8 +41,17 @@ internal sealed class Tenure
     /// <summary>This feeder's problem, or else the one that it has inherited from the previous feeder.</summary>
     public ReplicaProblem? Problem => Problems.Values.FirstOrDefault() ?? Report.Problem;
 
+    /// <summary>How often the source was away. Each time, it may have returned with another history.</summary>
+    public long Breaks { get; set; }
+
+    /// <summary>The value of <see cref="Breaks"/> before the last <see cref="HistoryCheck"/> that passed.</summary>
+    public long? CheckedBreaks { get; set; }
+
     /// <summary>Whether anything may be copied from the source.</summary>
-    public bool MayFollow => Probe is not null && !Report.AwaitsPromotion && context.State.Fault is null;
+    public bool MayFollow => IsInContact && (CheckedBreaks == Breaks || context.State.Stage == ReplicaStage.Copying);
+
+    /// <summary>Whether the source responds, and is to be followed if its history continues the replica's.</summary>
+    public bool IsInContact => Probe is not null && !Report.AwaitsPromotion && context.State.Fault is null;
 
     /// <summary>Drops the inherited problem after a successful probe, unless a routine that copies may still run into it.</summary>
     public void ReviewInheritedProblem()
@@ -52,7 +61,7 @@ internal sealed class Tenure
             && (stage == ReplicaStage.Copying || Succeeded.Contains(FeederTask.Switchover));
         var staysClosed = context.State.Fault is not null && Report.Problem is { NeedsLogin: true }
             && !Succeeded.Contains(FeederTask.Switchover);
-        if (hasCopied || (!MayFollow && !staysClosed) || stage > ReplicaStage.Streaming)
+        if (hasCopied || (!IsInContact && !staysClosed) || stage > ReplicaStage.Streaming)
         {
             Report = Report with { Problem = null };
         }
@@ -95,5 +104,6 @@ internal enum FeederTask
     Monitor,
     Changes,
     Switchover,
+    Resync,
     Comparison,
 }

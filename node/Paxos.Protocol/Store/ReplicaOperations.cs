@@ -114,4 +114,7 @@ public sealed record ReplicaResult(long Revision, long Keys, ReplicaState State,
 
     /// <summary>For <see cref="ReadKeyDigest"/>.</summary>
     public KeyDigest? Digest { get; init; }
+
+    /// <summary>For a <see cref="SummaryQuery"/>.</summary>
+    internal SummaryPage? Summaries { get; init; }
 }

@@ -6,6 +6,9 @@ namespace Paxos.Protocol.Store;
 /// </summary>
 public sealed record ReplicaState
 {
+    /// <summary>In <see cref="CopyRestarts"/>, because clusters of 0.6.0 read this state and cannot decode another field.</summary>
+    internal const long ResynchronizedMark = -1;
+
     /// <summary>The state of a cluster that never was a replica and never was fenced.</summary>
     public static ReplicaState Initial { get; } = new();
 
@@ -24,7 +27,7 @@ public sealed record ReplicaState
     /// <summary>The revision of the initial copy. If it is above the store's, a new copy must start at this revision or later.</summary>
     public long BaseRevision { get; init; }
 
-    /// <summary>How often the initial copy had to start again.</summary>
+    /// <summary>How often the initial copy had to start again; negative after a resynchronization.</summary>
     public long CopyRestarts { get; init; }
 
     /// <summary>Which of the source's users the replica has; the default if that is not known.</summary>
@@ -48,7 +51,7 @@ public sealed record ReplicaState
     /// <summary>The feeder's fencing token. Commands with another one are ignored (rule Y2 in protocol.md).</summary>
     public long Epoch { get; init; }
 
-    /// <summary>What has stopped the replication until it is reinitialized; null if nothing has.</summary>
+    /// <summary>What has stopped the replication until it is reinitialized or resynchronized; null if nothing has.</summary>
     public ReplicaFault? Fault { get; init; }
 
     /// <summary>The feeder's last report.</summary>
@@ -65,6 +68,13 @@ public sealed record ReplicaState
 
     /// <summary>Whether the source must stay fenced by <see cref="Term"/>.</summary>
     public bool HoldsFence => Stage is ReplicaStage.Fencing or ReplicaStage.Fenced;
+
+    /// <summary>Whether a compaction has stopped a standby. The fault is NoSpace if the difference did not fit.</summary>
+    internal bool MayResynchronize =>
+        Mode == ClusterMode.Standby && Fault?.Condition is ReplicaCondition.SourceCompacted or ReplicaCondition.NoSpace;
+
+    /// <summary>Whether <see cref="BaseRevision"/> is that of a resynchronization.</summary>
+    internal bool IsResynchronized => CopyRestarts == ResynchronizedMark;
 
     internal ClusterMode Mode => ModeRules.ModeOf(this);
 
@@ -116,7 +126,14 @@ public enum SourceKind
 public readonly record struct CopiedUsers(ulong Version, long At);
 
 /// <summary>A finding that stops the replication, and the revision at which it was made.</summary>
-public sealed record ReplicaFault(ReplicaCondition Condition, long Revision);
+public sealed record ReplicaFault(ReplicaCondition Condition, long Revision)
+{
+    /// <summary>The source's revision when an administrator asked for a resynchronization; 0 if none has.</summary>
+    internal long ApprovedRevision => Math.Max(0, -Revision);
+
+    // The sign carries the request, because clusters of 0.6.0 cannot decode another field.
+    internal static ReplicaFault ForRequestedResync(long sourceRevision) => new(ReplicaCondition.SourceCompacted, -sourceRevision);
+}
 
 /// <summary>A failure that ends with its cause.</summary>
 /// <param name="Detail">It never contains keys or values.</param>

@@ -9,7 +9,7 @@ using static Paxos.Bench.Replicating.ReplicaControl;
 
 namespace Paxos.Bench.Replicating;
 
-/// <summary>Replicas whose nodes have 512 MiB each: one copies an etcd of 2 GB, and one follows a deletion of 500,000 keys.</summary>
+/// <summary>Replicas whose nodes have 512 MiB each: they copy or resynchronize 2 GB, or follow a deletion of 500,000 keys.</summary>
 internal sealed class ReplicaSize(BenchArguments arguments, TextWriter progress)
 {
     private const int LimitMebibytes = 512;
@@ -19,6 +19,31 @@ internal sealed class ReplicaSize(BenchArguments arguments, TextWriter progress)
 
     public async Task<IReadOnlyList<Figure>> MeasureAsync() => [await MeasureDeletionAsync(), await MeasureCopyAsync()];
 
+    public async Task<Figure> MeasureResyncAsync()
+    {
+        await using var etcd = await StartEtcdAsync();
+        using var objects = new ObjectLoad(AddressOf(etcd.Endpoints), SourceMebibytes, progress);
+        await objects.FillAsync();
+        await using var replica = await StartReplicaAsync(etcd);
+        await progress.WriteLineAsync(Text($"The copy took {await UntilStreamingAsync(replica.Endpoints):0} s."));
+        await Task.WhenAll(replica.Members.Select(member => member.KillAsync()));
+        var revision = await objects.UpdateOnePercentAsync();
+        using var memory = new MemoryWatch(replica.Members);
+        await replica.ReviveAsync();
+        var looks = 0;
+        var seconds = await UntilAsync(replica.Endpoints, "the resynchronization", info =>
+        {
+            looks++;
+            var isWhole = info.Revision == revision || info.Revision == revision - (objects.Count / 100);
+            return isWhole && info.Stage == Node.Protos.ReplicaInfo.Types.Stage.Streaming && info.Keys == objects.Count
+                ? info.State == "Streaming" && info.Revision == revision
+                : throw new InvalidOperationException($"The replica lacks a complete state: {info}");
+        });
+        var equalKeys = await CountEqualKeysAsync(replica.Endpoints);
+        var details = Text($"complete at all {looks} looks; then {equalKeys:#,0} keys are equal; {Describe(memory, replica)}");
+        return new("a standby of 2 GB misses 1% of the keys and a compaction", seconds, "s", Details: details);
+    }
+
     private static string Describe(MemoryWatch memory, LimitedCluster replica) => replica.Ended.Count == 0
         ? Text($"peak {memory.PeakOf(_ => true):0} MiB")
         : throw new InvalidOperationException($"{string.Join(", ", replica.Ended)} did not survive.");
@@ -27,7 +52,13 @@ internal sealed class ReplicaSize(BenchArguments arguments, TextWriter progress)
         members: 1, () => arguments.Etcd ?? EtcdPrograms.Server, $"--quota-backend-bytes={(long)QuotaMebibytes << 20}");
 
     private Task<LimitedCluster> StartReplicaAsync(EtcdCluster etcd) => LimitedCluster.StartAsync(
-        "replica", arguments, isApart: arguments.Systems is ["apart"], QuotaMebibytes, _ => LimitMebibytes, SettingFor(etcd.Endpoints));
+        "replica",
+        arguments,
+        isApart: arguments.Systems is ["apart"],
+        QuotaMebibytes,
+        _ => LimitMebibytes,
+        SettingFor(etcd.Endpoints),
+        "replicaAutoResync: true");
 
     private async Task<Figure> MeasureCopyAsync()
     {

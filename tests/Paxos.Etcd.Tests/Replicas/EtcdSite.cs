@@ -27,6 +27,8 @@ internal sealed class EtcdSite : Site
 
     public string Folder { get; } = ServerFolder.Create();
 
+    public int ProcessId => running[0].Id;
+
     public string DataFolder => $"{Folder}/data";
 
     /// <summary>Debian's etcd, or the one that PAXOS_SOURCE_ETCD names.</summary>

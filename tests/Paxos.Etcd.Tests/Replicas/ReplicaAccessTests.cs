@@ -65,9 +65,9 @@ public sealed class ReplicaAccessTests : ReplicaOfEtcd
     }
 
     [Theory]
-    [InlineData("wrong")]
-    [InlineData("top")]
-    public async Task A_stopped_replica_whose_source_gets_users_refuses_everything_but_a_new_copy(string password)
+    [InlineData("wrong", "reinit")]
+    [InlineData("top", "resync")]
+    public async Task A_stopped_replica_whose_source_gets_users_refuses_everything_but_a_repair(string password, string repair)
     {
         Replica.SetSourceLogin("root", password);
         await Replica.ReplicateAsync(Source);
@@ -82,7 +82,7 @@ public sealed class ReplicaAccessTests : ReplicaOfEtcd
         await Replica.AssertRefusesAsync($"snapshot save {Replica.Folder}/stolen.db", "source's users");
         Replica.SetSourceLogin("root", "top");
         Replica.Login = Source.Login;
-        await Replica.UntilSucceedsAsync("replica reinit --yes");
+        await Replica.UntilSucceedsAsync($"replica {repair} --yes");
         await Replica.UntilStateAsync("Streaming");
         await Replica.AssertEqualsAsync(Source);
     }

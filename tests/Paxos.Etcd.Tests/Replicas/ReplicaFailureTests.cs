@@ -88,13 +88,15 @@ public sealed class ReplicaFailureTests(ITestOutputHelper output) : ReplicaOfEtc
         await AssertRecoversAsync();
     }
 
-    // The last revision is the same in both histories, so only a comparison can find the difference.
+    // The last revisions are the same in both histories, so only a comparison can find the difference.
     [LongFact]
     public async Task Stores_that_differ_are_not_fenced_and_are_promoted_only_by_force()
     {
-        await Source.RunAsync("put same 1");
+        string[] same = [.. Enumerable.Range(0, 20).Select(number => $"put same{number} 1")];
+        await Source.RunAsync(same);
+        Replica.Variables["PAXOS_REPLICA_COMPARE_MEBIBYTES"] = "0";
         await Replica.ReplicateAsync(Source);
-        await RewriteSourceAsync([], ["put colour red", "put same 1"]);
+        await RewriteSourceAsync([], ["put colour red", .. same]);
         await Replica.TryAsync("replica status --wait 50s");
 
         await Replica.AssertRefusesAsync("replica fence --yes", "differ");
@@ -222,17 +224,6 @@ public sealed class ReplicaFailureTests(ITestOutputHelper output) : ReplicaOfEtc
         await Source.RunAsync("put after recovery");
         await Replica.UntilStateAsync("Streaming");
         await Replica.AssertEqualsAsync(Source);
-    }
-
-    // With the same flags, a new etcd has the same cluster id, as a restored one has.
-    private async Task RewriteSourceAsync(string[] flags, string[] history)
-    {
-        await Replica.KillAsync();
-        await Source.KillAsync();
-        Directory.Delete(Source.DataFolder, recursive: true);
-        await Source.StartAsync(flags);
-        await Source.RunAsync(history);
-        await Replica.StartAsync();
     }
 
     // Keys must fit in memory, unlike large values.

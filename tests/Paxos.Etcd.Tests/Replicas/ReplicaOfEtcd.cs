@@ -19,6 +19,17 @@ public abstract class ReplicaOfEtcd : IAsyncLifetime
         await Source.DisposeAsync();
     }
 
+    // With the same flags, a new etcd has the same cluster id, as a restored one has.
+    protected async Task RewriteSourceAsync(string[] flags, string[] history)
+    {
+        await Replica.KillAsync();
+        await Source.KillAsync();
+        Directory.Delete(Source.DataFolder, recursive: true);
+        await Source.StartAsync(flags);
+        await Source.RunAsync(history);
+        await Replica.StartAsync();
+    }
+
     /// <summary>Writes so many MiB to the source.</summary>
     protected Task FillAsync(int mebibytes) =>
         Source.RunAsync([.. Enumerable.Range(0, 4 * mebibytes).Select(number => $"put large/{number} {new string('x', 256 << 10)}")]);

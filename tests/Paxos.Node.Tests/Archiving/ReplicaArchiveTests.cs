@@ -132,6 +132,22 @@ public sealed class ReplicaArchiveTests : IDisposable
         Assert.Equal(1_001, Restore(new() { At = Now }));
     }
 
+    [Fact]
+    public void Both_sides_of_a_resynchronization_are_restored_and_its_gap_is_refused()
+    {
+        FinishCopy();
+        Follow(2);
+        Feed(new StopReplication(new(ReplicaCondition.SourceCompacted, 40)), new StageDifference(0, [Entry(30)]));
+        Lag(10);
+        var within = Now;
+        Feed(new ApplyDifference(Parts: 1, Revision: 50));
+        Follow(2);
+
+        Assert.Equal((12, 50, 52), (Restore(new() { Revision = 12 }), Restore(new() { Revision = 50 }), Restore(new())));
+        Assert.Contains("50", Assert.ThrowsAny<BackupException>(() => Restore(new() { Revision = 30 })).Message, StringComparison.Ordinal);
+        Assert.Throws<ReplicaLagException>(() => Restore(new() { At = within }));
+    }
+
     private static KeyValue Entry(long revision) => new(Bytes($"key{revision}"), Bytes("value"), revision, revision, Version: 1);
 
     private long Restore(RestorePoint point) => ScriptedLearner.Restore(objects.Open(), point, warnings).State.Store.Revision;

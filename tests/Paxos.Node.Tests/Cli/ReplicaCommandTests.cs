@@ -52,6 +52,21 @@ public sealed class ReplicaCommandTests : IAsyncLifetime
         Golden.Check("Paxos.Node.Tests/Cli/replica.txt", string.Join('\n', transcript));
     }
 
+    [Theory]
+    [InlineData(Stage.Copying, "SourceCompacted", false, 0)]
+    [InlineData(Stage.Replaying, "SourceCompacted", false, 0)]
+    [InlineData(Stage.Copying, "SourceRestored", false, 0)]
+    [InlineData(Stage.Streaming, "SourceCompacted", true, 0)]
+    [InlineData(Stage.Streaming, "SourceCompacted", false, 1)]
+    public async Task A_wait_gives_up_only_when_the_cluster_has(Stage stage, string state, bool isResynchronizing, int exitCode)
+    {
+        var unhealthy = new ReplicaInfo { Stage = stage, State = state, Resynchronizing = isResynchronizing };
+
+        var outcome = await RunAsync("status --wait 1m", unhealthy, At(Stage.Streaming));
+
+        Assert.Equal(exitCode, outcome.ExitCode);
+    }
+
     [Fact]
     public async Task An_unhealthy_status_is_printed_as_text_and_fails()
     {

@@ -69,6 +69,13 @@ internal static class StoreSamples
             new PromoteReplica(1), new ResumeSource(2, 1), new DemoteSource(2, "s", 2), new ForcePromotion(20),
             new DemoteSource(2, "s", 3), new ReinitializeReplica(3), new BeginCopy(1, 30) { Epoch = 7 },
         ],
+        [
+            Put("a"), Put("b"), new DemoteSource(2, "s", 1), new ReportProgress("s", new()) { Epoch = 1 },
+            new StopReplication(new(ReplicaCondition.SourceCompacted, 8)) { Epoch = 1 }, new RequestResync(3, 9),
+            new ReadKeySummaries(All, 1), new ReadRecentKeys(), new ReadExistingKeys([Bytes("a")]),
+            new StageDifference(0, [new(Bytes("a"), default, 0, 9, 0), new(Bytes("b"), Bytes("v"), 3, 9, 2) { Lease = 1 }]) { Epoch = 2 },
+            new ApplyDifference(1, 9) { Epoch = 2 },
+        ],
     ];
 
     /// <summary>Operations that come by every part of a state.</summary>

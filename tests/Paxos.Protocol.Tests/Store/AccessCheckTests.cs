@@ -59,6 +59,8 @@ public sealed class AccessCheckTests
         new DemoteSource(1, "", 1), new ResumeSource(1, 1), new ReportProgress("", new()), new StopReplication(new(default, 0)),
         new ChangeStage(default, 0, ReplicaStage.Fenced, 0, "", new()), new BeginCopy(1, 99), new CopyKeys([]), new CopyQuotas([]),
         new ApplyChanges([], false, true), new CopyLeases([new(1, 0)], true), new CopyCompaction(2),
+        new ReadKeySummaries(default, 1), new ReadRecentKeys(), new ReadExistingKeys([]), new RequestResync(1, 9),
+        new StageDifference(0, []), new ApplyDifference(1, 9),
         new CopyUsers(new(new(2, 0, default), [], []), "", "", IsLast: true, default),
     ];
 

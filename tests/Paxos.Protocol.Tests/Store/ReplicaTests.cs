@@ -181,7 +181,73 @@ public sealed class ReplicaTests
             new(new(2, 0, default), [], [new("ann", Bytes("same"), 2, []), new("bob", Bytes(hash), 2, [])]), "", "", true, default));
     }
 
+    [Fact]
+    [Trait("Rule", "Y11")]
+    public void A_difference_appears_at_once_also_after_a_restart_and_moves_keys_between_leases()
+    {
+        Apply(Created("gone", 11));
+        StageDifference(new(Bytes("a"), Bytes("new"), 5, 15, 3) { Lease = 8 }, new(Bytes("gone"), default, 0, 20, 0), Created("new", 20));
+        Restart();
+        Feed(new ApplyDifference(Parts: 2, Revision: 20));
+        Feed(new ApplyDifference(Parts: 3, Revision: 19));
+        Assert.Equal(["a 5", "gone 11"], ListVersions());
+
+        Feed(new ApplyDifference(Parts: 3, Revision: 20));
+
+        Assert.Equal((0, 1), (CountKeys(lease: 7), CountKeys(lease: 8)));
+        Restart();
+        Assert.Equal(["a 15", "new 20"], ListVersions());
+        Assert.Equal((20, 20, null), (store.Revision, store.CompactRevision, store.Replica.Fault));
+
+        int CountKeys(long lease) => ((TimeToLiveResult)store.Apply(new TimeToLiveOperation(lease, HasKeys: true))).Keys.Count;
+    }
+
+    [Fact]
+    [Trait("Rule", "Y11")]
+    public void A_forced_promotion_during_a_resynchronization_has_the_old_keys()
+    {
+        StageDifference(Created("new", 15));
+
+        store.Apply(new ForcePromotion(100));
+        Feed(new ApplyDifference(Parts: 1, Revision: 200));
+
+        Restart();
+        Assert.Equal(["a 5"], ListVersions());
+        Assert.IsType<WrittenResult>(store.Apply(Put("b", "1")));
+    }
+
+    [Theory]
+    [InlineData(ReplicaCondition.SourceRestored)]
+    [InlineData(ReplicaCondition.Diverged)]
+    public void A_replica_that_may_have_the_better_data_takes_no_difference(ReplicaCondition fault)
+    {
+        Feed(new StopReplication(new(fault, 10)));
+
+        store.Apply(new RequestResync(Revision: 10, SourceRevision: 20));
+        StageDifference(Created("new", 15));
+        Feed(new ApplyDifference(Parts: 1, Revision: 20));
+
+        Assert.Equal((10, fault), (store.Revision, store.Replica.Fault?.Condition));
+    }
+
     private static KeyValue Created(string key, long revision) => new(Bytes(key), Bytes("value"), revision, revision, 1);
+
+    private IEnumerable<string> ListVersions() => store.Current().ExportAll().Select(it => $"{Text(it.Key)} {it.ModRevision}");
+
+    private void Restart()
+    {
+        var (manifest, chunks) = SnapshotSamples.Encode(SnapshotSamples.Source(new StateMachine(1, store, new SessionTable())));
+        store = SnapshotSamples.Decode(manifest, chunks).Machine.Store;
+    }
+
+    private void StageDifference(params KeyValue[] changes)
+    {
+        Feed(new StopReplication(new(ReplicaCondition.SourceCompacted, 19)));
+        foreach (var (part, change) in changes.Index())
+        {
+            Feed(new StageDifference(part, [change]));
+        }
+    }
 
     private FailedResult Refusal(Operation operation) => Assert.IsType<FailedResult>(store.Apply(operation));
 

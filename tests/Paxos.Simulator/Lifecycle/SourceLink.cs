@@ -88,8 +88,8 @@ internal sealed class SourceLink(Region region, ClusterSite own)
     // A range names its revision, so a standby can serve it without asking its own source.
     private (Operation Operation, RequestKind Kind) Translate(SourceCall call) => call switch
     {
-        ReadSourceRange it =>
-            (new RangeOperation(it.Range.From, it.Range.RangeEnd, it.Limit, it.Revision, 0), RequestKind.SerializableRead),
+        ReadSourceRange it => (SourceReads.ToOperation(it), RequestKind.SerializableRead),
+        ReadSourceKeys it => (SourceReads.ToOperation(it), RequestKind.SerializableRead),
         CountSourceKeys it => (StoreContent.AllKeys(it.Revision) with { HasCountOnly = true }, RequestKind.SerializableRead),
         ReadSourceChanges => (new ChangesOperation(default, KeyRange.Unbounded, nextRevision), RequestKind.Watch),
         ReadSourceLeases => (new ReadLeaseGrants(long.MinValue), RequestKind.LinearizableRead),
@@ -106,8 +106,7 @@ internal sealed class SourceLink(Region region, ClusterSite own)
         {
             (ProbeSource it, ReplicaResult known) =>
                 Set(it, new(source.Id, known.Revision, SourceKind.Paxos, source.Name) { Replica = known.State }),
-            (ReadSourceRange it, RangeResult page) => Set(it, new(page.KeyValues, page.More)),
-            (ReadSourceRange it, FailedResult { Error: StoreError.Compacted }) => Set(it, new([], More: false) { IsCompacted = true }),
+            (SourceCall<SourcePage> it, _) when SourceReads.ToPage(result) is { } page => Set(it, page),
             (CountSourceKeys it, RangeResult all) => Set(it, all.Count),
             (ReadSourceChanges it, ChangesResult news) =>
                 Set(it, new([.. news.Changes.Select(change => change.Current)], IsComplete: true)),

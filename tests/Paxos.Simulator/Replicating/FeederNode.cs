@@ -1,3 +1,4 @@
+using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Replicating;
 using Paxos.Protocol.Store;
 
@@ -31,6 +32,10 @@ internal sealed class FeederNode(ReplicaWorld world, StoreCluster cluster, Feede
     public void Freeze(long milliseconds) => loop!.FrozenUntil = world.Agenda.Now + milliseconds;
 
     public void Refresh() => loop!.Refresh();
+
+    public void UpdateMembers(string? olderNode, StoreCapacity capacity) => loop!.Feeder.UpdateMembers(olderNode, capacity);
+
+    public ReplicaPlan PlanResync() => loop!.Feeder.PlanResync(Probe(ReadState().State.SourceId));
 
     /// <summary>Reads the state, as a call of paxosctl does.</summary>
     public ReplicaResult ReadState()

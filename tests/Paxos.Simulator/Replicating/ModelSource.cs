@@ -30,6 +30,8 @@ internal sealed class ModelSource(ReplicaWorld world)
         {
             ProbeSource it => Set(it, Probe(source)),
             ReadSourceRange it => ReadRange(source, it),
+            ReadSourceKeys it => SourceReads.ToPage(source.Run(SourceReads.ToOperation(it))) is { } page ? Set(it, page) : Refused(),
+            SurveySource it => Survey(source, it.Sizes),
             CountSourceKeys it => source.Run(StoreContent.AllKeys(it.Revision)) is RangeResult all ? Set(it, all.Count) : Refused(),
             ReadSourceChanges it => Set(it, TakeChanges(source)),
             ReadSourceLeases it => Set(it, [.. source.Store.Current().Leases.Select(lease =>
@@ -62,16 +64,31 @@ internal sealed class ModelSource(ReplicaWorld world)
         ? XxHash3.HashToUInt64(System.Text.Encoding.UTF8.GetBytes(StoreContent.Users(source.Store, withPasswords: false)))
         : (ulong)source.Store.Access.State.Version;
 
-    // Only the initial copy can ask for more than the host receives at once.
-    private static ReplicaProblem? ReadRange(StoreCluster source, ReadSourceRange read) =>
-        source.Run(new RangeOperation(read.Range.From, read.Range.RangeEnd, read.Limit, read.Revision, 0)) switch
+    private static ReplicaProblem? Survey(StoreCluster source, SourceSizes sizes)
+    {
+        foreach (var version in source.Store.Current().ExportAll())
         {
-            RangeResult { More: true } page when page.KeyValues.Sum(it => it.Value.Length + 90) > ResponseBytesMax =>
-                Set(read, new([], More: false) { IsTooLarge = true }),
-            RangeResult page => Set(read, new(page.KeyValues, page.More)),
-            FailedResult { Error: StoreError.Compacted } => Set(read, new([], More: false) { IsCompacted = true }),
-            _ => Refused(),
-        };
+            sizes.Add(version.Key.Span, version.ModRevision, version.Key.Length + version.Value.Length, version.IsTombstone);
+        }
+
+        return null;
+    }
+
+    private ReplicaProblem? ReadRange(StoreCluster source, ReadSourceRange read)
+    {
+        if (SourceReads.ToPage(source.Run(SourceReads.ToOperation(read))) is not { } page)
+        {
+            return Refused();
+        }
+
+        // The comparison's pages do not shrink with the options, and never have this limit.
+        var isPaged = source.IsEtcd && read.Limit == world.Options.PageKeys && world.Clusters.Exists(it => it.Id == read.Target.OwnId);
+        var bytes = page.Keys.Sum(Entries.BytesOf);
+        var isSmall = page.Keys.Count <= SourcePager.CautiousKeys || bytes <= 2 * world.Options.PageBytes;
+        ReplicaWorld.Expect(!isPaged || isSmall, "replica-harm", () => $"etcd builds a response of {bytes} bytes.");
+        var isTooLarge = page.More && page.Keys.Sum(it => it.Value.Length + 90) > ResponseBytesMax;
+        return Set(read, isTooLarge ? new([], More: false) { IsTooLarge = true } : page);
+    }
 
     private ReplicaProblem? Change(StoreCluster source, SourceCall call)
     {
@@ -128,6 +145,12 @@ internal sealed class ModelSource(ReplicaWorld world)
             if (source.IsEtcd && current.IsTombstone && previous is not null && current.ModRevision % 3 == 0)
             {
                 received.Enqueue(previous with { ModRevision = current.ModRevision, Version = previous.Version + 1 });
+            }
+
+            if (source.TwiceChanged.Contains(current.ModRevision) && current.IsTombstone == (previous is null))
+            {
+                var created = current with { CreateRevision = current.ModRevision, Version = 1 };
+                received.Enqueue(current.IsTombstone ? created : Entries.Deletion(current.Key, current.ModRevision));
             }
 
             received.Enqueue(current);

@@ -1,3 +1,4 @@
+using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Simulator.Replicating;
@@ -14,7 +15,8 @@ internal sealed class ReplicaBadDays(ReplicaWorld world, ReplicaClients clients,
     {
         world.Counters.ReplicaBadDays++;
         var day = world.Pick<Action>(
-            RefuseCalls, CutOffFeeder, LoseFeeder, CompactPast, Restore, Replace, LoseChange, Fill, WriteTooLarge, DisarmFence, RestartAll);
+            RefuseCalls, CutOffFeeder, LoseFeeder, Restore, Replace, LoseChange, Fill, WriteTooLarge, DisarmFence, RestartAll);
+        day = world.Random.Chance(0.4) ? new BrokenHistories(world, clients, admin, replica).Draw() : day;
         world.Note("day", day.Method.Name);
         day();
         admin.Settle();
@@ -73,16 +75,11 @@ internal sealed class ReplicaBadDays(ReplicaWorld world, ReplicaClients clients,
         node.Restart(0);
     }
 
-    private void CompactPast()
-    {
-        Write(4);
-        source.Run(new CompactOperation(source.Store.Revision));
-        AwaitUnchanged(ReplicaCondition.SourceCompacted);
-    }
-
     // The restored source stays behind the replica, or passes it with the same versions and other values.
     private void Restore()
     {
+        var olderNode = world.Pick(null, "learner");
+        replica.Nodes.ForEach(node => node.UpdateMembers(olderNode, StoreCapacity.Unknown));
         Write(1);
         var backup = source.Clone();
         Write(4);

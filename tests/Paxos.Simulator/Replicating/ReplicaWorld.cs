@@ -27,6 +27,7 @@ internal sealed class ReplicaWorld
             PageKeys = Pick(3, 100),
             HistoryRevisions = Pick(3, 1_000),
             ComparisonPauseMilliseconds = Pick(10_000, 40_000),
+            ResyncsFromEtcd = Random.Chance(0.5),
         };
     }
 
@@ -88,9 +89,9 @@ internal sealed class ReplicaWorld
     }
 
     /// <param name="seconds">For a fast cluster; a slow one gets more.</param>
-    public void RunUntil(string what, int seconds, Func<bool> holds)
+    public void RunUntil(string what, int seconds, Func<bool> holds, long stepMilliseconds = 250)
     {
-        for (var end = Agenda.Now + (seconds * (1_000 + SyncMilliseconds + (10 * LatencyMax))); !holds(); Agenda.Run(250))
+        for (var end = Agenda.Now + (seconds * (1_000 + SyncMilliseconds + (10 * LatencyMax))); !holds(); Agenda.Run(stepMilliseconds))
         {
             Expect(Agenda.Now < end, "replica-liveness", () => $"waited in vain for {what}. {string.Join(" | ", Clusters)}");
         }

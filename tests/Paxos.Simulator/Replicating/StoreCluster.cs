@@ -41,6 +41,9 @@ internal sealed class StoreCluster(ReplicaWorld world, string name)
     /// <summary>A revision of which watches get only the changes after the first.</summary>
     public long LossyRevision { get; set; }
 
+    /// <summary>The revisions of <see cref="ChangeTwice"/>.</summary>
+    public SortedSet<long> TwiceChanged { get; } = [];
+
     /// <summary>How many of a source's keys and changes were written to the log, with those that the store already had.</summary>
     public long LoggedEntries { get; private set; }
 
@@ -60,6 +63,7 @@ internal sealed class StoreCluster(ReplicaWorld world, string name)
         var before = State;
         var result = Store.Apply(OperationCodec.Decode(OperationCodec.Encode(Caller.Wrap(asNode ? Caller.Node : Root, operation))));
         Store.Sweep();
+        world.Counters.Resynchronizations += operation is ApplyDifference && result is ReplicaResult { IsAccepted: true } ? 1 : 0;
         LoggedEntries += (operation as ApplyChanges)?.Changes.Count ?? (operation as CopyKeys)?.Keys.Count ?? 0;
         if (operation is not ReportProgress)
         {
@@ -68,12 +72,26 @@ internal sealed class StoreCluster(ReplicaWorld world, string name)
         }
 
         world.Judge.OnCommand(this, operation, before, result);
-        if (world.Random.Chance(operation is ApplyChanges { IsComplete: false } ? 0.2 : 0.005))
+        if (world.Random.Chance(operation is ApplyChanges { IsComplete: false } or StageDifference or ApplyDifference ? 0.2 : 0.005))
         {
             Store = Clone();
         }
 
         return Transmit(result);
+    }
+
+    /// <summary>As etcd can: deletes and then puts each key in one revision, or the reverse. The store keeps the last change.</summary>
+    public void ChangeTwice(IReadOnlyList<(byte[] Key, bool EndsWithPut)> keys)
+    {
+        var revision = Store.Revision + 1;
+        foreach (var (key, endsWithPut) in keys)
+        {
+            Store.KeySpace.Repeat(endsWithPut ? new(key, key, revision, revision, Version: 1) : new(key, default, 0, revision, Version: 0));
+        }
+
+        Store.KeySpace.EndRevision();
+        world.Judge.Check(this);
+        TwiceChanged.Add(revision);
     }
 
     /// <summary>The store as a learner would load it from a snapshot.</summary>

@@ -26,6 +26,8 @@ internal sealed class SourceCalls(SourceConnection source, SourceIdentity target
         {
             ProbeSource it => SetAsync(it, ProbeAsync()),
             ReadSourceRange it => SetAsync(it, ReadRangeAsync(it)),
+            ReadSourceKeys it => SetAsync(it, ReadKeysAsync(it)),
+            SurveySource it => SurveyAsync(it.Sizes),
             CountSourceKeys it => SetAsync(it, CountAsync(it.Revision)),
             ReadSourceLeases it => SetAsync(it, source.Kind == SourceKind.Paxos ? ReadGrantsAsync() : ReadLeasesAsync(it.Known)),
             ReadUsersVersion it => SetAsync(it, new SourceUsers(source, target).ReadVersionAsync()),
@@ -55,19 +57,49 @@ internal sealed class SourceCalls(SourceConnection source, SourceIdentity target
         return probe with { Alarms = [.. listed.Alarms.Where(it => it.Alarm == AlarmType.Corrupt).Select(it => it.MemberID)] };
     }
 
-    private async Task<SourcePage> ReadRangeAsync(ReadSourceRange read)
+    private async Task SurveyAsync(SourceSizes sizes)
+    {
+        // A member makes its snapshot without asking the others. After this read it has the revision that will be copied.
+        await source.IdentifyAsync(target);
+        try
+        {
+            await new SizePages(sizes).DownloadAsync(source);
+        }
+        catch (RpcException failure) when (failure.StatusCode == StatusCode.Unimplemented)
+        {
+            // The sizes stay unknown, so every page is small.
+        }
+    }
+
+    private async Task<SourcePage> ReadKeysAsync(ReadSourceKeys read)
+    {
+        var pages = new List<SourcePage>();
+        foreach (var keys in read.Keys.Chunk(SourcePager.CautiousKeys))
+        {
+            var reads = keys.Select(key => new ReadSourceRange(new(key, default), read.Revision, Limit: 1));
+            pages.AddRange(await Task.WhenAll(reads.Select(it => ReadRangeAsync(it, isSerializable: read.Revision > 0))));
+        }
+
+        return new SourcePage([.. pages.SelectMany(page => page.Keys)], More: false) { IsCompacted = pages.Exists(it => it.IsCompacted) };
+    }
+
+    private async Task<SourcePage> ReadRangeAsync(ReadSourceRange read, bool isSerializable = false)
     {
         var request = new RangeRequest
         {
             Key = ByteString.CopyFrom(read.Range.From.Span),
             RangeEnd = ByteString.CopyFrom(read.Range.RangeEnd.Span),
             Revision = read.Revision,
-            Limit = read.Limit,
+            Limit = read.HasCountOnly ? 0 : read.Limit,
+            CountOnly = read.HasCountOnly,
+            KeysOnly = read.HasKeysOnly,
+            MinModRevision = read.MinModRevision,
+            Serializable = isSerializable,
         };
         try
         {
             var response = await RangeAsync(request);
-            return new SourcePage([.. response.Kvs.Select(WatchReader.ToEntry)], response.More);
+            return new SourcePage([.. response.Kvs.Select(WatchReader.ToEntry)], response.More) { Count = response.Count };
         }
         catch (RpcException failure) when (failure.Status.Detail == EtcdStatus.Compacted.Detail)
         {

@@ -114,14 +114,7 @@ internal sealed class SourceUsers(SourceConnection source, SourceIdentity target
         }
 
         using var pages = new AuthPages();
-        using var stalled = new CancellationTokenSource(SourceConnection.LongTimeout);
-        using var call = new Maintenance.MaintenanceClient(source.Channel).Snapshot(new(), source.Headers, null, stalled.Token);
-        await foreach (var part in call.ResponseStream.ReadAllAsync())
-        {
-            pages.Append(part.Blob.Span);
-            stalled.CancelAfter(SourceConnection.LongTimeout);
-        }
-
+        await pages.DownloadAsync(source);
         await source.IdentifyAsync(target);
         return AuthBuckets.Decode(pages.ReadIndex());
     }

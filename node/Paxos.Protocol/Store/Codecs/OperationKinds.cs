@@ -88,6 +88,10 @@ internal enum ReplicaOperationKind : byte
     DemoteSource = 11,
     ResumeSource = 12,
     FeederCommand = 13,
+    ReadKeySummaries = 14,
+    ReadRecentKeys = 15,
+    ReadExistingKeys = 16,
+    RequestResync = 17,
 }
 
 /// <summary>The byte after <see cref="ReplicaOperationKind.FeederCommand"/>.</summary>
@@ -103,4 +107,6 @@ internal enum FeederCommandKind : byte
     CopyUsers = 8,
     CopyQuotas = 9,
     CopyCompaction = 10,
+    StageDifference = 11,
+    ApplyDifference = 12,
 }

@@ -22,6 +22,11 @@ internal static class ReplicaFields
         DemoteSource it =>
             writer.Kind(ReplicaOperationKind.DemoteSource).Fixed64(it.SuccessorId).Text(it.SuccessorUrls).SignedVarint(it.Term),
         ResumeSource it => writer.Kind(ReplicaOperationKind.ResumeSource).Fixed64(it.SuccessorId).SignedVarint(it.Term),
+        ReadKeySummaries it => writer.Kind(ReplicaOperationKind.ReadKeySummaries).Bytes(it.From.Span).SignedVarint(it.KeysMax),
+        ReadRecentKeys => writer.Kind(ReplicaOperationKind.ReadRecentKeys),
+        ReadExistingKeys it =>
+            writer.Kind(ReplicaOperationKind.ReadExistingKeys).List(it.Keys, static (writer, key) => writer.Bytes(key.Span)),
+        RequestResync it => writer.Kind(ReplicaOperationKind.RequestResync).SignedVarint(it.Revision).SignedVarint(it.SourceRevision),
         FeederCommand it => writer.Kind(ReplicaOperationKind.FeederCommand).FeederCommand(it).SignedVarint(it.Epoch),
         _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
     };
@@ -40,8 +45,12 @@ internal static class ReplicaFields
         ReplicaOperationKind.ForcePromotion => new ForcePromotion(reader.SignedVarint()),
         ReplicaOperationKind.DemoteSource => new DemoteSource(reader.Fixed64(), reader.Text(), reader.SignedVarint()),
         ReplicaOperationKind.ResumeSource => new ResumeSource(reader.Fixed64(), reader.SignedVarint()),
+        ReplicaOperationKind.ReadKeySummaries => new ReadKeySummaries(reader.Bytes(), reader.SignedVarint()),
+        ReplicaOperationKind.ReadRecentKeys => new ReadRecentKeys(),
+        ReplicaOperationKind.ReadExistingKeys => new ReadExistingKeys(reader.List(static (ref reader) => reader.Bytes())),
+        ReplicaOperationKind.RequestResync => new RequestResync(reader.SignedVarint(), reader.SignedVarint()),
         ReplicaOperationKind.FeederCommand => reader.FeederCommand() with { Epoch = reader.SignedVarint() },
-        var kind => throw new EncodingException($"The kind of a replica's operation must be 1 to 13. It is {kind:D}."),
+        var kind => throw new EncodingException($"The kind of a replica's operation must be 1 to 17. It is {kind:D}."),
     };
 
     public static ByteWriter ReplicaResult(this ByteWriter writer, ReplicaResult result)
@@ -60,6 +69,18 @@ internal static class ReplicaFields
             CompactRevision = reader.SignedVarint(),
             Leases = reader.Grants(),
             Digest = reader.Boolean() ? new(reader.Bytes(), reader.SignedVarint(), reader.SignedVarint(), reader.Fixed32()) : null,
+        };
+
+    public static ByteWriter Summaries(this ByteWriter writer, SummaryPage page) => writer
+        .List(page.Keys, static (writer, it) => writer.KeyValue(it.Entry).SignedVarint(it.Bytes).Fixed32(it.Hash))
+        .Bytes(page.Next.Span).SignedVarint(page.StoreBytes).SignedVarint(page.IndexBytes).SignedVarint(page.LiveBytes);
+
+    public static SummaryPage Summaries(this ref ByteReader reader) =>
+        new(reader.List(static (ref reader) => new KeySummary(reader.KeyValue(), reader.SignedVarint(), reader.Fixed32())), reader.Bytes())
+        {
+            StoreBytes = reader.SignedVarint(),
+            IndexBytes = reader.SignedVarint(),
+            LiveBytes = reader.SignedVarint(),
         };
 
     public static ByteWriter ReplicaState(this ByteWriter writer, ReplicaState state)
@@ -105,6 +126,8 @@ internal static class ReplicaFields
             writer.Kind(FeederCommandKind.CopyUsers).BackupAccess(it.Page).Text(it.AfterRole).Text(it.AfterUser)
                 .Boolean(it.IsLast).Copied(it.Copied),
         CopyQuotas it => writer.Kind(FeederCommandKind.CopyQuotas).List(it.Quotas, static (writer, quota) => writer.Quota(quota)),
+        StageDifference it => writer.Kind(FeederCommandKind.StageDifference).SignedVarint(it.Part).KeyValues(it.Changes),
+        ApplyDifference it => writer.Kind(FeederCommandKind.ApplyDifference).SignedVarint(it.Parts).SignedVarint(it.Revision),
         CopyCompaction it => writer.Kind(FeederCommandKind.CopyCompaction).SignedVarint(it.Revision),
         _ => throw new UnreachableException($"Unknown operation type: {command.GetType().Name}."),
     };
@@ -122,8 +145,10 @@ internal static class ReplicaFields
         FeederCommandKind.CopyUsers =>
             new CopyUsers(reader.BackupAccess(), reader.Text(), reader.Text(), reader.Boolean(), reader.Copied()),
         FeederCommandKind.CopyQuotas => new CopyQuotas(reader.List(static (ref reader) => reader.Quota())),
+        FeederCommandKind.StageDifference => new StageDifference(reader.SignedVarint(), reader.KeyValues()),
+        FeederCommandKind.ApplyDifference => new ApplyDifference(reader.SignedVarint(), reader.SignedVarint()),
         FeederCommandKind.CopyCompaction => new CopyCompaction(reader.SignedVarint()),
-        var kind => throw new EncodingException($"The kind of a feeder's command must be 1 to 10. It is {kind:D}."),
+        var kind => throw new EncodingException($"The kind of a feeder's command must be 1 to 12. It is {kind:D}."),
     };
 
     private static ByteWriter Report(this ByteWriter writer, FeederReport report)

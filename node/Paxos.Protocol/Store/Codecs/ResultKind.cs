@@ -29,4 +29,5 @@ internal enum ResultKind : byte
     Versions = 24,
     StatisticsWithSeparatedBytes = 25,
     Replica = 26,
+    ReplicaWithSummaries = 27,
 }

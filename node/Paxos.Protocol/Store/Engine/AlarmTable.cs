@@ -55,7 +55,8 @@ internal sealed class AlarmTable
         // Always allowed: administrators must be able to log in and diagnose, leases stay renewable as in etcd, and loading a backup itself
         // raises the Corrupt alarm until it is complete.
         if (operation is AlarmOperation or StatisticsOperation or HashOperation or RenewLeaseOperation or LoadBackupOperation
-            or AccessOperation or (ReplicaOperation and not (BeginCopy or CopyKeys or ApplyChanges or CopyCompaction)))
+            or AccessOperation or (ReplicaOperation and not (BeginCopy or CopyKeys or ApplyChanges or CopyCompaction
+                or StageDifference or ApplyDifference)))
         {
             return null;
         }

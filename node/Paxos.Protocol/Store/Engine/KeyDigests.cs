@@ -6,32 +6,45 @@ namespace Paxos.Protocol.Store.Engine;
 /// <summary>Hashes pages of keys, to compare a replica with its source. The replica's large values are not read for it.</summary>
 internal static class KeyDigests
 {
-    private const int PageBytes = 1 << 20;
+    public const int PageBytes = 1 << 20;
 
     // Deleted keys count too, because the event loop waits for the walk.
-    private const int VisitsMax = 5_000;
+    public const int VisitsMax = 5_000;
 
     public static KeyDigest Read(KeyTree keys, ReadKeyDigest query)
     {
         var hash = default(StoreHash);
         var count = 0L;
         var bytes = 0L;
-        foreach (var (visits, history) in keys.From(query.From).Index())
+        var next = VisitPage(keys, query.From, query.KeysMax, history =>
         {
-            if (count == query.KeysMax || bytes >= PageBytes || visits == VisitsMax)
+            hash.Add(history.Key.Span, history.Newest);
+            count++;
+            bytes += KeySpace.LiveBytesOf(history);
+        });
+        return new(next, count, bytes, hash.Value);
+    }
+
+    /// <returns>The first key of the next page; empty if this is the last.</returns>
+    public static ReadOnlyMemory<byte> VisitPage(KeyTree keys, ReadOnlyMemory<byte> from, long keysMax, Action<KeyHistory> onLiveKey)
+    {
+        var bytes = 0L;
+        foreach (var (visits, history) in keys.From(from).Index())
+        {
+            if (keysMax == 0 || bytes >= PageBytes || visits == VisitsMax)
             {
-                return new(history.Key, count, bytes, hash.Value);
+                return history.Key;
             }
 
             if (history.IsLive)
             {
-                hash.Add(history.Key.Span, history.Newest);
-                count++;
+                onLiveKey(history);
+                keysMax--;
                 bytes += KeySpace.LiveBytesOf(history);
             }
         }
 
-        return new(default, count, bytes, hash.Value);
+        return default;
     }
 
     public static uint HashOf(IEnumerable<KeyValue> pairs)

@@ -114,8 +114,9 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
         }
     }
 
-    /// <summary>Adds a missing key from a copy of another store at the current revision.</summary>
-    public void Load(KeyValue entry)
+    /// <summary>Adds a key from a copy of another store at the current revision.</summary>
+    /// <param name="older">Its history, which must be compacted; null if it has none.</param>
+    public void Load(KeyValue entry, KeyHistory? older = null)
     {
         // The store is compacted at the copy's revision, but that revision can still be watched. So its versions enter the change log,
         // with Order as their sub-revision.
@@ -125,7 +126,12 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
             Lease = entry.Lease,
             Order = isWatchable ? Changes.Count : 0,
         };
-        var history = Append(history: null, entry.Key, version);
+        if (older is { Newest.Lease: not 0 and var leaseBefore })
+        {
+            leases.Move(entry.Key, leaseBefore, 0);
+        }
+
+        var history = Append(older, entry.Key, version);
         Restore(history);
         if (isWatchable)
         {

@@ -11,7 +11,7 @@ internal sealed class ReplicaChanges(KeySpace keys, ReplicaLeases leases)
     // A revision deletes at most all keys, and writes at most one request. No source accepts a request of this size.
     private const long WrittenBytesMax = 64 << 20;
 
-    /// <summary>The parts of an incomplete revision. They stay encoded, because a deletion may have millions of keys.</summary>
+    /// <summary>The parts of an incomplete revision or difference. They stay encoded, because they may have millions of keys.</summary>
     public IReadOnlyList<ReadOnlyMemory<byte>> Staged { get; set; } = [];
 
     /// <exception cref="EncodingException">The bytes are not a staged part.</exception>
@@ -45,7 +45,7 @@ internal sealed class ReplicaChanges(KeySpace keys, ReplicaLeases leases)
         return null;
     }
 
-    private static byte[] Encode(List<KeyValue> part) => new ByteWriter()
+    public static byte[] Encode(IReadOnlyList<KeyValue> part) => new ByteWriter()
         .List(part, static (writer, it) => writer.Bytes(it.Key.Span).Bytes(it.Value.Span)
             .SignedVarint(it.CreateRevision).SignedVarint(it.ModRevision).SignedVarint(it.Version).SignedVarint(it.Lease))
         .Finish();

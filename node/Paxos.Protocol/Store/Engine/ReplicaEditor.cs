@@ -11,6 +11,7 @@ internal sealed class ReplicaEditor
     private readonly KeyValueStore store;
     private readonly KeySpace keys;
     private readonly ReplicaLeases leases;
+    private readonly ReplicaResync resync;
 
     public ReplicaEditor(KeyValueStore store, LeaseTable leaseTable)
     {
@@ -18,6 +19,7 @@ internal sealed class ReplicaEditor
         keys = store.KeySpace;
         leases = new ReplicaLeases(leaseTable);
         Changes = new ReplicaChanges(keys, leases);
+        resync = new ReplicaResync(store, Changes, leases);
     }
 
     public ReplicaState State { get; set; } = ReplicaState.Initial;
@@ -30,7 +32,7 @@ internal sealed class ReplicaEditor
         var isAccepted = operation is ReplicaQuery;
         if (!isAccepted && (State.IsReplica ? RunAsReplica(operation, untilRevision) : RunAsPrimary(operation)) is { } next)
         {
-            Changes.Staged = next.Epoch == State.Epoch && next.Fault is null ? Changes.Staged : [];
+            Changes.Staged = next.Epoch == State.Epoch && next.Fault == State.Fault ? Changes.Staged : [];
             State = next with { Sequence = State.Sequence + 1 };
             isAccepted = true;
         }
@@ -40,6 +42,7 @@ internal sealed class ReplicaEditor
             CompactRevision = store.CompactRevision,
             Leases = operation is ReadLeaseGrants page ? leases.List(page.From) : [],
             Digest = operation is ReadKeyDigest query ? KeyDigests.Read(keys.Keys, query) : null,
+            Summaries = operation is SummaryQuery summaries ? KeySummaries.Read(store, summaries) : null,
         };
     }
 
@@ -71,6 +74,7 @@ internal sealed class ReplicaEditor
         ClaimFeeder it when it.Epoch == State.Epoch => Claim(it.Name),
         RequestFence it when State is { Stage: ReplicaStage.Streaming, Fault: null } =>
             State with { Stage = ReplicaStage.Checking, OwnUrls = it.OwnUrls, FenceFailure = "" },
+        RequestResync it => resync.Request(it),
         RequestUnfence => AbandonFence(State, "it was undone"),
 
         // A revision is skipped, so that every watch learns that its history is compacted.
@@ -86,7 +90,9 @@ internal sealed class ReplicaEditor
     {
         ReportProgress it => State with { Source = it.Source, Report = it.Report },
         ChangeStage it => it.From == State.Stage && it.Term == State.Term ? Change(it) : null,
-        _ when State.Fault is not null => null,
+        StageDifference it => resync.Stage(it),
+        ApplyDifference it => resync.Apply(it),
+        _ when State.Fault is not null && !(resync.IsStaging && command is CopyUsers or StopReplication) => null,
         StopReplication it => Stop(it.Fault),
         BeginCopy it => Begin(it),
         CopyKeys it => Copy(it),

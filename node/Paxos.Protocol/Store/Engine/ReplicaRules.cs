@@ -66,6 +66,10 @@ public static class ReplicaRules
     private static bool IsWellFormed(ReplicaOperation operation) => operation switch
     {
         ReadKeyDigest it => it.KeysMax > 0,
+        ReadKeySummaries it => it.KeysMax > 0,
+        RequestResync it => it.SourceRevision > 0,
+        StageDifference it => it.Changes.All(IsWellFormed),
+        ApplyDifference it => it.Revision <= StoreLimits.RevisionMax,
         StartReplica it => it.Source.Length <= UrlsLengthMax,
         RequestFence it => it.OwnUrls.Length <= UrlsLengthMax,
         DemoteSource it => it is { SuccessorId: not 0, SuccessorUrls.Length: <= UrlsLengthMax, Term: > 0 and <= StoreLimits.RevisionMax },

@@ -1,0 +1,87 @@
+namespace Paxos.Protocol.Store.Engine;
+
+/// <summary>
+/// Moves a stopped replica across revisions that its source has compacted. No key changes before all differences are staged (rule Y11 in
+/// protocol.md). Each method returns the next state, or null to ignore its command.
+/// </summary>
+/// <param name="changes">Holds the staged parts, so that snapshots keep the format of 0.6.0.</param>
+internal sealed class ReplicaResync(KeyValueStore store, ReplicaChanges changes, ReplicaLeases leases)
+{
+    /// <summary>The largest difference. It is held in memory, and the event loop waits while it is applied.</summary>
+    public const long StagedBytesMax = 1L << 30;
+
+    /// <summary>Whether a resynchronization has begun. No command of 0.6.0 leads to this state.</summary>
+    public bool IsStaging => State.Fault is not null && changes.Staged.Count > 0;
+
+    private ReplicaState State => store.Replica;
+
+    public ReplicaState? Request(RequestResync request) => State.MayResynchronize && request.Revision == store.Revision
+        ? Restart() with { Fault = ReplicaFault.ForRequestedResync(request.SourceRevision) }
+        : null;
+
+    public ReplicaState? Stage(StageDifference command)
+    {
+        var earlier = command.Part == 0 ? [] : changes.Staged;
+        if (!State.MayResynchronize || command.Part != earlier.Count || earlier.Sum(part => (long)part.Length) > StagedBytesMax)
+        {
+            return null;
+        }
+
+        changes.Staged = [.. earlier, ReplicaChanges.Encode(command.Changes)];
+        return State;
+    }
+
+    public ReplicaState? Apply(ApplyDifference command)
+    {
+        // Keys are deleted at the next revision, which must be below the new one to be compacted away.
+        var difference = changes.Staged.SelectMany(ReplicaChanges.Decode);
+        if (!IsStaging || command.Parts != changes.Staged.Count || command.Revision < store.Revision + 2
+            || difference.Any(change => change.ModRevision > command.Revision))
+        {
+            return null;
+        }
+
+        Delete(difference.Where(change => change.IsTombstone));
+        store.KeySpace.Advance(command.Revision);
+        Put(difference.Where(change => !change.IsTombstone));
+
+        // The replaced versions must not count against the quota.
+        while (store.IsSweeping)
+        {
+            store.Sweep();
+        }
+
+        return Restart() with { Fault = null, BaseRevision = command.Revision, CopyRestarts = ReplicaState.ResynchronizedMark };
+    }
+
+    // In a new epoch the feeder starts afresh. A replica that is closed for lack of a login stays closed.
+    private ReplicaState Restart() => State with
+    {
+        Epoch = State.Epoch + 1,
+        Report = State.Report with { ComparingKeys = 0, Problem = State.Report.Problem is { NeedsLogin: true } closure ? closure : null },
+    };
+
+    private void Delete(IEnumerable<KeyValue> deletions)
+    {
+        foreach (var deletion in deletions)
+        {
+            if (store.KeySpace.Keys.Find(deletion.Key.Span) is { IsLive: true } history)
+            {
+                store.KeySpace.Delete(history);
+            }
+        }
+    }
+
+    private void Put(IEnumerable<KeyValue> entries)
+    {
+        foreach (var entry in entries)
+        {
+            var history = store.KeySpace.Keys.Find(entry.Key.Span);
+            if (entry.ModRevision > (history?.Newest.ModRevision ?? 0))
+            {
+                leases.Ensure(entry.Lease);
+                store.KeySpace.Load(entry, history);
+            }
+        }
+    }
+}

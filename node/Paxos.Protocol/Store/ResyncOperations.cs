@@ -1,0 +1,46 @@
+namespace Paxos.Protocol.Store;
+
+/// <summary>Reads keys without their values, as <see cref="ReplicaResult.Summaries"/>. It needs version 0.7.0.</summary>
+internal abstract record SummaryQuery : ReplicaQuery;
+
+/// <summary>Reads a page of the current keys, from a key on.</summary>
+internal sealed record ReadKeySummaries(ReadOnlyMemory<byte> From, long KeysMax) : SummaryQuery;
+
+/// <summary>Reads a few of the keys that have changed last, including deleted ones.</summary>
+internal sealed record ReadRecentKeys : SummaryQuery;
+
+/// <summary>Reads those of the given keys that exist, without hashes.</summary>
+internal sealed record ReadExistingKeys(IReadOnlyList<ReadOnlyMemory<byte>> Keys) : SummaryQuery;
+
+/// <summary>Asks the feeder to resynchronize a replica that a compaction has stopped. It needs version 0.7.0.</summary>
+/// <param name="Revision">The replica's revision. A late request is ignored at another.</param>
+/// <param name="SourceRevision">The source's revision that the administrator has seen.</param>
+internal sealed record RequestResync(long Revision, long SourceRevision) : ReplicaOperation;
+
+/// <summary>Stages keys and deletions in which the source differs. It needs version 0.7.0.</summary>
+/// <param name="Part">Counts from 0, which discards all earlier parts.</param>
+internal sealed record StageDifference(long Part, IReadOnlyList<KeyValue> Changes) : FeederCommand;
+
+/// <summary>Applies all staged parts, moves the store to the source's revision, and compacts it there. It needs version 0.7.0.</summary>
+internal sealed record ApplyDifference(long Parts, long Revision) : FeederCommand;
+
+/// <summary>A key without its value.</summary>
+/// <param name="Bytes">Its part of the store's size.</param>
+/// <param name="Hash">Of the key with its value, revisions, version and lease.</param>
+internal sealed record KeySummary(KeyValue Entry, long Bytes, uint Hash);
+
+/// <summary>The result of a <see cref="SummaryQuery"/>.</summary>
+/// <param name="Next">The first key of the next page; empty if there is none.</param>
+internal sealed record SummaryPage(IReadOnlyList<KeySummary> Keys, ReadOnlyMemory<byte> Next)
+{
+    /// <summary>The size of the whole store.</summary>
+    public long StoreBytes { get; init; }
+
+    /// <summary>The part of it that must be in memory.</summary>
+    public long IndexBytes { get; init; }
+
+    /// <summary>The part of it that no compaction frees.</summary>
+    public long LiveBytes { get; init; }
+
+    public ReadOnlyMemory<byte> RangeEnd => Next.IsEmpty ? KeyRange.Unbounded : Next;
+}
