@@ -19,17 +19,20 @@ internal sealed class ReplicaSize(BenchArguments arguments, TextWriter progress)
 
     public async Task<IReadOnlyList<Figure>> MeasureAsync() => [await MeasureDeletionAsync(), await MeasureCopyAsync()];
 
+    /// <summary>One node has all roles, so it holds the store and the difference, and is the feeder.</summary>
     public async Task<Figure> MeasureResyncAsync()
     {
         await using var etcd = await StartEtcdAsync();
         using var objects = new ObjectLoad(AddressOf(etcd.Endpoints), SourceMebibytes, progress);
         await objects.FillAsync();
-        await using var replica = await StartReplicaAsync(etcd);
+        using var limit = new MemoryCgroup(LimitMebibytes, await PaxosCluster.FindNodeAsync());
+        string[] settings = [SettingFor(etcd.Endpoints), $"quotaMebibytes: {QuotaMebibytes}", "replicaAutoResync: true"];
+        await using var replica = await PaxosCluster.StartAsync("replica", ClusterShape.PlaceCombined(1), _ => limit.Program, settings);
         await progress.WriteLineAsync(Text($"The copy took {await UntilStreamingAsync(replica.Endpoints):0} s."));
-        await Task.WhenAll(replica.Members.Select(member => member.KillAsync()));
+        await replica.Members[0].KillAsync();
         var revision = await objects.UpdateOnePercentAsync();
         using var memory = new MemoryWatch(replica.Members);
-        await replica.ReviveAsync();
+        await LimitedCluster.StartAsync(replica.Members[0]);
         var looks = 0;
         var seconds = await UntilAsync(replica.Endpoints, "the resynchronization", info =>
         {
@@ -40,7 +43,7 @@ internal sealed class ReplicaSize(BenchArguments arguments, TextWriter progress)
                 : throw new InvalidOperationException($"The replica lacks a complete state: {info}");
         });
         var equalKeys = await CountEqualKeysAsync(replica.Endpoints);
-        var details = Text($"complete at all {looks} looks; then {equalKeys:#,0} keys are equal; {Describe(memory, replica)}");
+        var details = Text($"complete at all {looks} looks; then {equalKeys:#,0} keys are equal; peak {memory.PeakOf(_ => true):0} MiB");
         return new("a standby of 2 GB misses 1% of the keys and a compaction", seconds, "s", Details: details);
     }
 
@@ -52,13 +55,7 @@ internal sealed class ReplicaSize(BenchArguments arguments, TextWriter progress)
         members: 1, () => arguments.Etcd ?? EtcdPrograms.Server, $"--quota-backend-bytes={(long)QuotaMebibytes << 20}");
 
     private Task<LimitedCluster> StartReplicaAsync(EtcdCluster etcd) => LimitedCluster.StartAsync(
-        "replica",
-        arguments,
-        isApart: arguments.Systems is ["apart"],
-        QuotaMebibytes,
-        _ => LimitMebibytes,
-        SettingFor(etcd.Endpoints),
-        "replicaAutoResync: true");
+        "replica", arguments, isApart: arguments.Systems is ["apart"], QuotaMebibytes, _ => LimitMebibytes, SettingFor(etcd.Endpoints));
 
     private async Task<Figure> MeasureCopyAsync()
     {

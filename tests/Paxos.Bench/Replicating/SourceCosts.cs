@@ -24,11 +24,11 @@ internal sealed class SourceCosts(BenchArguments arguments, TextWriter progress)
 
     private static readonly Content[] Contents =
     [
-        new("2,100 small keys, then 400 of 500 KB", 2_500, key => key < 2_100 ? 1_000 : 500_000),
-        new("3,000 small keys and 40 of 1.5 MB, in turns", 9_120, key => key % 3_040 < 3_000 ? 100 : LargestBytes),
-        new("400 keys of 500 KB, not compacted", 400, _ => 500_000, IsCompacted: false),
         new("100,000 small keys", 100_000, _ => 200),
         new("100,000 small keys, 150 ms away", 100_000, _ => 200, RoundTripMilliseconds: 150),
+        new("3,000 small keys and 40 of 1.5 MB, in turns", 9_120, key => key % 3_040 < 3_000 ? 100 : LargestBytes),
+        new("400 keys of 500 KB, not compacted", 400, _ => 500_000, IsCompacted: false),
+        new("2,100 small keys, then 400 of 500 KB", 2_500, key => key < 2_100 ? 1_000 : 500_000),
     ];
 
     public async Task<IReadOnlyList<Figure>> MeasureAsync()
@@ -39,8 +39,8 @@ internal sealed class SourceCosts(BenchArguments arguments, TextWriter progress)
             await using var etcd = await EtcdCluster.StartAsync(
                 members: 1, () => arguments.Etcd ?? EtcdPrograms.Server, $"--snapshot-count={SnapshotWrites}");
             await FillAsync(etcd, content);
-            var (mebibytes, seconds) = await CopyAsync(etcd, content, await PaxosCluster.FindNodeAsync());
-            var details = Text($"copied in {seconds:0.0} s");
+            var (mebibytes, peak, seconds) = await CopyAsync(etcd, content, await PaxosCluster.FindNodeAsync());
+            var details = Text($"peak {peak:0} MiB, copied in {seconds:0.0} s");
             if (arguments.Other is { } program)
             {
                 var other = await CopyAsync(etcd, content, program);
@@ -81,7 +81,8 @@ internal sealed class SourceCosts(BenchArguments arguments, TextWriter progress)
         }
     }
 
-    private static async Task<(double Mebibytes, double Seconds)> CopyAsync(EtcdCluster etcd, Content content, string program)
+    private static async Task<(double Mebibytes, double Peak, double Seconds)> CopyAsync(
+        EtcdCluster etcd, Content content, string program)
     {
         // Memory that etcd has used before would hide its growth.
         await etcd.Members[0].KillAsync();
@@ -95,7 +96,7 @@ internal sealed class SourceCosts(BenchArguments arguments, TextWriter progress)
             "replica", ClusterShape.PlaceCombined(1), _ => program, $"replicaOf: [\"http://{(link is null ? direct : distant)}\"]");
         var seconds = await UntilStreamingAsync(replica.Endpoints);
         await UntilAsync(replica.Endpoints, "a comparison", info => info.ComparedKeys > content.Keys);
-        return (memory.LargestGain, seconds);
+        return (memory.LargestGain, memory.PeakOf(_ => true), seconds);
     }
 
     private sealed record Content(string Name, int Keys, Func<int, int> BytesOf, bool IsCompacted = true, int RoundTripMilliseconds = 0);
