@@ -4,8 +4,8 @@ using Paxos.Protocol.Store.Engine;
 namespace Paxos.Protocol.Replicating;
 
 /// <summary>
-/// Stages the keys in which a stopped replica differs from a later revision of its source. An etcd sends all values, because they may be
-/// the only sign of a restore. A cluster of this store sends only the values that have changed.
+/// Stages the keys in which a stopped replica differs from a later revision of its source. All values are read, because one may be
+/// the only sign of a restore. A cluster of this store also keeps its id if all its disks are rolled back.
 /// </summary>
 /// <param name="sizes">Null for a cluster of this store.</param>
 internal sealed class DifferenceScan(FeederContext context, FeederWorker worker, long revision, SourceSizes? sizes)
@@ -32,15 +32,15 @@ internal sealed class DifferenceScan(FeederContext context, FeederWorker worker,
             var query = new StoreCall(new ReadKeySummaries(from, context.Options.PageKeys));
             yield return query;
             own = query.Result.Summaries!;
-            var whole = new ReadSourceRange(new(from, own.RangeEnd), revision, context.Options.PageKeys) { HasKeysOnly = sizes is null };
-            foreach (var call in Read(whole, Compare))
+            var whole = new ReadSourceRange(new(from, own.RangeEnd), revision, context.Options.PageKeys);
+            foreach (var call in CompareRange(whole))
             {
                 yield return call;
             }
         }
     }
 
-    private IEnumerable<FeederCall> Read(ReadSourceRange whole, Func<ReadSourceRange, IEnumerable<FeederCall>> onPage)
+    private IEnumerable<FeederCall> CompareRange(ReadSourceRange whole)
     {
         for (var pager = new SourcePager(context.Options, whole, sizes); !pager.IsDone;)
         {
@@ -56,7 +56,7 @@ internal sealed class DifferenceScan(FeederContext context, FeederWorker worker,
                 continue;
             }
 
-            foreach (var call in Entries.FindProblem(read.Result, context.Options) is { } large ? GiveUp(large.Detail) : onPage(read))
+            foreach (var call in Entries.FindProblem(read.Result, context.Options) is { } large ? GiveUp(large.Detail) : Compare(read))
             {
                 yield return call;
             }
@@ -66,25 +66,14 @@ internal sealed class DifferenceScan(FeederContext context, FeederWorker worker,
     private IEnumerable<FeederCall> Compare(ReadSourceRange read)
     {
         var pairs = KeyPair.Join(own, read).ToList();
-        if (pairs.Exists(pair => pair.Conflicts(context.Revision, isSourceLater: true, hasValue: !read.HasKeysOnly)))
+        if (pairs.Exists(pair => pair.Conflicts(context.Revision, isSourceLater: true)))
         {
             return [worker.Stop(ReplicaCondition.SourceRestored, context.Revision)];
         }
 
         pairs.RemoveAll(pair => pair.Source?.ModRevision <= context.Revision);
         growthBytes -= pairs.Sum(pair => pair.Own?.Bytes ?? 0);
-        var deletions = Stage(pairs.Where(pair => pair.Source is null).Select(pair => Entries.Deletion(pair.Key, revision)));
-        var puts = pairs.Select(pair => pair.Source).OfType<KeyValue>().ToList();
-        if (!read.HasKeysOnly || puts.Count == 0)
-        {
-            return deletions.Concat(Stage(puts));
-        }
-
-        var changed = new ReadSourceRange(new(puts[0].Key, Entries.After(puts[^1].Key)), revision, SourcePager.CautiousKeys)
-        {
-            MinModRevision = context.Revision + 1,
-        };
-        return deletions.Concat(Read(changed, values => Stage(values.Result.Keys)));
+        return Stage(pairs.Select(pair => pair.Source ?? Entries.Deletion(pair.Key, revision)));
     }
 
     private IEnumerable<FeederCall> Stage(IEnumerable<KeyValue> changes)

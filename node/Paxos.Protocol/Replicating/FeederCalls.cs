@@ -43,12 +43,6 @@ public sealed record ProbeSource : SourceCall<SourceProbe>;
 public sealed record ReadSourceRange(KeyRange Range, long Revision, long Limit) : SourceCall<SourcePage>
 {
     internal bool HasCountOnly { get; init; }
-
-    /// <summary>It saves an etcd no memory, because that loads the values anyway.</summary>
-    internal bool HasKeysOnly { get; init; }
-
-    /// <summary>Not for an etcd, which then loads the whole range, whatever the limit.</summary>
-    internal long MinModRevision { get; init; }
 }
 
 /// <summary>Counts all keys at a revision.</summary>

@@ -39,8 +39,7 @@ internal readonly record struct KeyPair(KeySummary? Own, KeyValue? Source)
     /// <summary>Whether no history can lead from the replica's key to the source's.</summary>
     /// <param name="revision">The replica's revision.</param>
     /// <param name="isSourceLater">Whether the source was read at a later one.</param>
-    /// <param name="hasValue">Whether the source's value was read.</param>
-    public bool Conflicts(long revision, bool isSourceLater, bool hasValue = true)
+    public bool Conflicts(long revision, bool isSourceLater)
     {
         if (Source is null || Source.CreateRevision > revision)
         {
@@ -52,11 +51,6 @@ internal readonly record struct KeyPair(KeySummary? Own, KeyValue? Source)
             return true;
         }
 
-        if (Source.ModRevision > revision)
-        {
-            return Source.Version <= own.Version;
-        }
-
-        return hasValue ? Own.Hash != KeyDigests.HashOf([Source]) : (own.ModRevision, own.Version) != (Source.ModRevision, Source.Version);
+        return Source.ModRevision > revision ? Source.Version <= own.Version : Own.Hash != KeyDigests.HashOf([Source]);
     }
 }

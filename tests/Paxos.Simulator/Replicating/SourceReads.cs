@@ -7,11 +7,7 @@ namespace Paxos.Simulator.Replicating;
 internal static class SourceReads
 {
     public static RangeOperation ToOperation(ReadSourceRange read) =>
-        new(read.Range.From, read.Range.RangeEnd, read.Limit, read.Revision, read.MinModRevision)
-        {
-            HasCountOnly = read.HasCountOnly,
-            HasKeysOnly = read.HasKeysOnly,
-        };
+        new(read.Range.From, read.Range.RangeEnd, read.Limit, read.Revision, 0) { HasCountOnly = read.HasCountOnly };
 
     public static TransactionOperation ToOperation(ReadSourceKeys read) =>
         new([], [.. read.Keys.Select(key => new RangeOperation(key, default, 0, read.Revision, 0))], []);

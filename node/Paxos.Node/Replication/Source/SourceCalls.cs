@@ -92,8 +92,6 @@ internal sealed class SourceCalls(SourceConnection source, SourceIdentity target
             Revision = read.Revision,
             Limit = read.HasCountOnly ? 0 : read.Limit,
             CountOnly = read.HasCountOnly,
-            KeysOnly = read.HasKeysOnly,
-            MinModRevision = read.MinModRevision,
             Serializable = isSerializable,
         };
         try
