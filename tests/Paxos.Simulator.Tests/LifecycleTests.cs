@@ -20,19 +20,6 @@ public sealed class LifecycleTests
         Assert.Equal(first.Hash, SeedRun.Run(first.Seed, options).Hash);
     }
 
-    // When this fails, a limit is gone: make its mistake one of the usual ones, and take it out of testing-lifecycle.md.
-    [Theory]
-    [InlineData("durability")]
-    [InlineData("no-surprise")]
-    public void The_known_limits_of_a_fence_are_found(string checker)
-    {
-        var options = SimulatorArguments.Parse(["--features", "EtcdSource,Switchover", "--known-limits", "--operations", "1"]).Options;
-
-        var found = RunSeeds(options).First(result => result.Checker == checker);
-
-        Assert.True(SeedRun.Run(found.Seed, options with { TriesKnownLimits = false }).HasPassed);
-    }
-
     private static IEnumerable<SeedResult> RunSeeds(RunOptions options) =>
         Enumerable.Range(1, 800).Select(seed => SeedRun.Run((ulong)seed, options));
 }

@@ -296,7 +296,7 @@ groups:
     expr: |-
       min by (namespace, paxos_dev_cluster) (paxos_replica_lag_seconds and paxos_replica_read_only == 1) > 10
         unless max by (namespace, paxos_dev_cluster)
-          (paxos_replica_state{state=~"Copying|AwaitingPromotion|SourceCompacted|SourceRestored|Diverged"}) == 1
+          (paxos_replica_state{state=~"Copying|AwaitingPromotion|Superseded|SourceCompacted|SourceRestored|Diverged"}) == 1
     for: 10m
     labels: {severity: warning}
     annotations:

@@ -27,7 +27,7 @@ internal sealed class CommandContext(
     /// <summary>The time between attempts of commands that retry after a failure.</summary>
     public static readonly TimeSpan PauseAfterFailure = TimeSpan.FromMilliseconds(250);
 
-    private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(5);
 
     private readonly StoreConnection connection = new(endpoints, timeout ?? DefaultTimeout, advice);
 

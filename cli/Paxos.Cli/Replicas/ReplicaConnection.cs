@@ -27,7 +27,26 @@ internal sealed class ReplicaConnection(CommandContext context)
     public Task<ReplicaInfo> ReadAsync(CancellationToken cancellationToken) => ReadAsync(context.Timeout, cancellationToken);
 
     public Task<ReplicaInfo> FenceAsync(FenceRequest request, CancellationToken cancellationToken) =>
-        ChangeAsync((client, options) => client.FenceAsync(request, options), request.DryRun, cancellationToken);
+        ChangeAsync((client, options) => client.FenceAsync(request, options), request.DryRun, cancellationToken, request.DryRun);
+
+    public Task<ReplicaInfo> SwitchoverAsync(FenceRequest request, CancellationToken cancellationToken) =>
+        ChangeAsync((client, options) => client.SwitchoverAsync(request, options), request.DryRun, cancellationToken, request.DryRun);
+
+    /// <summary>Adds the result of one rehearsal to a status.</summary>
+    public async Task AddRehearsalAsync(ReplicaInfo info, CancellationToken cancellationToken)
+    {
+        using var patient = context.Fork(context.TimeoutOr(OutageMax));
+        try
+        {
+            var response = await SendAsync(patient, (client, it) => client.FenceAsync(new() { DryRun = true }, it), cancellationToken);
+            info.FenceBlocker = response.Refusal;
+            info.Rehearsal = response.Info?.Rehearsal;
+        }
+        catch (CommandFailure failure)
+        {
+            info.FenceBlocker = $"the rehearsal has no result. {failure.Message}";
+        }
+    }
 
     public Task<ReplicaInfo> PromoteAsync(PromoteRequest request, CancellationToken cancellationToken) =>
         ChangeAsync((client, options) => client.PromoteAsync(request, options), request.DryRun, cancellationToken);
@@ -106,14 +125,15 @@ internal sealed class ReplicaConnection(CommandContext context)
         cancellationToken);
 
     // A change goes to one endpoint at a time: a hedged copy could arrive after the user's next command.
-    private async Task<ReplicaInfo> ChangeAsync(ReplicaCall call, bool isDryRun, CancellationToken cancellationToken)
+    private async Task<ReplicaInfo> ChangeAsync(
+        ReplicaCall call, bool isDryRun, CancellationToken cancellationToken, bool isRehearsal = false)
     {
+        // A rehearsal takes many round trips to the source.
+        using var patient = isRehearsal && context.Timeout == CommandContext.DefaultTimeout ? context.Fork(OutageMax) : null;
         try
         {
             return await RetryAsync(
-                () => context.RunAsync(Effect.None, (channel, options) => CallAsync(call, channel, options), cancellationToken),
-                context.TimeoutOr(OutageMax),
-                cancellationToken);
+                () => SendAsync(patient ?? context, call, cancellationToken), context.TimeoutOr(OutageMax), cancellationToken);
         }
         catch (CommandFailure failure) when (failure.ExitCode == PaxosctlExitCode.Unreachable && expectsResponse && !isDryRun)
         {
@@ -142,6 +162,9 @@ internal sealed class ReplicaConnection(CommandContext context)
             }
         }
     }
+
+    private Task<Response> SendAsync(CommandContext via, ReplicaCall call, CancellationToken cancellationToken) =>
+        via.RunAsync(Effect.None, (channel, options) => CallAsync(call, channel, options), cancellationToken);
 
     private async Task<Response> CallAsync(ReplicaCall call, EndpointChannel channel, CallOptions options)
     {

@@ -45,6 +45,14 @@ internal sealed record ReplicaGoal(
         FindFailure = info => HasStopped(info) || info.State == nameof(ReplicaCondition.NoSpace) ? ReplicaText.State(info) : null,
     };
 
+    public static ReplicaGoal OfSwitchover(Func<ReplicaInfo, bool> isReached) => new(
+        isReached,
+        _ => null,
+        SwitchInterval,
+        "While the replica runs, it completes the switchover or undoes it by its deadline: 'paxosctl replica status' shows which, and "
+        + "'paxosctl replica fence --undo --yes' cancels it. Only if the replica is lost for good, run 'etcdctl alarm disarm' at a fenced "
+        + "etcd, or 'paxosctl replica promote --force' at another source.");
+
     // An incomplete copy starts again by itself.
     private static bool HasStopped(ReplicaInfo info) =>
         info is { Resynchronizing: false, Stage: not (Stage.Copying or Stage.Replaying) } && info.State

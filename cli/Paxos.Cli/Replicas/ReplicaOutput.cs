@@ -20,7 +20,8 @@ internal static class ReplicaOutput
     {
         var document = ToJson(info);
         document["plan"] = steps.ToJsonArray();
-        Print(context, document, ["The plan:", .. steps.Select((step, index) => $"  {index + 1}. {step}")], warnings);
+        var numbered = steps.Select((step, index) => $"  {index + 1}. {step}");
+        Print(context, document, [.. SwitchoverText.Rehearsed(info), "The plan:", .. numbered], warnings);
         context.Printer.PrintMessage("Nothing was changed. Add --yes to proceed.");
     }
 
@@ -49,6 +50,7 @@ internal static class ReplicaOutput
         ["sourceRevision"] = info.SourceRevision,
         ["keys"] = info.Keys,
         ["lagMilliseconds"] = info.LagMilliseconds,
+        ["currentAt"] = info.CurrentUnixMilliseconds == 0 ? null : TimeText.Of(info.CurrentUnixMilliseconds),
         ["comparedAt"] = info.ComparedUnixMilliseconds == 0 ? null : TimeText.Of(info.ComparedUnixMilliseconds),
         ["comparedRevision"] = info.ComparedRevision,
         ["comparedKeys"] = info.ComparedKeys,
@@ -57,6 +59,9 @@ internal static class ReplicaOutput
         ["feeder"] = info.Feeder,
         ["fenceFailure"] = info.FenceFailure,
         ["fenceBlocker"] = info.FenceBlocker,
+        ["expectedPauseMilliseconds"] = info.Rehearsal?.PauseMilliseconds,
+        ["fenceMillisecondsLeft"] = info.FenceMillisecondsLeft,
+        ["supersedes"] = info.Supersedes,
         ["promotionBlocker"] = info.PromotionBlocker,
         ["promotedRevision"] = info.PromotedRevision == 0 ? null : info.PromotedRevision,
     };
@@ -75,6 +80,11 @@ internal static class ReplicaOutput
         yield return ("SOURCE", info.SourceClusterId == 0 ? info.Source : info.Source + identity);
         yield return ("SOURCE REVISION", info.SourceRevision == 0 ? "" : $"{info.SourceRevision}");
         yield return ("LAG", ReplicaText.Lag(info));
+        if (info.CurrentUnixMilliseconds > 0)
+        {
+            yield return (info.Stage == Stage.Fenced ? "SEEN FENCED" : "SEEN CURRENT", TimeText.Of(info.CurrentUnixMilliseconds));
+        }
+
         yield return ("LAST COMPARISON", info.ComparedUnixMilliseconds == 0
             ? "none yet"
             : $"{TimeText.Of(info.ComparedUnixMilliseconds)}, equal at revision {info.ComparedRevision}");
@@ -89,7 +99,8 @@ internal static class ReplicaOutput
             yield return ("LAST FENCE", $"abandoned: {info.FenceFailure}");
         }
 
-        yield return ("CAN FENCE", DescribeBlocker(info.FenceBlocker, info) ?? "yes");
+        var canFence = info.Rehearsal is null ? "yes" : $"yes ({SwitchoverText.Pause(info)})";
+        yield return ("CAN FENCE", DescribeBlocker(info.FenceBlocker, info) ?? canFence);
         yield return ("CAN PROMOTE", DescribeBlocker(info.PromotionBlocker, info) ?? (info.SourceIsEtcd ? "once etcd is stopped" : "yes"));
     }
 

@@ -1,6 +1,7 @@
 using Paxos.Api.Text;
 using Paxos.Cli.Output;
 using Paxos.Node.Protos;
+using Paxos.Protocol.Store;
 using Stage = Paxos.Node.Protos.ReplicaInfo.Types.Stage;
 
 namespace Paxos.Cli.Replicas;
@@ -8,6 +9,8 @@ namespace Paxos.Cli.Replicas;
 /// <summary>The plans, progress and results of <c>paxosctl replica</c>. Text from nodes is escaped.</summary>
 internal static class ReplicaText
 {
+    public const string PrimaryAlready = "This cluster accepts writes already. Nothing was changed.";
+
     /// <summary>A node's text, with a capital and a full stop.</summary>
     public static string Sentence(string text)
     {
@@ -20,9 +23,12 @@ internal static class ReplicaText
 
     public static string Unhealthy(ReplicaInfo info) => $"The replication is unhealthy: {PrintableText.FromText(info.State)}.";
 
-    public static string Lag(ReplicaInfo info) => info.LagMilliseconds < 1000
-        ? $"{info.LagMilliseconds}ms"
-        : DurationText.FormatAge(TimeSpan.FromMilliseconds(info.LagMilliseconds));
+    public static string Lag(ReplicaInfo info) => info switch
+    {
+        { Stage: Stage.Copying or Stage.Replaying } or { State: nameof(ReplicaCondition.Superseded) } => "unknown",
+        { LagMilliseconds: < 1000 } => $"{info.LagMilliseconds}ms",
+        _ => DurationText.FormatAge(TimeSpan.FromMilliseconds(info.LagMilliseconds)),
+    };
 
     public static string Progress(ReplicaInfo info) => info switch
     {
@@ -30,18 +36,22 @@ internal static class ReplicaText
         { Healthy: false } => $"Waiting: the state is {PrintableText.FromText(info.State)}.",
         { Stage: Stage.Checking } => $"Comparing: {info.ComparingKeys} of {info.Keys} keys. The source still accepts writes.",
         { Stage: Stage.Fencing } => $"Fencing: at revision {info.Revision} of {info.SourceRevision}.",
+        { Stage: Stage.Fenced } => Sentence(info.Sentence),
         { Stage: Stage.Unfencing } => "Lifting the fence.",
         { Stage: Stage.Replaying } => $"Copying the history: at revision {info.Revision} of {info.SourceRevision}.",
         _ => $"Copying: {info.Keys} keys so far.",
     };
 
-    public static string[] FencePlan(ReplicaInfo info, FenceRequest request)
-    {
-        if (info.Stage == Stage.Fenced)
-        {
-            return [$"Keep the fence of {Source(info)}, which is complete."];
-        }
+    public static string[] FencePlan(ReplicaInfo info, FenceRequest request) => info.Stage == Stage.Fenced
+        ? [$"Keep the fence of {Source(info)}, which is complete."]
+        :
+        [
+            .. FenceSteps(info, request),
+            "Copy the last changes and the leases. Neither cluster accepts writes until you promote this one or undo the fence.",
+        ];
 
+    public static string[] FenceSteps(ReplicaInfo info, FenceRequest request)
+    {
         var urls = request.ClientUrls.Count > 0 ? string.Join(',', request.ClientUrls) : "its advertised client URLs";
         return
         [
@@ -49,7 +59,6 @@ internal static class ReplicaText
             info.SourceIsEtcd
                 ? "Raise etcd's CORRUPT alarm. Its writes and health probes then fail; its reads, watches and lease renewals continue."
                 : $"Make the source a read-only replica, which follows this cluster at {urls}.",
-            "Copy the last changes and the leases. Neither cluster accepts writes until you promote this one or undo the fence.",
         ];
     }
 
@@ -80,6 +89,11 @@ internal static class ReplicaText
         $"Accept writes, continuing from revision {plan.PromotedRevision}. Every lease gets its full time to live.",
     ];
 
+    /// <summary>What a promotion without force cannot rule out.</summary>
+    public static string[] Doubts(ReplicaInfo plan) => plan.LagMilliseconds < 2_000
+        ? []
+        : [$"The fence was last seen {Lag(plan)} ago. If somebody has lifted it at the source since, the writes after that are lost."];
+
     /// <summary>What a forced promotion risks; empty if no force is needed.</summary>
     /// <param name="plan">The response to its dry run.</param>
     public static string[] Losses(ReplicaInfo plan) => plan.PromotionBlocker.Length == 0 ? [] :
@@ -90,7 +104,12 @@ internal static class ReplicaText
             + $"and the lag is {Lag(plan)}.",
         "Recent changes of leases and users may be lost too, so a lock may get a second holder.",
         "The revision is bumped and the history is compacted, so watchers must list again.",
-        "Keep the source stopped, or both clusters may accept writes. It must be emptied before it can become a replica.",
+        "A lease whose time to live has not arrived yet gets 5 minutes.",
+        plan.Supersedes
+            ? "This is a failover: if the source returns and has this cluster in its replica-of, it stops accepting writes once it "
+                + "reaches it. Keep applications away from it until then. For an exercise, add --detach."
+            : "This detaches the replica: the source is not told, and accepts writes whenever it runs. Unless this is an exercise, "
+                + "keep it stopped.",
     ];
 
     public static string[] Promoted(ReplicaInfo info) =>

@@ -34,7 +34,7 @@ internal sealed class ReplicaRecovery(RestorePlan plan, WorkProgress progress, V
 
     /// <summary>When a replica last had all of its source's writes; null if it cannot lag, or has not reported yet.</summary>
     public static DateTimeOffset? FindCurrentAt(ReplicaState replica) =>
-        MayLag(replica) && replica.Report.CurrentAt > 0 ? Format.NameFields.ToDate((ulong)replica.Report.CurrentAt) : null;
+        replica.IsReplica && replica.Report.CurrentAt > 0 ? Format.NameFields.ToDate((ulong)replica.Report.CurrentAt) : null;
 
     public static string DescribeLag(DateTimeOffset currentAt) =>
         $"The replica lagged: writes of its source after {Moment.Format(currentAt)} may be missing.";
@@ -63,8 +63,6 @@ internal sealed class ReplicaRecovery(RestorePlan plan, WorkProgress progress, V
         return result;
     }
 
-    private static bool MayLag(ReplicaState replica) => replica.IsReplica && replica.Stage != ReplicaStage.Fenced;
-
     private static BackupException CreateCopyError(Replay replay) => new(
         $"At revision {replay.State.Store.Revision} the cluster was a replica whose copy of its source was incomplete. "
         + "Restore a point in time before or after that copy.");
@@ -74,7 +72,7 @@ internal sealed class ReplicaRecovery(RestorePlan plan, WorkProgress progress, V
     {
         try
         {
-            var target = new RecoveryTarget { Until = it => !MayLag(it) || (it.Rules.IsRestorable && FindCurrentAt(it) >= at) };
+            var target = new RecoveryTarget { Until = it => !it.IsReplica || (it.Rules.IsRestorable && FindCurrentAt(it) >= at) };
             return replay.ApplyTo(target) ? new CompleteState(replay.State.AppliedTo, replay.State.Store.Revision, replay.Date) : null;
         }
         catch (BackupException failure) when (failure is DamagedArchiveException || failure.MissingKey is not null)
@@ -88,7 +86,7 @@ internal sealed class ReplicaRecovery(RestorePlan plan, WorkProgress progress, V
     {
         var replay = new Recovery(plan, progress, warn, spill).Run();
         var replica = replay.State.Store.Replica;
-        if (plan.Point.At is { } at && MayLag(replica))
+        if (plan.Point.At is { } at && replica.IsReplica)
         {
             return (null, CheckCurrent(replay, at, warn));
         }

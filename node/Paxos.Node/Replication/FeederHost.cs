@@ -113,7 +113,8 @@ internal sealed class FeederHost(
             {
                 Pause pause => feeder.WaitAsync(pause, cancellationToken),
                 StoreCall own => RunAsync(own, cancellationToken),
-                _ => RunAsync((SourceCall)call).WaitAsync(cancellationToken),
+                OpenSourceWatch or ReadSourceChanges => WatchAsync((SourceCall)call).WaitAsync(cancellationToken),
+                _ => source.RunAsync((SourceCall)call).WaitAsync(cancellationToken),
             });
             hasWatch |= call is OpenSourceWatch { Failure: null };
         }
@@ -153,9 +154,9 @@ internal sealed class FeederHost(
         }
     }
 
-    private async Task RunAsync(SourceCall call)
+    private async Task WatchAsync(SourceCall call)
     {
-        call.Failure = await (call is ProbeSource ? source.ProbeAsync(call.Target, WorkAsync) : source.RunAsync(call.Target, WorkAsync));
+        call.Failure = await source.RunAsync(call.Target, WorkAsync);
 
         async Task WorkAsync(SourceConnection connection)
         {
@@ -166,9 +167,6 @@ internal sealed class FeederHost(
                     break;
                 case ReadSourceChanges read:
                     read.Result = await watch!.TakeAsync(connection, feeder.Options.CommandBytes);
-                    break;
-                default:
-                    await new SourceCalls(connection, call.Target).RunAsync(call);
                     break;
             }
         }

@@ -27,7 +27,7 @@ internal sealed class ReadBarrier(SharedFeeder feeder, SourceClient source, Etcd
         try
         {
             var own = await ReadAsync(cancellationToken);
-            if (own.State.Stage is ReplicaStage.Primary or ReplicaStage.Fenced)
+            if (!own.State.IsReplica)
             {
                 return null;
             }

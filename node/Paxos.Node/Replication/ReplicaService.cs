@@ -1,4 +1,5 @@
 using Google.Protobuf;
+using Google.Protobuf.Collections;
 using Grpc.Core;
 using Paxos.Node.ClientApi.Etcd;
 using Paxos.Node.ClientApi.Etcd.Services;
@@ -40,30 +41,34 @@ internal sealed class ReplicaService(
         return info;
     }
 
-    public override async Task<ReplicaInfo> Fence(FenceRequest request, ServerCallContext context)
+    public override async Task<ReplicaInfo> Fence(FenceRequest request, ServerCallContext context) => await (request.Undo
+        ? CarryOutAsync(ReplicaPlans.Unfence((await ReadAsync(context)).State), request.DryRun, context)
+        : FenceAsync(request, promotes: false, context));
+
+    public override Task<ReplicaInfo> Switchover(FenceRequest request, ServerCallContext context) =>
+        request.Undo ? Fence(request, context) : FenceAsync(request, promotes: true, context);
+
+    public override async Task<CheckSuccessorResponse> CheckSuccessor(CheckSuccessorRequest request, ServerCallContext context)
     {
-        var known = await ReadAsync(context);
-        if (request.Undo)
-        {
-            return await CarryOutAsync(ReplicaPlans.Unfence(known.State), request.DryRun, context);
-        }
-
-        var ownUrls = await FindOwnUrlsAsync([.. request.ClientUrls]);
-        var health = feeder.Use(it => it.Health);
-
-        // The feeder's report may be a second old, as when a switch follows another.
-        var probe = health.IsHealthy && known.State.Stage == ReplicaStage.Streaming ? await ProbeAsync(source, TargetOf(known)) : null;
-        return await CarryOutAsync(ReplicaPlans.Fence(known, health, probe?.Result, store.Cluster.Id, ownUrls), request.DryRun, context);
+        using var successor = new SourceClient(options.Replica);
+        var target = new SourceIdentity(ReplicaRequests.JoinUrls(request.ClientUrls), request.ClusterId, store.Cluster.Id);
+        var probe = await new SourceInquiry(feeder, successor, target).ProbeAsync(2 * MemberChecks.Timeout);
+        return new() { Failure = probe.Failure?.Detail ?? "", LacksReplicaOf = feeder.Options.Source.Length == 0 };
     }
 
     public override async Task<ReplicaInfo> Promote(PromoteRequest request, ServerCallContext context)
     {
         var known = await ReadAsync(context);
-        var responding = ReplicaPlans.NeedsStoppedSource(known.State)
-            ? await source.FindRespondingAsync(TargetOf(known), known.State.Report.Members)
-            : [];
-        var plan = ReplicaPlans.Promote(known, responding, request.Force);
+        var evidence = await Inquire(known).GatherEvidenceAsync(known.State);
+        var plan = PromotionPlans.Promote(known, new(request.Force, request.Detach, request.SourceRevision), evidence);
         var info = await CarryOutAsync(plan, request.DryRun, context);
+        if (!request.DryRun && plan.Supersession is { } supersession)
+        {
+            // The caller may be gone, and the failover must not stay half done.
+            await store.RunAsync<ReplicaResult>(Credentials.Node, supersession, RequestKind.Write, CancellationToken.None);
+        }
+
+        info.Supersedes = plan.Supersession is not null;
         info.PromotionBlocker = plan.Blocker;
         info.PromotedRevision = (plan.Command as ForcePromotion)?.Revision ?? known.Revision;
         return info;
@@ -73,7 +78,7 @@ internal sealed class ReplicaService(
     {
         var (known, caller) = await ReadForRepairAsync(context);
         using var anySource = new SourceClient(options.Replica);
-        var probe = await ProbeAsync(anySource, TargetOf(known) with { ClusterId = 0 });
+        var probe = await new SourceInquiry(feeder, anySource, TargetOf(known) with { ClusterId = 0 }).ProbeAsync(Timeout.InfiniteTimeSpan);
         var info = await CarryOutAsync(ReplicaPlans.Reinitialize(known, probe), request.DryRun, context, caller);
         info.Source = probe.Failure is null ? probe.Result.Urls : info.Source;
         return info;
@@ -82,7 +87,7 @@ internal sealed class ReplicaService(
     public override async Task<ReplicaInfo> Resynchronize(ResynchronizeRequest request, ServerCallContext context)
     {
         var (known, caller) = await ReadForRepairAsync(context);
-        var probe = await ProbeAsync(source, TargetOf(known));
+        var probe = await Inquire(known).ProbeAsync(Timeout.InfiniteTimeSpan);
         return await CarryOutAsync(feeder.Use(it => it.PlanResync(probe)), request.DryRun, context, caller);
     }
 
@@ -132,12 +137,45 @@ internal sealed class ReplicaService(
         }
     }
 
-    private static async Task<ProbeSource> ProbeAsync(SourceClient client, SourceIdentity target)
+    private async Task<ReplicaInfo> FenceAsync(FenceRequest request, bool promotes, ServerCallContext context)
     {
-        var probe = new ProbeSource();
-        probe.Failure = await client.ProbeAsync(target, connection => new SourceCalls(connection, target).RunAsync(probe));
-        return probe;
+        var known = await ReadAsync(context);
+        var order = ReplicaRequests.ToOrder(request, await FindOwnUrlsAsync(request.ClientUrls)) with { Promotes = promotes };
+        if (!order.IsPlain && store.FindOlderMembers(FeatureVersions.Switchover).FirstOrDefault() is { } older)
+        {
+            throw new RpcException(new Status(
+                StatusCode.FailedPrecondition,
+                $"this needs version {FeatureVersions.Switchover} on every node: upgrade {older.Name} from {older.Version}, or run "
+                + "'paxosctl replica fence' without --deadline and --allow-unreachable"));
+        }
+
+        var probe = await Inquire(known).ProbeAsync(MemberChecks.Timeout);
+        var plan = ReplicaPlans.Fence(known, feeder.Use(it => it.Health), probe, order);
+
+        // The feeder rehearses a real fence.
+        return await (request.DryRun && plan.Command is not null
+            ? RehearseAsync(known, order, context)
+            : CarryOutAsync(plan, request.DryRun, context));
     }
+
+    private async Task<ReplicaInfo> RehearseAsync(ReplicaResult known, FenceOrder order, ServerCallContext context)
+    {
+        var rehearsal = feeder.Use(it => it.Rehearse(order));
+        var obstacle = await Inquire(known).RunAsync(rehearsal, query => RunAsync(query, Credentials.Node, context));
+        var info = await CarryOutAsync(new(Command: null, obstacle), isDryRun: true, context);
+        info.FenceBlocker = "";
+        info.EtcdMembers.AddRange(rehearsal.Members);
+        info.Rehearsal = new()
+        {
+            PauseMilliseconds = rehearsal.PauseMilliseconds,
+            TimeoutMilliseconds = order.TimeoutMilliseconds,
+            ShortestLeaseSeconds = rehearsal.ShortestLeaseSeconds,
+            SourceLacksReplicaOf = rehearsal.SourceLacksSetting,
+        };
+        return info;
+    }
+
+    private SourceInquiry Inquire(ReplicaResult known) => new(feeder, source, TargetOf(known));
 
     private SourceIdentity TargetOf(ReplicaResult known) => new(known.State.Source, known.State.SourceId, store.Cluster.Id);
 
@@ -188,6 +226,11 @@ internal sealed class ReplicaService(
 
     private async Task<ReplicaInfo> CarryOutAsync(ReplicaPlan plan, bool isDryRun, ServerCallContext context, Credentials? caller = null)
     {
+        if (plan.EndsFence && !isDryRun)
+        {
+            await RunAsync(new RequestUnfence(), Credentials.Of(context), context);
+        }
+
         if (plan.IsRefused)
         {
             throw new RpcException(new Status(StatusCode.FailedPrecondition, plan.Blocker));
@@ -202,52 +245,16 @@ internal sealed class ReplicaService(
         return Describe();
     }
 
-    private async Task<string> FindOwnUrlsAsync(string[] given)
+    private async Task<string> FindOwnUrlsAsync(RepeatedField<string> given)
     {
-        if (given.Length > ReplicaSettings.UrlsMax || !given.All(ReplicaSettings.IsUrl))
+        if (given.Count > 0)
         {
-            var found = given.FirstOrDefault(url => !ReplicaSettings.IsUrl(url)) is { } wrong
-                ? $"One is \"{wrong[..Math.Min(wrong.Length, 100)]}\""
-                : $"There are {given.Length}";
-            throw new RpcException(new Status(
-                StatusCode.InvalidArgument,
-                $"Give at most {ReplicaSettings.UrlsMax} client URLs of the form http://host:port or https://host:port. {found}."));
+            return ReplicaRequests.JoinUrls(given);
         }
 
-        var urls = given.Length > 0 ? given : (await members.DescribeAsync(store.Cluster.Members)).SelectMany(it => it.ClientURLs);
+        var urls = (await members.DescribeAsync(store.Cluster.Members)).SelectMany(it => it.ClientURLs);
         return string.Join(',', urls.Where(ReplicaSettings.IsUrl).Take(ReplicaSettings.UrlsMax));
     }
 
-    private ReplicaInfo Describe()
-    {
-        var (known, health, mode, advice, isHealing) = feeder.Use(it => (it.Known!, it.Health, it.Mode, it.Advice, it.IsResynchronizing));
-
-        // The API has no stage before the copy.
-        known = mode == ClusterMode.Waiting ? known with { State = known.State with { Stage = ReplicaStage.Copying } } : known;
-        var state = known.State;
-        return new ReplicaInfo
-        {
-            Stage = (ReplicaInfo.Types.Stage)state.Stage,
-            State = health.Condition.ToString(),
-            Healthy = health.IsHealthy,
-            Sentence = health.Sentence,
-            Advice = { advice.Select(step => step.ToString()) },
-            Source = state.Source.Length > 0 ? state.Source : feeder.Options.Source,
-            SourceClusterId = state.SourceId,
-            SourceIsEtcd = state is { SourceId: not 0, Report.Kind: SourceKind.Etcd },
-            Revision = known.Revision,
-            SourceRevision = state is { IsReplica: true, SourceId: not 0 } ? Math.Max(known.Revision, state.Report.SourceRevision) : 0,
-            Keys = known.Keys,
-            LagMilliseconds = health.LagMilliseconds,
-            ComparedUnixMilliseconds = state.Report.Compared.At,
-            ComparedRevision = state.Report.Compared.Revision,
-            ComparedKeys = state.Report.Compared.Keys,
-            ComparingKeys = state.Report.ComparingKeys,
-            Resynchronizing = isHealing,
-            Feeder = state.Feeder,
-            FenceFailure = state.FenceFailure,
-            FenceBlocker = ReplicaPlans.Fence(known, health, source: null, store.Cluster.Id, ownUrls: "").Blocker,
-            PromotionBlocker = ReplicaPlans.Promote(known, [], isForced: false).Blocker,
-        };
-    }
+    private ReplicaInfo Describe() => feeder.Use(it => ReplicaInfos.Describe(it, feeder.Options.Source, store.Cluster.Id));
 }

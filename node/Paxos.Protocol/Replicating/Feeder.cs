@@ -21,7 +21,7 @@ public sealed partial class Feeder
         Routines =
         [
             election, new SourceMonitor(context), new ChangeStream(context), new Switchover(context), new StoreComparison(context),
-            new Resynchronization(context),
+            new Resynchronization(context), new FenceKeeper(context), new SuccessorWatch(context),
         ];
     }
 
@@ -51,6 +51,12 @@ public sealed partial class Feeder
         ? null
         : $"this replica serves nobody until it has a copy of its source's users: {Health.Sentence}";
 
+    /// <summary>See <see cref="SourceEvidence.AgeMilliseconds"/>. Only the date covers a suspended machine.</summary>
+    internal long ObservationAgeMilliseconds => Math.Max(Health.LagMilliseconds, context.Date - context.State.Report.CurrentAt);
+
+    /// <summary>The time until the cluster undoes its fence by itself; 0 if that is due, or will not happen.</summary>
+    internal long FenceMillisecondsLeft => FenceOrder.HasDeadline(context.State) ? FenceOrder.FindTimeLeft(context.State, context.Date) : 0;
+
     /// <summary>Sets what the host knows. It precedes every other input.</summary>
     /// <param name="date">Unix time in milliseconds.</param>
     public void Update(Instant now, long date, ulong clusterId)
@@ -58,6 +64,7 @@ public sealed partial class Feeder
         context.Now = now;
         context.Date = date;
         context.ClusterId = clusterId;
+        context.ResignIfSuspended();
     }
 
     /// <summary>Takes a result that the host has obtained for another purpose.</summary>
@@ -74,4 +81,7 @@ public sealed partial class Feeder
     }
 
     internal ReplicaPlan PlanResync(ProbeSource probe) => ResyncRules.Plan(context, probe);
+
+    /// <summary>A rehearsal whose calls the host makes. Each of its steps is an input.</summary>
+    internal Rehearsal Rehearse(FenceOrder order) => new(context, order, isDryRun: true);
 }

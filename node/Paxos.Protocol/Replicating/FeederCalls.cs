@@ -68,7 +68,11 @@ public sealed record ReadSourceUsers : SourceCall<BackupAccess>;
 public sealed record ReadSourceQuotas : SourceCall<IReadOnlyList<PrefixQuota>>;
 
 /// <summary>Reads the client URLs of all members, separated by commas.</summary>
-public sealed record ReadSourceMembers : SourceCall<string>;
+public sealed record ReadSourceMembers : SourceCall<string>
+{
+    /// <summary>The same URLs by member.</summary>
+    internal IReadOnlyList<SourceMember> Members { get; set; } = [];
+}
 
 /// <summary>Raises or clears one alarm CORRUPT at an etcd.</summary>
 public sealed record SetSourceAlarm(ulong MemberId, bool IsRaised) : SourceCall;
@@ -104,6 +108,22 @@ public sealed record SourceProbe(ulong ClusterId, long Revision, SourceKind Kind
 
     /// <summary>The source's own state of replication.</summary>
     public ReplicaState Replica { get; init; } = ReplicaState.Initial;
+
+    /// <summary>Whether etcd has the alarm NOSPACE.</summary>
+    internal bool IsFull { get; init; }
+
+    /// <summary>The number of keys at the revision; null if the source does not tell it.</summary>
+    internal long? Keys { get; init; }
+
+    /// <summary>0 if the source does not tell it.</summary>
+    internal long CompactRevision { get; init; }
+
+    internal static SourceProbe Of(ulong id, string urls, ReplicaResult store) => new(id, store.Revision, SourceKind.Paxos, urls)
+    {
+        Replica = store.State,
+        Keys = store.Keys,
+        CompactRevision = store.CompactRevision,
+    };
 }
 
 /// <summary>Keys of the source, or the reason why there are none.</summary>

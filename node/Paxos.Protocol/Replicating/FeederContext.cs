@@ -6,6 +6,10 @@ namespace Paxos.Protocol.Replicating;
 /// <summary>What the routines of one client node share.</summary>
 internal sealed class FeederContext(FeederOptions options)
 {
+    private const long SuspensionMillisecondsMin = 15_000;
+
+    private long changedDate;
+
     public FeederOptions Options => options;
 
     public Instant Now { get; set; }
@@ -35,6 +39,9 @@ internal sealed class FeederContext(FeederOptions options)
     /// <summary>Null unless this node is the feeder.</summary>
     public Tenure? Tenure { get; set; }
 
+    /// <summary>Whether the configured source was seen to be a replica of this cluster.</summary>
+    public bool NamesOwnReplica { get; set; }
+
     public ReplicaState State => Known?.State ?? ReplicaState.Initial;
 
     /// <summary>A node with a source also waits while it has not read the store.</summary>
@@ -42,7 +49,16 @@ internal sealed class FeederContext(FeederOptions options)
 
     public long Revision => Known?.Revision ?? 0;
 
-    public SourceIdentity Source => new(State.IsInitial ? Options.Source : State.Source, State.SourceId, ClusterId);
+    public SourceIdentity Source => State.IsReplica ? new(State.Source, State.SourceId, ClusterId) : new(Options.Source, 0, ClusterId);
+
+    /// <summary>A feeder that was frozen goes on as a successor would, because what it knows, and a request for a fence, are old.</summary>
+    public void ResignIfSuspended()
+    {
+        if (Date - changedDate > SuspensionMillisecondsMin + (4 * WriteMilliseconds))
+        {
+            Tenure = null;
+        }
+    }
 
     public void Observe(ReplicaResult result)
     {
@@ -52,7 +68,12 @@ internal sealed class FeederContext(FeederOptions options)
         }
 
         HasSeenReport |= Known is not null && result.State.Report != State.Report;
-        ChangedAt = result.State.Sequence > State.Sequence ? Now : ChangedAt;
+        if (result.State.Sequence > State.Sequence)
+        {
+            ChangedAt = Now;
+            changedDate = Date;
+        }
+
         Known = result with { Leases = [], Digest = null, Summaries = null };
         Tenure = Tenure?.Epoch == State.Epoch ? Tenure : null;
     }

@@ -13,7 +13,6 @@ internal sealed class FeederElection(FeederContext context) : FeederRoutine(cont
 
     private const long TakeoverMillisecondsMin = 3_000;
     private const long TakeoverMillisecondsMax = 60_000;
-    private const long RecheckMilliseconds = 10_000;
 
     // Callers are refused until this node sees that the users have arrived.
     private const long RightsPollMilliseconds = 200;
@@ -27,9 +26,6 @@ internal sealed class FeederElection(FeederContext context) : FeederRoutine(cont
 
     /// <summary>Why this node cannot use its store; null if it can.</summary>
     public ReplicaProblem? Problem { get; private set; }
-
-    /// <summary>Whether the configured source was seen to be a replica of this cluster.</summary>
-    public bool NamesOwnReplica { get; private set; }
 
     /// <summary>
     /// The silence after which the feeder is replaced. It allows for slow writes, or nodes would depose each other forever.
@@ -57,8 +53,7 @@ internal sealed class FeederElection(FeederContext context) : FeederRoutine(cont
             return [WaitAsPrimary(IdleMilliseconds)];
         }
 
-        var isUrgent = failed is StoreCall || Context.Mode != ClusterMode.Primary;
-        return [new Pause(isUrgent ? HeartbeatMilliseconds : RecheckMilliseconds, HasChanged)];
+        return [new Pause(HeartbeatMilliseconds, HasChanged)];
 
         bool HasChanged() => sequence == 0 && State.IsReplica;
     }
@@ -66,7 +61,8 @@ internal sealed class FeederElection(FeederContext context) : FeederRoutine(cont
     private IEnumerable<FeederCall> SendHeartbeat(Tenure tenure)
     {
         var report = tenure.CreateReport();
-        yield return new StoreCall(new ReportProgress(tenure.Probe?.Urls ?? State.Source, report) { Epoch = tenure.Epoch });
+        var urls = tenure.Probe is { } probe ? EtcdMembers.Follow(probe.Urls, tenure.Members) ?? probe.Urls : State.Source;
+        yield return new StoreCall(new ReportProgress(urls, report) { Epoch = tenure.Epoch });
         Problem = null;
         yield return new Pause(HeartbeatMilliseconds, () => Context.Tenure != tenure || HasNews());
 
@@ -88,26 +84,18 @@ internal sealed class FeederElection(FeederContext context) : FeederRoutine(cont
 
     private IEnumerable<FeederCall> CheckSetting()
     {
-        if (Context.Options.Source.Length == 0 || !State.IsInitial || NamesOwnReplica)
+        if (Context.Mode != ClusterMode.Waiting)
         {
             yield return WaitAsPrimary(IdleMilliseconds);
+            yield break;
         }
-        else if (Context.Mode == ClusterMode.Waiting)
-        {
-            var probe = new ProbeSource();
-            yield return probe;
-            Start.OnProbe(probe.Result.Replica);
-            yield return Start.Decision == StartDecision.Copy
-                ? new StoreCall(new StartReplica(Context.Options.Source))
-                : WaitAsPrimary(SourceMonitor.IntervalMilliseconds);
-        }
-        else
-        {
-            var probe = new ProbeSource();
-            yield return probe;
-            NamesOwnReplica = probe.Result.Replica.IsReplica && probe.Result.Replica.SourceId == Context.ClusterId;
-            yield return WaitAsPrimary(RecheckMilliseconds);
-        }
+
+        var probe = new ProbeSource();
+        yield return probe;
+        Start.OnProbe(probe.Result.Replica);
+        yield return Start.Decision == StartDecision.Copy
+            ? new StoreCall(new StartReplica(Context.Options.Source))
+            : WaitAsPrimary(SourceMonitor.IntervalMilliseconds);
     }
 
     private Pause WaitAsPrimary(long milliseconds) => new(milliseconds, () => IsStale || State.IsReplica);
@@ -134,6 +122,12 @@ internal sealed class FeederElection(FeederContext context) : FeederRoutine(cont
             {
                 yield break;
             }
+        }
+
+        // A fence that was requested while there was no feeder may be of any age.
+        if (seen is { Stage: ReplicaStage.Checking, Feeder: "" })
+        {
+            yield return new StoreCall(new RequestUnfence());
         }
 
         var claim = new StoreCall(new ClaimFeeder(Context.Options.Name, seen.Epoch));

@@ -37,6 +37,9 @@ public sealed record FeederOptions(string Name, string Source)
     /// <summary>The intended size of a response from the source.</summary>
     internal long PageBytes => 4L * CommandBytes;
 
+    /// <summary>Up to this many leases, a fence reads every time to live again during its pause.</summary>
+    internal int LeasesPerRound { get; init; } = 256;
+
     /// <summary>A random key for tokens, with which the feeder enables authentication if the source demands a login.</summary>
     internal ReadOnlyMemory<byte> TokenKey { get; init; }
 }

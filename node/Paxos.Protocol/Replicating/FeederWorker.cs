@@ -17,7 +17,11 @@ internal abstract class FeederWorker(FeederContext context, FeederTask task) : F
 
     private protected virtual long RetryMillisecondsMax => 10_000;
 
-    public StoreCall Write(FeederCommand command) => new(command with { Epoch = Tenure.Epoch });
+    public StoreCall Write(FeederCommand command)
+    {
+        Tenure.Leases.Observe((command as ApplyChanges)?.Changes ?? []);
+        return new(command with { Epoch = Tenure.Epoch });
+    }
 
     public StoreCall Stop(ReplicaCondition condition, long revision) => Write(new StopReplication(new(condition, revision)));
 
@@ -76,7 +80,7 @@ internal abstract class FeederWorker(FeederContext context, FeederTask task) : F
     // anyway, and a stopped replica ignores the command, so its client nodes refuse callers by the report.
     private bool NeedsLock(ReplicaProblem problem) => problem.NeedsLogin && task is FeederTask.Monitor or FeederTask.Switchover
         && State is { Fault: null } and not { IsCopying: true, Users.At: 0 } && State.Users != LoginLock.Locked
-        && !Context.Options.TokenKey.IsEmpty;
+        && State.Rules.Users == UserOwner.Source && !Context.Options.TokenKey.IsEmpty;
 
     // When the source comes back, the work continues at once.
     private Pause Backoff()

@@ -3,52 +3,16 @@ using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Protocol.Replicating;
 
-/// <summary>Copies what a watch does not report: leases, users, quotas and compactions.</summary>
+/// <summary>Copies what a watch does not report, except for leases: users, quotas, compactions and members.</summary>
 internal sealed class MetadataCopy(FeederContext context, FeederWorker worker)
 {
     private const long DayMilliseconds = 86_400_000;
     private const long CheapCheckMilliseconds = 350;
-    private const int LeaseBytes = 64;
 
     /// <summary>Whether the users can be checked often. At etcd 3.4 a check reads every user and role.</summary>
     public bool IsVersionCheap { get; private set; }
 
     private Tenure Tenure => worker.Tenure;
-
-    /// <param name="isFinal">Whether the source is fenced. Every time to live is read again then, because ids can be reused.</param>
-    public IEnumerable<FeederCall> CopyLeases(bool isFinal)
-    {
-        var own = new SortedDictionary<long, long>();
-        for (long? from = long.MinValue; from is not null;)
-        {
-            var page = new StoreCall(new ReadLeaseGrants(from.Value));
-            yield return page;
-            foreach (var lease in page.Result.Leases)
-            {
-                own[lease.Id] = lease.Seconds;
-            }
-
-            from = page.Result.Leases.Count == ReadLeaseGrants.CountMax ? page.Result.Leases[^1].Id : null;
-        }
-
-        var read = new ReadSourceLeases(own.Where(lease => !isFinal && lease.Value > 0).Select(lease => lease.Key).ToHashSet());
-        yield return read;
-        var changes = new List<LeaseGrant>();
-        foreach (var lease in read.Result)
-        {
-            own.Remove(lease.Id, out var seconds);
-            if (lease.Seconds > 0 && Math.Max(lease.Seconds, StoreLimits.LeaseSecondsMin) != seconds)
-            {
-                changes.Add(lease);
-            }
-        }
-
-        changes.AddRange(own.Keys.Select(id => new LeaseGrant(id, Seconds: 0)));
-        foreach (var part in Entries.Split(changes, _ => LeaseBytes, context.Options.CommandBytes))
-        {
-            yield return worker.Write(new CopyLeases(part, isFinal));
-        }
-    }
 
     /// <param name="needsPasswords">Whether to copy even an unchanged version, if that may hide a changed password.</param>
     public IEnumerable<FeederCall> CopyUsers(bool needsPasswords)
@@ -121,6 +85,16 @@ internal sealed class MetadataCopy(FeederContext context, FeederWorker worker)
         if (oldest.Found > own && oldest.Found <= revision)
         {
             yield return worker.Write(new CopyCompaction(oldest.Found));
+        }
+    }
+
+    public IEnumerable<FeederCall> ReadMembers()
+    {
+        if (Tenure.Report.Kind == SourceKind.Etcd)
+        {
+            var list = new ReadSourceMembers();
+            yield return list;
+            Tenure.Members = list.Members;
         }
     }
 

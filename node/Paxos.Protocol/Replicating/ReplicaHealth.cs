@@ -29,6 +29,8 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
         return condition switch
         {
             _ when start == StartDecision.WaitForPromotion => [ReplicaAdvice.PromoteSource, ReplicaAdvice.Restore],
+            ReplicaCondition.SourceUnreachable when mode == ClusterMode.Switching =>
+                [ReplicaAdvice.ReachSource, ReplicaAdvice.UndoFence, .. ifLost],
             ReplicaCondition.SourceUnreachable => [ReplicaAdvice.ReachSource, .. ifLost],
             ReplicaCondition.SourceReplaced => [ReplicaAdvice.ReachSource, .. ifLost, ReplicaAdvice.Reinitialize],
             ReplicaCondition.SourceIsSelf => [ReplicaAdvice.ReachSource],
@@ -37,6 +39,7 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
                 [ReplicaAdvice.Resynchronize, ReplicaAdvice.Reinitialize, ReplicaAdvice.ForcePromote],
             ReplicaCondition.SourceCompacted or ReplicaCondition.SourceRestored or ReplicaCondition.Diverged
                 when mode != ClusterMode.Copying => [ReplicaAdvice.Reinitialize, ReplicaAdvice.ForcePromote],
+            ReplicaCondition.Superseded => [ReplicaAdvice.Reinitialize, ReplicaAdvice.ForcePromote],
             ReplicaCondition.Fenced => [ReplicaAdvice.Promote, ReplicaAdvice.UndoFence],
             _ => [],
         };
@@ -63,14 +66,23 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
             : state.Report.Problem;
         var health = state switch
         {
+            { Mode: ClusterMode.Superseded } => OfSuperseded(context),
             { MayResynchronize: true, Fault: { } fault } => new(fault.Condition, ResyncRules.Describe(context)),
             { Fault: { } fault } => Of(fault, context.Revision),
             _ when election.Problem is { } own => Of(own, state.Mode),
-            { Stage: not ReplicaStage.Fenced } when problem is not null => Of(problem, state.Mode),
+            _ when FenceHealth.Of(context, problem, lag) is { } fence => fence,
+            _ when problem is not null => Of(problem, state.Mode),
             _ => OfStage(context.Known!, lag),
         };
         return health with { LagMilliseconds = lag };
     }
+
+    internal static string DescribeTime(long milliseconds) => milliseconds switch
+    {
+        < 10_000 when milliseconds % 1_000 >= 100 => $"{milliseconds / 1_000}.{milliseconds % 1_000 / 100} s",
+        < 600_000 => $"{milliseconds / 1_000} s",
+        _ => $"{milliseconds / 60_000} min",
+    };
 
     internal static string DescribeLowRevision(long revision, long needed) =>
         $"a new copy needs the source at revision {needed} or later, because a store's revision never decreases, and it is at {revision}: "
@@ -79,7 +91,7 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
     private static ReplicaHealth OfPrimary(FeederContext context, FeederElection election)
     {
         var source = context.Options.Source;
-        if (source.Length == 0 || !context.State.IsInitial || election.NamesOwnReplica)
+        if (source.Length == 0 || !context.State.IsInitial || context.NamesOwnReplica)
         {
             return new(ReplicaCondition.Primary, "the cluster is not a replica, and accepts writes");
         }
@@ -97,6 +109,12 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
             ? OfWaiting(election.Start, source)
             : Of(election.Problem ?? new(ReplicaCondition.NoFeeder, "the node has not read the store yet"), ClusterMode.Waiting);
     }
+
+    private static ReplicaHealth OfSuperseded(FeederContext context) => new(
+        ReplicaCondition.Superseded,
+        $"{context.State.Source} was promoted in this cluster's absence, so this one has stopped at revision {context.Revision}. Salvage "
+        + "its last writes by serializable reads, and run 'paxosctl replica reinit' to make it a standby. If its data is the better, stop "
+        + "the other cluster, and run 'paxosctl replica promote --force'");
 
     private static ReplicaHealth OfWaiting(ReplicaStart start, string source) => start switch
     {
@@ -156,16 +174,6 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
             ReplicaCondition.Copying, $"copying the users, leases and history of {it.Source}: at revision {known.Revision}"),
         { Stage: ReplicaStage.Checking } it => new(
             ReplicaCondition.Checking, $"checking before the fence: {it.Report.ComparingKeys} of {known.Keys} keys are compared"),
-        { Stage: ReplicaStage.Fencing } => new(ReplicaCondition.Fencing, "fencing the source, and copying its last changes"),
-        { Stage: ReplicaStage.Fenced } it => new(
-            ReplicaCondition.Fenced,
-            $"the source is fenced, and both are equal at revision {known.Revision}. Neither accepts writes: "
-            + (it.Report.Kind == SourceKind.Etcd ? "stop etcd and " : "")
-            + "run 'paxosctl replica promote', or 'paxosctl replica fence --undo'"),
-        { Stage: ReplicaStage.Unfencing } => new(ReplicaCondition.Unfencing, "lifting the fence"),
-        { Report.AwaitsPromotion: true } it => new(
-            ReplicaCondition.AwaitingPromotion,
-            $"this cluster is fenced by {it.Source}: run 'paxosctl replica promote' or 'paxosctl replica fence --undo' there"),
         _ when lag > LagMillisecondsMax => new(
             ReplicaCondition.Lagging, $"the replica is {lag / 1_000} s behind its source: check the network, and the load of both"),
         var it => new(ReplicaCondition.Streaming, $"replicating {it.Source}"),

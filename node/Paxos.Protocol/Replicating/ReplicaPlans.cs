@@ -10,16 +10,25 @@ public sealed record ReplicaPlan(ReplicaOperation? Command, string Blocker = "")
 {
     /// <summary>Whether the request is refused.</summary>
     public bool IsRefused => Command is null && Blocker.Length > 0;
+
+    /// <summary>Whether the fence must be undone before the refusal, because the feeder may never see what this node has seen.</summary>
+    internal bool EndsFence => IsRefused && Blocker == ReplicaPlans.FenceIsGone;
+
+    /// <summary>For a failover: the second command, by which the old primary will learn that it is superseded.</summary>
+    internal ReplicaOperation? Supersession { get; init; }
 }
 
-/// <summary>Decides on fences, promotions and new copies. The store checks each command again against its state.</summary>
-public static class ReplicaPlans
+/// <summary>Decides on fences and new copies. The store checks each command again against its state.</summary>
+public static partial class ReplicaPlans
 {
     /// <summary>What a forced promotion adds to the revision, so that none that the source has used is used again.</summary>
     public const long Bump = 1_000_000_000;
 
+    internal const string FenceIsGone = "the fence was lifted at the source: wait until the replica is Streaming, and switch again";
+
+    internal static readonly ReplicaPlan NotReplica = new(null, "this cluster is not a replica: run the command at the replica");
+
     private static readonly ReplicaPlan Done = new(Command: null);
-    private static readonly ReplicaPlan NotReplica = new(null, "this cluster is not a replica: run the command at the replica");
 
     /// <summary>Plans a fence.</summary>
     /// <param name="source">A fresh probe; null to rely on the feeder's report.</param>
@@ -49,38 +58,6 @@ public static class ReplicaPlans
     /// <summary>Whether a promotion must first ask if the source's members still respond.</summary>
     public static bool NeedsStoppedSource(ReplicaState state) => state is { Stage: ReplicaStage.Fenced, Report.Kind: SourceKind.Etcd };
 
-    /// <summary>Plans a promotion.</summary>
-    /// <param name="respondingMembers">The URLs at which etcd still responds.</param>
-    public static ReplicaPlan Promote(ReplicaResult known, IReadOnlyList<string> respondingMembers, bool isForced)
-    {
-        var state = known.State;
-        if (!state.IsReplica)
-        {
-            return state.SourceId == 0 ? NotReplica : Done;
-        }
-
-        if (!state.Rules.IsRestorable)
-        {
-            return new(null, "the copy is incomplete, so not even --force promotes it: wait for it, or restore from a backup");
-        }
-
-        var blocker = state switch
-        {
-            { Fault: not null } => "the replication has stopped: see 'paxosctl replica status'",
-            { Stage: not ReplicaStage.Fenced } =>
-                "the source is not fenced, and may have newer writes: run 'paxosctl replica fence' first, or use --force if it is lost",
-            _ when respondingMembers.Count > 0 =>
-                $"etcd still responds at {string.Join(',', respondingMembers)}, and would keep renewing leases: stop all of its members",
-            _ => "",
-        };
-        if (blocker.Length == 0)
-        {
-            return new(new PromoteReplica(state.Term));
-        }
-
-        return new(isForced ? new ForcePromotion(Math.Max(known.Revision, state.Report.SourceRevision) + Bump) : null, blocker);
-    }
-
     /// <summary>Plans a new copy. It discards the replica's data, so the source must be there.</summary>
     /// <param name="probe">A completed probe of whichever cluster is at the source's address now.</param>
     public static ReplicaPlan Reinitialize(ReplicaResult known, ProbeSource probe) => known.State switch
@@ -92,5 +69,19 @@ public static class ReplicaPlans
         _ when known.Revision > KeyValueStore.FirstRevision && probe.Result.Revision < known.Revision + 2 =>
             new(null, ReplicaHealth.DescribeLowRevision(probe.Result.Revision, known.Revision + 2)),
         var state => new(new ReinitializeReplica(state.Term)),
+    };
+
+    /// <summary>Plans a fence or a switchover. A complete fence is confirmed only by the source (rule Y8 in protocol.md).</summary>
+    /// <param name="probe">A probe that has just ended.</param>
+    internal static ReplicaPlan Fence(ReplicaResult known, ReplicaHealth health, ProbeSource probe, FenceOrder order) => known.State switch
+    {
+        { IsReplica: false, SourceId: not 0 } when order.Promotes => Done,
+        { Stage: ReplicaStage.Checking } or { HoldsFence: true } when FenceOrder.Of(known.State).Promotes != order.Promotes => new(
+            null, $"a {(order.Promotes ? "fence" : "switchover")} is in progress: complete it, or run 'paxosctl replica fence --undo'"),
+        { Stage: ReplicaStage.Fenced } when order.Promotes => Done,
+        { Stage: ReplicaStage.Fenced } when probe.Failure is { } failure => new(
+            null, $"the source cannot be asked whether it is still fenced ({failure.Detail}): make it reachable, and repeat the command"),
+        { Stage: ReplicaStage.Fenced } when !SourceFence.IsComplete(probe.Result, probe.Target.OwnId, known) => new(null, FenceIsGone),
+        _ => Fence(known, health, probe.Failure is null ? probe.Result : null, probe.Target.OwnId, order.Encode()),
     };
 }

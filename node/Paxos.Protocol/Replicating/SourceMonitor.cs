@@ -17,6 +17,7 @@ internal sealed class SourceMonitor(FeederContext context) : FeederWorker(contex
     private protected override IEnumerable<FeederCall> Work()
     {
         var before = Context.Known!;
+        var wasFenced = State.Stage == ReplicaStage.Fenced || Tenure.Fence.SeenTerm == State.Term;
         var startedAt = Context.Now;
         var probe = new ProbeSource();
         yield return probe;
@@ -26,6 +27,12 @@ internal sealed class SourceMonitor(FeederContext context) : FeederWorker(contex
         {
             Tenure.Probe = null;
             yield return Stop(ReplicaCondition.SourceRestored, before.Revision);
+        }
+
+        // This comes before the sample, whose age therefore is also that of the fence.
+        if (wasFenced && State.HoldsFence && before.State.Term == State.Term && ReviewFence(before, source) is { } undo)
+        {
+            yield return undo;
         }
 
         ClearProblem();
@@ -40,7 +47,7 @@ internal sealed class SourceMonitor(FeederContext context) : FeederWorker(contex
             IsCutOff = false,
         };
         Tenure.ReviewInheritedProblem();
-        if (!awaitsPromotion && CorrectFence(before.State, source) is { } correction)
+        if (!awaitsPromotion && LiftAbandoned(source) is { } correction)
         {
             yield return correction;
         }
@@ -72,15 +79,19 @@ internal sealed class SourceMonitor(FeederContext context) : FeederWorker(contex
         previous = (report, startedAt);
     }
 
-    private FeederCall? CorrectFence(ReplicaState before, SourceProbe source)
+    private StoreCall? ReviewFence(ReplicaResult before, SourceProbe source)
     {
-        var terms = SourceFence.FindTerms(source, Context.ClusterId).ToList();
-        if (before.Stage == ReplicaStage.Fenced && State.HoldsFence && before.Term == State.Term && !terms.Contains(State.Term))
-        {
-            return MoveTo(ReplicaStage.Unfencing, "it was lifted at the source");
-        }
+        var stands = before.State.Stage == ReplicaStage.Fenced
+            ? SourceFence.IsComplete(source, Context.ClusterId, before)
+            : SourceFence.Holds(source, Context.ClusterId, State);
+        Tenure.Fence.SeenTerm = stands ? State.Term : 0;
+        return stands ? null : MoveTo(ReplicaStage.Unfencing, SourceFence.Broken);
+    }
 
-        // A delayed request can fence the source after its term was abandoned.
+    // A delayed request can fence the source after its term was abandoned.
+    private SourceCall? LiftAbandoned(SourceProbe source)
+    {
+        var terms = SourceFence.FindTerms(source, Context.ClusterId, State).ToList();
         var abandoned = terms.Find(term => term < State.Term || (term == State.Term && !State.HoldsFence));
         return abandoned > State.DemotedTerm ? SourceFence.Lift(source.Kind, Context.ClusterId, abandoned) : null;
     }

@@ -17,11 +17,20 @@ internal sealed class Tenure
     {
         this.context = context;
         Epoch = context.State.Epoch;
+        Fence = new FenceProgress(context, this);
+        Leases = new LeaseCopy(context);
         Report = context.State.Report with { IsCutOff = false };
         currentAt = context.Now.Plus(Report.CurrentAt == 0 ? 0 : -Math.Max(Report.LagMilliseconds, context.Date - Report.CurrentAt));
     }
 
     public long Epoch { get; }
+
+    public FenceProgress Fence { get; }
+
+    public LeaseCopy Leases { get; }
+
+    /// <summary>The members of an etcd, as last listed.</summary>
+    public IReadOnlyList<SourceMember> Members { get; set; } = [];
 
     /// <summary>The next report, except for what <see cref="CreateReport"/> computes.</summary>
     public FeederReport Report { get; set; }
@@ -51,7 +60,8 @@ internal sealed class Tenure
     public bool MayFollow => IsInContact && (CheckedBreaks == Breaks || context.State.Stage == ReplicaStage.Copying);
 
     /// <summary>Whether the source responds, and is to be followed if its history continues the replica's.</summary>
-    public bool IsInContact => Probe is not null && !Report.AwaitsPromotion && context.State.Fault is null;
+    public bool IsInContact =>
+        Probe is not null && !Report.AwaitsPromotion && context.State is { Fault: null, Mode: not ClusterMode.Superseded };
 
     /// <summary>Drops the inherited problem after a successful probe, unless a routine that copies may still run into it.</summary>
     public void ReviewInheritedProblem()
@@ -83,8 +93,6 @@ internal sealed class Tenure
             currentAt = unreached.Dequeue().At;
         }
 
-        // A fenced source does not change, even if it is stopped.
-        currentAt = context.State.Stage == ReplicaStage.Fenced ? context.Now : currentAt;
         var age = context.Now.Since(currentAt);
 
         // The time between two probes is not lag.
@@ -104,6 +112,7 @@ internal enum FeederTask
     Monitor,
     Changes,
     Switchover,
+    Keeper,
     Resync,
     Comparison,
 }

@@ -20,6 +20,9 @@ internal enum ClusterMode
 
     /// <summary>The cluster accepts writes.</summary>
     Primary,
+
+    /// <summary>A former primary that has seen its standby promoted in its absence. It keeps its data for salvage.</summary>
+    Superseded,
 }
 
 /// <summary>Whose users may use a cluster's client ports.</summary>

@@ -15,6 +15,7 @@ internal readonly record struct ModeRules(bool AcceptsWrites, bool ServesReads, 
         ClusterMode.Standby => new(AcceptsWrites: false, ServesReads: true, UserOwner.Source, IsRestorable: true),
         ClusterMode.Switching => new(AcceptsWrites: false, ServesReads: true, UserOwner.Source, IsRestorable: true),
         ClusterMode.Primary => new(AcceptsWrites: true, ServesReads: true, UserOwner.Cluster, IsRestorable: true),
+        ClusterMode.Superseded => new(AcceptsWrites: false, ServesReads: true, UserOwner.Cluster, IsRestorable: true),
     };
 
     /// <summary>The mode of a store that has started.</summary>
@@ -22,6 +23,7 @@ internal readonly record struct ModeRules(bool AcceptsWrites, bool ServesReads, 
     {
         ReplicaStage.Primary => ClusterMode.Primary,
         ReplicaStage.Copying or ReplicaStage.Replaying => ClusterMode.Copying,
+        ReplicaStage.Streaming or ReplicaStage.Checking when FailoverTerm.Is(state.DemotedTerm) => ClusterMode.Superseded,
         ReplicaStage.Streaming => state.Report.AwaitsPromotion ? ClusterMode.Switching : ClusterMode.Standby,
         ReplicaStage.Checking or ReplicaStage.Fencing or ReplicaStage.Fenced or ReplicaStage.Unfencing => ClusterMode.Switching,
     };

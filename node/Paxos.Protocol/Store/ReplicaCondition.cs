@@ -62,4 +62,7 @@ public enum ReplicaCondition
 
     /// <summary>A source is configured, but the store had data of its own, and accepts writes.</summary>
     Ignored = 19,
+
+    /// <summary>This cluster's standby was promoted in its absence, so it has stopped accepting writes.</summary>
+    Superseded = 20,
 }

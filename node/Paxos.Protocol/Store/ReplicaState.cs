@@ -39,7 +39,7 @@ public sealed record ReplicaState
     /// <summary>The term of the last fence that made this cluster a replica; 0 if none has.</summary>
     public long DemotedTerm { get; init; }
 
-    /// <summary>This cluster's client URLs, which a fence passes to the source.</summary>
+    /// <summary>This cluster's client URLs, which a fence passes to the source. An item with <c>#</c> has its options.</summary>
     public string OwnUrls { get; init; } = "";
 
     /// <summary>Why the last fence was abandoned; empty if it was not.</summary>
@@ -179,7 +179,7 @@ public sealed record FeederReport
     /// <summary>Why the source cannot be fenced; empty if it can.</summary>
     public string FenceObstacle { get; init; } = "";
 
-    /// <summary>The client URLs of etcd's members at the last fence, separated by commas.</summary>
+    /// <summary>The client URLs of etcd's members at the last fence, separated by commas. An item with <c>#</c> has its deadline.</summary>
     public string Members { get; init; } = "";
 
     /// <summary>How long the feeder's last command took, so that a slow cluster does not take it for dead.</summary>

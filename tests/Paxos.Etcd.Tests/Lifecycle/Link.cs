@@ -7,16 +7,20 @@ namespace Paxos.Etcd.Tests.Lifecycle;
 internal sealed class Link : IDisposable
 {
     private readonly IReadOnlyList<int> targets;
+    private readonly TimeSpan roundTrip;
     private readonly List<DelayingProxy> proxies = [];
 
-    public Link(IReadOnlyList<int> targets, bool isCut)
+    public Link(IReadOnlyList<int> targets, bool isCut, TimeSpan roundTrip = default)
     {
+        this.roundTrip = roundTrip;
         this.targets = targets;
         Ports = [.. targets.Select(_ => FreePorts.Take())];
         SetCut(isCut);
     }
 
     public IReadOnlyList<int> Ports { get; }
+
+    public string Urls => string.Join(',', Ports.Select(port => $"http://127.0.0.1:{port}"));
 
     public string TlsUrls => string.Join(',', Ports.Select(port => $"https://127.0.0.1:{port}"));
 
@@ -35,6 +39,6 @@ internal sealed class Link : IDisposable
 
     public void Dispose() => SetCut(isCut: true);
 
-    private static DelayingProxy Open(int port, int target) =>
-        new(new(IPAddress.Loopback, port), new(IPAddress.Loopback, target), _ => () => TimeSpan.Zero);
+    private DelayingProxy Open(int port, int target) =>
+        new(new(IPAddress.Loopback, port), new(IPAddress.Loopback, target), _ => () => roundTrip);
 }

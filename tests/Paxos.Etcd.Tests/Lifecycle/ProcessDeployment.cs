@@ -118,6 +118,7 @@ internal sealed class ProcessDeployment : IDeployment, IAsyncDisposable
         OwnerCommand.Compact => ReadHeader(site) is { } header ? Change(site, $"compact {header["revision"]}") : Outcome.Refused,
         OwnerCommand.BackUp => Change(site, "backup now"),
         OwnerCommand.DisarmAlarms => Change(site, "alarm disarm"),
+        OwnerCommand.Switchover => ChangeReplica(site, $"switchover{FindWayBack(site)}"),
         OwnerCommand.Fence => ChangeReplica(site, $"fence --wait 1ms{FindWayBack(site)}"),
         OwnerCommand.UndoFence => ChangeReplica(site, "fence --undo --wait 1ms"),
         OwnerCommand.Promote => ChangeReplica(site, "promote"),

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using Paxos.Cli.Tls;
 using Paxos.Etcd.Tests.Servers;
+using Paxos.Node.Protos.Etcd;
 using Paxos.Processes;
 
 namespace Paxos.Etcd.Tests.Replicas;
@@ -35,20 +36,29 @@ internal sealed class EtcdSite : Site
     public string[] Program { get; init; } =
         [Environment.GetEnvironmentVariable("PAXOS_SOURCE_ETCD") is { Length: > 0 } named ? named : EtcdPrograms.Server];
 
+    /// <summary>The process ids, separated by spaces.</summary>
+    public string ProcessIds => string.Join(' ', running.Values.Select(process => process.Id));
+
     /// <summary>Starts the members that do not run, and waits until all serve.</summary>
     public async Task StartAsync(params string[] flags)
     {
-        Directory.CreateDirectory(DataFolder);
-        foreach (var member in Enumerable.Range(0, Ports.Count).Except(running.Keys).ToArray())
-        {
-            var process = NodeRun.Start(new(Program[0], [.. Program[1..], .. FlagsOf(member), .. flags]) { RedirectStandardError = true });
-            process.ErrorDataReceived += (_, line) => log.Enqueue($"m{member}: {line.Data}");
-            process.BeginErrorReadLine();
-            running.Add(member, process);
-        }
-
+        Launch(flags);
         await UntilSucceedsAsync("endpoint status");
         await UntilSucceedsAsync("alarm list");
+    }
+
+    /// <summary>Starts this site's only member as a learner of another site with one member.</summary>
+    public async Task JoinAsLearnerAsync(EtcdSite voter)
+    {
+        using var channel = voter.OpenChannel();
+        await new Cluster.ClusterClient(channel).MemberAddAsync(new() { PeerURLs = { PeerUrlOf(0) }, IsLearner = true });
+        await StartLearnerAsync(voter);
+    }
+
+    public async Task StartLearnerAsync(EtcdSite voter)
+    {
+        Launch("--name=learner", "--initial-cluster-state=existing", $"--initial-cluster=m0={voter.PeerUrlOf(0)},learner={PeerUrlOf(0)}");
+        await UntilSucceedsAsync("endpoint status");
     }
 
     /// <summary>Kills these members, or all.</summary>
@@ -69,6 +79,18 @@ internal sealed class EtcdSite : Site
     {
         await KillAsync();
         Directory.Delete(Folder, recursive: true);
+    }
+
+    private void Launch(params string[] flags)
+    {
+        Directory.CreateDirectory(DataFolder);
+        foreach (var member in Enumerable.Range(0, Ports.Count).Except(running.Keys).ToArray())
+        {
+            var process = NodeRun.Start(new(Program[0], [.. Program[1..], .. FlagsOf(member), .. flags]) { RedirectStandardError = true });
+            process.ErrorDataReceived += (_, line) => log.Enqueue($"m{member}: {line.Data}");
+            process.BeginErrorReadLine();
+            running.Add(member, process);
+        }
     }
 
     private string PeerUrlOf(int member) => $"http://127.0.0.1:{peerPorts[member]}";

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Grpc.Net.Client;
 using Paxos.Etcd.Tests.Transcripts;
 using Paxos.Processes;
 
@@ -23,6 +24,10 @@ internal abstract class Site : IAsyncDisposable
     public abstract Task<string> EvidenceAsync();
 
     public abstract ValueTask DisposeAsync();
+
+    /// <summary>To one member, without TLS.</summary>
+    public GrpcChannel OpenChannel(int? port = null) => GrpcChannel.ForAddress(
+        UrlOf(port ?? Ports[0]), new() { HttpHandler = new SocketsHttpHandler { UseProxy = false }, DisposeHttpClient = true });
 
     public Task<Outcome> TryAsync(string line, string input = "", int? port = null)
     {

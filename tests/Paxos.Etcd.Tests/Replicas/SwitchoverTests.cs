@@ -65,8 +65,29 @@ public sealed class SwitchoverTests
         await west.AssertEqualsAsync(east);
     }
 
-    [LongFact]
-    public async Task After_a_disaster_only_force_promotes_and_the_old_source_follows_once_it_is_emptied()
+    [Fact]
+    public async Task A_source_without_a_way_back_is_fenced_only_on_request()
+    {
+        await using var east = new PaxosSite();
+        await using var west = new PaxosSite();
+        await east.StartAsync();
+        await east.RunAsync("put a 1");
+        await west.ReplicateAsync(east);
+        var nowhere = $"--client-urls http://127.0.0.1:{FreePorts.Take()}";
+
+        await west.AssertRefusesAsync($"replica fence --yes {nowhere}", "cannot call this cluster");
+        await west.AssertRefusesAsync($"replica switchover --yes {nowhere}", "cannot call this cluster");
+        await west.AssertRefusesAsync("replica switchover --yes --timeout 2h", "from 1s to 1h");
+        Assert.Matches("will pause for about(?s:.*)has no replica-of", await west.RunAsync("replica switchover"));
+        await east.RunAsync("put a 2");
+        await west.RunAsync($"replica switchover --yes --allow-unreachable {nowhere}", "replica switchover --yes", "put b 1");
+
+        Assert.Equal("2", await west.GetAsync("a"));
+        await east.AssertRefusesAsync("put a 3", "read-only replica");
+    }
+
+    [Fact]
+    public async Task After_a_disaster_only_force_promotes_and_the_old_source_is_superseded()
     {
         await using var east = new PaxosSite();
         await using var west = new PaxosSite();
@@ -87,9 +108,12 @@ public sealed class SwitchoverTests
         await west.AssertRefusesAsync("watch colour --rev 4", "compacted");
         east.SetSource(west);
         await east.StartAsync();
-        await east.UntilStateAsync("Ignored");
-        await east.Cluster.Nodes[0].StartBlankAsync();
-        await east.UntilStateAsync("Streaming");
+        await east.UntilStateAsync("Superseded");
+        await east.AssertRefusesAsync("put colour red", "read-only replica");
+        await east.AssertRefusesAsync("get colour --timeout 2s", "serializable");
+        await east.AssertRefusesAsync("watch colour", "superseded");
+        Assert.Equal("lost", await east.GetAsync("colour --consistency s"));
+        await east.RunAsync("replica reinit --yes");
         await SwitchAsync(west, east, turn: 1);
     }
 
@@ -98,7 +122,8 @@ public sealed class SwitchoverTests
         var lease = await source.GrantAsync(600);
         var revision = await source.RevisionAsync();
 
-        await replica.RunAsync("replica status --wait 50s", "replica fence --yes", "replica promote --yes");
+        await replica.RunAsync("replica status --wait 50s");
+        await (turn == 1 ? replica.RunAsync("replica fence --yes", "replica promote --yes") : replica.RunAsync("replica switchover --yes"));
 
         await replica.RunAsync($"put turn {turn} --lease {lease}");
         Assert.Equal(revision + 1, await replica.RevisionAsync());

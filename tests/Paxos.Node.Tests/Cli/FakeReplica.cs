@@ -21,6 +21,8 @@ public sealed class FakeReplica : Replica.ReplicaBase
 
     public override Task<ReplicaInfo> Fence(FenceRequest request, ServerCallContext context) => ChangeAsync(request);
 
+    public override Task<ReplicaInfo> Switchover(FenceRequest request, ServerCallContext context) => ChangeAsync(request);
+
     public override Task<ReplicaInfo> Promote(PromoteRequest request, ServerCallContext context) => ChangeAsync(request);
 
     public override Task<ReplicaInfo> Reinitialize(ReinitializeRequest request, ServerCallContext context) => ChangeAsync(request);

@@ -10,6 +10,12 @@ public sealed class ReplicaCommandTests : IAsyncLifetime
 
     private FakeClientNode node = null!;
 
+    private static ReplicaInfo Rehearsed => new(At(Stage.Streaming))
+    {
+        Rehearsal = new() { PauseMilliseconds = 1_340, TimeoutMilliseconds = 30_000, ShortestLeaseSeconds = 15 },
+        EtcdMembers = { "https://east:2379" },
+    };
+
     private FakeReplica Cluster => node.Store.Replica;
 
     public async Task InitializeAsync() => node = await FakeClientNode.StartAsync();
@@ -23,9 +29,12 @@ public sealed class ReplicaCommandTests : IAsyncLifetime
         var forced = At(Stage.Streaming, it => it.PromotedRevision = 1_000_000_040);
         (string Line, object[] Responses)[] runs =
         [
-            ("status", [At(Stage.Streaming)]),
+            ("status", [At(Stage.Streaming), Rehearsed]),
+            ("status", [At(Stage.Streaming), new Status(StatusCode.FailedPrecondition, "a member is silent")]),
             ("status -w json", [At(Stage.Streaming)]),
             ("status --wait 1m", [At(Stage.Copying), At(Stage.Fenced)]),
+            ("switchover --timeout 30s", [Rehearsed]),
+            ("switchover --yes --timeout 1m", [Rehearsed, Rehearsed, At(Stage.Checking), At(Stage.Fenced), At(Stage.Primary)]),
             ("fence", [At(Stage.Streaming)]),
             ("fence --client-urls https://west:6001/", [ours]),
             ("fence --yes", [At(Stage.Checking), At(Stage.Fencing), At(Stage.Fenced)]),
@@ -34,7 +43,9 @@ public sealed class ReplicaCommandTests : IAsyncLifetime
             ("promote", [At(Stage.Fenced, it => it.PromotedRevision = 40)]),
             ("promote --yes", [At(Stage.Fenced), At(Stage.Primary)]),
             ("promote --yes", [At(Stage.Primary)]),
-            ("promote --force", [forced]),
+            ("promote --force --detach", [forced]),
+            ("promote --force --yes", [ours, new ReplicaInfo(ours) { Supersedes = true }, At(Stage.Primary)]),
+            ("promote --source-revision 40", [At(Stage.Fenced, it => (it.LagMilliseconds, it.PromotedRevision) = (400_000, 40))]),
             ("promote --force --yes", [At(Stage.Fenced), At(Stage.Fenced), At(Stage.Primary)]),
             ("reinit", [At(Stage.Streaming)]),
             ("reinit --yes", [At(Stage.Copying), At(Stage.Streaming)]),
@@ -134,6 +145,8 @@ public sealed class ReplicaCommandTests : IAsyncLifetime
 
     [Theory]
     [InlineData("status", 1, "is an etcd, or a node older than 0.6.0")]
+    [InlineData("promote --detach --yes", 2, "Add --force")]
+    [InlineData("promote --source-revision 0 --yes", 2, "It is '0'")]
     [InlineData("fence --yes --client-urls west:6001", 2, "One is 'west:6001'")]
     [InlineData("fence --yes --client-urls https://west", 2, "One is 'https://west'")]
     [InlineData("fence --yes --undo --client-urls http://west:1", 2, "cannot be used with --undo")]
@@ -172,6 +185,7 @@ public sealed class ReplicaCommandTests : IAsyncLifetime
             LagMilliseconds = 12,
             ComparedUnixMilliseconds = 1_700_000_000_000,
             ComparedRevision = 30,
+            CurrentUnixMilliseconds = 1_700_000_060_000,
             Feeder = "client1",
             PromotionBlocker = stage == Stage.Streaming ? "The source is not fenced." : "",
         };

@@ -90,8 +90,8 @@ public sealed class ReplicaTests
     [InlineData(ReplicaStage.Streaming, StoreError.NeedsSourceRevision)]
     [InlineData(ReplicaStage.Fencing, StoreError.NeedsSourceRevision)]
     [InlineData(ReplicaStage.Unfencing, StoreError.NeedsSourceRevision)]
-    [InlineData(ReplicaStage.Fenced, null)]
-    public void A_linearizable_read_needs_the_source_unless_it_is_fenced(ReplicaStage stage, StoreError? error)
+    [InlineData(ReplicaStage.Fenced, StoreError.NeedsSourceRevision)]
+    public void A_linearizable_read_needs_the_source_even_if_it_was_fenced(ReplicaStage stage, StoreError? error)
     {
         MoveTo(stage);
 

@@ -89,9 +89,9 @@ internal sealed class ClientNode
             return Outcome.Refused;
         }
 
-        return plan.Command is null || Call(plan.Command, RequestKind.Write) is ReplicaResult { IsAccepted: true }
-            ? Outcome.Done
-            : Outcome.Unknown;
+        var isDone = (plan.Command is null || Call(plan.Command, RequestKind.Write) is ReplicaResult { IsAccepted: true })
+            && (plan.Supersession is null || Call(plan.Supersession, RequestKind.Write) is ReplicaResult);
+        return isDone ? Outcome.Done : Outcome.Unknown;
 
         OperationResult? Call(Operation operation, RequestKind kind) => isOpenToAnybody
             ? region.Await<OperationResult?>(done => Send(Region.Root, operation, kind, done))
@@ -100,14 +100,20 @@ internal sealed class ClientNode
 
     private ReplicaPlan Plan(OwnerCommand command, ReplicaResult known)
     {
-        var isEtcdUp = ReplicaPlans.NeedsStoppedSource(known.State) && Probe(known.State.SourceId).Failure is null;
+        var sourceId = known.State.SourceId;
         return command switch
         {
-            OwnerCommand.Fence => ReplicaPlans.Fence(known, Feeder.Health, Probe(known.State.SourceId).Result, site.Id, site.Name),
+            OwnerCommand.Fence or OwnerCommand.Switchover =>
+                ReplicaPlans.Fence(known, Feeder.Health, Probe(sourceId), new(site.Name) { Promotes = command == OwnerCommand.Switchover }),
             OwnerCommand.UndoFence => ReplicaPlans.Unfence(known.State),
             OwnerCommand.Reinitialize => ReplicaPlans.Reinitialize(known, Probe(clusterId: 0)),
-            _ => ReplicaPlans.Promote(known, isEtcdUp ? [Sites.Etcd] : [], isForced: command == OwnerCommand.ForcePromotion),
+            _ => PromotionPlans.Promote(known, new(IsForced: command == OwnerCommand.ForcePromotion), ToEvidence(Probe(sourceId))),
         };
+
+        SourceEvidence ToEvidence(ProbeSource probe) => new(
+            probe,
+            ReplicaPlans.NeedsStoppedSource(known.State) && probe.Failure is null ? [Sites.Etcd] : [],
+            Feeder.ObservationAgeMilliseconds);
 
         ProbeSource Probe(ulong clusterId)
         {

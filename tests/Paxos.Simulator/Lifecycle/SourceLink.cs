@@ -59,11 +59,15 @@ internal sealed class SourceLink(Region region, ClusterSite own)
     {
         switch (region.CutOff.Contains(own.Name) ? null : region.Sites.GetValueOrDefault(url))
         {
-            case EtcdSite { IsUp: true } etcd:
+            case EtcdSite etcd when etcd.IsUp || call is CheckMembers:
                 ServeAtEtcd(etcd, call, respond);
                 break;
             case ClusterSite cluster when call.Target.Check(cluster.Id, url) is { } stranger:
                 cluster.Send(Login, new ReadReplicaState(), RequestKind.LinearizableRead, it => respond(FindProblem(url, it) ?? stranger));
+                break;
+            case ClusterSite { IsUp: true } cluster when call is CheckWayBack check:
+                var probe = new ProbeSource { Target = new(check.OwnUrls, own.Id, cluster.Id) };
+                new SourceLink(region, cluster).Send(probe, problem => respond(Set(check, problem?.Detail ?? "")));
                 break;
             case ClusterSite cluster:
                 var (operation, kind) = Translate(call);
@@ -104,8 +108,7 @@ internal sealed class SourceLink(Region region, ClusterSite own)
         nextRevision = (call as OpenSourceWatch)?.From ?? (result as ChangesResult)?.Next ?? nextRevision;
         return (call, result) switch
         {
-            (ProbeSource it, ReplicaResult known) =>
-                Set(it, new(source.Id, known.Revision, SourceKind.Paxos, source.Name) { Replica = known.State }),
+            (ProbeSource it, ReplicaResult known) => Set(it, SourceProbe.Of(source.Id, source.Name, known)),
             (SourceCall<SourcePage> it, _) when SourceReads.ToPage(result) is { } page => Set(it, page),
             (CountSourceKeys it, RangeResult all) => Set(it, all.Count),
             (ReadSourceChanges it, ChangesResult news) =>
@@ -119,7 +122,6 @@ internal sealed class SourceLink(Region region, ClusterSite own)
             (ReadSourceUsers it, AccessResult) when source.NewestStore.Access is var all =>
                 Set(it, new(all.State with { TokenKey = region.DrawTokenKey() }, [.. all.Roles.Values], [.. all.Users.Values])),
             (ReadSourceQuotas it, QuotasResult all) => Set(it, [.. all.Quotas.Select(use => use.Quota)]),
-            (ReadSourceMembers it, ReplicaResult) => Set(it, ""),
             _ => FindProblem(source.Name, result),
         };
     }

@@ -19,6 +19,10 @@ internal sealed class FeederNode(ReplicaWorld world, StoreCluster cluster, Feede
 
     public ReplicaHealth Health => loop!.Feeder.Health;
 
+    public long ObservationAgeMilliseconds => loop!.Feeder.ObservationAgeMilliseconds;
+
+    private ReplicaProblem? Cut => IsCutOff ? new(ReplicaCondition.SourceUnreachable, "no route") : null;
+
     /// <summary>Starts anew, with the loss of all that it knew.</summary>
     public void Restart(long afterMilliseconds, int? entryBytesMax = null)
     {
@@ -27,6 +31,12 @@ internal sealed class FeederNode(ReplicaWorld world, StoreCluster cluster, Feede
         loop = new FeederLoop(world.Agenda, options, clockOffset, () => cluster.Id, Run) { FrozenUntil = loop?.FrozenUntil ?? 0 };
         source = new ModelSource(world);
         loop.Start(afterMilliseconds);
+    }
+
+    public void NameSource(string url)
+    {
+        options = options with { Source = url };
+        Restart(0);
     }
 
     public void Freeze(long milliseconds) => loop!.FrozenUntil = world.Agenda.Now + milliseconds;
@@ -48,7 +58,7 @@ internal sealed class FeederNode(ReplicaWorld world, StoreCluster cluster, Feede
     public ProbeSource Probe(ulong clusterId)
     {
         var probe = new ProbeSource { Target = new(cluster.State.Source, clusterId, cluster.Id) };
-        probe.Failure = source.Serve(probe);
+        probe.Failure = Cut ?? source.Serve(probe);
         return probe;
     }
 
@@ -78,7 +88,14 @@ internal sealed class FeederNode(ReplicaWorld world, StoreCluster cluster, Feede
             return;
         }
 
-        var cut = IsCutOff ? new ReplicaProblem(ReplicaCondition.SourceUnreachable, "no route") : null;
+        if (call is CheckMembers check && IsCutOff)
+        {
+            check.Result = [.. check.Urls.Select(url => new MemberFinding(url, MemberState.Silent))];
+            world.Agenda.After(2_500, () => respond(null));
+            return;
+        }
+
+        var cut = Cut;
         var isWrite = call is SetSourceAlarm or CommandSource;
         world.Call(isWrite, () => cut ?? link.Serve(call), respond);
 

@@ -21,6 +21,12 @@ internal sealed class ModelSource(ReplicaWorld world)
     public ReplicaProblem? Serve(SourceCall call)
     {
         var source = world.At(call.Target.Urls);
+        if (call is CheckMembers check)
+        {
+            var state = source.IsStopped ? MemberState.Stopped : MemberState.Running;
+            return Set(check, [.. check.Urls.Select(url => new MemberFinding(url, url == source.Name ? state : MemberState.Silent))]);
+        }
+
         if (source.IsStopped || (call is ReadSourceChanges && incarnation != source.Incarnation))
         {
             return new(ReplicaCondition.SourceUnreachable, "connection refused");
@@ -34,13 +40,13 @@ internal sealed class ModelSource(ReplicaWorld world)
             SurveySource it => Survey(source, it.Sizes),
             CountSourceKeys it => source.Run(StoreContent.AllKeys(it.Revision)) is RangeResult all ? Set(it, all.Count) : Refused(),
             ReadSourceChanges it => Set(it, TakeChanges(source)),
-            ReadSourceLeases it => Set(it, [.. source.Store.Current().Leases.Select(lease =>
-                new LeaseGrant(lease.Id, source.IsEtcd && it.Known.Contains(lease.Id) ? 0 : lease.TimeToLiveSeconds))]),
+            ReadSourceLeases it => ReadLeases(source, it),
             ReadUsersVersion it => Set(it, (VersionOfUsers(source), !source.HidesPasswords)),
             ReadSourceUsers it when source.Store.Access is var table =>
                 Set(it, new(table.State, [.. table.Roles.Values.Reverse()], [.. table.Users.Values.Reverse()])),
             ReadSourceQuotas it => Set(it, [.. source.Store.Quotas.Select(use => use.Quota)]),
-            ReadSourceMembers it => Set(it, source.Name),
+            ReadSourceMembers it => ListMembers(source, it),
+            CheckWayBack it => Set(it, source.Nodes.TrueForAll(node => node.IsCutOff) ? "no route" : ""),
             _ => Change(source, call),
         };
     }
@@ -53,12 +59,24 @@ internal sealed class ModelSource(ReplicaWorld world)
         return null;
     }
 
-    private static SourceProbe Probe(StoreCluster source) =>
-        new(source.Id, source.Store.Revision, source.IsEtcd ? SourceKind.Etcd : SourceKind.Paxos, source.Name)
-        {
-            Alarms = [.. source.Alarms],
-            Replica = source.State,
-        };
+    private static SourceProbe Probe(StoreCluster source) => source.IsEtcd
+        ? new(source.Id, source.Store.Revision, SourceKind.Etcd, source.Name) { Alarms = [.. source.Alarms], IsFull = source.IsFull }
+        : SourceProbe.Of(source.Id, source.Name, (ReplicaResult)source.Store.Read(Caller.Wrap(Caller.Node, new ReadReplicaState())));
+
+    private static ReplicaProblem? ListMembers(StoreCluster source, ReadSourceMembers list)
+    {
+        list.Members = source.HasSilentMember ? [new(1, [source.Name]), new(2, [])] : [new(1, [source.Name])];
+        return Set(list, source.Name);
+    }
+
+    private static ReplicaProblem? ReadLeases(StoreCluster source, ReadSourceLeases read)
+    {
+        var leases = source.Store.Current().Leases
+            .Select(lease => new LeaseGrant(lease.Id, source.IsEtcd && read.Known.Contains(lease.Id) ? 0 : lease.TimeToLiveSeconds))
+            .ToList();
+        source.LeaseReads[read.Target.OwnId] = source.LeaseReads.GetValueOrDefault(read.Target.OwnId) + leases.Count(it => it.Seconds > 0);
+        return Set(read, leases);
+    }
 
     private static ulong VersionOfUsers(StoreCluster source) => source.HidesPasswords
         ? XxHash3.HashToUInt64(System.Text.Encoding.UTF8.GetBytes(StoreContent.Users(source.Store, withPasswords: false)))

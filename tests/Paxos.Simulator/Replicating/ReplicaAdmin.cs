@@ -6,18 +6,19 @@ namespace Paxos.Simulator.Replicating;
 /// <summary>Runs the commands of <c>paxosctl replica</c> at any node. Each returns its plan, which then takes effect, or is lost.</summary>
 internal sealed class ReplicaAdmin(ReplicaWorld world, ReplicaClients clients)
 {
-    public ReplicaPlan Fence(StoreCluster cluster) => Send(cluster, (node, known) =>
-        ReplicaPlans.Fence(known, node.Health, node.Probe(known.State.SourceId).Result, cluster.Id, cluster.Name));
+    public ReplicaPlan Fence(StoreCluster cluster, FenceOrder? order = null) => Send(cluster, (node, known) =>
+        ReplicaPlans.Fence(known, node.Health, node.Probe(known.State.SourceId), order ?? new(cluster.Name)));
 
     public ReplicaPlan Unfence(StoreCluster cluster) => Send(cluster, (_, known) => ReplicaPlans.Unfence(known.State));
 
     public ReplicaPlan Reinitialize(StoreCluster cluster) =>
         Send(cluster, (node, known) => ReplicaPlans.Reinitialize(known, node.Probe(0)));
 
-    public ReplicaPlan Promote(StoreCluster cluster, bool isForced = false) => Send(cluster, (_, known) =>
+    public ReplicaPlan Promote(StoreCluster cluster, PromotionRequest request = default) => Send(cluster, (node, known) =>
     {
         var source = world.At(known.State.Source);
-        var plan = ReplicaPlans.Promote(known, ReplicaPlans.NeedsStoppedSource(known.State) && !source.IsStopped ? ["etcd"] : [], isForced);
+        string[] running = ReplicaPlans.NeedsStoppedSource(known.State) && !source.IsStopped ? ["etcd"] : [];
+        var plan = PromotionPlans.Promote(known, request, new(node.Probe(known.State.SourceId), running, node.ObservationAgeMilliseconds));
         var isBesideEtcd = plan.Command is PromoteReplica && source is { IsEtcd: true, IsStopped: false };
         ReplicaWorld.Expect(!isBesideEtcd, "replica-lease", () => "Y5: a replica is promoted while etcd renews leases.");
         return plan;
@@ -49,7 +50,7 @@ internal sealed class ReplicaAdmin(ReplicaWorld world, ReplicaClients clients)
     /// <summary>Without faults, the first fence of a healthy replica must succeed.</summary>
     public void FenceAndWait(StoreCluster replica)
     {
-        var plan = Fence(replica);
+        var plan = Fence(replica, new(replica.Name) { TimeoutMilliseconds = 30_000 + (10 * world.SyncMilliseconds) });
         ReplicaWorld.Expect(!plan.IsRefused, "replica-liveness", () => $"a fence is refused: {plan.Blocker}");
         world.RunUntil("the fence", 30, () => replica.State.Stage == ReplicaStage.Fenced);
     }
@@ -70,17 +71,21 @@ internal sealed class ReplicaAdmin(ReplicaWorld world, ReplicaClients clients)
     {
         var node = world.Pick([.. cluster.Nodes]);
         var plan = cluster.State.IsReplica ? decide(node, node.ReadState()) : new ReplicaPlan(null, "not a replica");
-        if (plan.Command is { } command)
+        if (plan.Command is not null)
         {
-            world.Call(isWrite: true, () => Apply(cluster, command), _ => node.ReadState());
+            world.Call(isWrite: true, () => Apply(cluster, plan), _ => node.ReadState());
         }
 
         return plan;
     }
 
-    private static ReplicaProblem? Apply(StoreCluster cluster, ReplicaOperation command)
+    private static ReplicaProblem? Apply(StoreCluster cluster, ReplicaPlan plan)
     {
-        cluster.Run(command, asNode: true);
+        if (cluster.Run(plan.Command!, asNode: true) is ReplicaResult { IsAccepted: true } && plan.Supersession is { } supersession)
+        {
+            cluster.Run(supersession, asNode: true);
+        }
+
         return null;
     }
 }

@@ -28,7 +28,7 @@ internal sealed class ReplicaBadDays(ReplicaWorld world, ReplicaClients clients,
         Write(3);
         Await(ReplicaCondition.SourceUnreachable);
         world.Judge.IsSuspended = true;
-        admin.Promote(replica, isForced: true);
+        admin.Promote(replica, new(IsForced: true));
         world.RunUntil("the forced promotion", 2, () => replica.AcceptsWrites);
         var isBumped = replica.Store.CompactRevision > source.Store.Revision;
         ReplicaWorld.Expect(isBumped, "replica-promotion", () => "a forced promotion reuses revisions of the source.");

@@ -90,6 +90,7 @@ internal sealed class ReplicaRun : ISeededRun
         var owner = world.Judge.Owner;
         Action action = world.Random.Next(0, 199) switch
         {
+            < 4 when promotes => () => admin.Fence(cluster, new(cluster.Name) { Promotes = true, TimeoutMilliseconds = 8_000 }),
             < 14 => () => admin.Fence(cluster),
             < 22 => () => admin.Unfence(cluster),
             < 42 when promotes => () => admin.Promote(cluster),
@@ -119,6 +120,14 @@ internal sealed class ReplicaRun : ISeededRun
 
     private void Finish(StoreCluster replica)
     {
+        // The drills have the time limits of a cluster with usual disks.
+        if (world.SyncMilliseconds < 1_000 && world.Random.Chance(0.4))
+        {
+            var fences = new FenceDrills(world, clients, admin, replica);
+            world.Pick<Action>(fences.RunOne, fences.RunOne, new FailoverDrill(world, clients, admin, replica).Run)();
+            return;
+        }
+
         var days = new ReplicaBadDays(world, clients, admin, replica);
         days.RunOne();
         if (world.Random.Chance(0.15))
@@ -129,13 +138,6 @@ internal sealed class ReplicaRun : ISeededRun
 
         var source = world.Judge.Owner;
         admin.FenceAndWait(replica);
-        if (source.IsEtcd && world.Random.Chance(0.3))
-        {
-            // etcd's alarm does not stop this.
-            source.Run(new AddRoleOperation("late"));
-            world.Agenda.Run(15_000 + (10 * world.SyncMilliseconds));
-        }
-
         admin.PromoteAndWait(replica);
         replica.Run(clients.Put("promoted"));
         admin.Settle();

@@ -22,6 +22,7 @@ internal sealed class ReplicaWorld
         SyncMilliseconds = Pick(0, 0, 0, 30, 2_500);
         Options = new FeederOptions("", "")
         {
+            LeasesPerRound = 6,
             EntryBytesMax = 500,
             CommandBytes = SyncMilliseconds > 1_000 ? 100_000 : Pick(60, 300, 100_000),
             PageKeys = Pick(3, 100),

@@ -33,6 +33,14 @@ internal sealed class StoreCluster(ReplicaWorld world, string name)
     /// <summary>What every call from another cluster gets; null if they are served.</summary>
     public ReplicaProblem? Refusal { get; set; }
 
+    /// <summary>Whether etcd reports the alarm NOSPACE.</summary>
+    public bool IsFull { get; set; }
+
+    public bool HasSilentMember { get; set; }
+
+    /// <summary>How many times to live each replica has read.</summary>
+    public Dictionary<ulong, int> LeaseReads { get; } = [];
+
     public bool IsStopped { get; set; }
 
     /// <summary>Counts the restarts, each of which ends all watches.</summary>

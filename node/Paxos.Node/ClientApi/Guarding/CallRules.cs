@@ -53,7 +53,7 @@ internal static class CallRules
         ("paxos.v1.Backups", CallRule.RootWithoutQuorum, "GetArchive"),
         ("paxos.v1.Backups", CallRule.Root, "BackUp"),
         ("paxos.v1.Replica", CallRule.ByService, "GetStatus Exchange"),
-        ("paxos.v1.Replica", CallRule.Root, "Fence Promote Reinitialize Resynchronize Compare"),
+        ("paxos.v1.Replica", CallRule.Root, "Fence Switchover CheckSuccessor Promote Reinitialize Resynchronize Compare"),
         ("paxos.Restoring", CallRule.Root, "Advance"),
         ("paxos.v1.Usage", CallRule.ByStore, "ListKeys ListVersions GetUsage GetTop ListQuotas"),
         ("paxos.v1.Usage", CallRule.Root, "SetQuota"),

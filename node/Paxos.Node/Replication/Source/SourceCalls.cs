@@ -12,12 +12,13 @@ namespace Paxos.Node.Replication.Source;
 /// <summary>Translates the feeder's calls, except for its watch, into the source's API.</summary>
 internal sealed class SourceCalls(SourceConnection source, SourceIdentity target)
 {
-    private const int ConcurrentLeaseReads = 128;
+    private const int ConcurrentLeaseReads = 256;
+    private const int MemberUrlsMax = 4;
 
     public async Task RunAsync(SourceCall call)
     {
         // Another cluster may have taken the address, and must not be fenced. The read also brings a lagging member up to date.
-        if (call is SetSourceAlarm or CommandSource or ReadSourceLeases or ReadSourceUsers or ReadSourceMembers)
+        if (call is SetSourceAlarm or CommandSource or ReadSourceLeases or ReadSourceUsers)
         {
             await source.IdentifyAsync(target);
         }
@@ -33,7 +34,8 @@ internal sealed class SourceCalls(SourceConnection source, SourceIdentity target
             ReadUsersVersion it => SetAsync(it, new SourceUsers(source, target).ReadVersionAsync()),
             ReadSourceUsers it => SetAsync(it, new SourceUsers(source, target).ReadAsync()),
             ReadSourceQuotas it => SetAsync(it, ReadQuotasAsync()),
-            ReadSourceMembers it => SetAsync(it, ReadMembersAsync()),
+            ReadSourceMembers it => ReadMembersAsync(it),
+            CheckWayBack it => SetAsync(it, CheckWayBackAsync(it)),
             SetSourceAlarm it => SetAlarmAsync(it),
             CommandSource it => source.ExchangeAsync<ReplicaResult>(it.Operation, target),
             _ => throw new UnreachableException($"Unknown call: {call.GetType().Name}."),
@@ -54,7 +56,11 @@ internal sealed class SourceCalls(SourceConnection source, SourceIdentity target
         }
 
         var listed = await source.CallAsync(call => maintenance.AlarmAsync(new(), call));
-        return probe with { Alarms = [.. listed.Alarms.Where(it => it.Alarm == AlarmType.Corrupt).Select(it => it.MemberID)] };
+        return probe with
+        {
+            Alarms = [.. listed.Alarms.Where(it => it.Alarm == AlarmType.Corrupt).Select(it => it.MemberID)],
+            IsFull = listed.Alarms.Any(it => it.Alarm == AlarmType.Nospace),
+        };
     }
 
     private async Task SurveyAsync(SourceSizes sizes)
@@ -164,16 +170,36 @@ internal sealed class SourceCalls(SourceConnection source, SourceIdentity target
         ? [.. (await source.ExchangeAsync<QuotasResult>(new QuotasOperation(), target)).Quotas.Select(use => use.Quota)]
         : [];
 
-    private async Task<string> ReadMembersAsync()
+    private async Task ReadMembersAsync(ReadSourceMembers read)
     {
-        if (source.Kind != SourceKind.Etcd)
+        var listed = await source.CallAsync(call => new Cluster.ClusterClient(source.Channel).MemberListAsync(new(), call));
+        source.Check(listed.Header, target);
+        read.Members = [.. listed.Members.Take(ReplicaSettings.UrlsMax).Select(member => new SourceMember(member.ID, FindUrls(member)))];
+        read.Result = string.Join(',', read.Members.SelectMany(member => member.Urls));
+
+        string[] FindUrls(Member member) => [.. member.ClientURLs.Where(IsUsable).Take(MemberUrlsMax).Select(url => url.TrimEnd('/'))];
+
+        // A remote member's local address would be this machine's.
+        bool IsUsable(string url) => ReplicaSettings.IsUrl(url) && (!IsLocal(url) || IsLocal(source.Url));
+
+        static bool IsLocal(string url) => new Uri(url) is { IsLoopback: true } or { Host: "0.0.0.0" or "[::]" };
+    }
+
+    private async Task<string> CheckWayBackAsync(CheckWayBack check)
+    {
+        var request = new Protos.CheckSuccessorRequest { ClientUrls = { EtcdMembers.Split(check.OwnUrls) }, ClusterId = target.OwnId };
+        try
         {
+            var client = new Protos.Replica.ReplicaClient(source.Channel);
+            var response = await source.CallAsync(call => client.CheckSuccessorAsync(request, call));
+            check.LacksSetting = response.LacksReplicaOf;
+            return SourceException.ToDetail(response.Failure);
+        }
+        catch (RpcException failure) when (failure.StatusCode == StatusCode.Unimplemented)
+        {
+            // A source of 0.6.0 cannot try it. The fence itself does not need the way back.
             return "";
         }
-
-        var listed = await source.CallAsync(call => new Cluster.ClusterClient(source.Channel).MemberListAsync(new(), call));
-        var urls = listed.Members.SelectMany(member => member.ClientURLs).Where(ReplicaSettings.IsUrl);
-        return string.Join(',', urls.Distinct().Take(2 * ReplicaSettings.UrlsMax));
     }
 
     private Task<AlarmResponse> SetAlarmAsync(SetSourceAlarm alarm)

@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using Grpc.Core;
-using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
 using Paxos.Protocol.Replicating;
 using Paxos.Protocol.Store;
@@ -10,14 +8,12 @@ namespace Paxos.Node.Replication.Source;
 /// <summary>Keeps a connection to the member of the source that responded first, until a probe fails on it. Thread-safe.</summary>
 internal sealed class SourceClient(ReplicaOptions options) : IDisposable
 {
-    // Writers wait for it if a stopped member's host drops packets. It allows for a handshake at round trips of 600 ms.
-    private static readonly TimeSpan StopCheckTimeout = TimeSpan.FromSeconds(2.5);
-
     // Each refused login costs every member of the source a password hash.
     private static readonly TimeSpan RefusalPause = TimeSpan.FromSeconds(5);
 
     private readonly string configured = string.Join(',', options.Urls);
-    private readonly System.Threading.Lock gate = new();
+    private readonly MemberChecks members = new(options);
+    private readonly Lock gate = new();
     private Task<SourceConnection>? current;
     private (SourceException? Failure, long At) lastRefusal;
 
@@ -39,22 +35,24 @@ internal sealed class SourceClient(ReplicaOptions options) : IDisposable
         return wasOpen ? await RunAsync(target, read) : problem;
     }
 
-    /// <summary>Finds the URLs at which a member of the source still runs, with or without a leader.</summary>
-    /// <param name="members">The URLs that its members advertise.</param>
-    public async Task<IReadOnlyList<string>> FindRespondingAsync(SourceIdentity target, string members)
+    /// <summary>Makes any call but those of the watch, and sets its result or failure.</summary>
+    public async Task RunAsync(SourceCall call)
     {
-        var given = ListUrls(target).Select(candidate => candidate.Url).ToList();
+        if (call is CheckMembers check)
+        {
+            await members.RunAsync(check);
+            return;
+        }
 
-        // A remote member's loopback address would be this machine's.
-        var advertised = Split(members).Where(url => !new Uri(url).IsLoopback || given.Exists(it => new Uri(it).IsLoopback));
-        var checks = given.Union(advertised).Select(async url => await RespondsAsync(url, target.ClusterId) ? url : null);
-        return [.. (await Task.WhenAll(checks)).OfType<string>()];
+        call.Failure = await (call is ProbeSource ? ProbeAsync(call.Target, WorkAsync) : RunAsync(call.Target, WorkAsync));
+
+        Task WorkAsync(SourceConnection connection) => new SourceCalls(connection, call.Target).RunAsync(call);
     }
 
     /// <summary>Closes the connection. A later call opens a new one.</summary>
     public void Dispose() => Close(current);
 
-    private static IEnumerable<string> Split(string urls) => urls.Split(',').Where(ReplicaSettings.IsUrl).Select(url => url.TrimEnd('/'));
+    private static IEnumerable<string> Split(string urls) => EtcdMembers.Split(urls).Where(ReplicaSettings.IsUrl);
 
     private static async Task<ReplicaProblem?> RunAsync(Task<SourceConnection> connecting, Func<SourceConnection, Task> work)
     {
@@ -140,30 +138,6 @@ internal sealed class SourceClient(ReplicaOptions options) : IDisposable
         {
             connection?.Dispose();
             throw new SourceException(SourceException.Describe(failure, url));
-        }
-    }
-
-    // The member list needs neither a leader nor, in most versions, a login. A refusal also shows that a member runs.
-    private async Task<bool> RespondsAsync(string url, ulong clusterId)
-    {
-        var hasRefused = false;
-        try
-        {
-            using var connection = new SourceConnection(url, url, options);
-            var cluster = new Cluster.ClusterClient(connection.Channel);
-            try
-            {
-                return (await cluster.MemberListAsync(new(), deadline: DateTime.UtcNow + StopCheckTimeout)).Header?.ClusterId == clusterId;
-            }
-            catch (RpcException failure) when (SourceException.IsAboutLogin(failure.Status))
-            {
-                hasRefused = true;
-                return (await connection.CallAsync(call => cluster.MemberListAsync(new(), call))).Header?.ClusterId == clusterId;
-            }
-        }
-        catch (Exception failure) when (SourceException.IsExpected(failure))
-        {
-            return hasRefused || SourceException.Describe(failure, url).Condition == ReplicaCondition.SourceDenied;
         }
     }
 }

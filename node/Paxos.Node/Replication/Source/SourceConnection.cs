@@ -94,7 +94,7 @@ internal sealed class SourceConnection : IDisposable
             {
                 var (clusterId, result) = await SendAsync<ReplicaResult>(new ReadReplicaState(), target, CallTimeout);
                 kind = SourceKind.Paxos;
-                return new SourceProbe(clusterId, result.Revision, Kind, Urls) { Replica = result.State };
+                return SourceProbe.Of(clusterId, Urls, result);
             }
             catch (RpcException failure) when (failure.StatusCode == StatusCode.Unimplemented)
             {

@@ -27,6 +27,9 @@ internal sealed class SourceException(ReplicaProblem problem) : Exception(proble
         || status.Detail.StartsWith("auth: ", StringComparison.Ordinal)
         || status.Detail.StartsWith("etcdserver: authentication failed", StringComparison.Ordinal);
 
+    /// <summary>Makes another program's text short and printable.</summary>
+    public static string ToDetail(string text) => string.Concat(text.Take(DetailLengthMax).Select(it => char.IsControl(it) ? ' ' : it));
+
     public static ReplicaProblem Describe(Exception failure, string url)
     {
         if (failure is SourceException known)
@@ -46,7 +49,7 @@ internal sealed class SourceException(ReplicaProblem problem) : Exception(proble
         // In TLS 1.3 a server refuses a client's certificate after the handshake, with an alert.
         var isDenied = failure is TlsFileException
             || cause.InnerException is AuthenticationException || text.Contains(" alert ", StringComparison.Ordinal);
-        var printable = string.Concat(text.Take(DetailLengthMax).Select(character => char.IsControl(character) ? ' ' : character));
+        var printable = ToDetail(text);
         return failure is RpcException { Status: var status } && IsAboutLogin(status)
             ? ReplicaProblem.LoginRequired($"{url}: {printable}")
             : new(isDenied ? ReplicaCondition.SourceDenied : ReplicaCondition.SourceUnreachable, $"{url}: {printable}");

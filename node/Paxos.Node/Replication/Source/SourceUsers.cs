@@ -38,10 +38,11 @@ internal sealed class SourceUsers(SourceConnection source, SourceIdentity target
 
     private async Task<(IReadOnlyList<string> Roles, IReadOnlyList<string> Users)> ListAsync()
     {
-        var roles = await source.CallAsync(call => auth.RoleListAsync(new(), call));
-        var users = await source.CallAsync(call => auth.UserListAsync(new(), call));
-        source.Check(users.Header, target);
-        return (roles.Roles, users.Users);
+        var roles = source.CallAsync(call => auth.RoleListAsync(new(), call));
+        var users = source.CallAsync(call => auth.UserListAsync(new(), call));
+        await Task.WhenAll(roles, users);
+        source.Check((await users).Header, target);
+        return ((await roles).Roles, (await users).Users);
     }
 
     // etcd 3.4 does not tell its auth revision, so everything that it does tell is hashed.

@@ -20,13 +20,13 @@ public static class ReplicaRules
     /// <param name="isCaughtUp">Whether the store has a revision that the source reported after the read began.</param>
     public static FailedResult? FindLinearizableRefusal(ReplicaState state, Operation read, bool isCaughtUp)
     {
-        if (state.Stage is ReplicaStage.Primary or ReplicaStage.Fenced || !state.Rules.ServesReads
+        if (!state.IsReplica || !state.Rules.ServesReads
             || Caller.Unwrap(read).Inner is not (RangeOperation or TransactionOperation or BoundedReadOperation))
         {
             return null;
         }
 
-        if (state.Fault is not null)
+        if (state.Fault is not null || state.Mode == ClusterMode.Superseded)
         {
             return Stopped;
         }

@@ -145,7 +145,8 @@ internal sealed class Fleet
     }
 
     /// <summary>Repeats a promotion until its outcome is known, and moves the applications' address. An etcd is then given up.</summary>
-    public bool Promote(KnownCluster standby, OwnerCommand command)
+    /// <param name="awaitEnd">For a command that the cluster carries on: waits, and says whether it has ended in a promotion.</param>
+    public bool Promote(KnownCluster standby, OwnerCommand command, Func<bool>? awaitEnd = null)
     {
         var outcome = Run(standby, command);
         if (outcome == Outcome.Unknown)
@@ -153,7 +154,7 @@ internal sealed class Fleet
             Await(() => (outcome = Run(standby, command)) != Outcome.Unknown, Deployment.Times.Patience);
         }
 
-        if (outcome != Outcome.Done)
+        if (outcome == Outcome.Refused || !(awaitEnd?.Invoke() ?? outcome == Outcome.Done))
         {
             standby.Promotion = null;
             return false;
@@ -279,10 +280,12 @@ internal sealed class Fleet
             case OwnerCommand.DisarmAlarms when outcome == Outcome.Done:
                 cluster.FencedBy = null;
                 break;
-            case OwnerCommand.Promote when cluster.Source is { } source:
+            case OwnerCommand.Promote or OwnerCommand.Switchover when cluster.Source is { } source:
+                source.FencedBy = command == OwnerCommand.Switchover ? cluster : source.FencedBy;
                 cluster.Promotion = new Promotion(source, IsForced: false, source.Newest);
                 break;
             case OwnerCommand.ForcePromotion:
+                cluster.Source?.IsReplaced |= !cluster.Source.IsUp;
                 cluster.Promotion = new Promotion(cluster.Source, IsForced: true, FindOwedByForce(cluster));
                 cluster.Sightings.Add(new Sighting(Deployment.Now, cluster.Newest, Current: null));
                 break;

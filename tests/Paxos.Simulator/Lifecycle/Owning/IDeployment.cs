@@ -148,6 +148,7 @@ internal enum OwnerCommand
     Compact,
 
     BackUp,
+    Switchover,
     Fence,
     UndoFence,
     Promote,

@@ -32,6 +32,9 @@ internal sealed class KnownCluster(string site, DateTimeOffset createdAt)
     /// <summary>The standby whose fence the owner believes to be in progress.</summary>
     public KnownCluster? FencedBy { get; set; }
 
+    /// <summary>Whether its standby was promoted by force while it was down.</summary>
+    public bool IsReplaced { get; set; }
+
     /// <summary>The promotion that was requested, until its first write.</summary>
     public Promotion? Promotion { get; set; }
 

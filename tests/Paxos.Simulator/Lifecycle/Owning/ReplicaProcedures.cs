@@ -16,6 +16,7 @@ internal sealed class ReplicaProcedures(Fleet fleet, Habits habits)
         (CopyAgain, Feature.Standby, Standbys.Count > 0 && habits.Chance(0.5)),
         (Switch, Feature.Switchover, Standbys.Count > 0 && fleet.PrimarySite == Sites.Etcd),
         (Switch, Feature.Switchover, Standbys.Count > 0),
+        (SwitchByOneCommand, Feature.Switchover, Standbys.Count > 0),
         (AbandonSwitch, Feature.Switchover, Standbys.Count > 0),
         (FailOver, Feature.Failover, Standbys.Count > 0),
         (ClearAlarm, Feature.None, habits.Has(Feature.Switchover) && Standbys.Count > 0 && fleet.PrimarySite == Sites.Etcd));
@@ -70,6 +71,42 @@ internal sealed class ReplicaProcedures(Fleet fleet, Habits habits)
         Promote(old, standby);
     }
 
+    private void SwitchByOneCommand()
+    {
+        var (old, standby) = (fleet.Primary, habits.Pick(Standbys));
+        var stopsEtcd = old.Site == Sites.Etcd && habits.Chance(0.7);
+        NameStandby(standby);
+        if (fleet.Promote(standby, OwnerCommand.Switchover, AwaitEnd))
+        {
+            habits.Exercised |= Feature.Switchover;
+        }
+
+        bool AwaitEnd()
+        {
+            if (habits.Chance(0.3))
+            {
+                fleet.Glance(standby, status => status.Replication != ReplicaCondition.Checking);
+                fleet.CutOff(habits.Pick([standby, old.Site == Sites.Etcd ? standby : old]));
+                fleet.Pass(1, 10);
+                fleet.HealNetwork();
+            }
+
+            if (stopsEtcd && AwaitFence(standby))
+            {
+                fleet.Stop(old, isGraceful: false);
+            }
+
+            return fleet.Await(() => standby.TakesWrites || HasGivenUp(), Times.Patience)
+                ? standby.TakesWrites
+                : throw new ViolationException("one-primary", $"a switchover has not ended: {old}; {standby}");
+        }
+
+        bool HasGivenUp() => old.TakesWrites && standby.Status is
+        {
+            Replication: ReplicaCondition.Streaming or > ReplicaCondition.SourceUnreachable and not ReplicaCondition.NoFeeder,
+        };
+    }
+
     private void Promote(KnownCluster old, KnownCluster standby)
     {
         if (old.Site == Sites.Etcd && (habits.Chance(0.7) || fleet.Run(standby, OwnerCommand.Promote) == Outcome.Refused))
@@ -109,16 +146,19 @@ internal sealed class ReplicaProcedures(Fleet fleet, Habits habits)
             return;
         }
 
-        if (habits.TriesKnownLimits && habits.Chance(0.5))
+        if (habits.Chance(0.4))
         {
             fleet.Glance(standby, status => status.Replication != ReplicaCondition.Checking);
             fleet.Stop(standby, isGraceful: false);
+
+            // Nobody clears an alarm that is still on its way.
+            fleet.Pass(1, 2);
         }
         else if (!AwaitFence(standby))
         {
             return;
         }
-        else if (habits.TriesKnownLimits)
+        else if (habits.Chance(0.7))
         {
             fleet.CutOff(standby);
         }
@@ -131,16 +171,21 @@ internal sealed class ReplicaProcedures(Fleet fleet, Habits habits)
         }
     }
 
-    private bool Fence(KnownCluster standby)
+    private void NameStandby(KnownCluster standby)
     {
         var old = fleet.Primary;
         var isPrepared = old.Site == Sites.Etcd || (old.Manifest.Source == standby.Site && old.Manifest.HasSourceLogin);
-        if (!isPrepared && habits.Chance(0.75))
+        var heedsWarning = old.Manifest is { Source: null, Restore: not null } && !habits.TriesKnownLimits;
+        if (!isPrepared && (heedsWarning || habits.Chance(0.75)))
         {
             fleet.Start(old.Site, old.Manifest with { Source = standby.Site, HasSourceLogin = true });
             fleet.Await(() => old.TakesWrites && standby.Status?.Replication == ReplicaCondition.Streaming, Times.Users);
         }
+    }
 
+    private bool Fence(KnownCluster standby)
+    {
+        NameStandby(standby);
         var outcome = fleet.Run(standby, OwnerCommand.Fence);
         return (habits.Chance(0.2) ? fleet.Run(standby, OwnerCommand.Fence) : outcome) == Outcome.Done;
     }
@@ -168,14 +213,23 @@ internal sealed class ReplicaProcedures(Fleet fleet, Habits habits)
         habits.Exercised |= Feature.Failover;
         if (!old.IsLost && habits.Chance(0.4))
         {
-            fleet.Start(old.Site, old.Manifest);
+            fleet.Start(old.Site, habits.Chance(0.6) ? old.Manifest with { Source = standby.Site, HasSourceLogin = true } : old.Manifest);
             fleet.Pass(2, 6);
+            if (old.Manifest.Source == standby.Site && old.Manifest.HasSourceLogin && RejoinSuperseded(old))
+            {
+                return;
+            }
         }
 
-        // Nothing tells an old primary that it is superseded, so it must be emptied before the next accident.
+        // An old primary that does not name its successor cannot learn of it, so it must be emptied before the next accident.
         if (!old.IsLost && !(old.IsUp && habits.TriesKnownLimits))
         {
             fleet.Replace(old, old.Manifest with { Source = standby.Site });
         }
     }
+
+    private bool RejoinSuperseded(KnownCluster old) =>
+        fleet.Await(() => old is { TakesWrites: false, Status.Replication: ReplicaCondition.Superseded }, Times.Patience)
+            ? fleet.Run(old, OwnerCommand.Reinitialize) == Outcome.Done
+            : throw new ViolationException("one-primary", $"{old} reaches its successor, and is not superseded");
 }

@@ -38,7 +38,7 @@ internal sealed class WriteChecker(IDeployment deployment)
         else if (outcome == Outcome.Refused)
         {
             refused.Add(key);
-            if (IsWriter(cluster) && cluster.FencedBy is null)
+            if (IsWriter(cluster) && cluster is { FencedBy: null, IsReplaced: false })
             {
                 throw new ViolationException("no-surprise", $"{cluster} has stopped taking writes, and no fence is in progress");
             }
@@ -81,6 +81,7 @@ internal sealed class WriteChecker(IDeployment deployment)
             return new Lineage();
         }
 
+        Require(cluster, state, source.Newest, "its source has acknowledged");
         cluster.Rights = source.Rights;
         source.FencedBy = null;
         return lineage;
@@ -121,6 +122,7 @@ internal sealed class WriteChecker(IDeployment deployment)
         cluster.Lineage = cluster.Promotion is { } promotion ? CheckPromotion(cluster, state, promotion) : CheckStart(cluster, state);
         cluster.Lineage.Writer = cluster;
         cluster.Promotion = null;
+        cluster.IsReplaced = false;
         cluster.Newest = state;
         cluster.RightsSince = deployment.Now;
         return true;

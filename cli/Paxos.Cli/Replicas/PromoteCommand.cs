@@ -1,0 +1,76 @@
+using System.CommandLine;
+using System.Globalization;
+using Paxos.Cli.Commands;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Output;
+using Paxos.Node.Protos;
+using Stage = Paxos.Node.Protos.ReplicaInfo.Types.Stage;
+
+namespace Paxos.Cli.Replicas;
+
+/// <summary><c>replica promote</c>.</summary>
+internal static class PromoteCommand
+{
+    public static Command Create(CommandBinder binder)
+    {
+        var force = new Option<bool>("--force")
+        {
+            Description = "Promotes without a complete fence, after a disaster. The source's last writes may be lost.",
+        };
+        var detach = new Option<bool>("--detach")
+        {
+            Description = "With --force, for an exercise: the source stays a primary even if it does not respond now.",
+        };
+        var revision = new Option<string?>("--source-revision")
+        {
+            Description = "The stopped source's last revision. It confirms a fence that was last seen over 3 minutes ago.",
+            HelpName = "N",
+        };
+        var yes = ReplicaCommand.CreateYes();
+        var command = new Command("promote", "Makes this cluster accept writes, after a fence.") { force, detach, revision, yes };
+        return binder.Bind(command, (parsed, context, cancellationToken) =>
+        {
+            var request = new PromoteRequest
+            {
+                DryRun = !parsed.GetValue(yes),
+                Force = parsed.GetValue(force),
+                Detach = parsed.GetValue(detach),
+                SourceRevision = parsed.GetValue(revision) is { } text ? ParseRevision(text) : 0,
+            };
+            return request is { Detach: true, Force: false }
+                ? throw CommandFailure.Usage("--detach is a kind of forced promotion. Add --force.")
+                : RunAsync(context, request, cancellationToken);
+        });
+    }
+
+    private static long ParseRevision(string text) => long.TryParse(text, CultureInfo.InvariantCulture, out var revision) && revision > 0
+        ? revision
+        : throw CommandFailure.Usage($"--source-revision must be a number above 0, such as 1234. It is '{PrintableText.FromText(text)}'.");
+
+    private static async Task RunAsync(CommandContext context, PromoteRequest request, CancellationToken cancellationToken)
+    {
+        var replica = new ReplicaConnection(context);
+        var before = await replica.ReadAsync(cancellationToken);
+        if (before is { Stage: Stage.Primary, Healthy: true, Source.Length: > 0 })
+        {
+            ReplicaOutput.PrintResult(context, before, [ReplicaText.PrimaryAlready]);
+            return;
+        }
+
+        // What a force overrides is read first, because the response to the promotion itself may be lost.
+        var plan = request.Force || request.DryRun ? await replica.PromoteAsync(new(request) { DryRun = true }, cancellationToken) : null;
+        var losses = request.Force ? ReplicaText.Losses(plan!) : [];
+        if (request.DryRun)
+        {
+            var steps = ReplicaText.PromotionPlan(plan!, isForced: losses.Length > 0);
+            ReplicaOutput.PrintPlan(context, plan!, steps, losses.Length > 0 ? losses : ReplicaText.Doubts(plan!));
+            return;
+        }
+
+        // No more is asked for than the plan needed, so that nothing is lost or superseded without a warning.
+        request.Force = losses.Length > 0;
+        request.Detach = request.Force && !plan!.Supersedes;
+        var after = await replica.PromoteAsync(request, cancellationToken);
+        ReplicaOutput.PrintResult(context, after, ReplicaText.Promoted(after), losses);
+    }
+}

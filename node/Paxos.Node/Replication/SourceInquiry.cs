@@ -1,0 +1,58 @@
+using Paxos.Node.Replication.Source;
+using Paxos.Protocol.Replicating;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.Replication;
+
+/// <summary>Asks the source on behalf of an administrator's command, on whichever client node serves that.</summary>
+internal sealed class SourceInquiry(SharedFeeder feeder, SourceClient source, SourceIdentity target)
+{
+    /// <summary>A silent source must not outlast the caller's patience, least of all after a disaster.</summary>
+    public async Task<ProbeSource> ProbeAsync(TimeSpan limit)
+    {
+        var probe = new ProbeSource { Target = target };
+        try
+        {
+            await source.RunAsync(probe).WaitAsync(limit);
+            return probe;
+        }
+        catch (TimeoutException)
+        {
+            return probe with { Failure = new(ReplicaCondition.SourceUnreachable, $"{target.Urls}: no response in time") };
+        }
+    }
+
+    public async Task<SourceEvidence> GatherEvidenceAsync(ReplicaState state)
+    {
+        var urls = FenceOrder.MembersOf(state).Union(EtcdMembers.Split($"{state.Source},{feeder.Options.Source}"));
+        var members = new CheckMembers(ReplicaPlans.NeedsStoppedSource(state) ? [.. urls] : []) { Target = target };
+        var probing = ProbeAsync(MemberChecks.Timeout);
+        await source.RunAsync(members);
+        var running = members.Result.Where(it => it.State == MemberState.Running).Select(it => it.Url);
+        return new SourceEvidence(await probing, [.. running], feeder.Use(it => it.ObservationAgeMilliseconds));
+    }
+
+    /// <returns>Why the fence must not begin; empty if it may.</returns>
+    public async Task<string> RunAsync(Rehearsal rehearsal, Func<Operation, Task<OperationResult>> readStore)
+    {
+        using var calls = rehearsal.Run().GetEnumerator();
+        while (feeder.Use(_ => calls.MoveNext()))
+        {
+            if (calls.Current is StoreCall own)
+            {
+                own.Outcome = await readStore(own.Operation);
+                continue;
+            }
+
+            var call = (SourceCall)calls.Current;
+            call.Target = target;
+            await source.RunAsync(call);
+            if (call.Failure is { } failure)
+            {
+                return $"the source cannot be read ({failure.Detail}): make it available first";
+            }
+        }
+
+        return rehearsal.Obstacle;
+    }
+}
