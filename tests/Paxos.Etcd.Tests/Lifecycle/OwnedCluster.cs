@@ -93,7 +93,7 @@ internal sealed class OwnedCluster(Terminal terminal, Bucket bucket) : IAsyncDis
         {
             IsWaiting = mode is ClusterMode.Waiting or ClusterMode.Restoring,
             Start = mode == ClusterMode.Waiting ? ToStart(advice) : null,
-            IsCopying = $"{replica["stage"]}" is "Copying" or "Replaying",
+            IsCopying = mode != ClusterMode.Waiting && $"{replica["stage"]}" is "Copying" or "Replaying",
             Replication = Enum.Parse<ReplicaCondition>($"{replica["state"]}"),
             SourceId = (bool)replica["readOnly"]! ? ParseId(replica["sourceClusterId"]) : 0,
             Lag = TimeSpan.FromMilliseconds((long)replica["lagMilliseconds"]!),
