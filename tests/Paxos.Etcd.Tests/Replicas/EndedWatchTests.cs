@@ -35,6 +35,24 @@ public sealed class EndedWatchTests
         }));
     }
 
+    [Fact]
+    public async Task A_superseded_cluster_ends_and_refuses_watches_and_is_not_writable()
+    {
+        await using PaxosSite east = new(), west = new();
+        await east.StartAsync();
+        await east.RunAsync("put colour/1 green");
+        await west.ReplicateAsync(east);
+        await east.KillAsync();
+        await west.RunAsync("replica promote --force --yes");
+        await west.KillAsync();
+        east.SetSource(west);
+        await east.StartAsync();
+
+        await AssertWatchesEndAsync(east, "superseded", west.StartAsync);
+
+        await WritableTests.AssertFailsAsync(east, "Superseded");
+    }
+
     private static async Task AssertWatchesEndAsync(PaxosSite site, string reason, Func<Task> stop)
     {
         await using var established = new RunningCommand(site.Urls, "watch colour/1 --rev 2");
