@@ -17,6 +17,7 @@ internal sealed class CallRecorder
     private readonly ConcurrentQueue<StoreCall> calls = new();
     private readonly ConcurrentQueue<WatchCall> watches = new();
     private readonly ConcurrentDictionary<string, int> failures = new();
+    private readonly ConcurrentDictionary<int, bool> doubted = new();
     private int number;
 
     /// <summary>The history's clock.</summary>
@@ -29,7 +30,7 @@ internal sealed class CallRecorder
     public IReadOnlyCollection<StoreCall> Calls => calls;
 
     /// <summary>The calls and the watches that have ended. The queues are copied first, because they may grow meanwhile.</summary>
-    public IReadOnlyList<Call> History => [.. calls.ToArray(), .. watches.ToArray()];
+    public IReadOnlyList<Call> History => [.. calls.ToArray().Select(WithDoubt), .. watches.ToArray()];
 
     /// <summary>How many calls have failed, by cause. A watch that breaks is no failure: it goes on.</summary>
     public IReadOnlyDictionary<string, int> Failures => failures;
@@ -75,6 +76,9 @@ internal sealed class CallRecorder
         return call;
     }
 
+    /// <summary>Puts an answered call into the history as one that may or may not have taken effect.</summary>
+    public void Doubt(StoreCall call) => doubted[call.Number] = true;
+
     /// <summary>Records a watch that has ended.</summary>
     public void Add(string process, long invokedAt, ChangesOperation asked, IReadOnlyList<WatchAnswer> answers) => watches.Enqueue(new()
     {
@@ -108,4 +112,7 @@ internal sealed class CallRecorder
 
         return $"{status.StatusCode} by the caller";
     }
+
+    private StoreCall WithDoubt(StoreCall call) =>
+        doubted.ContainsKey(call.Number) ? call with { Outcome = Outcome.Unknown, ReturnedAt = Call.Never, Result = null } : call;
 }

@@ -99,10 +99,11 @@ internal sealed partial class ClientLoad
         }
     }
 
-    private async Task CompactAsync(Loop loop)
+    private async Task CompactAsync(Loop loop, Func<Task<long>> readLimit)
     {
         await PauseAsync(loop, 1_000);
-        if (Math.Min(Witness.Next - 1, Requests.Compactable(loop.Random)) is var revision && revision > Requests.First)
+        var limit = Math.Min(Witness.Next - 1, await readLimit());
+        if (Math.Min(limit, Requests.Compactable(loop.Random)) is var revision && revision > Requests.First)
         {
             await CallAsync(loop, new CompactOperation(revision));
         }

@@ -83,13 +83,16 @@ internal sealed partial class ClientLoad : IAsyncDisposable
         Follow(new Follower("group", load.Recorder, group, hasPrevious: true));
         if (sharing is Sharing.Clients or Sharing.Nobody)
         {
-            load.Repeat("compactor", load.CompactAsync);
+            load.AddCompactor(() => Task.FromResult(long.MaxValue));
         }
 
         return load;
 
         void Follow(Follower follower) => load.Repeat("watch", loop => load.FollowAsync(loop, follower));
     }
+
+    /// <summary>Adds the loop that compacts, never beyond the revision that <paramref name="readLimit"/> gives.</summary>
+    public void AddCompactor(Func<Task<long>> readLimit) => Repeat("compactor", loop => CompactAsync(loop, readLimit));
 
     /// <summary>Adds watches of disjoint keys that are rarely written. They have one route to themselves, if there are several.</summary>
     public void AddQuietWatches()
