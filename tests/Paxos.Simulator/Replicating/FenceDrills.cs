@@ -13,9 +13,10 @@ internal sealed class FenceDrills(ReplicaWorld world, ReplicaClients clients, Re
 
     public void RunOne()
     {
-        var drill = source.IsEtcd
-            ? world.Pick<Action>(Interrupt, Interrupt, Freeze, Obstruct, DisarmUnseen, ReturnAfterDisarm, ChangeUsers, ReuseLease)
-            : world.Pick<Action>(Interrupt, Interrupt, Freeze, Obstruct, PromoteLate, ForceSourceBack);
+        Action[] special = source.IsEtcd
+            ? [DisarmUnseen, ReturnAfterDisarm, ChangeUsers, ReuseLease, MeetOtherFence]
+            : [PromoteLate, ForceSourceBack];
+        var drill = world.Pick<Action>([Interrupt, Interrupt, Interrupt, Interrupt, Freeze, Obstruct, PromoteAfterUndo, .. special]);
         world.Note("drill", drill.Method.Name);
         drill();
         if (!world.Judge.IsSuspended)
@@ -81,6 +82,24 @@ internal sealed class FenceDrills(ReplicaWorld world, ReplicaClients clients, Re
         admin.Fence(replica, new(replica.Name) { AllowsUnreachable = true });
         world.RunUntil("a fence despite the silence", 30, () => replica.State.Stage == ReplicaStage.Fenced);
         Cut(source, isCut: false);
+    }
+
+    // The judge notices two primaries.
+    private void PromoteAfterUndo()
+    {
+        admin.FenceAndWait(replica);
+        admin.Unfence(replica);
+        StepUntil("the undo", () => source.AcceptsWrites);
+        replica.Run(new PromoteReplica(replica.State.Term), asNode: true);
+    }
+
+    private void MeetOtherFence()
+    {
+        admin.Fence(replica);
+        StepUntil("the pause", () => replica.State.HoldsFence);
+        source.Alarms.Add(~replica.Id);
+        world.RunUntil("the end of the second fence", 10, () => replica.State.Stage == ReplicaStage.Streaming);
+        source.Alarms.Remove(~replica.Id);
     }
 
     private void DisarmUnseen()
