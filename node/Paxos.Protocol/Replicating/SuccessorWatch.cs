@@ -10,7 +10,7 @@ internal sealed class SuccessorWatch(FeederContext context) : FeederRoutine(cont
 {
     private const long IntervalMilliseconds = 2_000;
 
-    // An etcd succeeds nobody, and each refused login costs a password hash.
+    // An etcd succeeds nobody, and each new login costs a password hash.
     private const long SlowIntervalMilliseconds = 20_000;
 
     private protected override bool IsObsolete => !IsNeeded();
@@ -39,7 +39,8 @@ internal sealed class SuccessorWatch(FeederContext context) : FeederRoutine(cont
         yield return Wait(isSlow: probe.Result.Kind == SourceKind.Etcd);
     }
 
-    private protected override IEnumerable<FeederCall> Recover(FeederCall failed, ReplicaProblem problem) => [Wait(problem.NeedsLogin)];
+    private protected override IEnumerable<FeederCall> Recover(FeederCall failed, ReplicaProblem problem) =>
+        [Wait(isSlow: problem.NeedsLogin || problem.Condition == ReplicaCondition.SourceIsSelf)];
 
     private static Pause Wait(bool isSlow) => new(isSlow ? SlowIntervalMilliseconds : IntervalMilliseconds, () => false);
 
