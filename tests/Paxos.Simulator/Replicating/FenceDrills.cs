@@ -14,7 +14,7 @@ internal sealed class FenceDrills(ReplicaWorld world, ReplicaClients clients, Re
     public void RunOne()
     {
         Action[] special = source.IsEtcd
-            ? [DisarmUnseen, ReturnAfterDisarm, ChangeUsers, ReuseLease, MeetOtherFence]
+            ? [DisarmUnseen, ReturnAfterDisarm, ChangeUsers, ReuseLease, MeetOtherFence, LoseFencedEtcd]
             : [PromoteLate, ForceSourceBack];
         var drill = world.Pick<Action>([Interrupt, Interrupt, Interrupt, Interrupt, Freeze, Obstruct, PromoteAfterUndo, .. special]);
         world.Note("drill", drill.Method.Name);
@@ -91,6 +91,18 @@ internal sealed class FenceDrills(ReplicaWorld world, ReplicaClients clients, Re
         admin.Unfence(replica);
         StepUntil("the undo", () => source.AcceptsWrites);
         replica.Run(new PromoteReplica(replica.State.Term), asNode: true);
+    }
+
+    private void LoseFencedEtcd()
+    {
+        admin.Fence(replica, new(replica.Name) { Promotes = true, TimeoutMilliseconds = TimeoutMilliseconds });
+        StepUntil("the fence", () => replica.State.Stage == ReplicaStage.Fenced);
+        Cut(replica);
+        world.Agenda.Run(2 * TimeoutMilliseconds);
+        Expect(replica.State.Stage == ReplicaStage.Fenced, "Y8: etcd's silence decides a switchover");
+        Cut(replica, isCut: false);
+        world.Agenda.Run(RecoveryMilliseconds);
+        Expect(source.AcceptsWrites, "Y7: an overdue fence outlasts the link's return");
     }
 
     private void MeetOtherFence()
