@@ -10,8 +10,9 @@ internal sealed class Tenure
     private readonly FeederContext context;
 
     // Revisions of the source that the replica has not reached yet, with the time at which each was requested.
-    private readonly Queue<(long Revision, Instant At)> unreached = new();
+    private readonly Queue<(long Revision, Instant At, long Date)> unreached = new();
     private Instant currentAt;
+    private long currentDate;
 
     public Tenure(FeederContext context)
     {
@@ -21,6 +22,7 @@ internal sealed class Tenure
         Leases = new LeaseCopy(context);
         Report = context.State.Report with { IsCutOff = false };
         currentAt = context.Now.Plus(Report.CurrentAt == 0 ? 0 : -Math.Max(Report.LagMilliseconds, context.Date - Report.CurrentAt));
+        currentDate = DateOf(currentAt);
     }
 
     public long Epoch { get; }
@@ -81,7 +83,7 @@ internal sealed class Tenure
     {
         if (unreached.Count < SamplesMax)
         {
-            unreached.Enqueue((revision, requestedAt));
+            unreached.Enqueue((revision, requestedAt, DateOf(requestedAt)));
         }
     }
 
@@ -90,10 +92,11 @@ internal sealed class Tenure
         var isFollowing = context.State is { Fault: null, Stage: not ReplicaStage.Copying };
         while (isFollowing && unreached.TryPeek(out var sample) && sample.Revision <= context.Revision)
         {
-            currentAt = unreached.Dequeue().At;
+            (_, currentAt, currentDate) = unreached.Dequeue();
         }
 
-        var age = context.Now.Since(currentAt);
+        // The monotonic clock stands still while a virtual machine is paused.
+        var age = Math.Max(context.Now.Since(currentAt), context.Date - currentDate);
 
         // The time between two probes is not lag.
         return Report with
@@ -104,6 +107,8 @@ internal sealed class Tenure
             WriteMilliseconds = context.WriteMilliseconds,
         };
     }
+
+    private long DateOf(Instant instant) => context.Date - context.Now.Since(instant);
 }
 
 /// <summary>The routines of the feeder. If several have a problem, the first one's is reported.</summary>

@@ -46,6 +46,22 @@ public sealed class SwitchRulesTests
     }
 
     [Theory]
+    [InlineData(0, 5_000)]
+    [InlineData(5_000, 0)]
+    public void An_observation_ages_by_either_clock(long elapsed, long dateChange)
+    {
+        var context = new FeederContext(new("node", "")) { Date = Date };
+        context.Observe(At(Fenced));
+        var tenure = new Tenure(context);
+        tenure.AddSample(context.Revision, context.Now);
+
+        context.Now = context.Now.Plus(elapsed);
+        context.Date += dateChange;
+
+        Assert.Equal(context.Date - 5_000, tenure.CreateReport().CurrentAt);
+    }
+
+    [Theory]
     [Trait("Rule", "Y8")]
     [InlineData(180_000, 0, false)]
     [InlineData(180_001, 0, true)]
