@@ -57,6 +57,12 @@ internal static class PromoteCommand
             return;
         }
 
+        // A replica that has no users yet would fail the request as unavailable, which is retried.
+        if (before is { Stage: Stage.Copying or Stage.Replaying, PromotionBlocker.Length: > 0 })
+        {
+            throw CommandFailure.Rejected(PrintableText.FromText(before.PromotionBlocker));
+        }
+
         // What a force overrides is read first, because the response to the promotion itself may be lost.
         var plan = request.Force || request.DryRun ? await replica.PromoteAsync(new(request) { DryRun = true }, cancellationToken) : null;
         var losses = request.Force ? ReplicaText.Losses(plan!) : [];
