@@ -41,7 +41,7 @@ internal sealed class SourceException(ReplicaProblem problem) : Exception(proble
         var text = cause switch
         {
             OperationCanceledException or RpcException { StatusCode: StatusCode.DeadlineExceeded } => "no response in time",
-            ObjectDisposedException => "the connection was closed",
+            ObjectDisposedException or RpcException { StatusCode: StatusCode.Cancelled } => "the connection was closed",
             RpcException refusal => refusal.Status.Detail,
             _ => cause.GetBaseException().Message,
         };
