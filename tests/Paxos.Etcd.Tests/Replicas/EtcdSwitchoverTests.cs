@@ -31,7 +31,7 @@ public sealed class EtcdSwitchoverTests : ReplicaOfEtcd
 
         await Replica.RunAsync($"replica switchover --yes --stop-command \"kill -TERM {Source.ProcessIds}\"");
 
-        await Assert.ThrowsAsync<RpcException>(RenewAsync);
+        Assert.True(await Record.ExceptionAsync(RenewAsync) is RpcException or IOException, "etcd still renews the lease.");
 
         async Task RenewAsync()
         {

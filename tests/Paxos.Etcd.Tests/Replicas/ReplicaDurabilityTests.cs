@@ -37,7 +37,6 @@ public sealed class ReplicaDurabilityTests : ReplicaOfEtcd
         await using var restored = new PaxosSite();
         restored.Variables["PAXOS_RESTORE_FROM"] = $"{archive}#revision=4";
         restored.Variables["PAXOS_BUMP_REVISION"] = "0";
-        restored.SetSource(Source);
         await restored.StartAsync();
 
         Assert.Equal(wanted, await restored.DumpAsync());

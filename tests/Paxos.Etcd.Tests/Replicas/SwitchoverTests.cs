@@ -83,7 +83,7 @@ public sealed class SwitchoverTests
         await west.RunAsync($"replica switchover --yes --allow-unreachable {nowhere}", "replica switchover --yes", "put b 1");
 
         Assert.Equal("2", await west.GetAsync("a"));
-        await east.AssertRefusesAsync("put a 3", "read-only replica");
+        await east.AssertRefusesAsync("put a 3", "replica.*Nothing was written");
     }
 
     [Fact]
@@ -109,7 +109,7 @@ public sealed class SwitchoverTests
         east.SetSource(west);
         await east.StartAsync();
         await east.UntilStateAsync("Superseded");
-        await east.AssertRefusesAsync("put colour red", "read-only replica");
+        await east.AssertRefusesAsync("put colour red", "has stopped.*Nothing was written");
         await east.AssertRefusesAsync("get colour --timeout 2s", "serializable");
         await east.AssertRefusesAsync("watch colour", "superseded");
         Assert.Equal("lost", await east.GetAsync("colour --consistency s"));

@@ -88,6 +88,7 @@ internal sealed class BrokenHistories(ReplicaWorld world, ReplicaClients clients
     // So many keys have changed alike that only the comparison finds the fork.
     private void RestoreLongAgo()
     {
+        replica.Nodes.ForEach(node => node.Reconfigure(it => it with { ComparisonPauseMilliseconds = 600_000 }));
         Fork(() => WriteBefore(heartbeats: 20));
         WriteBefore(heartbeats: 20);
         world.RunUntil("a comparison after the break", 12, () => replica.State.Fault is not null);

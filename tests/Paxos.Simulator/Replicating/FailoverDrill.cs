@@ -29,8 +29,8 @@ internal sealed class FailoverDrill(ReplicaWorld world, ReplicaClients clients, 
         source.IsStopped = false;
         source.Run(clients.Put("unreplicated"));
         replica.Run(new AddRoleOperation("successor"));
-        source.Nodes.ForEach(node => node.NameSource(replica.Name));
-        replica.Nodes.ForEach(node => node.NameSource(source.Name));
+        source.Nodes.ForEach(node => node.Reconfigure(it => it with { Source = replica.Name }));
+        replica.Nodes.ForEach(node => node.Reconfigure(it => it with { Source = source.Name }));
         world.Agenda.Run(15_000);
         Expect(source.AcceptsWrites != isFailover, isFailover ? "Y9: an old primary goes on" : "Y9: an exercise stops the primary");
         if (isFailover)

@@ -33,9 +33,9 @@ internal sealed class FeederNode(ReplicaWorld world, StoreCluster cluster, Feede
         loop.Start(afterMilliseconds);
     }
 
-    public void NameSource(string url)
+    public void Reconfigure(Func<FeederOptions, FeederOptions> change)
     {
-        options = options with { Source = url };
+        options = change(options);
         Restart(0);
     }
 
