@@ -166,6 +166,19 @@ public sealed class ReplicaTests
         Assert.Equal(StoreError.Compacted, Refusal(Changes("a", "", from: 11)).Error);
     }
 
+    [Theory]
+    [InlineData("a")]
+    [InlineData("missing")]
+    public void A_key_that_changes_twice_in_a_revision_does_not_change_the_count_before_it(string key)
+    {
+        var deletion = new KeyValue(Bytes(key), default, 0, 11, 0);
+        Apply(key == "a" ? [deletion, Created(key, 11)] : [Created(key, 11), deletion]);
+
+        var past = (RangeResult)store.Read(new RangeOperation(KeyRange.Unbounded, KeyRange.Unbounded, 0, 10, 0) { HasCountOnly = true });
+
+        Assert.Equal((11, 1), (past.Revision, past.Count));
+    }
+
     [Fact]
     public void Copied_users_keep_their_tokens_unless_their_password_has_changed()
     {

@@ -1,4 +1,5 @@
 using Paxos.Protocol.Store.Tree;
+using Paxos.Protocol.Store.Versions;
 
 namespace Paxos.Protocol.Store.Engine;
 
@@ -44,9 +45,13 @@ internal readonly struct KeyCounter(KeyTree keys, ChangeLog changes)
         {
             var version = changes.Read(index, out var key);
             var correction = version.IsTombstone ? 1 : -1;
-            yield return version.Version > 1 || !range.Contains(key.Span) ? 0 : correction;
+            yield return version.Version > 1 || !range.Contains(key.Span) || IsNeutral(key, version) ? 0 : correction;
         }
     }
+
+    // etcd can both put and delete a key in one revision. Its replica keeps the last change, which then neither adds nor removes a key.
+    private bool IsNeutral(ReadOnlyMemory<byte> key, KeyVersion version) =>
+        keys.Find(key.Span)!.Value.TryReadAt(version.ModRevision - 1, out _) != version.IsTombstone;
 
     private bool HasNoChangesAfter(long revision) => changes.Count == 0 || changes.RevisionAt(changes.Count - 1) <= revision;
 
