@@ -177,7 +177,7 @@ internal sealed class FenceSteps(FeederContext context, FeederWorker worker, Met
         }
     }
 
-    // etcd's alarm does not stop changes of users, and in 3.4 it lets anybody make them.
+    // etcd's alarm does not stop changes of users, and in 3.4 and 3.5 it lets anybody make them.
     private IEnumerable<FeederCall> CheckUsers()
     {
         var check = new ReadUsersVersion();

@@ -127,13 +127,16 @@ public sealed class EtcdSourceTests
         Assert.Equal("1", await etcd.GetAsync("expiring"));
         Assert.Equal("PUT\nheld\n1", await etcd.RunAsync("first 3 watch held --rev 2"));
         Assert.Matches(@"TTL\(600\)", await etcd.RunAsync($"lease keep-alive --once {lease}"));
-        await etcd.RunAsync("user add late:secret");
         using var http = new HttpClient(TestHandler.Create(tls: null));
         using var health = await http.GetAsync(new Uri($"{etcd.Urls}/health"));
         Assert.False(health.IsSuccessStatusCode);
         await etcd.KillAsync();
         await etcd.StartAsync();
         await etcd.AssertRefusesAsync("put a 1", "corrupt cluster");
+
+        // This ends the fence.
+        await etcd.RunAsync("user add late:secret");
+        await etcd.UntilSucceedsAsync("put a 1");
     }
 
     [LongFact]
@@ -167,6 +170,10 @@ public sealed class EtcdSourceTests
         await replica.AssertRefusesAsync("replica fence --undo --yes", "replica");
         await replica.AssertRefusesAsync("replica reinit --yes", "replica");
         await etcd.AssertRefusesAsync("put a 1", "corrupt cluster");
+
+        // This ends the fence.
+        await etcd.RunAsync("user add late:secret");
+        await etcd.UntilSucceedsAsync("put a 1");
     }
 
     [LongFact]

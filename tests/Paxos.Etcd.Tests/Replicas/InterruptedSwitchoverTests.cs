@@ -3,7 +3,6 @@ using Grpc.Core;
 using Grpc.Net.Client;
 using Paxos.Etcd.Tests.Lifecycle;
 using Paxos.Node.Protos;
-using Paxos.Processes;
 using Xunit.Abstractions;
 using static Google.Protobuf.ByteString;
 using Stage = Paxos.Node.Protos.ReplicaInfo.Types.Stage;
@@ -26,7 +25,7 @@ public sealed class InterruptedSwitchoverTests(ITestOutputHelper output)
     private readonly Stopwatch clock = Stopwatch.StartNew();
 
     public static IEnumerable<object[]> Cases =>
-        from isEtcd in new[] { true, false }
+        from isEtcd in (bool[])[true, false]
         from stage in new[] { Stage.Checking, Stage.Fencing, Stage.Fenced }
         from loss in "caller feeder link way-back".Split(' ')
         where isEtcd ? loss != "way-back" : stage != Stage.Fenced

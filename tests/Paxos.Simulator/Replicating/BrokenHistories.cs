@@ -33,6 +33,7 @@ internal sealed class BrokenHistories(ReplicaWorld world, ReplicaClients clients
         world.Pick<Action>(() => feeder.Restart(world.Pick(0, 10_000)), CompactPast, () => Write("meanwhile"))();
         Step("the resynchronization", () => replica.State.Fault is null);
         ReplicaWorld.Expect(replica.Store.Access.Roles.ContainsKey("gap"), "replica-resync", () => "Y11: newer keys have older users.");
+        AwaitNewFeeder();
     }
 
     private void LackRoom()
@@ -46,6 +47,7 @@ internal sealed class BrokenHistories(ReplicaWorld world, ReplicaClients clients
         Tell(olderNode: null);
         RequestResync();
         Step("the resynchronization", () => replica.State.Fault is null);
+        AwaitNewFeeder();
     }
 
     // As after a forced promotion, the source lacks a new key. That looks like its deletion.
@@ -163,6 +165,13 @@ internal sealed class BrokenHistories(ReplicaWorld world, ReplicaClients clients
         {
             replica.Run(command, asNode: true);
         }
+    }
+
+    // A resynchronization ends the feeder's epoch, and the next claim would interrupt a fence.
+    private void AwaitNewFeeder()
+    {
+        var epoch = replica.State.Epoch;
+        Step("the next feeder", () => replica.State.Epoch > epoch);
     }
 
     // It looks between any two commands of the feeder.

@@ -65,7 +65,8 @@ internal sealed class ReplicaAdmin(ReplicaWorld world, ReplicaClients clients)
     private static bool NeedsNewCopy(StoreCluster replica) =>
         replica.Nodes[0].Health.Condition is >= ReplicaCondition.SourceReplaced and <= ReplicaCondition.Diverged;
 
-    private bool HasLostSource(StoreCluster cluster) => cluster.State.IsReplica && world.At(cluster.State.Source).IsStopped;
+    private bool HasLostSource(StoreCluster cluster) =>
+        cluster.State.IsReplica ? world.At(cluster.State.Source).IsStopped : cluster.Store.IsBlank && world.Clusters[0].IsStopped;
 
     private ReplicaPlan Send(StoreCluster cluster, Func<FeederNode, ReplicaResult, ReplicaPlan> decide)
     {
