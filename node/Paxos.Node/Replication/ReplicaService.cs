@@ -94,8 +94,8 @@ internal sealed class ReplicaService(
     public override async Task<ReplicaInfo> Compare(CompareReplicaRequest request, ServerCallContext context)
     {
         var known = await ReadAsync(context);
-        var comparison = new RequestedComparison(feeder, source, operation => RunAsync(operation, Credentials.Of(context), context));
-        var page = await comparison.RunAsync(known, TargetOf(known), request.From);
+        var comparison = new RequestedComparison(feeder, Inquire(known), it => RunAsync(it, Credentials.Of(context), context));
+        var page = await comparison.RunAsync(known, request.From);
         var info = Describe();
         info.ComparedPage = page;
         return info;
@@ -161,8 +161,8 @@ internal sealed class ReplicaService(
     private async Task<ReplicaInfo> RehearseAsync(ReplicaResult known, FenceOrder order, ServerCallContext context)
     {
         var rehearsal = feeder.Use(it => it.Rehearse(order));
-        var obstacle = await Inquire(known).RunAsync(rehearsal, query => RunAsync(query, Credentials.Node, context));
-        var info = await CarryOutAsync(new(Command: null, obstacle), isDryRun: true, context);
+        await Inquire(known).RunAsync(rehearsal.Run(), query => RunAsync(query, Credentials.Node, context));
+        var info = await CarryOutAsync(new(Command: null, rehearsal.Obstacle), isDryRun: true, context);
         info.FenceBlocker = "";
         info.EtcdMembers.AddRange(rehearsal.Members);
         info.Rehearsal = new()

@@ -1,7 +1,6 @@
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.Protos;
-using Paxos.Node.Replication.Source;
 using Paxos.Protocol.Replicating;
 using Paxos.Protocol.Store;
 using KeyValue = Paxos.Protocol.Store.KeyValue;
@@ -10,9 +9,9 @@ namespace Paxos.Node.Replication;
 
 /// <summary>Makes the calls of a <see cref="PageComparison"/>. A key goes only into the response, because errors are logged.</summary>
 /// <param name="runAsync">Runs an operation on the own store, with the caller's rights.</param>
-internal sealed class RequestedComparison(SharedFeeder feeder, SourceClient source, Func<Operation, Task<OperationResult>> runAsync)
+internal sealed class RequestedComparison(SharedFeeder feeder, SourceInquiry source, Func<Operation, Task<OperationResult>> runAsync)
 {
-    public async Task<ComparedPage> RunAsync(ReplicaResult known, SourceIdentity target, ByteString from)
+    public async Task<ComparedPage> RunAsync(ReplicaResult known, ByteString from)
     {
         if (FindRefusal(known.State) is { } refusal)
         {
@@ -20,11 +19,7 @@ internal sealed class RequestedComparison(SharedFeeder feeder, SourceClient sour
         }
 
         var comparison = new PageComparison(feeder.Options, from.IsEmpty ? Entries.FirstKey : from.Memory);
-        foreach (var call in comparison.Run())
-        {
-            await MakeAsync(call, target);
-        }
-
+        await source.RunAsync(comparison.Run(), runAsync);
         return new ComparedPage
         {
             Next = ByteString.CopyFrom(comparison.Next.Span),
@@ -52,24 +47,4 @@ internal sealed class RequestedComparison(SharedFeeder feeder, SourceClient sour
         { IsReplica: false } or { IsCopying: true } => "only a replica with a complete copy is compared: see 'paxosctl replica status'",
         _ => feeder.Use(it => it.OlderNode) is { } older ? $"this comparison needs version 0.7.0 on every node: upgrade {older}" : null,
     };
-
-    private async Task MakeAsync(FeederCall call, SourceIdentity target)
-    {
-        if (call is StoreCall own)
-        {
-            own.Outcome = await runAsync(own.Operation);
-        }
-        else if (call is SourceCall remote)
-        {
-            call.Failure = await (call is ProbeSource ? source.ProbeAsync(target, WorkAsync) : source.RunAsync(target, WorkAsync));
-
-            Task WorkAsync(SourceConnection connection) => new SourceCalls(connection, target).RunAsync(remote);
-        }
-
-        if (call.Failure is { } failure)
-        {
-            throw new RpcException(new Status(
-                StatusCode.FailedPrecondition, $"the source cannot be read ({failure.Detail}): see 'paxosctl replica status'"));
-        }
-    }
 }

@@ -1,3 +1,4 @@
+using Grpc.Core;
 using Paxos.Node.Replication.Source;
 using Paxos.Protocol.Replicating;
 using Paxos.Protocol.Store;
@@ -32,15 +33,16 @@ internal sealed class SourceInquiry(SharedFeeder feeder, SourceClient source, So
         return new SourceEvidence(await probing, [.. running], feeder.Use(it => it.ObservationAgeMilliseconds));
     }
 
-    /// <returns>Why the fence must not begin; empty if it may.</returns>
-    public async Task<string> RunAsync(Rehearsal rehearsal, Func<Operation, Task<OperationResult>> readStore)
+    /// <summary>Makes the calls of a rehearsal or a comparison.</summary>
+    /// <exception cref="RpcException">One has failed.</exception>
+    public async Task RunAsync(IEnumerable<FeederCall> work, Func<Operation, Task<OperationResult>> runAtStore)
     {
-        using var calls = rehearsal.Run().GetEnumerator();
+        using var calls = work.GetEnumerator();
         while (feeder.Use(_ => calls.MoveNext()))
         {
             if (calls.Current is StoreCall own)
             {
-                own.Outcome = await readStore(own.Operation);
+                own.Outcome = await runAtStore(own.Operation);
                 continue;
             }
 
@@ -49,10 +51,9 @@ internal sealed class SourceInquiry(SharedFeeder feeder, SourceClient source, So
             await source.RunAsync(call);
             if (call.Failure is { } failure)
             {
-                return $"the source cannot be read ({failure.Detail}): make it available first";
+                throw new RpcException(new Status(
+                    StatusCode.FailedPrecondition, $"the source cannot be read ({failure.Detail}): make it available first"));
             }
         }
-
-        return rehearsal.Obstacle;
     }
 }
