@@ -18,7 +18,6 @@ public sealed class InterruptedSwitchoverTests(ITestOutputHelper output)
 {
     private static readonly TimeSpan RoundTrip = TimeSpan.FromMilliseconds(150);
     private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(6);
-    private static readonly TimeSpan Outage = Deadline + TimeSpan.FromSeconds(2);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
 
     private readonly List<string> acknowledged = [];
@@ -52,13 +51,20 @@ public sealed class InterruptedSwitchoverTests(ITestOutputHelper output)
             new() { TimeoutMilliseconds = (long)Deadline.TotalMilliseconds, ClientUrls = { wayBack.Urls.Split(',') } });
         TimeSpan? deadline = null;
         await WriteUntilAsync(now => now >= stage);
-        var outage = loss switch
+        var linkReturn = TimeSpan.Zero;
+        wayBack.SetCut(loss == "way-back");
+        if (loss == "feeder")
         {
-            "feeder" => replica.Cluster.Nodes.Single(node => node.Name == feeder).KillAsync(),
-            "caller" => Task.CompletedTask,
-            _ => CutAsync(loss == "link" ? link : wayBack),
-        };
-        var linkReturn = loss == "link" ? clock.Elapsed + Outage : TimeSpan.Zero;
+            await replica.Cluster.Nodes.Single(node => node.Name == feeder).KillAsync();
+        }
+        else if (loss == "link")
+        {
+            link.SetCut(isCut: true);
+            await WriteUntilAsync(now => now <= Stage.Streaming || (now > Stage.Fencing && clock.Elapsed > deadline));
+            link.SetCut(isCut: false);
+            linkReturn = clock.Elapsed;
+        }
+
         await WriteUntilAsync(now => now <= Stage.Streaming);
 
         var isPromoted = await TryWriteAsync(atReplica);
@@ -66,7 +72,6 @@ public sealed class InterruptedSwitchoverTests(ITestOutputHelper output)
         var late = clock.Elapsed - (deadline < linkReturn ? linkReturn : deadline);
         output.WriteLine($"{(isEtcd ? "etcd" : "ours")}, {stage}, {loss}: {(isPromoted ? "promoted" : "abandoned")}, "
             + (late is { } time ? $"{time.TotalSeconds:+0.0;-0.0} s from the deadline or the link's return" : "without a pause"));
-        await outage;
         var keys = await (isPromoted ? replica : source).RunAsync("get w --prefix --keys-only");
         Assert.Empty(acknowledged.Except(keys.Split('\n')));
 
@@ -80,13 +85,6 @@ public sealed class InterruptedSwitchoverTests(ITestOutputHelper output)
             deadline ??= info.FenceMillisecondsLeft > 0 ? clock.Elapsed + TimeSpan.FromMilliseconds(info.FenceMillisecondsLeft) : null;
             return info.Stage;
         }
-    }
-
-    private static async Task CutAsync(Link link)
-    {
-        link.SetCut(isCut: true);
-        await Task.Delay(Outage);
-        link.SetCut(isCut: false);
     }
 
     private async Task<bool> TryWriteAsync(GrpcChannel channel)
