@@ -41,6 +41,12 @@ public sealed record Member(
     /// <summary>A random id, new at each start of the process.</summary>
     public ulong IncarnationId => Details.IncarnationId;
 
+    /// <summary>How many living peers it reaches only through others, up to <see cref="UnreachedPeers.CountMax"/>.</summary>
+    internal int UnreachedCount => UnreachedPeers.Count(Hints.Condition);
+
+    /// <summary>False if it reports that its link to a living peer is down, in either direction. Versions before 0.7.0 never do.</summary>
+    internal bool Reaches(string name) => !UnreachedPeers.Contains(Hints.Condition, name);
+
     /// <summary>Compares versions. An unparsable version is a development build, which counts as current.</summary>
     internal bool IsOlderThan(Version minimum) => System.Version.TryParse(Version.Split('-')[0], out var version) && version < minimum;
 }

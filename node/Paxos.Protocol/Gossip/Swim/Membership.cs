@@ -32,6 +32,7 @@ public sealed class Membership
     private readonly Prober prober;
     private readonly ExchangeSchedule schedule;
     private readonly MemberUpdates updates;
+    private MemberHints givenHints = MemberHints.None;
     private Instant? lastTick;
 
     // A clock that stops while this process is paused: see Tick. It starts at zero, so that messages before the first tick count.
@@ -74,6 +75,9 @@ public sealed class Membership
     /// <summary>How much this process doubts its own health: from 1, healthy, to the maximum in the settings.</summary>
     public int HealthMultiplier => health.Multiplier;
 
+    /// <inheritdoc cref="DirectLinks.Unreached"/>
+    internal IReadOnlyList<string> Unreached => prober.Links.Unreached;
+
     private bool HasLeft => table.Self.State == MemberState.Left;
 
     /// <summary>The member with this name, or null.</summary>
@@ -108,6 +112,8 @@ public sealed class Membership
     public void SetHints(MemberHints hints)
     {
         hints.Check();
+        givenHints = hints;
+        hints = hints with { Condition = UnreachedPeers.AppendTo(hints.Condition, Unreached) };
         if (hints != table.Self.Hints)
         {
             table.Self.AdoptHints(Self with { HintsVersion = table.Self.HintsVersion + 1, Hints = hints });
@@ -170,6 +176,11 @@ public sealed class Membership
 
         outbox.SetNow(now);
         updates.SetNow(now);
+        if (prober.Links.Tick(now))
+        {
+            SetHints(givenHints);
+        }
+
         if (prober.Tick(now) is { } unresponsiveMember)
         {
             updates.OnProbeFailed(unresponsiveMember);

@@ -17,6 +17,8 @@ internal sealed class Prober(MemberTable table, Outbox outbox, LocalHealth healt
     // It starts at random, so that a response to an earlier incarnation of this process matches no probe of this one.
     private ulong sequence = prng.NextBits();
 
+    public DirectLinks Links => field ??= new(table, roundTrips, options);
+
     /// <summary>
     /// Sets the first probe's time, at random within one period, so that members started together do not probe
     /// together.
@@ -63,8 +65,14 @@ internal sealed class Prober(MemberTable table, Outbox outbox, LocalHealth healt
     public void OnAck(string from, ulong ackSequence, Instant now)
     {
         roundTrips.OnAck(from, ackSequence, now);
+        Links.OnDirectAck(from);
         if (currentProbe is not null && currentProbe.Sequence == ackSequence)
         {
+            if (currentProbe.Target != from)
+            {
+                Links.OnIndirectAck(currentProbe.Target, now);
+            }
+
             currentProbe = null;
             health.Improve();
         }
