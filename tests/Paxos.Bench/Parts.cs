@@ -19,7 +19,7 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
     private static readonly string[] Comparing =
     [
         "loads", "zones", "regions", "cloud", "pods", "requests", "paired", "memory", "failover", "absence", "lists", "flood", "large",
-        "replica", "replica-size", "replica-source", "replica-resync",
+        "replica", "replica-size", "replica-source", "replica-resync", "gray",
     ];
 
     private readonly OverloadParts overload = new(arguments, progress);
@@ -69,6 +69,10 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
                 return Tabled(await OnEachAsync(part, new Failover(arguments.Kills, progress).MeasureAsync), ResultTables.Of);
             case "absence" or "lists" or "flood" or "fan-out" or "greedy":
                 return await MeasureOverloadAsync(part);
+            case "gray":
+                return Goals(await new GrayFailures(arguments, progress).MeasureAsync(SystemsOf(part)));
+            case "strain":
+                return Goals(await new Strain(Seconds(20), progress).MeasureAsync(SystemsOf(part)));
             case "growth":
                 return await MeasureGrowthAsync();
             case "catch-up":
@@ -122,11 +126,12 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
         {
             "requests" => [.. BenchArguments.AllSystems],
             "paired" => ["etcd", "combined", "apart", AnswerOnly.SystemName],
+            "strain" => ["combined", "apart"],
             "memory" or "cloud" => ["etcd", "combined"],
             _ => ["etcd", "combined", "apart"],
         };
-        var named = arguments.Systems
-            ?? (part is "requests" or "failover" or "zones" or "regions" ? ["etcd", "combined", "apart"] : ["etcd", "combined"]);
+        var hasBothLayouts = part is "requests" or "failover" or "zones" or "regions" or "gray" or "strain";
+        var named = arguments.Systems ?? (hasBothLayouts ? ["etcd", "combined", "apart"] : ["etcd", "combined"]);
         string[] systems = [.. able.Intersect(named), .. arguments.Other is null ? [] : new[] { SystemStart.Other }];
         return systems is [] ? throw new NotSupportedException($"The part {part} takes some of {string.Join(", ", able)}.") : systems;
     }

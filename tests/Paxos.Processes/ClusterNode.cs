@@ -10,8 +10,8 @@ namespace Paxos.Processes;
 internal sealed class ClusterNode : IDisposable
 {
     // The numbers of x86-64 and arm64, which are the machines that a node is built for.
-    private const int SigContinue = 18;
-    private const int SigStop = 19;
+    public const int SigContinue = 18;
+    public const int SigStop = 19;
 
     private readonly LocalNode layout;
     private readonly string host;

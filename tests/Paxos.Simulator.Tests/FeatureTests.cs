@@ -14,7 +14,7 @@ public sealed class FeatureTests
     [InlineData(1_000_001, "changes")]
     [InlineData(13_000_000, "replicas")]
     [InlineData(13_000_001, "mixed")]
-    [InlineData(ulong.MaxValue, "mixed")]
+    [InlineData(14_000_001, "gray")]
     public void A_seed_belongs_to_the_preset_of_its_million(ulong seed, string name) => Assert.Equal(name, Preset.Of(seed).Name);
 
     [Fact]

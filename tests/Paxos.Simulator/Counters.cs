@@ -367,6 +367,18 @@ internal sealed class Counters
     /// <summary>Steps that an owner took because a status advised them.</summary>
     public long AdviceFollowed { get; set; }
 
+    /// <summary>Links that stayed cut while every client node had to serve.</summary>
+    public long CutLinks { get; set; }
+
+    /// <summary>Leaders that stuttered or lost packets, and were replaced.</summary>
+    public long SickLeaders { get; set; }
+
+    /// <summary>Pairs of disks that stalled one after the other.</summary>
+    public long StalledDisks { get; set; }
+
+    /// <summary>Times that a client node began to send its writes through a standby proposer.</summary>
+    public long Relays { get; set; }
+
     /// <summary>Adds another run's counts to these.</summary>
     public void Add(Counters other)
     {

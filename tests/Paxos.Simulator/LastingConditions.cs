@@ -17,7 +17,7 @@ internal sealed class LastingConditions
     private readonly long[] syncs;
     private readonly double[,] busyUntil;
     private readonly long[,] lastArrivals;
-    private long disksStalledUntil;
+    private readonly long[] disksStalledUntil;
 
     /// <summary>Draws the sites, their distances and the disks, up to what the rates say.</summary>
     public LastingConditions(World world, FaultRates rates)
@@ -38,6 +38,7 @@ internal sealed class LastingConditions
 
         busyUntil = new double[count, count];
         lastArrivals = new long[count, count];
+        disksStalledUntil = new long[count];
     }
 
     /// <summary>The longest round trip, the longest sync and the longest stall together: the unit of every bound on progress.</summary>
@@ -54,7 +55,10 @@ internal sealed class LastingConditions
     }
 
     /// <summary>No disk finishes a call for a while.</summary>
-    public void StallDisks(long milliseconds) => disksStalledUntil = world.Agenda.Now + milliseconds;
+    public void StallDisks(long milliseconds) => Array.Fill(disksStalledUntil, world.Agenda.Now + milliseconds);
+
+    /// <summary>The same for the disks of one process.</summary>
+    public void StallDisk(string name, long milliseconds) => disksStalledUntil[world.Find(name)!.Index] = world.Agenda.Now + milliseconds;
 
     /// <summary>How long a message takes that would take <paramref name="delay"/> on a short, wide link.</summary>
     public long AddTransit(Parcel parcel, long delay)
@@ -74,7 +78,8 @@ internal sealed class LastingConditions
         : (2 * oneWay[sites[one.Index], sites[other.Index]]) + (rates.LinkBytesPerMillisecond > 0 ? 1 : 0);
 
     /// <summary>How much longer a call to the disk of a process takes than on a fast one.</summary>
-    public long SyncMilliseconds(string name) => Math.Max(syncs[world.Find(name)!.Index], disksStalledUntil - world.Agenda.Now);
+    public long SyncMilliseconds(string name) =>
+        Math.Max(syncs[world.Find(name)!.Index], disksStalledUntil[world.Find(name)!.Index] - world.Agenda.Now);
 
     private long DrawUpTo(long most, bool isEqual) => isEqual || world.Random.Chance(0.4) ? most : world.Random.Next(0, most);
 

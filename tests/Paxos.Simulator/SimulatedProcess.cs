@@ -356,6 +356,11 @@ internal sealed class SimulatedProcess
         newest = reported.HasReached(newest) ? reported : newest;
         foreach (var host in roles)
         {
+            if (roleClock is not null)
+            {
+                host.Node.Stalls.Observe(roleClock, newest);
+            }
+
             host.Tick(newest);
         }
 

@@ -103,6 +103,7 @@ internal sealed class NodeHost(
             Volatile.Write(ref nextTickAt, monotonic.Milliseconds + tickMilliseconds);
             foreach (var hosted in roles)
             {
+                hosted.Role.Stalls.Observe(clock, now);
                 hosted.Role.Tick(now);
             }
         }

@@ -10,14 +10,11 @@ namespace Paxos.Protocol.Accepting;
 /// </summary>
 internal sealed class LeaderContact(BaseNode node, VoteLog votes)
 {
-    // An adaptive election timeout: it grows with the gaps between leader messages that are passed to Observe.
-    private readonly SilenceTimeout timeout = new(node, node.Options.ElectionMinimumMilliseconds);
+    private readonly Lateness lateness = new(node);
     private Instant? lastContact;
     private string leaderName = string.Empty;
     private Ballot ballot;
     private ulong highestCounter;
-    private Instant lastMessageAt;
-    private (Ballot Ballot, Instant HeardAt)? previousLeader;
     private NominateSuccessor? nomination;
     private Instant nominationEndsAt;
 
@@ -25,13 +22,14 @@ internal sealed class LeaderContact(BaseNode node, VoteLog votes)
     public string Name =>
         lastContact is { } last && node.Now.Since(last) < LeaderExpiryMilliseconds ? leaderName : string.Empty;
 
-    private long LeaderExpiryMilliseconds => Math.Max(node.Options.ElectionMaximumMilliseconds, timeout.Milliseconds);
+    private long LeaderExpiryMilliseconds => Math.Max(node.Options.ElectionMaximumMilliseconds, lateness.SilenceMillisecondsMax);
 
     /// <summary>Restarts the election timeout, so that a candidate that was promised a ballot has time to use it.</summary>
     public void Record(string leader)
     {
         lastContact = node.Now;
         leaderName = leader;
+        lateness.Expect(leader);
     }
 
     /// <summary>
@@ -44,37 +42,17 @@ internal sealed class LeaderContact(BaseNode node, VoteLog votes)
             return;
         }
 
-        if (leaderBallot == ballot)
+        if (leaderBallot != ballot)
         {
-            timeout.Observe(node.Now.Since(lastMessageAt));
-        }
-        else
-        {
-            previousLeader = (ballot, lastMessageAt);
+            lateness.Expect(leader);
         }
 
-        lastMessageAt = node.Now;
         highestCounter = leaderBallot == ballot ? Math.Max(highestCounter, messageCounter) : messageCounter;
         ballot = leaderBallot;
         votes.RaiseChosenTo(chosenTo);
-        Record(leader);
-    }
-
-    /// <summary>
-    /// Handles a message below the promised ballot. If the previous leader sent it, that leader was slow rather than dead.
-    /// </summary>
-    public void OnRejected(Ballot rejected)
-    {
-        if (rejected == ballot)
-        {
-            timeout.Observe(node.Now.Since(lastMessageAt));
-            lastMessageAt = node.Now;
-        }
-        else if (previousLeader is { } former && former.Ballot == rejected)
-        {
-            timeout.Observe(node.Now.Since(former.HeardAt));
-            previousLeader = null;
-        }
+        lastContact = node.Now;
+        leaderName = leader;
+        lateness.OnHeard();
     }
 
     /// <summary>
@@ -100,15 +78,15 @@ internal sealed class LeaderContact(BaseNode node, VoteLog votes)
     }
 
     /// <summary>
-    /// Grants a pre-election if there is no leader, or if the leader has nominated this candidate and no higher ballot was promised since.
+    /// Grants a pre-election if the leader is gone or late, or has nominated this candidate and no higher ballot was promised since.
     /// </summary>
     public void OnPreElectionRequest(NodeId from, PreElectionRequest request, DiskId disk, Ballot promised)
     {
         var isNominated = nomination is { } nominated && nominated.Ballot == promised && nominated.Successor == request.Owner
             && !node.Now.HasReached(nominationEndsAt);
-        var silenceMax = leaderName.Length == 0 ? node.Options.FirstElectionMilliseconds : timeout.Milliseconds;
+        var silenceMax = leaderName.Length == 0 ? node.Options.FirstElectionMilliseconds : lateness.SilenceMillisecondsMax;
         var isLeaderless = lastContact is not { } last || node.Now.Since(last) >= silenceMax;
-        var response = new PreElectionResponse(request.Nonce, disk, isNominated || isLeaderless, promised);
+        var response = new PreElectionResponse(request.Nonce, disk, isNominated || isLeaderless || lateness.IsExcessive(), promised);
         node.SendAtOnce(from, response);
     }
 }

@@ -67,6 +67,9 @@ public static class FeatureVersions
     /// <summary>A replica's resynchronization, and its comparisons key by key.</summary>
     internal static readonly Version Resync = new(0, 7, 0);
 
+    /// <summary>The messages by which client nodes go around a broken link to the leader.</summary>
+    internal static readonly Version Relays = new(0, 7, 0);
+
     /// <summary>The options of a fence, and a feeder that promotes its cluster.</summary>
     internal static readonly Version Switchover = new(0, 7, 0);
 }

@@ -10,26 +10,44 @@ internal sealed class CurrentLeader(BaseNode node, AppliedState state)
     private Instant lastContactAt;
     private Instant nextReportAt;
 
+    // The first and the last of the leader's consecutive notices that it gets no reports.
+    private (Instant First, Instant Last)? notices;
+
     /// <summary>The leader; null while its messages do not arrive.</summary>
     public NodeId? Node { get; private set; }
 
-    public string Name => Node?.Name ?? string.Empty;
+    /// <summary>Empty too while the leader does not hear this learner, so that its client nodes move (rule Q6 in protocol.md).</summary>
+    public string Name => Node is { } known && !IsUnheardBy(known.Name) ? known.Name : string.Empty;
+
+    /// <summary>Whether the leader has sent a message since the last call of <see cref="ReportProgress"/>.</summary>
+    public bool HasNewMessage { get; private set; }
 
     /// <summary>Records a message from the leader; returns whether the leader has changed.</summary>
     public bool Confirm(NodeId leader, Ballot ballot)
     {
         lastContactAt = node.Now;
+        HasNewMessage = true;
         if (Node == leader)
         {
             return false;
         }
 
         Node = leader;
+        notices = null;
         node.Report(new LeaderChanged(leader.Name, ballot));
         return true;
     }
 
     public void OnLinkLost(LinkLost lost) => Node = string.Equals(lost.Name, Name, StringComparison.Ordinal) ? null : Node;
+
+    public void OnReportsMissing(NodeId from)
+    {
+        if (from == Node)
+        {
+            notices = (notices?.First ?? node.Now, node.Now);
+            nextReportAt = default;
+        }
+    }
 
     /// <summary>Forgets the leader if it has sent nothing for the maximum election timeout.</summary>
     public void DropSilent()
@@ -38,12 +56,17 @@ internal sealed class CurrentLeader(BaseNode node, AppliedState state)
         {
             Node = null;
         }
+
+        if (notices is { } recent && node.Now.Since(recent.Last) >= node.Options.ElectionMinimumMilliseconds)
+        {
+            notices = null;
+        }
     }
 
     /// <summary>Reports at once, because the leader's next step in a change of the acceptors waits for it.</summary>
     public void ReportProgressNow(DiskId disk)
     {
-        nextReportAt = node.Now;
+        nextReportAt = default;
         ReportProgress(disk);
     }
 
@@ -53,7 +76,10 @@ internal sealed class CurrentLeader(BaseNode node, AppliedState state)
     /// </summary>
     public void ReportProgress(DiskId disk)
     {
-        if (!node.Now.HasReached(nextReportAt))
+        // A report that waits for the leader's next message shares a frame with the acceptor's response, which saves an idle node work.
+        var wait = Node is null || HasNewMessage ? 0 : node.Options.ResendMilliseconds;
+        HasNewMessage = false;
+        if (!node.Now.HasReached(nextReportAt.Plus(wait)))
         {
             return;
         }
@@ -70,4 +96,8 @@ internal sealed class CurrentLeader(BaseNode node, AppliedState state)
             node.SendAtOnce(new NodeId(proposer, Role.Proposer), state.CreateReport(disk));
         }
     }
+
+    // Notices that crossed a report, or piled up during a pause of this process, end within a round trip.
+    private bool IsUnheardBy(string leader) => notices is { } recent
+        && recent.Last.Since(recent.First) >= (3L * node.Options.ResendMilliseconds) + (2 * node.Membership.RoundTripTo(leader));
 }

@@ -37,6 +37,9 @@ internal sealed class LogHandler(
             case VotesResponse response:
                 catchUp.OnVotesResponse(from, response);
                 return true;
+            case ReportsMissing:
+                leader.OnReportsMissing(from);
+                return true;
             case LinkLost lost:
                 leader.OnLinkLost(lost);
                 return true;

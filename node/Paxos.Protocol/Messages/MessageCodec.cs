@@ -164,6 +164,7 @@ public static class MessageCodec
         ProgressReport it =>
             writer.Kind(MessageKind.ProgressReport).Disk(it.Learner).Slot(it.AppliedTo).Hash(it.Hash).SignedVarint(it.ClusterTime)
                 .TrailingState(it.Reconfiguration),
+        ReportsMissing => writer.Kind(MessageKind.ReportsMissing),
         FetchRequest it => writer.Kind(MessageKind.FetchRequest).Range(it.Slots).Byte(it.ResponsesMax),
         FetchResponse it => writer.Kind(MessageKind.FetchResponse).Slot(it.First).Batches(it.Batches).Boolean(it.IsLast),
         VotesRequest it => writer.Kind(MessageKind.VotesRequest).Fixed64(it.Nonce).Range(it.Slots).Byte(it.ResponsesMax),
@@ -183,6 +184,7 @@ public static class MessageCodec
         {
             Reconfiguration = reader.TrailingState(),
         },
+        MessageKind.ReportsMissing => new ReportsMissing(),
         MessageKind.FetchRequest => new FetchRequest(reader.Range(), reader.Byte()),
         MessageKind.FetchResponse => new FetchResponse(reader.Slot(), reader.Batches(), reader.Boolean()),
         MessageKind.VotesRequest => new VotesRequest(reader.Fixed64(), reader.Range(), reader.Byte()),
@@ -201,6 +203,8 @@ public static class MessageCodec
         Submit it => writer.Kind(MessageKind.Submit).Batch(Batch.Of(0, it.Commands)),
         Rejected it => writer.Kind(MessageKind.Rejected).Byte((byte)it.Reason).Text(it.Leader)
             .List(it.Commands, static (writer, command) => writer.Command(command)),
+        RouteProbe it => writer.Kind(MessageKind.RouteProbe).Text(it.Client).SignedVarint(it.SentAt),
+        RouteProbeResponse it => writer.Kind(MessageKind.RouteProbeResponse).Text(it.Client).SignedVarint(it.SentAt),
         SubscribeRequest it => writer.Kind(MessageKind.SubscribeRequest).Varint(it.Generation).Fixed64(it.IncarnationId)
             .List(it.Sessions, static (writer, session) => writer.Session(session.Session).Varint(session.AckedBelow)),
         SubscribeResponse it =>
@@ -229,6 +233,8 @@ public static class MessageCodec
                 : throw new EncodingException("A Submit message must have at least one command, and no leader-only commands."),
         MessageKind.Rejected => new Rejected(
             Known((RejectionReason)reader.Byte()), reader.Text(), reader.List(static (ref reader) => reader.Command())),
+        MessageKind.RouteProbe => new RouteProbe(reader.Text(), reader.SignedVarint()),
+        MessageKind.RouteProbeResponse => new RouteProbeResponse(reader.Text(), reader.SignedVarint()),
         MessageKind.SubscribeRequest => new SubscribeRequest(
             reader.Varint(),
             reader.Fixed64(),

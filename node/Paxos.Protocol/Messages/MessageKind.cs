@@ -37,6 +37,7 @@ internal enum MessageKind : byte
     VotesRequest = 35,
     VotesResponse = 36,
     ForwardedVotes = 37,
+    ReportsMissing = 38,
 
     // Client nodes, with leaders and learners.
     Submit = 50,
@@ -50,6 +51,8 @@ internal enum MessageKind : byte
     ReadIndexRequest = 58,
     ReadIndexResponse = 59,
     ConfirmedReadIndexRequest = 60,
+    RouteProbe = 61,
+    RouteProbeResponse = 62,
 
     // Snapshots.
     SnapshotStatusRequest = 70,

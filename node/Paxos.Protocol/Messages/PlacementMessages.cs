@@ -22,3 +22,7 @@ public sealed record NearerProposerFound(string Name, long Milliseconds, long Le
 /// <summary>A leader outside the configured list of preferred leaders offers its leadership to a proposer in that list (rule Q4).</summary>
 /// <param name="Name">That proposer.</param>
 public sealed record PreferredLeaderFound(string Name) : Event;
+
+/// <summary>A proposer starts an election because it and a quorum of acceptors find the leader late (rule Q5).</summary>
+/// <param name="Milliseconds">The sum of the recent delays of the leader's heartbeats.</param>
+internal sealed record LateLeaderFound(string Leader, long Milliseconds) : Event;

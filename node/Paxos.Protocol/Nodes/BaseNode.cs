@@ -2,6 +2,7 @@ using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Gossip.Swim;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
+using Paxos.Protocol.Timing;
 
 namespace Paxos.Protocol.Nodes;
 
@@ -37,6 +38,9 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
 
     /// <summary>Why this role cannot do its work, for users; empty when it can.</summary>
     public abstract string NotReadyReason { get; }
+
+    /// <summary>The stalls of this process, which <see cref="Now"/> leaves out. The host records them before each tick.</summary>
+    internal StallHistory Stalls { get; } = new();
 
     /// <summary>The process this role runs in.</summary>
     protected internal NodeContext Context { get; } = context;

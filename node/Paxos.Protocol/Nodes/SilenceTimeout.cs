@@ -1,7 +1,7 @@
 namespace Paxos.Protocol.Nodes;
 
 /// <summary>
-/// How long a peer that sends regularly may be silent before it counts as lost; a leader uses it for its acceptors, for example. It adapts
+/// How long an acceptor may leave a leader's heartbeats without a response before the leader counts it as lost. The timeout adapts
 /// to slow machines (rule Q2 in protocol.md): it is the configured time or, if that is more, twice the longest recent gap between a live
 /// peer's messages. So elections back off while processes stall repeatedly, and return to normal within a minute of the last stall.
 /// </summary>

@@ -5,105 +5,110 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Placing;
 
 /// <summary>
-/// Finds the proposer that should take over from a leader that is far from the acceptors (rule Q3 in protocol.md). The leader times its
-/// heartbeats. If all heartbeats of a period are slow, it asks the other proposers for their round trips during the next period, and
-/// compares its own shortest round trip with each proposer's longest. So a leader on a local network sends no requests, and a single
-/// outlier never moves the leadership.
+/// A leader's comparison of itself with the other proposers (rules Q3 and Q4 in protocol.md). It polls them only while it is slow or not
+/// among the preferred leaders. Of the eligible ones, a preferred one wins, and otherwise one that is much faster.
 /// </summary>
 /// <param name="damping">The backoff between automatic transfers.</param>
-/// <param name="isPinned">Whether a user has chosen this leader. Then it stays, unless it gets much farther away than it has been.</param>
+/// <param name="isPinned">Whether a user has chosen this leader. Then it stays, unless it gets much slower than it has been.</param>
 internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool isPinned)
 {
-    private const long PeriodMilliseconds = 5_000;
-    private const long RequestMilliseconds = 1_000;
-    private const int ResponsesMin = 3;
+    private const long PollMilliseconds = 1_000;
+    private const int RoundTripsMin = 4;
+
+    // A preferred proposer must have been healthy for so long, so that one that flaps causes no further elections.
+    private const long HealthyMilliseconds = 60_000;
 
     // The minimum improvement that justifies a transfer. It exceeds both the latency between the zones of a region and the delay that a
-    // busy CPU adds to every heartbeat of a period.
+    // busy CPU adds to every heartbeat of a period. The median varies more than the shortest round trip, so it needs a wider margin.
     private const long GainMillisecondsMin = 10;
+    private const long MedianGainMillisecondsMin = 50;
 
-    private readonly SortedDictionary<string, (int Count, long Longest)> responses = new(StringComparer.Ordinal);
-    private (ulong Counter, Instant SentAt)? timedHeartbeat;
+    private readonly IReadOnlyList<string> preferred = node.Options.PreferredLeaders;
+    private readonly List<Candidate> candidates = [];
+    private Instant nextPoll;
 
-    // A heartbeat is slow if it takes much longer than this: 0, or for a user-chosen leader its shortest round trip so far.
-    private long baselineRoundTrip = isPinned ? long.MaxValue : 0;
-    private long? shortestInPeriod;
-    private Instant periodStart = node.Now;
-    private Instant nextRequest;
-    private bool isFar;
+    public HeartbeatTimes Heartbeats { get; } = new(node);
+
+    private bool IsPreferred => preferred.Contains(node.Id.Name);
+
+    private long Baseline => isPinned ? Heartbeats.ShortestEver : 0;
 
     /// <summary>Whether a member's version supports the leader placement messages. An older one would close the connection.</summary>
-    public static bool IsSupportedBy(BaseNode node, string name) =>
-        node.Membership.Find(name)?.IsOlderThan(FeatureVersions.LeaderPlacement) == false;
-
-    public void OnHeartbeatSent(ulong counter) => timedHeartbeat ??= (counter, node.Now);
-
-    /// <summary>Times the last heartbeat. Called at the end of an event loop iteration, because only then is the clock exact.</summary>
-    /// <param name="confirmed">The highest heartbeat counter that a quorum has acknowledged.</param>
-    public void OnConfirmed(ulong confirmed)
-    {
-        if (timedHeartbeat is not { } sent || confirmed < sent.Counter)
-        {
-            return;
-        }
-
-        var roundTrip = node.Now.Since(sent.SentAt);
-        timedHeartbeat = null;
-        baselineRoundTrip = Math.Min(baselineRoundTrip, roundTrip);
-        shortestInPeriod = Math.Min(shortestInPeriod ?? roundTrip, roundTrip);
-        if (!IsMuchShorter(baselineRoundTrip, roundTrip))
-        {
-            isFar = false;
-            BeginPeriod();
-        }
-    }
+    public static bool IsSupportedBy(BaseNode node, string name) => node.Context.Supports(name, FeatureVersions.LeaderPlacement);
 
     public void OnResponse(string proposer, RoundTripResponse response)
     {
-        var (count, longest) = responses.GetValueOrDefault(proposer);
-        responses[proposer] = (count + 1, Math.Max(longest, response.Milliseconds));
+        if (FindCandidate(proposer) is null && node.Membership.Find(proposer) is { } member)
+        {
+            candidates.Add(new Candidate(proposer, member.IncarnationId, node.Now));
+        }
+
+        FindCandidate(proposer)?.Add(response.Milliseconds, node.Now);
     }
 
     /// <returns>The proposer that should take over now; null if this leader stays.</returns>
-    public NearerProposerFound? Tick()
+    public string? Tick()
     {
-        if (isFar && damping.MayTransfer && node.Now.HasReached(nextRequest))
-        {
-            RequestRoundTrips();
-        }
-
-        if (shortestInPeriod is not { } own || node.Now.Since(periodStart) < PeriodMilliseconds)
+        if (!node.Now.HasReached(nextPoll))
         {
             return null;
         }
 
-        var nearer = isFar && damping.MayTransfer ? FindNearer(own) : null;
-        isFar = true;
-        BeginPeriod();
-        return nearer;
+        nextPoll = node.Now.Plus(PollMilliseconds);
+        candidates.RemoveAll(candidate => !candidate.IsCurrent(node.Membership.Find(candidate.Name)?.IncarnationId, node.Now));
+        var latest = Heartbeats.Summarize(periodsAgo: 0);
+        var isSlow = damping.MayTransfer && (BeatsShortest(Baseline, latest) || BeatsMedian(Baseline, latest));
+        var polled = node.Context.OthersWith(Role.Proposer)
+            .Where(other => (isSlow || Outranks(other.Name)) && IsEligible(other.Name))
+            .ToList();
+        polled.ForEach(other => node.SendAtOnce(other, new RoundTripRequest()));
+        var eligible = candidates.IntersectBy(polled.Select(other => other.Name), candidate => candidate.Name).ToList();
+        return damping.MayTransfer && eligible.Count > 0 ? ChoosePreferred(eligible) ?? ChooseFaster(eligible, latest) : null;
     }
 
-    private static bool IsMuchShorter(long one, long other) => one <= other / 2 && one <= other - GainMillisecondsMin;
+    private static bool BeatsShortest(long other, RoundTrips own) =>
+        other <= Math.Min(own.Shortest / 2, own.Shortest - GainMillisecondsMin);
 
-    private NearerProposerFound? FindNearer(long own) => responses
-        .Where(each => each.Value.Count >= ResponsesMin && IsMuchShorter(each.Value.Longest, own))
-        .IntersectBy(node.Membership.AliveWith(Role.Proposer), each => each.Key)
-        .Select(each => new NearerProposerFound(each.Key, each.Value.Longest, own))
-        .MinBy(found => found.Milliseconds);
+    private static bool BeatsMedian(long other, RoundTrips own) =>
+        other <= Math.Min(own.Median / 4, own.Median - MedianGainMillisecondsMin);
 
-    private void RequestRoundTrips()
+    private Candidate? FindCandidate(string name) => candidates.Find(candidate => candidate.Name == name);
+
+    private bool Outranks(string name) => !isPinned && !IsPreferred && preferred.Contains(name);
+
+    // A preferred leader transfers only to another preferred proposer, because any other would hand the leadership back.
+    private bool IsEligible(string name) => IsSupportedBy(node, name) && (!IsPreferred || preferred.Contains(name));
+
+    private string? ChoosePreferred(List<Candidate> eligible)
     {
-        nextRequest = node.Now.Plus(RequestMilliseconds);
-        foreach (var other in node.Context.OthersWith(Role.Proposer).Where(other => IsSupportedBy(node, other.Name)))
+        var healthy = eligible.Where(candidate => node.Now.Since(candidate.HealthySince) >= HealthyMilliseconds);
+        if (preferred.Intersect(healthy.Select(candidate => candidate.Name)).FirstOrDefault(Outranks) is not { } name)
         {
-            node.SendAtOnce(other, new RoundTripRequest());
+            return null;
         }
+
+        node.Report(new PreferredLeaderFound(name));
+        damping.OnTransfer(roundTrip: 0);
+        return name;
     }
 
-    private void BeginPeriod()
+    // The leader's better period is compared with each candidate's worst round trip, so an outlier never moves the leadership.
+    private string? ChooseFaster(List<Candidate> eligible, RoundTrips latest)
     {
-        periodStart = node.Now;
-        shortestInPeriod = null;
-        responses.Clear();
+        var before = Heartbeats.Summarize(periodsAgo: 1);
+        var own = new RoundTrips(Math.Min(latest.Shortest, before.Shortest), Math.Min(latest.Median, before.Median));
+        if (eligible.Where(other => IsMuchFaster(other, own)).MinBy(other => other.FindLongest(RoundTripsMin)) is not { } faster)
+        {
+            return null;
+        }
+
+        var roundTrip = Math.Max(own.Shortest, own.Median);
+        node.Report(new NearerProposerFound(faster.Name, faster.FindLongest(RoundTripsMin), roundTrip));
+        damping.OnTransfer(roundTrip);
+        return faster.Name;
     }
+
+    private bool IsMuchFaster(Candidate other, RoundTrips own) =>
+        (BeatsShortest(Baseline, own) && BeatsShortest(other.FindLongest(RoundTripsMin), own))
+        || (BeatsMedian(Baseline, own) && BeatsMedian(other.FindLongest(Candidate.RoundTripsMax), own));
 }

@@ -8,6 +8,10 @@ namespace Paxos.Protocol.Proposing;
 internal sealed class AcceptorContacts(BaseNode node, Configuration configuration, SilenceTimeout timeout)
 {
     private readonly Instant[] lastContacts = [.. configuration.Acceptors.Select(_ => node.Now)];
+    private readonly Slot[] votedTo = new Slot[configuration.Acceptors.Count];
+
+    // A slot in which some acceptors have voted and others have not, and since when; null while they are level.
+    private (Slot Slot, Instant Since)? awaitedVote;
     private AcceptorSet responded;
     private AcceptorSet fullDisks;
 
@@ -16,6 +20,9 @@ internal sealed class AcceptorContacts(BaseNode node, Configuration configuratio
     public bool AllHaveSpace => fullDisks.Count == 0;
 
     public bool AreAllInContact => responded.Count == lastContacts.Length && Enumerable.Range(0, lastContacts.Length).All(IsInContact);
+
+    /// <summary>Whether an acceptor's votes are far behind another's. Heartbeats do not show that, because they wait for no disk.</summary>
+    public bool HasStalledDisk => awaitedVote is { } vote && node.Now.Since(vote.Since) > 2 * node.Options.OverdueMilliseconds;
 
     /// <summary>Whether fewer than a quorum have responded within the timeout.</summary>
     public bool HaveTimedOut => Enumerable.Range(0, lastContacts.Length).Count(IsInContact) < configuration.Phase2Quorum;
@@ -40,6 +47,23 @@ internal sealed class AcceptorContacts(BaseNode node, Configuration configuratio
         }
 
         return hadQuorumSpace && !HasQuorumSpace;
+    }
+
+    public void RecordVote(int index, Slot slot)
+    {
+        votedTo[index] = Slot.Max(votedTo[index], slot);
+        var lowest = votedTo[index];
+        var highest = lowest;
+        foreach (var each in votedTo)
+        {
+            lowest = Slot.Min(lowest, each);
+            highest = Slot.Max(highest, each);
+        }
+
+        if (awaitedVote is not { } vote || lowest >= vote.Slot)
+        {
+            awaitedVote = lowest < highest ? (highest, node.Now) : null;
+        }
     }
 
     private bool IsInContact(int index) => node.Now.Since(lastContacts[index]) < timeout.Milliseconds + (2 * RoundTripTo(index));

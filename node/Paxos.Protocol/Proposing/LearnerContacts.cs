@@ -1,3 +1,4 @@
+using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
@@ -10,6 +11,7 @@ namespace Paxos.Protocol.Proposing;
 internal sealed class LearnerContacts(BaseNode node)
 {
     private readonly SortedDictionary<NodeId, (Slot AppliedTo, Instant ReceivedAt)> reports = [];
+    private readonly Instant start = node.Now;
     private Instant silentSince = node.Now;
 
     /// <summary>Learners that gossip believes alive, and those that reported lately whatever gossip believes.</summary>
@@ -26,6 +28,22 @@ internal sealed class LearnerContacts(BaseNode node)
     {
         reports[from] = (progress.AppliedTo, node.Now);
         silentSince = node.Now;
+    }
+
+    /// <summary>Tells the learners whose reports are missing, if others' arrive. The link may be broken in one direction only.</summary>
+    public void NotifyUnheard()
+    {
+        var timeout = 3L * node.Options.ProgressReportMilliseconds;
+        foreach (var name in node.Now.Since(silentSince) < timeout ? node.Membership.AliveWith(Role.Learner) : [])
+        {
+            var learner = new NodeId(name, Role.Learner);
+            var heardAt = reports.TryGetValue(learner, out var report) ? report.ReceivedAt : start;
+            if (node.Now.Since(heardAt) >= timeout + node.Membership.RoundTripTo(name)
+                && node.Context.Supports(name, FeatureVersions.Relays))
+            {
+                node.SendAtOnce(learner, new ReportsMissing());
+            }
+        }
     }
 
     /// <summary>

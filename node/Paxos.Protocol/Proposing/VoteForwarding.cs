@@ -36,7 +36,7 @@ internal sealed class VoteForwarding(BaseNode node, Ballot ballot, Configuration
 
     public void Flush()
     {
-        if (recipients.Length == 0 || !acceptors.AllHaveSpace)
+        if (recipients.Length == 0 || !acceptors.AllHaveSpace || acceptors.HasStalledDisk)
         {
             return;
         }
@@ -52,8 +52,8 @@ internal sealed class VoteForwarding(BaseNode node, Ballot ballot, Configuration
         }
     }
 
-    // Reads wait until every forwarded slot is chosen. If full disks kept such a slot from being chosen, reads would block too. So forward
-    // only while all acceptors can vote.
+    // Reads wait until every forwarded slot is chosen. If full or stalled disks kept such a slot from being chosen, reads would block too.
+    // So forward only while all acceptors can vote (rule Q7).
     private NodeId[] FindRecipients()
     {
         var members = configuration.Acceptors.Select(acceptor => node.Membership.Find(acceptor.Name)).OfType<Member>().ToList();

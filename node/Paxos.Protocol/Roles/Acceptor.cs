@@ -196,7 +196,6 @@ public sealed class Acceptor : BaseNode
     {
         if (FindBallot(message) is { } ballot && ballot < Promised)
         {
-            leader.OnRejected(ballot);
             SendAtOnce(from, new Nack(ballot, Promised, Disk.Id));
             return;
         }

@@ -101,6 +101,9 @@ public sealed class Client : AdoptingNode
             case SubscribeResponse response:
                 OnSubscribeResponse(from, response);
                 break;
+            case RouteProbeResponse response:
+                routes.LeaderRoute.OnResponse(from.Name, response);
+                break;
             case LinkLost lost:
                 OnLinkLost(lost);
                 break;
@@ -115,6 +118,11 @@ public sealed class Client : AdoptingNode
         everyLearnerQueries.Tick();
         if (Configuration is not null)
         {
+            if (routes.LeaderRoute.Tick())
+            {
+                writes.ResendAll();
+            }
+
             learnerChoice.Tick();
             sessions.Tick();
             writes.ResendLate();

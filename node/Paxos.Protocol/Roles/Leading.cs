@@ -29,7 +29,6 @@ internal sealed class Leading : ProposerState
     private readonly LearnerContacts learners;
     private readonly LeadershipTransfer transfer;
     private readonly LeaderPlacement placement;
-    private readonly LeaderPreference preference;
     private readonly Pipeline pipeline;
     private readonly VoteForwarding forwarding;
     private Instant nextHeartbeat;
@@ -54,7 +53,6 @@ internal sealed class Leading : ProposerState
         transfer = new LeadershipTransfer(proposer, ballot);
         // Damping is the backoff between automatic leadership transfers. IsPinned means that a user chose this leader.
         placement = new LeaderPlacement(proposer, proposer.Damping, proposer.IsPinned);
-        preference = new LeaderPreference(proposer, proposer.Damping, proposer.IsPinned);
         Phase2 = new Phase2(proposer, ballot, own, plan, reads, Trimming, learners, proposer.Now.Since(electionBegan));
         pipeline = new Pipeline(proposer, Phase2);
         forwarding = new VoteForwarding(proposer, ballot, own, Phase2, acceptors);
@@ -173,7 +171,7 @@ internal sealed class Leading : ProposerState
         }
 
         forwarding.Flush();
-        placement.OnConfirmed(reads.Confirmed);
+        placement.Heartbeats.OnConfirmed(reads.Confirmed);
         if (reads.NeedsConfirm)
         {
             ConfirmReads();
@@ -208,17 +206,9 @@ internal sealed class Leading : ProposerState
             return;
         }
 
-        if (preference.Tick() is { } preferred)
+        if (placement.Tick() is { } successor)
         {
-            Proposer.Report(preferred);
-            Proposer.Damping.OnTransfer(roundTrip: 0);
-            transfer.Start(preferred.Name);
-        }
-        else if (placement.Tick() is { } nearer)
-        {
-            Proposer.Report(nearer);
-            Proposer.Damping.OnTransfer(nearer.LeaderMilliseconds);
-            transfer.Start(nearer.Name);
+            transfer.Start(successor);
         }
     }
 
@@ -257,9 +247,11 @@ internal sealed class Leading : ProposerState
             case TransferLeadership request:
                 transfer.Start(request.Target, request.IsPinned);
                 break;
-            case RoundTripResponse response when preference.AllowsSuccessor(from.Name):
-                preference.OnResponse(from.Name);
+            case RoundTripResponse response:
                 placement.OnResponse(from.Name, response);
+                break;
+            case RouteProbe probe:
+                Proposer.SendAtOnce(from, new RouteProbeResponse(probe.Client, probe.SentAt));
                 break;
             case Stopping:
                 transfer.Start(string.Empty);
@@ -285,6 +277,7 @@ internal sealed class Leading : ProposerState
         var index = OnAcceptorResponse(accepted.Acceptor, accepted.Counter, hasSpace: true);
         if (index >= 0)
         {
+            acceptors.RecordVote(index, accepted.Slots.Last);
             Phase2.CountVotes(index, accepted.Slots);
             AdvanceChosenTo();
         }
@@ -345,7 +338,8 @@ internal sealed class Leading : ProposerState
     {
         nextHeartbeat = Proposer.Now.Plus(Proposer.Options.HeartbeatMilliseconds);
         Proposer.SendToAcceptors(own, new Confirm(ballot, reads.NextCounter(), Phase2.ChosenTo));
-        placement.OnHeartbeatSent(reads.Counter);
+        placement.Heartbeats.OnSent(reads.Counter, Queue.Count + Queue.InFlightCount, Phase2.InFlightBytes);
+        learners.NotifyUnheard();
         foreach (var other in Proposer.Context.OthersWith(Role.Proposer))
         {
             Proposer.SendAtOnce(other, new Heartbeat(ballot, Phase2.ChosenTo));
@@ -373,6 +367,7 @@ internal sealed class Leading : ProposerState
 
     private void StepDown(string reason, Instant campaignFrom)
     {
+        Proposer.Challenges.OnLeadershipEnded(isVoluntary: transfer.IsPending);
         Proposer.EndLeadership(ballot, Queue, reason);
         Proposer.Become(new Standby(Proposer, campaignFrom));
     }

@@ -376,6 +376,10 @@ public sealed partial class Learner : AdoptingNode
         {
             clients.Flush();
             ReportReconfiguration();
+            if (leader.HasNewMessage)
+            {
+                leader.ReportProgress(identity!.Disk);
+            }
         }
     }
 

@@ -35,6 +35,7 @@ public sealed class Proposer : AdoptingNode
         Owner = NodeContext.ToBallotOwner(context.Name, context.IncarnationId);
         QuorumTimeout = new SilenceTimeout(this, Options.QuorumTimeoutMilliseconds);
         Damping = new FlapDamping(this);
+        Challenges = new ChallengeDamping(this);
         state = new Standby(this, campaignFrom: default);
     }
 
@@ -106,6 +107,9 @@ public sealed class Proposer : AdoptingNode
 
     /// <summary>The backoff between automatic leadership transfers.</summary>
     internal FlapDamping Damping { get; }
+
+    /// <summary>The backoff between attempts to replace a late leader.</summary>
+    internal ChallengeDamping Challenges { get; }
 
     /// <summary>
     /// Whether a user requested its last campaign, so that automatic leader placement must not undo it. The flag survives an epoch switch

@@ -1,6 +1,7 @@
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
+using Paxos.Protocol.Nodes;
 using Paxos.Protocol.Placing;
 using Paxos.Protocol.Proposing;
 
@@ -9,7 +10,7 @@ namespace Paxos.Protocol.Roles;
 /// <summary>
 /// The proposer's state while it follows a leader. When the leader is silent for a random time, it asks the acceptors whether they would
 /// promise a ballot (pre-election), and starts phase 1 only if a phase-1 quorum would. So a node that was cut off and comes back does not
-/// depose a working leader.
+/// depose a working leader. It also challenges a leader that is heard, but late.
 /// </summary>
 /// <param name="campaignFrom">The earliest time at which it may campaign.</param>
 internal sealed class Standby(Proposer proposer, Instant campaignFrom) : ProposerState(proposer)
@@ -18,6 +19,10 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
     private const int TimeoutsDespiteGossip = 2;
 
     private readonly SortedSet<DiskId> grants = [];
+    private readonly CommandRelay relay = new(proposer);
+    private readonly Lateness leaderLateness = new(proposer);
+    private Ballot heardBallot;
+    private LeaderChallenge? challenge;
     private Instant? electionDeadline;
     private Instant preElectionStartedAt;
     private int expiredTimeouts;
@@ -34,19 +39,33 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
     private bool isNominationPinned;
     private QuorumProbe? roundTripProbe;
 
+    private bool MayLead => Proposer.Now.HasReached(campaignFrom) && !Proposer.IsStopping;
+
+    private bool IsChallenging => challenge?.JustifiedSince is not null;
+
     public override void OnMessage(NodeId from, Message message)
     {
+        if (relay.TryPass(from, message, Proposer.Leader))
+        {
+            return;
+        }
+
         switch (message)
         {
             case Heartbeat heartbeat when heartbeat.Ballot >= Proposer.HighestBallot:
                 OnHeartbeat(from, heartbeat);
                 break;
-            case RoundTripRequest when Proposer.Now.HasReached(campaignFrom) && !Proposer.IsStopping:
+            case RoundTripRequest when MayLead:
                 // The leader is looking for a proposer nearer to the acceptors. Damping keeps the leadership from bouncing back.
                 roundTripProbe = new QuorumProbe(Proposer, from, Proposer.Damping);
                 break;
             case PreElectionResponse response when response.Nonce == roundTripProbe?.Nonce:
                 roundTripProbe.OnResponse(response);
+                break;
+            case PreElectionResponse response when response.Nonce == challenge?.Nonce:
+                Proposer.RecordBallot(response.Promised);
+                challenge.OnResponse(response);
+                ChallengeIfDue();
                 break;
             case PreElectionResponse response:
                 OnPreElectionResponse(response);
@@ -70,6 +89,8 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
     public override void OnTick()
     {
         tickedAt = Proposer.Now;
+        relay.Tick();
+        WatchLateness();
         electionDeadline ??= Proposer.Now.Plus(NextElectionDelay());
         if (!Proposer.Now.HasReached(electionDeadline.Value))
         {
@@ -87,7 +108,7 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
             Proposer.FollowLeader(string.Empty, Proposer.HighestBallot);
         }
 
-        if (mayCampaign && Proposer.Now.HasReached(campaignFrom) && !Proposer.IsStopping)
+        if (mayCampaign && MayLead)
         {
             StartPreElection(leader.Length == 0 ? "no leader is known" : $"{leader} is silent");
         }
@@ -119,8 +140,47 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
 
     private int RankByName() => Proposer.Membership.AliveWith(Role.Proposer).TakeWhile(name => name != Proposer.Id.Name).Count();
 
+    // Once another proposer campaigns, the silence of the old leader is no reason to compete with it.
+    private void WatchLateness()
+    {
+        var isFollowing = Proposer.Leader.Length > 0 && !isLeaderDisconnected && heardBallot == Proposer.HighestBallot;
+        if (!isFollowing || !MayLead || !Proposer.Challenges.MayChallenge || challenge is { IsOver: true })
+        {
+            challenge = null;
+        }
+        else if (leaderLateness.Milliseconds > 0)
+        {
+            challenge ??= new LeaderChallenge(Proposer, leaderLateness);
+            challenge.Tick();
+        }
+    }
+
+    private void ChallengeIfDue()
+    {
+        if (challenge?.JustifiedSince is not { } since)
+        {
+            return;
+        }
+
+        // Proposers with earlier names get a head start, long enough for their ballots to reach the acceptors.
+        var attempt = Proposer.Options.ResendMilliseconds + (2 * Proposer.FindQuorumRoundTrip());
+        var rank = RankByName() - (string.CompareOrdinal(Proposer.Leader, Proposer.Id.Name) < 0 ? 1 : 0);
+        if (Proposer.Now.Since(since) >= rank * attempt && Proposer.Now.Since(preElectionStartedAt) >= attempt)
+        {
+            StartPreElection($"{Proposer.Leader} is late");
+        }
+    }
+
     private void OnHeartbeat(NodeId from, Heartbeat heartbeat)
     {
+        if (heartbeat.Ballot != heardBallot)
+        {
+            heardBallot = heartbeat.Ballot;
+            leaderLateness.Expect(from.Name);
+            challenge = null;
+        }
+
+        leaderLateness.OnHeard();
         Proposer.FollowLeader(from.Name, heartbeat.Ballot);
         Proposer.ReportedChosenTo = Slot.Max(Proposer.ReportedChosenTo, heartbeat.ChosenTo);
         electionDeadline = Proposer.Now.Plus(NextElectionDelay());
@@ -128,7 +188,9 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
         isLeaderDisconnected = false;
 
         // A leader that transfers its leadership continues its heartbeats, so they do not end the pre-election that it asked for.
-        if (nonce != nominationNonce || Proposer.Now.Since(preElectionStartedAt) >= LeadershipTransfer.FindTimeout(Proposer, from.Name))
+        var isNominated = nonce == nominationNonce
+            && Proposer.Now.Since(preElectionStartedAt) < LeadershipTransfer.FindTimeout(Proposer, from.Name);
+        if (!isNominated && !IsChallenging)
         {
             nonce = 0;
         }
@@ -189,6 +251,12 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
     {
         if (Proposer.FindElectorate(Proposer.HighestBallot.Epoch) is { } electorate && electorate.IsQuorum(grants))
         {
+            if (IsChallenging)
+            {
+                Proposer.Challenges.OnChallenge();
+                Proposer.Report(new LateLeaderFound(Proposer.Leader, leaderLateness.Milliseconds));
+            }
+
             Proposer.IsPinned = isNominationPinned && nonce == nominationNonce;
             Proposer.Become(new Preparing(Proposer, electorate.Own.Epoch, preElectionStartedAt, kept: null));
         }

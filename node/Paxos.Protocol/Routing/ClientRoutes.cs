@@ -11,7 +11,17 @@ namespace Paxos.Protocol.Routing;
 internal sealed class ClientRoutes(BaseNode node)
 {
     /// <summary>The name of the leader, which takes the commands; empty while none is known.</summary>
-    public string Leader { get; set; } = string.Empty;
+    public string Leader
+    {
+        get;
+        set
+        {
+            field = value;
+            LeaderRoute.Follow(value);
+        }
+    } = string.Empty;
+
+    public LeaderRoute LeaderRoute { get; } = new(node);
 
     /// <summary>The name of the learner that responds to commands, reads and watches; empty while none is known.</summary>
     public string Learner { get; set; } = string.Empty;
@@ -26,7 +36,8 @@ internal sealed class ClientRoutes(BaseNode node)
     private ulong RequestIdMask =>
         node.Context.IncarnationId << 16;
 
-    public void Submit(IReadOnlyList<Command> commands) => node.SendAtOnce(new NodeId(Leader, Role.Proposer), new Submit(commands));
+    public void Submit(IReadOnlyList<Command> commands) =>
+        node.SendAtOnce(new NodeId(LeaderRoute.FirstHop, Role.Proposer), new Submit(commands));
 
     public void Query(string learner, ClientRequest request, RequestKind kind, long waitMilliseconds = 0) => node.SendAtOnce(
         new NodeId(learner, Role.Learner),

@@ -148,7 +148,7 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
         {
             var nonce = opening.GetKeyAtIndex(index);
             var pending = opening.GetValueAtIndex(index);
-            var isSameRoute = pending.Leader == routes.Leader && pending.Learner == routes.Learner;
+            var isSameRoute = pending.FirstHop == routes.LeaderRoute.FirstHop && pending.Learner == routes.Learner;
             var timeout = (5L * node.Options.ResendMilliseconds) << Math.Min(pending.Repeats, BackoffDoublingsMax);
             if (!isSameRoute || node.Now.Since(pending.SentAt) >= timeout)
             {
@@ -159,7 +159,7 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
 
     private void Open(ulong nonce, bool isUrgent, int repeats)
     {
-        opening[nonce] = new PendingOpen(isUrgent, node.Now, repeats, routes.Leader, routes.Learner);
+        opening[nonce] = new PendingOpen(isUrgent, node.Now, repeats, routes.LeaderRoute.FirstHop, routes.Learner);
         routes.Submit([new OpenSession(nonce)]);
     }
 
@@ -175,5 +175,5 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
         }
     }
 
-    private readonly record struct PendingOpen(bool IsUrgent, Instant SentAt, int Repeats, string Leader, string Learner);
+    private readonly record struct PendingOpen(bool IsUrgent, Instant SentAt, int Repeats, string FirstHop, string Learner);
 }

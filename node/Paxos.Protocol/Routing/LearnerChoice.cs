@@ -23,7 +23,7 @@ internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSe
         {
             Choose();
         }
-        else if (nearest.FindNearer(routes.Learner, node.Now) is [_, ..] nearer)
+        else if (nearest.FindNearer(routes.Learner, node.Now) is [_, ..] nearer && !IsCutOff(PickPreferred(nearer)))
         {
             SwitchTo(PickPreferred(nearer));
         }
@@ -65,7 +65,7 @@ internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSe
         var alive = node.Membership.AliveWith(Role.Learner);
         if (alive.Count > 0)
         {
-            SwitchTo(routes.Learner.Length == 0 ? PickPreferred(alive) : alive[(IndexOf(alive, routes.Learner) + 1) % alive.Count]);
+            SwitchTo(routes.Learner.Length == 0 ? PickPreferred(alive) : PickNext(alive));
         }
     }
 
@@ -77,6 +77,15 @@ internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSe
         node.Report(new LearnerChosen(routes.Learner));
         queries.ResendAll();
         Subscribe();
+    }
+
+    private bool IsCutOff(string learner) => routes.LeaderRoute.IsCutOff(learner);
+
+    private string PickNext(IReadOnlyList<string> alive)
+    {
+        var next = IndexOf(alive, routes.Learner) + 1;
+        var isSkipped = alive.Count > 2 && IsCutOff(alive[next % alive.Count]);
+        return alive[(isSkipped ? next + 1 : next) % alive.Count];
     }
 
     // Client nodes without a learner of their own are spread over all learners.

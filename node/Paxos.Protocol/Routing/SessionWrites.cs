@@ -42,9 +42,11 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
         if (leader.Length > 0)
         {
             node.Report(new LeaderFound(leader));
-            Resend(_ => true);
+            ResendAll();
         }
     }
+
+    public void ResendAll() => Resend(_ => true);
 
     public void ResendLate() => Resend(timer.IsLate);
 

@@ -11,17 +11,19 @@ public sealed class RoleClock(Instant start)
     public const long StepMillisecondsMax = 100;
 
     private Instant tickedAt = start;
-    private long stalledMilliseconds;
+
+    /// <summary>All time that was skipped so far.</summary>
+    internal long StalledMilliseconds { get; private set; }
 
     /// <summary>The roles' time at a reading of the monotonic clock.</summary>
     public Instant Read(Instant monotonic) =>
-        new(Math.Min(monotonic.Milliseconds - stalledMilliseconds, tickedAt.Milliseconds + StepMillisecondsMax));
+        new(Math.Min(monotonic.Milliseconds - StalledMilliseconds, tickedAt.Milliseconds + StepMillisecondsMax));
 
     /// <summary>Like <see cref="Read"/>, but for a tick. Any gap beyond <see cref="StepMillisecondsMax"/> is skipped permanently.</summary>
     public Instant Tick(Instant monotonic)
     {
         tickedAt = Read(monotonic);
-        stalledMilliseconds = monotonic.Since(tickedAt);
+        StalledMilliseconds = monotonic.Since(tickedAt);
         return tickedAt;
     }
 }

@@ -37,13 +37,17 @@ internal sealed class NodeNetwork(string name, string address, string gateway)
         }
     }
 
+    /// <summary>Drops the connections that this node opens to a peer, and leaves those that the peer opens.</summary>
+    public Task DropCallsToAsync(string peer, int peerPort) =>
+        TablesAsync("-A", "OUTPUT", "-p", "tcp", "-d", peer, "--dport", $"{peerPort}", "-j", "DROP");
+
+    /// <summary>Loses a share of the packets that come from a peer.</summary>
+    public Task LoseFromAsync(string peer, double share) => TablesAsync(["-A", "INPUT", "-s", peer, .. DropAtRandom(share)]);
+
     /// <summary>Loses a share of all packets in both directions.</summary>
     public async Task LoseAsync(double share)
     {
-        string[] match =
-        [
-            "-m", "statistic", "--mode", "random", "--probability", share.ToString("f3", CultureInfo.InvariantCulture), "-j", "DROP",
-        ];
+        var match = DropAtRandom(share);
         await TablesAsync(["-A", "INPUT", "-i", Interface, "!", "-s", gateway, .. match]);
         await TablesAsync(["-A", "OUTPUT", "-o", Interface, "!", "-d", gateway, .. match]);
     }
@@ -71,6 +75,9 @@ internal sealed class NodeNetwork(string name, string address, string gateway)
         await RunAsync("iptables", "-w", "-t", "nat", "-F");
         await Shell.TryAsync(Enter[0], Enter[1], "tc", "qdisc", "del", "dev", Interface, "root");
     }
+
+    private static string[] DropAtRandom(double share) =>
+        ["-m", "statistic", "--mode", "random", "--probability", share.ToString("f3", CultureInfo.InvariantCulture), "-j", "DROP"];
 
     private Task TablesAsync(params string[] arguments) => RunAsync(["iptables", "-w", .. arguments]);
 

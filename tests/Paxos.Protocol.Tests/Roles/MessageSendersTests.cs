@@ -34,7 +34,7 @@ public sealed class MessageSendersTests
     }
 
     [Fact]
-    public void Every_message_between_roles_has_one_sending_role_but_for_two()
+    public void Every_message_between_roles_has_one_sending_role_but_for_these()
     {
         var others =
             from line in File.ReadLines(Path.Combine(Repository.Root, "tests", "Paxos.Protocol.Tests", "Encoding", "messages.txt"))
@@ -44,7 +44,12 @@ public sealed class MessageSendersTests
             select $"{message.GetType().Name}: {senders}";
 
         Assert.Equal(
-            ["FetchRequest: Acceptor,Learner", "IdentityRequest: Proposer,Acceptor,Learner,Client"],
+            [
+                "FetchRequest: Acceptor,Learner",
+                "IdentityRequest: Proposer,Acceptor,Learner,Client",
+                "RouteProbe: Proposer,Client",
+                "Submit: Proposer,Client",
+            ],
             others.Distinct().Order(StringComparer.Ordinal));
     }
 }

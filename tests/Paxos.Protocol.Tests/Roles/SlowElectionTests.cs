@@ -1,6 +1,7 @@
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Roles;
+using Paxos.Protocol.Timing;
 using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;
@@ -75,15 +76,18 @@ public sealed class SlowElectionTests : ProposerFixture
 
     [Theory]
     [Trait("Rule", "Q2")]
-    [InlineData(100, 0, true)]
-    [InlineData(700, 0, false)]
-    [InlineData(700, 61_000, true)]
-    [InlineData(5_000, 0, true)]
-    public void An_acceptor_is_more_patient_for_a_while_after_its_leader_has_stalled(long stall, long calm, bool isGranted)
+    [InlineData(false, 0, true)]
+    [InlineData(true, 0, false)]
+    [InlineData(true, 31_000, true)]
+    public void An_acceptor_is_more_patient_for_a_while_only_after_a_stall_that_it_shared(bool isShared, long calm, bool isGranted)
     {
         var acceptor = ActiveAcceptor();
+        var clock = new RoleClock(start: default);
         Hear(acceptor, after: 10_000);
-        Hear(acceptor, after: stall);
+        acceptor.Stalls.Observe(clock, new Instant(Now));
+        Hear(acceptor, after: 700);
+        clock.Tick(new Instant(isShared ? 700 : 50));
+        acceptor.Stalls.Observe(clock, new Instant(Now));
         for (var passed = 0; passed < calm; passed += 100)
         {
             Hear(acceptor, after: 100);
@@ -93,23 +97,6 @@ public sealed class SlowElectionTests : ProposerFixture
         acceptor.Receive(Other, new PreElectionRequest(1, 8));
 
         Assert.Equal(isGranted, Assert.Single(acceptor.Sent<PreElectionResponse>()).Granted);
-    }
-
-    [Fact]
-    [Trait("Rule", "Q2")]
-    public void A_deposed_leader_that_was_only_slow_makes_the_acceptor_patient_with_the_next()
-    {
-        var acceptor = ActiveAcceptor();
-        Hear(acceptor, after: 10_000);
-        acceptor.Tick(new Instant(Now += 600));
-        acceptor.Receive(Other, new Prepare(Round(2), Slot.First));
-        acceptor.Receive(Other, new Confirm(Round(2), 1, Slot.None));
-
-        Hear(acceptor, after: 100);
-        acceptor.Tick(new Instant(Now + 900));
-        acceptor.Receive(Leader, new PreElectionRequest(1, 7));
-
-        Assert.False(Assert.Single(acceptor.Sent<PreElectionResponse>()).Granted);
     }
 
     // Under load, every answer of an acceptor waits for a sync.

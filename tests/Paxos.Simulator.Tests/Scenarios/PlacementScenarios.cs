@@ -61,15 +61,17 @@ public sealed class PlacementScenarios : IDisposable
         Assert.Equal(0, Elections);
     }
 
-    [Fact]
-    public void A_leader_stays_through_spells_of_slowness()
+    [Theory]
+    [InlineData(3_000, 0)]
+    [InlineData(8_000, 1)]
+    public void A_leader_stays_through_spells_of_slowness_unless_it_is_mostly_slow(int slowMilliseconds, int elections)
     {
         var leader = Start();
 
-        cluster.Delay(envelope => Touches(envelope, leader) && cluster.World.Agenda.Now % 9_000 < 8_000 ? 50 : 1);
+        cluster.Delay(envelope => Touches(envelope, leader) && cluster.World.Agenda.Now % 9_000 < slowMilliseconds ? 50 : 1);
         cluster.Run(2 * MoveMilliseconds);
 
-        Assert.Equal(0, Elections);
+        Assert.Equal(elections, Elections);
     }
 
     [Fact]

@@ -26,6 +26,9 @@ internal sealed class EventCounter(Counters counters) : Checker
             case NearerProposerFound:
                 counters.FarLeaders++;
                 break;
+            case RouteChanged { Relay.Length: > 0 }:
+                counters.Relays++;
+                break;
             case CatchUpStarted:
                 counters.CatchUps++;
                 break;

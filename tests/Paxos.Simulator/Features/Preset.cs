@@ -36,6 +36,7 @@ internal sealed record Preset(string Name, Feature? Features, string FirstCounte
         new("distance", Feature.Faults | Feature.Distance, nameof(Counters.EarlySlots)) { ChangesLeaders = false },
         Component("replicas", Feature.Standby, nameof(Counters.ReplicatedRevisions), it => new ReplicaRun(it.Seed, it.Options, it.Trace)),
         Mixed,
+        new("gray", Feature.None, nameof(Counters.CutLinks)) { Script = GrayRun.Of, ChangesLeaders = false },
     ];
 
     /// <summary>Its own course of events; null if the features decide that.</summary>
@@ -56,7 +57,7 @@ internal sealed record Preset(string Name, Feature? Features, string FirstCounte
             yield break;
         }
 
-        foreach (var name in counters.FindZeros(FirstCounter, before: this == Mixed ? null : Of(FirstSeed + Seeds).FirstCounter))
+        foreach (var name in counters.FindZeros(FirstCounter, before: this == All[^1] ? null : Of(FirstSeed + Seeds).FirstCounter))
         {
             yield return $"in {seeds} seeds there was no {name}.";
         }

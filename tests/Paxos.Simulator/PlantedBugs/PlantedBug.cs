@@ -170,6 +170,11 @@ internal enum PlantedBug
     CandidateLeavesSlowDisks,
     ElectionsNeverBackOff,
     FarLeaderStays,
+    HeartbeatResetsLateness,
+    SharedStallsDepose,
+    WritesAreNotRelayed,
+    UnheardLearnerKeepsClients,
+    StalledDiskCountsAsPresent,
     LeaderGivesWayToAnybody,
 
     // Time.

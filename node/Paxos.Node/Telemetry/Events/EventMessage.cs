@@ -95,6 +95,10 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
             Information, 1110, "{Role}: this leader reaches a quorum of acceptors in {LeaderMilliseconds} ms, but {Name} needs only "
                 + "{Milliseconds} ms and would be a faster leader.",
             role, nearer.LeaderMilliseconds, nearer.Name, nearer.Milliseconds),
+        LateLeaderFound late => new(
+            Warning, 1112, "{Role}: replacing the leader {Leader}: its heartbeats were {Milliseconds} ms late in total, while the others "
+                + "are on time. Check its CPU, memory and network.",
+            role, late.Leader, late.Milliseconds),
         PreferredLeaderFound preferred => new(
             Information, 1111, "{Role}: the preferred leader {Name} has been healthy for a minute.", role, preferred.Name),
         HandOverStarted started => new(Information, 1107, "{Role}: transfers the leadership to {Target}.", role, started.Target),
@@ -128,6 +132,10 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
         SessionLost lost => new(Warning, 1205, "{Role}: session {Session} {Change}.", role, lost.Session, "has expired"),
         LearnerChosen chosen => new(
             Information, 1206, "{Role}: reads from learner {Learner} from now on. ({Untold} more not logged.)", role, chosen.Learner),
+        RouteChanged { Relay: "" } direct => new(Information, 1220, "{Role}: reaches the leader {Leader} again.", role, direct.Leader),
+        RouteChanged relayed => new(
+            Warning, 1221, "{Role}: does not reach the leader {Leader}, and sends writes through {Relay}. Check the network between them.",
+            role, relayed.Leader, relayed.Relay),
         LeaderFound found => new(Information, 1207, "{Role}: forwarding writes to the leader {Leader}.", role, found.Leader),
         _ => null,
     };

@@ -1,0 +1,165 @@
+using Paxos.Protocol;
+using Paxos.Protocol.Messages;
+
+namespace Paxos.Simulator.Tests.Scenarios;
+
+/// <summary>Late leaders, cut links and stalled disks, where the course of events matters more than chance.</summary>
+[Trait("Area", "slow")]
+public sealed class GrayScenarios : IDisposable
+{
+    private readonly ScenarioCluster cluster = new(Topology.Together(3));
+    private readonly string leader;
+    private readonly string follower;
+    private readonly string third;
+
+    public GrayScenarios()
+    {
+        cluster.World.StartAll();
+        Write("node1");
+        cluster.Run(2_000);
+        leader = cluster.Leaders().Single();
+        follower = cluster.World.Processes.First(process => process.Name != leader).Name;
+        third = cluster.World.Processes.Last(process => process.Name != leader).Name;
+    }
+
+    private long Elections => cluster.World.Counters.LeaderChanges;
+
+    public void Dispose() => cluster.Dispose();
+
+    [Theory]
+    [Trait("Rule", "Q5")]
+    [InlineData(1, 0)]
+    [InlineData(4, 1)]
+    public void Pauses_that_reach_no_timeout_add_up(int pauses, int elections)
+    {
+        for (var pause = 0; pause < pauses; pause++)
+        {
+            cluster.World.Find(leader)!.Pause(380);
+            cluster.Run(700);
+        }
+
+        cluster.Run(2_000);
+
+        Assert.Equal(elections, Elections);
+    }
+
+    [Fact]
+    [Trait("Rule", "Q5")]
+    public void A_leader_stays_if_every_link_is_as_late()
+    {
+        // At once, so long a round trip would look like a lost quorum.
+        cluster.Delay(_ => 200);
+        cluster.Run(3_000);
+        cluster.Delay(_ => UntilNextBurst());
+
+        cluster.Run(30_000);
+
+        Assert.Equal(0, Elections);
+    }
+
+    [Fact]
+    [Trait("Rule", "Q5")]
+    public void The_leadership_does_not_go_round_if_whoever_leads_is_late()
+    {
+        cluster.Delay(envelope => envelope.Message is Confirm or Heartbeat or Accept ? UntilNextBurst() : 1);
+        cluster.Run(15_000);
+        var early = Elections;
+
+        cluster.Run(40_000);
+
+        Assert.InRange(early, 1, 4);
+        Assert.InRange(Elections - early, 0, 2);
+    }
+
+    [Fact]
+    [Trait("Rule", "Q6")]
+    public void Writes_go_around_a_cut_link_for_as_long_as_it_is_cut()
+    {
+        Cut(leader, follower);
+        cluster.Run(70_000);
+
+        Assert.Equal([(follower, third), (third, leader)], Write(follower));
+
+        cluster.Heal();
+        cluster.Run(8_000);
+
+        Assert.Equal([(follower, leader)], Write(follower));
+        Assert.Equal(0, Elections);
+    }
+
+    [Fact]
+    [Trait("Rule", "Q6")]
+    public void A_member_that_starts_behind_a_cut_link_serves()
+    {
+        Cut(leader, follower);
+        Restart(follower, "simulated");
+
+        Assert.Contains((third, leader), Write(follower));
+    }
+
+    [Theory]
+    [Trait("Rule", "Q6")]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void An_older_member_gets_no_message_that_it_cannot_read(bool leads)
+    {
+        Restart(third, "0.6.0");
+        cluster.Run(3_000);
+        if (leads)
+        {
+            cluster.World.Find(leader)!.Tell(Role.Proposer, new TransferLeadership(third));
+            cluster.Run(1_000);
+        }
+
+        var first = cluster.Sent.Count;
+        Cut(cluster.Leaders().Single(), follower);
+        cluster.Write("lost", follower);
+        cluster.Run(5_000);
+
+        Assert.DoesNotContain(
+            cluster.Sent.Skip(first).Where(envelope => envelope.To.Name == third),
+            envelope => envelope is { Message: RouteProbe or ReportsMissing } or { Message: Submit, From.Role: Role.Proposer });
+    }
+
+    [Fact]
+    [Trait("Rule", "Q7")]
+    public void Reads_go_on_when_a_second_acceptor_stops_voting()
+    {
+        cluster.Delay(_ => 5);
+        cluster.Lose(envelope => envelope.Message is Accept && envelope.To.Name == follower);
+        Write(leader);
+        cluster.Run(1_500);
+        cluster.Lose(envelope => envelope.Message is Accept);
+        var write = cluster.Write("waits", leader);
+        cluster.Run(500);
+
+        var read = cluster.ReadAll(third);
+        cluster.Run(100);
+
+        Assert.True(cluster.IsDone(read));
+        Assert.False(cluster.IsDone(write));
+    }
+
+    private long UntilNextBurst() => 400 - (cluster.World.Agenda.Now % 400);
+
+    private void Cut(string one, string other) =>
+        cluster.Lose(envelope => (envelope.From.Name, envelope.To.Name) is var link && (link == (one, other) || link == (other, one)));
+
+    private void Restart(string name, string version)
+    {
+        var process = cluster.World.Find(name)!;
+        process.Crash();
+        process.Version = version;
+        process.Start();
+    }
+
+    // Returns the links on which the write travelled.
+    private List<(string From, string To)> Write(string client)
+    {
+        var first = cluster.Sent.Count;
+        var write = cluster.Write($"value{first}", client);
+        cluster.RunUntil(() => cluster.IsDone(write), $"{client} has written");
+        var submits = cluster.Sent.Skip(first).Where(envelope => envelope.Message is Submit { Commands: [Protocol.Log.Execute] });
+        return [.. submits.Select(envelope => (envelope.From.Name, envelope.To.Name))];
+    }
+}
