@@ -305,6 +305,9 @@ public sealed partial record ProtocolOptions
     /// <summary>The memory limits of the views (immutable copies of the store) from which a learner streams large responses.</summary>
     public Store.ViewLimits Views { get; init; } = Store.ViewLimits.Default;
 
+    /// <summary>The entries and versions that a learner visits before other work gets its turn: about a millisecond.</summary>
+    internal int StepVisitsMax { get; init; } = Store.Work.WorkBudget.UsualVisits;
+
     /// <summary>The settings for key-value separation.</summary>
     public Store.ValueLimits Values { get; init; } = new();
 }

@@ -16,7 +16,7 @@ internal sealed record BenchArguments
         """
         Usage: dotnet run -c Release --project tests/Paxos.Bench -- all|PART … [OPTION …]
           against goals      documented, catch-up, snapshots, keys, archive, restore, page, usage, large, operator, fan-out, greedy,
-                             replica, replica-size, replica-source, replica-resync
+                             replica, replica-size, replica-source, replica-resync, stalls
           beside etcd        loads, pods, requests, memory, failover; under memory limits (cgroups): absence, lists, flood
           at a distance      zones, regions, cloud: beside etcd, with imitated delays of links and syncs; they need strace
           alone              growth, sizing, acceptors, security, stages
@@ -36,6 +36,7 @@ internal sealed record BenchArguments
           [--curves acceptors,learners,values,keys,watchers,connections]
                                            what grows in growth (default: all)
           [--steps N,N]                    the amounts of a single curve, such as 10000,10000000 for keys
+          [--percents N,N]                 sizes in stalls; 100 is 300,000 keys and 20,000 watches (default: 100,1000)
           [--rounds N]                     repetitions, the systems in turns (default: 3; security runs three times as many)
           [--seconds N]                    how long each run is measured (default: 3 to 30, by part)
           [--kills N]                      how often each leader is killed (default: 10)
@@ -91,6 +92,9 @@ internal sealed record BenchArguments
     public IReadOnlyList<string> Curves { get; private init; } = AllCurves;
 
     public IReadOnlyList<string> Loads { get; private init; } = AllLoads;
+
+    /// <summary>The sizes of the part <c>stalls</c>, relative to the usual ones.</summary>
+    public IReadOnlyList<int> Percents { get; private init; } = [100, 1_000];
 
     public int Rounds { get; private init; } = 3;
 
@@ -157,6 +161,7 @@ internal sealed record BenchArguments
                 "--steps" => read with { Steps = [.. value.Split(',').Select(number => Number(word, number, 100_000_000))] },
                 "--curves" => read with { Curves = [.. AllCurves.Where(Words(word, value, AllCurves).Contains)] },
                 "--loads" => read with { Loads = Words(word, value, AllLoads) },
+                "--percents" => read with { Percents = [.. value.Split(',').Select(number => Number(word, number, 1_000))] },
                 "--rounds" => read with { Rounds = Number(word, value, 100) },
                 "--seconds" => read with { Seconds = Number(word, value, 600) },
                 "--kills" => read with { Kills = Number(word, value, 1_000) },

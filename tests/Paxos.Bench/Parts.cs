@@ -8,6 +8,7 @@ using Paxos.Bench.Replicating;
 using Paxos.Bench.Rounds;
 using Paxos.Bench.Slowness;
 using Paxos.Bench.Stages;
+using Paxos.Bench.Stalling;
 using Paxos.Bench.Systems;
 using Paxos.Processes;
 
@@ -19,7 +20,7 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
     private static readonly string[] Comparing =
     [
         "loads", "zones", "regions", "cloud", "pods", "requests", "paired", "memory", "failover", "absence", "lists", "flood", "large",
-        "replica", "replica-size", "replica-source", "replica-resync", "gray",
+        "replica", "replica-size", "replica-source", "replica-resync", "stalls", "gray",
     ];
 
     private readonly OverloadParts overload = new(arguments, progress);
@@ -29,7 +30,7 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
     [
         "documented", "loads", "zones", "regions", "cloud", "pods", "requests", "memory", "failover", "absence", "lists", "flood",
         "fan-out", "greedy", "growth", "catch-up", "snapshots", "keys", "archive", "restore", "page", "usage", "large", "sizing",
-        "replica", "replica-size", "replica-source", "replica-resync", "acceptors", "security", "operator", "stages",
+        "replica", "replica-size", "replica-source", "replica-resync", "acceptors", "stalls", "security", "operator", "stages",
     ];
 
     /// <summary>The versions of the other programs in a part, each after a semicolon.</summary>
@@ -79,6 +80,8 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
                 return Goals(await new CatchUp(arguments.Mebibytes, progress).MeasureAsync());
             case "snapshots":
                 return Goals(await new DuringSnapshots(Seconds(30)).MeasureAsync());
+            case "stalls":
+                return Goals(await new Stalls(arguments, progress).MeasureAsync(SystemsOf(part)));
             case "keys":
                 return Goals(await ManyKeys.MeasureAsync());
             case "archive":
@@ -127,7 +130,7 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
             "requests" => [.. BenchArguments.AllSystems],
             "paired" => ["etcd", "combined", "apart", AnswerOnly.SystemName],
             "strain" => ["combined", "apart"],
-            "memory" or "cloud" => ["etcd", "combined"],
+            "memory" or "cloud" or "stalls" => ["etcd", "combined"],
             _ => ["etcd", "combined", "apart"],
         };
         var hasBothLayouts = part is "requests" or "failover" or "zones" or "regions" or "gray" or "strain";

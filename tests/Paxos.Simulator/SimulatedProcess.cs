@@ -300,6 +300,14 @@ internal sealed class SimulatedProcess
         }
     }
 
+    private void PlanPendingWork(SimulatedRole host)
+    {
+        if (host.HasPendingWork)
+        {
+            PlanStep();
+        }
+    }
+
     private void PlanStep()
     {
         if (isStepPlanned)
@@ -329,6 +337,7 @@ internal sealed class SimulatedProcess
         foreach (var host in roles)
         {
             host.Drain(newest);
+            PlanPendingWork(host);
         }
     }
 
@@ -362,6 +371,7 @@ internal sealed class SimulatedProcess
             }
 
             host.Tick(newest);
+            PlanPendingWork(host);
         }
 
         if (disks.TryGetValue(Role.Acceptor, out var disk) && disk.UntoldGroup is { } group)

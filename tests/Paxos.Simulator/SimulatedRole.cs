@@ -1,6 +1,7 @@
 using Paxos.Protocol;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
+using Paxos.Simulator.Checkers;
 
 namespace Paxos.Simulator;
 
@@ -12,11 +13,20 @@ internal sealed class SimulatedRole(World world, BaseNode node, SimulatedDisk? d
 {
     private readonly Queue<Envelope> inbox = new();
 
+    // The upkeep of value files has bounds of its own, which are above the simulator's budgets.
+    private readonly WorkChecker? work =
+        node is Protocol.Roles.Learner own && !world.HasValueFiles ? new(own, world.Options.StepVisitsMax) : null;
+
+    private bool wasPaused;
+
     /// <summary>The role's address.</summary>
     public NodeId Id => node.Id;
 
     /// <summary>The role itself.</summary>
     public BaseNode Node => node;
+
+    /// <summary>Whether it needs another step even if no message arrives.</summary>
+    public bool HasPendingWork => node is Protocol.Roles.Learner { HasPendingWork: true };
 
     /// <summary>Puts a message into the inbox; it is taken at the process's next step.</summary>
     public void Enqueue(Envelope envelope) => inbox.Enqueue(envelope);
@@ -24,6 +34,7 @@ internal sealed class SimulatedRole(World world, BaseNode node, SimulatedDisk? d
     /// <summary>Takes everything that waits, then does what it asks for.</summary>
     public void Drain(Instant now)
     {
+        work?.Begin();
         while (inbox.TryDequeue(out var envelope))
         {
             world.Note(TraceKind.Receive, Id, envelope.From, [], envelope.Message);
@@ -38,6 +49,7 @@ internal sealed class SimulatedRole(World world, BaseNode node, SimulatedDisk? d
     /// <summary>Moves the role's clock.</summary>
     public void Tick(Instant now)
     {
+        work?.Begin();
         node.Tick(now);
         Flush();
     }
@@ -45,7 +57,10 @@ internal sealed class SimulatedRole(World world, BaseNode node, SimulatedDisk? d
     private void Flush()
     {
         var effects = node.TakeEffects();
-        if (effects.IsEmpty)
+        work?.End();
+        var mayHaveApplied = wasPaused || effects.Records.Count > 0;
+        wasPaused = HasPendingWork;
+        if (effects.IsEmpty && !mayHaveApplied)
         {
             return;
         }
@@ -70,7 +85,7 @@ internal sealed class SimulatedRole(World world, BaseNode node, SimulatedDisk? d
             world.Checkers.RecordAsked(Id, record);
         }
 
-        if (effects.Records.Count > 0 && node is Protocol.Roles.Learner learner)
+        if (mayHaveApplied && node is Protocol.Roles.Learner learner)
         {
             world.Applies(learner);
         }

@@ -103,7 +103,7 @@ public sealed partial record LearnerPosition(string Name, ulong ClusterId, Slot 
             // Right after a start, gossip may not know the other learners yet.
             IsAlone = !hasSeenOtherLearners && cluster.Acceptors.Count == 1,
             RestoredFrom = learner.ArchiveFeed.RestoredFrom,
-            Replica = store.Replica,
+            Replica = learner.AppliedReplica,
         };
     }
 }

@@ -12,6 +12,7 @@ internal static class EventLoopServices
     {
         services.AddSingleton(new Inbox(Inbox.EnvelopesMax, Math.Min(Inbox.BytesMax, options.Memory.MessageBytes)));
         services.AddSingleton<NodeFailure>();
+        services.AddSingleton<StepTimer>();
         services.AddSingleton(provider => ActivatorUtilities.CreateInstance<MessageRouter>(provider, options.Name));
         var heartbeat = TimeSpan.FromMilliseconds(options.Protocol.HeartbeatMilliseconds);
         services.AddSingleton(provider => ActivatorUtilities.CreateInstance<NodeHost>(provider, heartbeat));

@@ -1,5 +1,6 @@
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Roles;
 using Paxos.Protocol.Timing;
 
 namespace Paxos.Node.EventLoop;
@@ -23,7 +24,8 @@ internal sealed class NodeHost(
     IEnumerable<ITickObserver> tickObservers,
     IEnumerable<IRoleEventObserver> eventObservers,
     TimeSpan heartbeat,
-    TimeProvider timeProvider)
+    TimeProvider timeProvider,
+    StepTimer? timer = null)
 {
     /// <summary>The maximum number of messages per run: a few milliseconds of work, so that effects and ticks are not delayed.</summary>
     public const int MessagesPerRunMax = 1_024;
@@ -41,6 +43,7 @@ internal sealed class NodeHost(
 
     private readonly IReadOnlyList<HostedRole> roles = hostedRoles.All;
     private readonly Dictionary<Role, HostedRole> hostedByRole = hostedRoles.All.ToDictionary(hosted => hosted.Role.Id.Role);
+    private readonly Learner? learner = hostedRoles.All.Select(hosted => hosted.Role).OfType<Learner>().FirstOrDefault();
     private readonly List<Envelope> messages = new(MessagesPerRunMax);
     private readonly long tickMilliseconds = (long)Math.Min(heartbeat.TotalMilliseconds / 2, TickIntervalMax.TotalMilliseconds);
     private readonly long startedAt = timeProvider.GetTimestamp();
@@ -49,8 +52,9 @@ internal sealed class NodeHost(
     // In milliseconds of the monotonic clock, which any thread may read to check whether a tick is due.
     private long nextTickAt;
     private int isLoopOwned;
+    private volatile bool hasPausedBatch;
 
-    private bool HasWork => inbox.Count > 0 || Now().Milliseconds >= Volatile.Read(ref nextTickAt);
+    private bool HasWork => inbox.Count > 0 || hasPausedBatch || Now().Milliseconds >= Volatile.Read(ref nextTickAt);
 
     /// <summary>
     /// Runs the loop until <paramref name="cancellationToken"/> is cancelled; to be called on a thread of its own. It keeps the ownership
@@ -61,7 +65,7 @@ internal sealed class NodeHost(
         using var registration = cancellationToken.Register(inbox.Wake);
         while (!cancellationToken.IsCancellationRequested)
         {
-            RunRepeatedly(int.MaxValue);
+            RunRepeatedly(int.MaxValue, continuesBatch: true);
 
             // At least a millisecond: another thread may own the loop just when a tick is due, and handles it.
             var untilTick = Volatile.Read(ref nextTickAt) - Now().Milliseconds;
@@ -74,7 +78,7 @@ internal sealed class NodeHost(
     /// <summary>Processes pending messages on the calling thread, unless another thread owns the loop.</summary>
     public void RunPending()
     {
-        if (RunRepeatedly(PendingRunsMax) == PendingRunsMax)
+        if (RunRepeatedly(PendingRunsMax, continuesBatch: false) == PendingRunsMax || hasPausedBatch)
         {
             inbox.Wake();
         }
@@ -87,6 +91,7 @@ internal sealed class NodeHost(
         inbox.Take(messages, MessagesPerRunMax);
         foreach (var envelope in messages)
         {
+            timer?.Begin(envelope.Message.GetType());
             Dispatch(envelope);
         }
 
@@ -100,6 +105,7 @@ internal sealed class NodeHost(
 
         if (isTick)
         {
+            timer?.Begin("the roles' timers");
             Volatile.Write(ref nextTickAt, monotonic.Milliseconds + tickMilliseconds);
             foreach (var hosted in roles)
             {
@@ -108,14 +114,19 @@ internal sealed class NodeHost(
             }
         }
 
+        timer?.Begin(learner?.HasPendingWork == true ? "applying a batch" : "waiting reads and the roles' output");
         HandleEffects();
+        hasPausedBatch = learner?.HasPendingWork == true;
         if (isTick)
         {
+            timer?.Begin("status reports");
             foreach (var observer in tickObservers)
             {
                 observer.AfterTick(hostedRoles, now);
             }
         }
+
+        timer?.EndStep();
     }
 
     /// <summary>Handles the effects of every role.</summary>
@@ -141,11 +152,12 @@ internal sealed class NodeHost(
         router.Flush();
     }
 
-    private int RunRepeatedly(int runsMax)
+    // A long batch is left to the host's thread. Any other thread is needed for the requests that are served meanwhile.
+    private int RunRepeatedly(int runsMax, bool continuesBatch)
     {
         // A message that arrives while another thread owns the loop is seen by that thread: it looks again after it has given up ownership.
         var runs = 0;
-        while (runs < runsMax && HasWork && TryTakeOwnership())
+        while (runs < runsMax && (continuesBatch || !hasPausedBatch) && HasWork && TryTakeOwnership())
         {
             runs++;
             RunOnce();

@@ -4,7 +4,7 @@ using Paxos.Protocol.Store.Views;
 namespace Paxos.Node.EventLoop;
 
 /// <summary>
-/// Runs a learner's work on views (immutable point-in-time versions of the store), in arrival order. It has its own thread, because short
+/// Runs a learner's work on views (immutable point-in-time versions of the store), a step at a time. It has its own thread, because short
 /// calls would queue behind this work in the small thread pool. The learner bounds the queue. The thread starts on demand.
 /// </summary>
 internal sealed class ViewThread(Inbox inbox, NodeFailure failure) : IHostMessageHandler
@@ -58,6 +58,13 @@ internal sealed class ViewThread(Inbox inbox, NodeFailure failure) : IHostMessag
             }
         }
 
-        inbox.PostFromHost(next.Learner, next.Work.Run(SliceBuffers.Rent));
+        if (next.Work.RunStep(SliceBuffers.Rent) is { } done)
+        {
+            inbox.PostFromHost(next.Learner, done);
+        }
+        else
+        {
+            Enqueue(next.Learner, next.Work);
+        }
     }
 }

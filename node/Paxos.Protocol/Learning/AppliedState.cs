@@ -2,7 +2,9 @@ using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Sessions;
 using Paxos.Protocol.Snapshots;
+using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
+using Paxos.Protocol.Store.Work;
 
 namespace Paxos.Protocol.Learning;
 
@@ -15,6 +17,10 @@ internal sealed class AppliedState(ProtocolOptions options)
     private readonly Queue<(Batch Batch, ChainHash Hash)> recentBatches = new();
     private ChainHash hashBeforeOldest;
     private long recentBytes;
+    private PausedBatch? paused;
+
+    // Nothing else waits while the journal is replayed at startup.
+    private long visitsPerStep = WorkBudget.Unlimited;
 
     public Slot AppliedTo { get; private set; }
 
@@ -31,32 +37,44 @@ internal sealed class AppliedState(ProtocolOptions options)
     /// <summary>Whether a batch was only partly applied. Nothing is served or applied then, until a snapshot replaces the state.</summary>
     public bool IsPartlyApplied { get; set; }
 
+    /// <summary>The batch of the next slot, while its application is paused. The store can be read meanwhile.</summary>
+    public Batch? BatchInProgress => paused?.Batch;
+
+    public bool IsApplying => paused is not null;
+
+    /// <summary>The last slot whose commands readers see. They need not wait until it has freed compacted versions.</summary>
+    public Slot ReadableTo => IsApplying && Machine.IsFreeingMemory ? AppliedTo.Next : AppliedTo;
+
+    /// <summary>The state of replication after <see cref="AppliedTo"/>.</summary>
+    public ReplicaState Replica => paused?.ReplicaBefore ?? Machine.Store.Replica;
+
     // The oldest slot whose batch is still in memory; the next slot to apply if no batch is.
     private Slot OldestKeptSlot => new(AppliedTo.Number + 1 - (ulong)recentBatches.Count);
 
+    /// <summary>Renews the budget for applying.</summary>
+    public void BeginStep()
+    {
+        visitsPerStep = options.StepVisitsMax;
+        Machine.Store.Budget.BeginStep(visitsPerStep);
+    }
+
     /// <summary>Applies the batch of a slot (rule L3 in protocol.md: in order, without gaps, each once).</summary>
-    public IReadOnlyList<ApplyResult> Apply(Slot slot, Batch batch)
+    /// <returns>Null if the budget is spent. The same call in a later step continues.</returns>
+    public IReadOnlyList<ApplyResult>? Apply(Slot slot, Batch batch)
     {
         Invariant.Check(slot == AppliedTo.Next, $"L3: slot {slot} would be applied after {AppliedTo}");
 
-        // Decode the commands again from the batch: the store retains their buffers, and on the leader those would be whole network
-        // messages.
-        batch.ForgetCommands();
-        var results = Machine.Apply(slot, batch);
-        ArchiveFeed.Add(slot, batch);
-        batch.ForgetCommands();
-        AppliedTo = slot;
-        Hash = Hash.With(slot, batch);
-        recentBatches.Enqueue((batch, Hash));
-        recentBytes += batch.Bytes.Length;
-        while (recentBatches.Count > options.LogSlotsMax || (recentBytes > options.LogBytesMax && recentBatches.Count > 1))
+        var replica = Replica;
+        var work = paused?.Work ?? Begin(slot, batch);
+        if (IsApplying)
         {
-            var dropped = recentBatches.Dequeue();
-            recentBytes -= dropped.Batch.Bytes.Length;
-            hashBeforeOldest = dropped.Hash;
+            // An unreadable value ends the work with an exception.
+            paused = null;
+            Machine.Store.Budget.Resume();
         }
 
-        return results;
+        paused = work.IsCompleted ? null : new PausedBatch(batch, work, replica);
+        return work.IsCompleted ? work.GetResult() : null;
     }
 
     /// <summary>
@@ -73,6 +91,7 @@ internal sealed class AppliedState(ProtocolOptions options)
         // Prepare the restored store for this cluster, with the current cluster time and a new token signing key.
         OriginStep.Begin(restored, Math.Max(Machine.ClusterTime, batch.ClusterTime), command.TokenKey);
         Machine = new(options.SessionTimeToLiveMilliseconds, restored, Machine.Sessions) { Reconfiguration = Machine.Reconfiguration };
+        restored.Budget.BeginStep(visitsPerStep);
         RestoredIn = AppliedTo.Next;
         ArchiveFeed.RestoredFrom = command.Origin;
     }
@@ -86,6 +105,8 @@ internal sealed class AppliedState(ProtocolOptions options)
         var slot = restored.Manifest.Slot;
         Invariant.Check(slot > AppliedTo, $"L3: a snapshot at slot {slot} would roll back slots up to {AppliedTo}");
         Machine = restored.Machine;
+        Machine.Store.Budget.BeginStep(visitsPerStep);
+        paused = null;
         IsPartlyApplied = false;
         AppliedTo = slot;
         ArchiveFeed.ChangedAt = slot;
@@ -141,4 +162,28 @@ internal sealed class AppliedState(ProtocolOptions options)
 
         return null;
     }
+
+    private async Resumable<IReadOnlyList<ApplyResult>> Begin(Slot slot, Batch batch)
+    {
+        // Decode the commands again from the batch: the store retains their buffers, and on the leader those would be whole network
+        // messages.
+        batch.ForgetCommands();
+        var results = await Machine.ApplyInSteps(slot, batch);
+        ArchiveFeed.Add(slot, batch);
+        batch.ForgetCommands();
+        AppliedTo = slot;
+        Hash = Hash.With(slot, batch);
+        recentBatches.Enqueue((batch, Hash));
+        recentBytes += batch.Bytes.Length;
+        while (recentBatches.Count > options.LogSlotsMax || (recentBytes > options.LogBytesMax && recentBatches.Count > 1))
+        {
+            var dropped = recentBatches.Dequeue();
+            recentBytes -= dropped.Batch.Bytes.Length;
+            hashBeforeOldest = dropped.Hash;
+        }
+
+        return results;
+    }
+
+    private sealed record PausedBatch(Batch Batch, Resumable<IReadOnlyList<ApplyResult>> Work, ReplicaState ReplicaBefore);
 }

@@ -37,7 +37,7 @@ internal sealed class BatchApplier(
     /// </summary>
     public void Advance()
     {
-        while (true)
+        while (!state.IsApplying)
         {
             var next = state.AppliedTo.Next;
             if (!(window.FindDecided(next) is { IsChosen: true } chosen ? TryApply(next, chosen.Batch) : ApplyToWatermark()))
@@ -47,6 +47,21 @@ internal sealed class BatchApplier(
         }
 
         window.RemoveTo(state.AppliedTo);
+    }
+
+    /// <summary>Begins a step, and spends it on the paused batch if there is one.</summary>
+    /// <returns>Whether that batch is complete now, so that <see cref="Advance"/> must follow.</returns>
+    public bool Continue()
+    {
+        state.BeginStep();
+        if (state.BatchInProgress is not { } batch || !Run(state.AppliedTo.Next, batch))
+        {
+            return false;
+        }
+
+        // Under load, every tick may find a batch in progress.
+        snapshots.StartIfDue();
+        return true;
     }
 
     /// <summary>Replaces the applied state with that of a snapshot.</summary>
@@ -133,8 +148,19 @@ internal sealed class BatchApplier(
         }
 
         node.Persist(new ChosenRecord(slot, batch));
+        return Run(slot, batch);
+    }
+
+    private bool Run(Slot slot, Batch batch)
+    {
         if (gate.Apply(slot, batch) is not { } results)
         {
+            // Readers see the commands before a pause, so a watch that times out now must not skip their changes.
+            if (state.IsApplying)
+            {
+                watches.Notify();
+            }
+
             return false;
         }
 

@@ -30,7 +30,7 @@ internal sealed class ClientHandler
         Subscriptions = new Subscriptions(node, state);
         Responder = new QueryResponder(node, state, values, readGate);
         reads = new ReadQueue(node, state, Responder);
-        Watches = new WaitingWatches(node, state, readGate);
+        Watches = new WaitingWatches(node, state, readGate, Responder);
     }
 
     public Subscriptions Subscriptions { get; }

@@ -36,6 +36,8 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
     private int nextSource;
     private int failedRequests;
 
+    private bool HasAdvanced => state.AppliedTo > appliedAtRequest || state.IsApplying;
+
     /// <summary>Sends batches of this learner's log to one that lacks them, in several messages of bounded length.</summary>
     public void OnFetchRequest(NodeId from, FetchRequest request)
     {
@@ -87,7 +89,7 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
         AddChosen(response.Covers.First, votes?.Add(response) ?? []);
 
         // When all acceptors were asked, the request ends as soon as their votes let this learner advance; it does not wait for the others.
-        OnResponse(requestedFrom is null ? null : from, requestedFrom is null ? state.AppliedTo > appliedAtRequest : response.IsLast);
+        OnResponse(requestedFrom is null ? null : from, requestedFrom is null ? HasAdvanced : response.IsLast);
     }
 
     public void RequestMissing()
@@ -113,7 +115,7 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
 
         // Messages that are on their way usually bring the slots without a request.
         var isDue = node.Now.Since(missingSince) >= node.Options.MissingSlotDelayMilliseconds && node.Now.HasReached(nextRequestAt);
-        if (isDue && !snapshots.IsFetching)
+        if (isDue && !snapshots.IsFetching && !state.IsApplying)
         {
             if (isRequestPending)
             {
@@ -172,7 +174,7 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
     private void EndRequest()
     {
         isRequestPending = false;
-        if (state.AppliedTo > appliedAtRequest)
+        if (HasAdvanced)
         {
             failedRequests = 0;
         }

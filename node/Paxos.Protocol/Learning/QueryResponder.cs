@@ -68,6 +68,15 @@ internal sealed class QueryResponder(BaseNode node, AppliedState state, ValueSto
         }
     }
 
+    /// <summary>Responds from the worker thread to an authorized read that is too long for the event loop.</summary>
+    public void RespondFromView(ViewQuery query, Operation read)
+    {
+        if (views.ServeLong(state.Machine.Store, query, Caller.Unwrap(read).Inner) is { } work)
+        {
+            node.SendToHost(work);
+        }
+    }
+
     public void Tick()
     {
         views.Tick(state.Machine.Store, node.Now);
@@ -115,6 +124,8 @@ internal sealed class QueryResponder(BaseNode node, AppliedState state, ValueSto
     {
         (var caller, ViewOperation viewOperation) => views.Serve(state.Machine.Store, query, caller, viewOperation, node.Now),
         (var caller, HashOperation hash) => views.Serve(state.Machine.Store, query, caller, hash),
-        _ => (state.Machine.Store.Read(operation), null),
+        (_, var read) => state.Machine.Store.TryReadInOneStep(operation) is { } result
+            ? (result, null)
+            : (null, views.ServeLong(state.Machine.Store, query, read)),
     };
 }

@@ -84,8 +84,8 @@ internal sealed class ReadQueue(BaseNode node, AppliedState state, QueryResponde
 
         if (awaitingApply.Count > 0)
         {
-            var ready = awaitingApply.Where(entry => entry.Slot <= state.AppliedTo).SelectMany(entry => entry.Reads).ToArray();
-            awaitingApply.RemoveAll(entry => entry.Slot <= state.AppliedTo);
+            var ready = awaitingApply.Where(entry => entry.Slot <= state.ReadableTo).SelectMany(entry => entry.Reads).ToArray();
+            awaitingApply.RemoveAll(entry => entry.Slot <= state.ReadableTo);
             queuedCount -= ready.Length;
             foreach (var (client, query) in ready)
             {

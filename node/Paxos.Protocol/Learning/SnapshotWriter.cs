@@ -137,20 +137,25 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
             AbandonLocal();
         }
 
-        var isRetry = retryAt is { } retryTime && node.Now.HasReached(retryTime);
-        var isRequired = retryAt is null
-            && Slot.Max(EpochStartedIn, Slot.Max(requestedSlot, state.RestoredIn)) > (Durable?.Slot ?? Slot.None);
-        if ((isPostponed || isRetry || isRequired) && !IsBusy && state.AppliedTo > (Durable?.Slot ?? Slot.None))
-        {
-            StartLocalSnapshot();
-        }
-
+        StartIfDue();
         if (attempt.Encoder is { } encoder && IsReadyForChunks)
         {
             WriteSlice(encoder);
         }
 
         WriteRestoredStateUnthrottled();
+    }
+
+    /// <summary>Starts a snapshot that was postponed or requested, unless a batch is in progress.</summary>
+    public void StartIfDue()
+    {
+        var isRetry = retryAt is { } retryTime && node.Now.HasReached(retryTime);
+        var isRequired = retryAt is null
+            && Slot.Max(EpochStartedIn, Slot.Max(requestedSlot, state.RestoredIn)) > (Durable?.Slot ?? Slot.None);
+        if ((isPostponed || isRetry || isRequired) && !IsBusy && !state.IsApplying && state.AppliedTo > (Durable?.Slot ?? Slot.None))
+        {
+            StartLocalSnapshot();
+        }
     }
 
     /// <summary>Starts the file of a fetched snapshot. A local snapshot in progress would soon be outdated, and is abandoned.</summary>

@@ -16,8 +16,11 @@ namespace Paxos.Protocol.Learning;
 /// single response and is then removed. A "change" is a watch event. <c>gate</c> delays a response until the large values in its events are
 /// loaded from disk.
 /// </remarks>
-internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate gate)
+internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate gate, QueryResponder responder)
 {
+    // How many budgets the reads after one batch may spend together.
+    private const long NotifyingSteps = 4;
+
     private readonly WatchIndex watches = new(node.Options.WatchesMax);
     private long notifiedRevision;
 
@@ -47,7 +50,12 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
             return;
         }
 
-        var result = failure ?? state.Machine.Store.Read(operation!);
+        if ((failure ?? state.Machine.Store.TryReadInOneStep(operation!)) is not { } result)
+        {
+            responder.RespondFromView(new(client, query.RequestId), operation!);
+            return;
+        }
+
         if (query.WaitMilliseconds <= 0 || operation is null || Caller.Unwrap(operation) is not (var caller, ChangesOperation changes)
             || !IsEmpty(changes, result))
         {
@@ -82,40 +90,13 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
         }
 
         // Only a snapshot can skip revisions that are compacted already. It is unknown then what changed, so every watch is checked.
-        var affected = previousRevision + 1 < store.CompactRevision || hasAccessChanged
+        // So it is after more changes than a step may visit.
+        var log = store.KeySpace.Changes;
+        var isLarge = log.Count > node.Options.StepVisitsMax && log.RevisionAt(log.Count - node.Options.StepVisitsMax) > previousRevision;
+        var affected = previousRevision + 1 < store.CompactRevision || hasAccessChanged || isLarge
             ? watches.All
             : watches.FindAffected(store.ChangedAfter(previousRevision));
-        Operation? lastRead = null;
-        ReadOnlyMemory<byte> response = default;
-        List<(Operation Read, List<(NodeId, ulong)> Watches)>? uncachedReads = null;
-        foreach (var watch in affected)
-        {
-            // The watch had no changes before this batch. Identical watches share one read.
-            var read = Caller.Wrap(watch.Caller, watch.Operation with { From = Math.Max(watch.Operation.From, previousRevision + 1) });
-            if (read != lastRead)
-            {
-                lastRead = read;
-                var result = gate.MustWait(read) ? null : store.Read(read);
-                response = result is null || IsEmpty(watch.Operation, result) ? default : OperationResultCodec.Encode(result);
-                if (result is null)
-                {
-                    (uncachedReads ??= []).Add((read, []));
-                }
-            }
-
-            if (!response.IsEmpty)
-            {
-                watches.Remove(watch);
-                Respond(watch.Client, watch.RequestId, response);
-            }
-            else if (uncachedReads is [.., var last] && ReferenceEquals(last.Read, lastRead))
-            {
-                watches.Remove(watch);
-                last.Watches.Add((watch.Client, watch.RequestId));
-            }
-        }
-
-        uncachedReads?.ForEach(identical => LoadValuesAndRespond(identical.Read, identical.Watches));
+        Notify(affected, previousRevision);
     }
 
     /// <summary>
@@ -146,6 +127,58 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
         result is ChangesResult { Changes.Count: 0 } changes && changes.Next > changes.Revision
         && changes.AccessVersion <= operation.KnownAccessVersion;
 
+    private void Notify(IReadOnlyList<WaitingWatch> affected, long previousRevision)
+    {
+        var store = state.Machine.Store;
+        var visitsMax = store.Budget.Meter.Visits + (NotifyingSteps * node.Options.StepVisitsMax);
+        Operation? lastRead = null;
+        ReadOnlyMemory<byte> response = default;
+        List<(Operation Read, List<(NodeId, ulong)> Watches)>? uncachedReads = null;
+        foreach (var watch in affected)
+        {
+            // The watch had no changes before this batch. Identical watches share one read.
+            var read = Caller.Wrap(watch.Caller, watch.Operation with { From = Math.Max(watch.Operation.From, previousRevision + 1) });
+            if (read != lastRead)
+            {
+                lastRead = read;
+                var result = store.Budget.Meter.Visits < visitsMax ? ReadCached(read) : Defer(read);
+                response = result is null || IsEmpty(watch.Operation, result) ? default : OperationResultCodec.Encode(result);
+                if (result is null)
+                {
+                    (uncachedReads ??= []).Add((read, []));
+                }
+            }
+
+            if (!response.IsEmpty)
+            {
+                watches.Remove(watch);
+                Respond(watch.Client, watch.RequestId, response);
+            }
+            else if (uncachedReads is [.., var last] && ReferenceEquals(last.Read, lastRead))
+            {
+                watches.Remove(watch);
+                last.Watches.Add((watch.Client, watch.RequestId));
+            }
+        }
+
+        uncachedReads?.ForEach(identical => LoadValuesAndRespond(identical.Read, identical.Watches));
+    }
+
+    // Null if values must be loaded first.
+    private OperationResult? ReadCached(Operation read) =>
+        gate.MustWait(read) ? null : state.Machine.Store.TryReadInOneStep(read) ?? Defer(read);
+
+    // A result that ends before the new changes. The client node asks for them at once, and that read may go to the worker thread.
+    private OperationResult Defer(Operation read)
+    {
+        var store = state.Machine.Store;
+        var (caller, changes) = Caller.Unwrap(read);
+        var from = ((ChangesOperation)changes).From;
+        return from < store.CompactRevision || store.FindRefusal(caller, changes) is not null
+            ? store.Read(read)
+            : new ChangesResult(store.Revision, from, []) { AccessVersion = store.AccessVersion };
+    }
+
     private void CompleteWithoutChanges(WaitingWatch watch)
     {
         watches.Remove(watch);
@@ -156,7 +189,17 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
 
     private void LoadValuesAndRespond(Operation read, List<(NodeId Client, ulong RequestId)> identical)
     {
-        gate.Execute(read, arrivalRevision => RespondAll(state.Machine.Store.Read(read, arrivalRevision)), RespondAll);
+        gate.Execute(read, Read, RespondAll);
+
+        void Read(long arrivalRevision)
+        {
+            var result = state.Machine.Store.TryReadInOneStep(read, arrivalRevision);
+            RespondAll(result);
+            if (result is null)
+            {
+                identical.ForEach(watch => responder.RespondFromView(new(watch.Client, watch.RequestId), read));
+            }
+        }
 
         void RespondAll(OperationResult? result)
         {

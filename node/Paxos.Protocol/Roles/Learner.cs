@@ -187,6 +187,12 @@ public sealed partial class Learner : AdoptingNode
     /// <summary>The cluster's mode by this learner's state. Only client nodes know whether a blank cluster waits for a source.</summary>
     internal Store.ClusterMode Mode => restore.Mode;
 
+    /// <summary>Whether a batch is paused. Each call of <see cref="BaseNode.TakeEffects"/> continues it for one step.</summary>
+    internal bool HasPendingWork => state.IsApplying && !divergence.HasDiverged;
+
+    /// <inheritdoc cref="AppliedState.Replica"/>
+    internal Store.ReplicaState AppliedReplica => state.Replica;
+
     /// <summary>The frozen views that it holds.</summary>
     internal IEnumerable<Store.Engine.StoreView> Views => clients.Responder.Views;
 
@@ -201,8 +207,15 @@ public sealed partial class Learner : AdoptingNode
     public ProgressReport? ReadProgress() => identity is null ? null : state.CreateReport(identity.Disk);
 
     /// <summary>A copy of its state for disaster recovery; null if the state cannot be used to restore a new cluster.</summary>
-    public SalvagedState? Salvage() =>
-        !divergence.HasDiverged && snapshots.Freeze() is { } source ? new(source, Options, values.Log) : null;
+    public SalvagedState? Salvage()
+    {
+        while (HasPendingWork)
+        {
+            applier.Continue();
+        }
+
+        return !divergence.HasDiverged && snapshots.Freeze() is { } source ? new(source, Options, values.Log) : null;
+    }
 
     /// <summary>For the archive: retains the journal after <paramref name="slot"/>. Null ends the retention.</summary>
     public void KeepLogAfter(Slot? slot) => snapshots.KeepsLogAfter = slot;
@@ -371,6 +384,12 @@ public sealed partial class Learner : AdoptingNode
     /// <inheritdoc/>
     protected override void OnFlush()
     {
+        if (!divergence.HasDiverged && applier.Continue())
+        {
+            applier.Advance();
+            catchUp.RequestMissing();
+        }
+
         values.Flush(isTick: false);
         if (MayServe)
         {

@@ -4,6 +4,7 @@ using Paxos.Protocol.Log;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
 using Paxos.Protocol.Store.Engine;
+using Paxos.Protocol.Store.Work;
 
 namespace Paxos.Protocol.Sessions;
 
@@ -25,6 +26,9 @@ internal sealed record CommandAppliedResult(CommandResponse Response) : ApplyRes
 /// <param name="sessions">The initial sessions.</param>
 internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueStore store, SessionTable sessions)
 {
+    // The cost of decoding a command, and of recording its response.
+    private const int VisitsPerCommand = 4;
+
     // A session keeps this instead of a response that is too long for it. The text is part of snapshots, and must not change.
     private static readonly ReadOnlyMemory<byte> ForgottenResult = OperationResultCodec.Encode(new FailedResult(
         StoreError.ResultForgotten, "It was done. The answer was too long to be kept for a second question."));
@@ -47,12 +51,19 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
     /// <summary>The replicated clock in milliseconds: the highest leader timestamp among the applied batches.</summary>
     public long ClusterTime => Store.ClusterTime;
 
+    /// <summary>Whether all commands of the batch in progress are executed, and only the sweep remains.</summary>
+    public bool IsFreeingMemory { get; private set; }
+
     /// <summary>Called after each operation with that operation, and after the lease expiry of each batch with null.</summary>
     public Action<Operation?>? OnExecuted { get; set; }
 
     /// <summary>Applies the batch of a slot.</summary>
     /// <param name="untilRevision">For a restore: the rest of the batch is left out once the store has this revision.</param>
-    public IReadOnlyList<ApplyResult> Apply(Slot slot, Batch batch, long untilRevision = long.MaxValue)
+    public IReadOnlyList<ApplyResult> Apply(Slot slot, Batch batch, long untilRevision = long.MaxValue) =>
+        Store.Budget.Finish(ApplyInSteps(slot, batch, untilRevision));
+
+    /// <summary>The same within the store's budget. Where it pauses has no effect on the state (rule M7 in protocol.md).</summary>
+    public async Resumable<IReadOnlyList<ApplyResult>> ApplyInSteps(Slot slot, Batch batch, long untilRevision = long.MaxValue)
     {
         if (batch.IsNoop)
         {
@@ -60,28 +71,36 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
         }
 
         // Advances cluster time and expires leases.
-        Store.PassTime(batch.ClusterTime, untilRevision);
+        await Store.PassTimeInSteps(batch.ClusterTime, untilRevision);
         OnExecuted?.Invoke(null);
         Sessions.Expire(ClusterTime, sessionTimeToLiveMilliseconds);
-        var results = new List<ApplyResult>(batch.Commands.Count);
-        for (var index = 0; index < batch.Commands.Count && Store.Revision < untilRevision; index++)
+        var commands = batch.Commands;
+        var reconfiguration = Reconfiguration;
+        var results = new List<ApplyResult>(commands.Count);
+        for (var index = 0; index < commands.Count && Store.Revision < untilRevision; index++)
         {
-            if (batch.Commands[index] is ReconfigurationCommand command)
+            await Store.Budget.PauseIfSpent(VisitsPerCommand);
+            if (commands[index] is ReconfigurationCommand command)
             {
-                Reconfiguration = Reconfiguration.Apply(slot, command);
+                reconfiguration = reconfiguration.Apply(slot, command);
             }
-            else if (Run(batch.Commands[index], SessionId.Of(slot, index), untilRevision) is { } result)
+            else if (await Run(commands[index], SessionId.Of(slot, index), untilRevision) is { } result)
             {
                 results.Add(result);
             }
         }
 
         // Frees some of the memory of compacted revisions.
-        Store.Sweep();
+        IsFreeingMemory = true;
+        await Store.SweepInSteps();
+        IsFreeingMemory = false;
+
+        // It is reported together with the last applied slot, so it must not change before a pause.
+        Reconfiguration = reconfiguration;
         return results;
     }
 
-    private ApplyResult? Run(Command command, SessionId position, long untilRevision)
+    private Resumable<ApplyResult?> Run(Command command, SessionId position, long untilRevision)
     {
         switch (command)
         {
@@ -97,16 +116,16 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
             case KeepValuesApart:
                 // Enables key-value separation: large values are stored in value files.
                 Store.SeparatesValues = true;
-                return null;
+                return default;
             case PassTime or BeginFrom or CommitDate or ArchiveNote:
                 // Clock ticks, restore commands, wall-clock timestamps and backup archive messages are handled elsewhere.
-                return null;
+                return default;
             default:
                 throw new UnreachableException($"No rule to apply {command.GetType().Name}.");
         }
     }
 
-    private CommandAppliedResult? Execute(Execute command, long untilRevision)
+    private async Resumable<ApplyResult?> Execute(Execute command, long untilRevision)
     {
         var key = new CommandKey(command.Session, command.Sequence);
         switch (Sessions.Admit(command.Session, command.Sequence, command.AckedBelow, ClusterTime, out var response))
@@ -115,7 +134,7 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
                 var decoded = Decode(command.Payload);
                 var result = decoded switch
                 {
-                    ({ } operation, _) => Store.Apply(operation, untilRevision),
+                    ({ } operation, _) => await Store.ApplyInSteps(operation, untilRevision),
                     (_, var failure) => failure!,
                 };
                 OnExecuted?.Invoke(decoded.Operation);

@@ -41,8 +41,8 @@ public static class StoreLimits
     public const int ChangesVisitedMax = 50_000;
 
     /// <summary>
-    /// The minimum number of keys that the sweep (the incremental freeing of compacted revisions) visits per applied batch of commands:
-    /// about a millisecond of work, for which writes wait.
+    /// The minimum number of keys that the sweep (the incremental freeing of compacted revisions) visits per applied batch of commands.
+    /// The next batch waits until their versions are freed.
     /// </summary>
     public const int CompactionSliceKeys = 10_000;
 

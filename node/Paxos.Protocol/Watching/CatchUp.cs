@@ -22,19 +22,41 @@ internal sealed class CatchUp(WatchHub hub)
             ? order
             : KeyRanges.Order.Compare(one.Keys, other.Keys));
 
+    // Each pass takes the watches that lag by up to this many revisions, so that a short way does not wait for a long one.
+    private static readonly long[] PassLags = [256, 4_096, 65_536, long.MaxValue];
+
     private readonly SortedDictionary<GroupKey, (LinkedList<Watch> Watches, FairQueue<GroupKey>.Place Place)> groups = new(Order);
 
     // A group of watches that need the same read awaits memory if its events did not fit before. Untried groups are read even while memory
     // is low, because their events may fit into each stream's guaranteed memory.
     private readonly FairQueue<GroupKey> untried = new();
     private readonly FairQueue<GroupKey> awaitingMemory = new();
+    private readonly SharedPass[] passes = [.. PassLags.Select(_ => new SharedPass(hub))];
     private int readsInFlight;
     private bool lastReadAwaitedMemory;
 
     /// <summary>Whether a watch with a responsive caller is waiting for the node's memory.</summary>
     public bool IsStarved => awaitingMemory.Count > 0 && hub.Memory.IsShort;
 
-    /// <summary>Serves a watch from its position on.</summary>
+    /// <summary>
+    /// Serves a watch that starts in the past. Each separate read of a range scans all changes, so when many wait, ranges share a pass. A
+    /// single key needs none, because the learner reads only its history.
+    /// </summary>
+    public void Start(Watch watch, long revision)
+    {
+        var pass = passes[Array.FindIndex(PassLags, lag => revision - watch.Position <= lag)];
+        var isCrowded = pass.IsBusy || untried.Count >= hub.Limits.CatchUpReadsMax;
+        if (watch.Request.Keys.IsSingle || !isCrowded)
+        {
+            Add(watch);
+            return;
+        }
+
+        hub.SetLagging(watch, true);
+        pass.Add(watch);
+    }
+
+    /// <summary>Serves a watch from its position on, with reads of its own range.</summary>
     public void Add(Watch watch)
     {
         hub.SetLagging(watch, true);
@@ -55,6 +77,7 @@ internal sealed class CatchUp(WatchHub hub)
 
     public void Remove(Watch watch)
     {
+        watch.Pass?.Remove(watch);
         var key = KeyOf(watch);
         watch.MoveTo(null);
         if (groups.TryGetValue(key, out var group) && group.Watches.Count == 0)
@@ -96,6 +119,11 @@ internal sealed class CatchUp(WatchHub hub)
     /// <summary>Starts the reads that are due.</summary>
     public void Advance()
     {
+        foreach (var pass in passes)
+        {
+            pass.Advance();
+        }
+
         while (readsInFlight < hub.Limits.CatchUpReadsMax && ChooseQueue() is { } queue)
         {
             lastReadAwaitedMemory = queue == awaitingMemory;
@@ -200,9 +228,8 @@ internal sealed class CatchUp(WatchHub hub)
             {
                 Add(watch);
             }
-            else if (result.Next >= hub.Feed.JoinsFrom && (hub.Feed.JoinsFrom > 0 || result.Next > result.Revision))
+            else if (hub.Feed.IsReachedBy(result))
             {
-                // A watch that is far behind must not start an idle feed (JoinsFrom is 0), or all watches that join it would have to wait.
                 watch.Position = result.Next;
                 hub.Feed.Join(watch);
             }

@@ -36,6 +36,13 @@ public interface IWatchHost
     public void OnEnded(CreateWatch watch);
 }
 
+/// <summary>A <see cref="CreateWatch.Caller"/> that can share its permission checks with other callers.</summary>
+internal interface IWatchCaller
+{
+    /// <summary>Callers with the same user have the same rights, now and later. Null if that is not known.</summary>
+    public string? User { get; }
+}
+
 /// <summary>A notification for the handler of a watch stream.</summary>
 public enum SessionSignal
 {
@@ -58,6 +65,9 @@ public sealed record WatchQuery(Operation Operation, RequestKind Kind)
 
     /// <summary>The identity whose permissions the query runs with; null for the node's own.</summary>
     public object? Caller { get; init; }
+
+    /// <summary>Whether it checks a range that spans several watches. A refusal then says nothing about any of them.</summary>
+    internal bool IsProbe { get; init; }
 
     internal Action<OperationResult?>? OnResult { get; init; }
 }

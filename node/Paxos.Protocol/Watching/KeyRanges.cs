@@ -17,6 +17,9 @@ internal static class KeyRanges
     public static bool Covers(this KeyRange range, KeyRange other) =>
         range.Contains(other.From.Span) && (other.IsSingle || !range.EndsBefore(other));
 
+    public static bool EndsBefore(this KeyRange range, KeyRange other) =>
+        !range.IsUnbounded && (other.IsUnbounded || UpperEndOf(range).Span.SequenceCompareTo(UpperEndOf(other).Span) < 0);
+
     /// <summary>The smallest range that contains both.</summary>
     public static KeyRange With(this KeyRange range, KeyRange other) => range.Covers(other) ? range : new(
         range.From.Span.SequenceCompareTo(other.From.Span) <= 0 ? range.From : other.From,
@@ -24,7 +27,4 @@ internal static class KeyRanges
 
     // The end of a single key is the next possible key.
     private static ReadOnlyMemory<byte> UpperEndOf(KeyRange range) => range.IsSingle ? (byte[])[.. range.From.Span, 0] : range.RangeEnd;
-
-    private static bool EndsBefore(this KeyRange range, KeyRange other) =>
-        !range.IsUnbounded && (other.IsUnbounded || UpperEndOf(range).Span.SequenceCompareTo(UpperEndOf(other).Span) < 0);
 }

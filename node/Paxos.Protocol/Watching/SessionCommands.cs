@@ -94,7 +94,7 @@ internal sealed class SessionCommands(WatchHub hub, WatchSession session)
             if (pending.Command is CreateWatch create)
             {
                 pendingQueries++;
-                hub.Rights.Query(create, result => OnPermissionResult(pending, result));
+                hub.Rights.Query(create, sharedKeys: null, result => OnPermissionResult(pending, result));
             }
         }
 
@@ -162,7 +162,7 @@ internal sealed class SessionCommands(WatchHub hub, WatchSession session)
         };
         session.Watches.Add(watch.Id, watch);
         session.Replies.Add(new WatchReply(WatchReplyKind.Created, watch.Id, revision));
-        Start(watch, startsInPast: watch.Position <= revision);
+        Start(watch, revision);
     }
 
     // Returns etcd's error text, or an empty string for a valid request.
@@ -177,7 +177,7 @@ internal sealed class SessionCommands(WatchHub hub, WatchSession session)
         return isDuplicate ? "mvcc: duplicate watch ID provided on the WatchStream" : string.Empty;
     }
 
-    private void Start(Watch watch, bool startsInPast)
+    private void Start(Watch watch, long revision)
     {
         // A learner may retain compacted history, but only for watches that existed before the compaction (rule M2 in protocol.md).
         if (watch.Position < lookup.Statistics.CompactRevision)
@@ -186,15 +186,15 @@ internal sealed class SessionCommands(WatchHub hub, WatchSession session)
             return;
         }
 
-        hub.Rights.Check(watch);
+        hub.Rights.Add(watch);
         if (watch.Request.NotifiesProgress)
         {
             session.Progress.Schedule();
         }
 
-        if (startsInPast)
+        if (watch.Position <= revision)
         {
-            hub.CatchUp.Add(watch);
+            hub.CatchUp.Start(watch, revision);
         }
         else
         {

@@ -21,7 +21,7 @@ internal sealed class SharedFeed(WatchHub hub)
     private const int PauseMicrosecondsPerReply = 60;
     private const int PauseMillisecondsMax = 25;
 
-    private readonly SyncedWatches watches = new();
+    private readonly WatchSet watches = new();
     private readonly List<ChangesOperation> polls = [];
     private readonly List<(long Revision, ProgressReporter Reporter)> waitingReporters = [];
     private bool isReadingForProgress;
@@ -38,6 +38,12 @@ internal sealed class SharedFeed(WatchHub hub)
 
     public long PositionOf(Watch watch) => watch.IsSynced ? Math.Max(watch.Position, position) : watch.Position;
 
+    /// <summary>
+    /// Whether a watch that has received a result can join. One that is far behind must not start an idle feed, or all watches that join
+    /// it would have to wait.
+    /// </summary>
+    public bool IsReachedBy(ChangesResult result) => result.Next >= JoinsFrom && (JoinsFrom > 0 || result.Next > result.Revision);
+
     public void Join(Watch watch)
     {
         if (watches.Count == 0)
@@ -47,6 +53,7 @@ internal sealed class SharedFeed(WatchHub hub)
         }
 
         watches.Add(watch);
+        watch.IsSynced = true;
         hub.SetLagging(watch, false);
     }
 
@@ -54,6 +61,7 @@ internal sealed class SharedFeed(WatchHub hub)
     {
         watch.Position = PositionOf(watch);
         watches.Remove(watch);
+        watch.IsSynced = false;
     }
 
     /// <summary>
@@ -168,9 +176,9 @@ internal sealed class SharedFeed(WatchHub hub)
     {
         var servesAll = ServesAll(read);
         var buffer = hub.Memory.BufferOf(result);
-        var lagging = omitted is { } keys ? watches.All.Where(watch => watch.Request.Keys.Overlaps(keys)).ToList() : [];
+        var lagging = watches.FindOverlapping(omitted);
         var replies = 0L;
-        foreach (var (watchers, changes) in watches.Distribute([.. result.Changes.Where(change => change.Current.ModRevision >= position)]))
+        foreach (var (watchers, changes) in watches.Distribute(result.Changes.Where(change => change.Current.ModRevision >= position)))
         {
             var selector = new EventSelector(changes, buffer);
             foreach (var watch in watchers)

@@ -27,8 +27,14 @@ internal sealed class Watch
     /// <summary>The first revision that it has not received. While it is synced, the feed's position applies if that is higher.</summary>
     public long Position { get; set; }
 
-    /// <summary>The newest auth version at which its caller's read permission was verified.</summary>
-    public long ConfirmedAt { get; set; }
+    /// <summary>The auth version at which its caller's read permission was verified when it was created.</summary>
+    public long ConfirmedAt { get; init; }
+
+    /// <summary>Its caller's watches, and its place among them.</summary>
+    public (CallerWatches Group, LinkedListNode<Watch> Place)? Caller { get; set; }
+
+    /// <summary>The pass that reads for it; null if none does.</summary>
+    public SharedPass? Pass { get; set; }
 
     public bool IsSynced { get; set; }
 

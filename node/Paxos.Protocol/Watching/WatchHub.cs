@@ -52,8 +52,6 @@ public sealed class WatchHub
     /// <summary>Rechecks the watches' permissions after users or roles change.</summary>
     internal WatchRights Rights { get; }
 
-    internal IEnumerable<Watch> Watches => sessions.SelectMany(session => session.Watches.Values);
-
     /// <summary>Records that the caller has read part of the replies being sent, so it is not stalled.</summary>
     public static void OnBytesTaken(WatchSession session) => session.Replies.StalledSeconds = 0;
 

@@ -27,11 +27,14 @@ internal sealed class Watchers : IAsyncDisposable
     /// <summary>Starts them, and returns when all watch.</summary>
     /// <param name="endpoints">Where to, in turn.</param>
     /// <param name="count">How many; 0 and above.</param>
+    /// <param name="requestOf">The watch with a number; null for the keys of a benchmark.</param>
     /// <exception cref="TimeoutException">Some do not watch in time.</exception>
-    public static async Task<Watchers> StartAsync(IReadOnlyList<Endpoint> endpoints, int count)
+    public static async Task<Watchers> StartAsync(
+        IReadOnlyList<Endpoint> endpoints, int count, Func<int, WatchCreateRequest>? requestOf = null)
     {
         var watchers = new Watchers(count);
         var keys = new BenchKeys(count);
+        requestOf ??= number => new WatchCreateRequest { Key = keys[number] };
         for (var number = 0; number < Math.Min(StreamsMax, count); number++)
         {
             var channel = new EndpointChannel(endpoints[number % endpoints.Count], Load.Timeout);
@@ -41,7 +44,7 @@ internal sealed class Watchers : IAsyncDisposable
             watchers.readers.Add(watchers.ReadAsync(stream, watched.Length));
             foreach (var key in watched)
             {
-                await stream.RequestStream.WriteAsync(new WatchRequest { CreateRequest = new WatchCreateRequest { Key = keys[key] } });
+                await stream.RequestStream.WriteAsync(new WatchRequest { CreateRequest = requestOf(key) });
             }
         }
 

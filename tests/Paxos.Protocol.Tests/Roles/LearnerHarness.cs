@@ -19,8 +19,10 @@ internal sealed class LearnerHarness
     {
     }
 
-    public LearnerHarness(NodeContext context)
+    /// <param name="stepVisitsMax">By default no batch pauses, however many come before the effects are taken.</param>
+    public LearnerHarness(NodeContext context, int stepVisitsMax = int.MaxValue)
     {
+        context = context with { Options = context.Options with { StepVisitsMax = stepVisitsMax } };
         Node = new Learner(context, new Prng(3), carriesGossip: false);
         Adopt(Node);
         Run(0, new OpenSession(ClientIncarnation << 16));

@@ -58,6 +58,10 @@ public abstract class LearnerSnapshotFixture
             var batch = slot == Slot.First ? Opening : BatchOf($"{slot}", slot.Number - 1);
             var chain = learner.Hash.With(slot, batch);
             learner.Receive(Leader, new Learn(Round(1), slot, [batch], Slot.None, slot, chain));
+            while (learner.HasPendingWork)
+            {
+                learner.TakeEffects();
+            }
         }
     }
 

@@ -93,11 +93,11 @@ public class ChangesTests
         }
 
         Apply(Put("rare", "1"));
-        var first = Assert.IsType<ChangesResult>(store.Read(Changes("rare", "", 2)));
+        var first = Assert.IsType<ChangesResult>(store.Read(Changes("rare", "s", 2)));
 
         Assert.Empty(first.Changes);
         Assert.Equal(StoreLimits.ChangesVisitedMax + 2, first.Next);
-        Assert.Single(Assert.IsType<ChangesResult>(store.Read(Changes("rare", "", first.Next))).Changes);
+        Assert.Single(Assert.IsType<ChangesResult>(store.Read(Changes("rare", "s", first.Next))).Changes);
     }
 
     private ChangesResult Read(long from, int fromOrder = 0) =>

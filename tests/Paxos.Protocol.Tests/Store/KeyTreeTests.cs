@@ -199,7 +199,9 @@ public class KeyTreeTests
         AssertCount(model, tree, from, "\0", key => ByBytes.Compare(key, from) >= 0);
         AssertCount(model, tree, from, "", key => key == from);
         var prefixed = model.Where(entry => entry.Value.IsLive && entry.Key.StartsWith(from[..2], StringComparison.Ordinal));
-        Assert.Equal(prefixed.Sum(entry => entry.Key.Length + entry.Value.Newest.Value.Length), tree.SumLiveBytes(Bytes(from[..2])));
+        var prefix = KeyRange.OfPrefix(Bytes(from[..2]));
+        Assert.Equal(prefixed.Sum(entry => entry.Key.Length + entry.Value.Newest.Value.Length), tree.SumLiveBytes(prefix));
+        Assert.Equal(tree.Within(prefix).Count(), tree.CountAll(prefix));
     }
 
     private static void AssertCount(

@@ -58,6 +58,37 @@ public class KeyValueStoreModelTests
         Assert.All(answers, entry => Assert.True(entry.Value >= 10, $"only {entry.Value} answers were {entry.Key}"));
     }
 
+    [Theory]
+    [Trait("Rule", "M7")]
+    [InlineData(1)]
+    [InlineData(40)]
+    public void Pauses_change_no_answer_and_show_no_part_of_an_operation(int visitsPerStep)
+    {
+        var store = new KeyValueStore();
+        var model = new NaiveStore();
+        var any = new AnyOperation(new Prng(14), model);
+        var pauses = 0;
+        for (var step = 0; step < 2_000; step++)
+        {
+            var operation = any.Next();
+            store.Budget.BeginStep(visitsPerStep);
+            var work = store.ApplyInSteps(operation, long.MaxValue);
+            for (; !work.IsCompleted; pauses++)
+            {
+                var read = any.Next() is var drawn && OperationRules.IsReadOnly(drawn) ? drawn : Range("\0", "\0");
+                Assert.Equal(model.Apply(read), Line(store.Read(read)));
+                store.Budget.BeginStep(visitsPerStep);
+                store.Budget.Resume();
+            }
+
+            Assert.Equal(model.Apply(operation), Line(work.GetResult()));
+            store.Sweep();
+        }
+
+        AssertKeepsTheSame(store, model);
+        Assert.InRange(pauses, 50, int.MaxValue);
+    }
+
     private static void AssertKeepsTheSame(KeyValueStore store, NaiveStore model)
     {
         var view = store.Snapshot();

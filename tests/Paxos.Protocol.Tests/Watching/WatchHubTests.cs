@@ -17,6 +17,7 @@ public sealed class WatchHubTests : IWatchHost
     private readonly List<WatchQuery> queries = [];
     private readonly WatchHub hub;
     private Instant now;
+    private int checks;
 
     public WatchHubTests()
     {
@@ -152,7 +153,61 @@ public sealed class WatchHubTests : IWatchHost
         Assert.InRange(queries.Count, 1, 9);
     }
 
-    void IWatchHost.Send(WatchQuery query) => queries.Add(query);
+    [Theory]
+    [Trait("Rule", "M6")]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Resuming_watches_do_not_each_scan_the_history(bool arePrefixes)
+    {
+        const int Changes = 5_000;
+        var keys = Enumerable.Range(1_000, 500).Select(number => $"{number}/").ToList();
+        Put("1250-other", times: Changes);
+        keys.ForEach(key => Put(key));
+        var session = hub.Open(this, connection: 1);
+        var visitsBefore = store.Budget.Meter.Visits;
+
+        foreach (var (index, key) in keys.Select(Key).Index())
+        {
+            hub.Submit(session, new CreateWatch(arePrefixes ? KeyRange.OfPrefix(key.From) : key, 2 + index, this), now);
+        }
+
+        var events = Take(session).Where(reply => reply.StartsWith('E')).Select(reply => reply.Split(": ")[1]);
+        Assert.Equal(Enumerable.Range(Changes + 2, keys.Count).Select(revision => $"{revision}"), events.Order());
+        Assert.InRange(store.Budget.Meter.Visits - visitsBefore, 0, (arePrefixes ? 100 : 20) * Changes);
+        Assert.Equal(0, session.LaggingCount);
+    }
+
+    [Fact]
+    [Trait("Rule", "U1")]
+    public void A_caller_is_checked_once_and_loses_only_the_watch_whose_right_is_revoked()
+    {
+        var sessions = Enumerable.Range(1_000, 1_000).Select(number => Watch($"{number}")).ToList();
+        KeyRange[] granted =
+            [new(Key("1").From, Key("1500").From), new(Key("1500").From, Key("1501").From), new(Key("1501").From, Key("2").From)];
+        foreach (var name in new[] { "root", "ann" })
+        {
+            ApplyAsRoot(new AddRoleOperation(name), new AddUserOperation(name, default), new GrantRoleOperation(name, name));
+        }
+
+        ApplyAsRoot([.. granted.Select(range => new GrantPermissionOperation("ann", new KeyGrant(KeyAccess.Read, range)))]);
+        ApplyAsRoot(new EnableAuthOperation(new byte[32]));
+        Put("1500");
+        Assert.Equal(["Events 2: 2"], Take(sessions[500]));
+        Assert.Equal(1, checks);
+
+        ApplyAsRoot(new RevokePermissionOperation("ann", granted[1]));
+        Put("1500");
+        Put("1501");
+
+        Assert.Equal(["Denied 0", "Events 4: 4"], sessions.SelectMany(Take));
+        Assert.InRange(checks, 3, 50);
+    }
+
+    void IWatchHost.Send(WatchQuery query)
+    {
+        checks += query.Operation is AuthorizeOperation ? 1 : 0;
+        queries.Add(query);
+    }
 
     void IWatchHost.Signal(WatchSession session, SessionSignal signal) => Assert.NotEqual(SessionSignal.Evicted, signal);
 
@@ -181,9 +236,12 @@ public sealed class WatchHubTests : IWatchHost
     {
         for (var put = 0; put < times; put++)
         {
-            store.Apply(new PutOperation(Key(key).From, new byte[valueBytes]));
+            ApplyAsRoot(new PutOperation(Key(key).From, new byte[valueBytes]));
         }
     }
+
+    private void ApplyAsRoot(params Operation[] operations) =>
+        Assert.All(operations, it => Assert.IsNotType<FailedResult>(store.Apply(Caller.Wrap(new(CallerKind.Name, "root"), it))));
 
     private void PutAndServe(string key, int times, int valueBytes = 1)
     {
@@ -219,7 +277,7 @@ public sealed class WatchHubTests : IWatchHost
     {
         if (OperationCodec.Decode(OperationCodec.Encode(query.Operation)) is not ViewOperation viewed)
         {
-            return store.Read(query.Operation);
+            return store.Read(Caller.Wrap(query.Caller is null ? Caller.Node : new(CallerKind.Name, "ann"), query.Operation));
         }
 
         var (result, work) = views.Serve(store, default, caller: null, viewed, now);

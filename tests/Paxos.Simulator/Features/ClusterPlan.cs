@@ -97,6 +97,12 @@ internal sealed record ClusterPlan(Feature Features, Topology Topology, FaultRat
             options = options with { Values = ValueFaults.DrawLimits(random), SweepMilliseconds = 200 };
         }
 
+        if (scenario.Has(Feature.Faults) && scenario.Seed % 3 == 0)
+        {
+            // Budgets so small that ordinary batches pause, inside of operations too, and ordinary reads go to a view.
+            options = options with { StepVisitsMax = 12 << (int)(scenario.Seed / 3 % 3) };
+        }
+
         // Faults draw long delays, which would otherwise leave untested the path that a leader takes where commits are fast.
         var isNear = scenario.Has(Feature.Faults) && !scenario.Has(Feature.Distance);
         return isNear ? options with { ForwardsVotes = false, PipelineDepthMax = 1 } : options;

@@ -150,6 +150,11 @@ internal enum PlantedBug
 
     // Frozen views.
     ViewNotFrozen,
+    PauseShowsHalfOperation,
+    SnapshotDuringPause,
+    ReadPassesPausedBatch,
+    WorkNeverPauses,
+    PassSkipsLargeRevision,
     NewCallReadsHeldView,
     CountForgetsDeletions,
 

@@ -19,7 +19,7 @@ internal sealed class WatchWorld
         LossRate = Pick(0, 0.02, 0.1);
         Limits = new WatchLimits(IsHarsh ? Pick(6_000, 20_000, 1 << 20) : 1 << 20, Pick(300, 4_000))
         {
-            CatchUpReadsMax = IsHarsh ? Pick(1, 2) : 8,
+            CatchUpReadsMax = IsHarsh ? Pick(1, 2) : Pick(2, 8),
             NarrowPollsMax = Pick(1, 8),
             StreamBytes = Pick(4_000, 1 << 20),
             GuaranteedBytes = 900,

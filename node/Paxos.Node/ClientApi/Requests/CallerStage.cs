@@ -53,7 +53,7 @@ internal sealed class CallerStage(KnownAccess access, CallAudit audit)
     /// <summary>Writes a request's final refusal to the audit log.</summary>
     public void Audit(Credentials credentials, Operation operation, OperationResult result)
     {
-        if (CallerStatus.Find(result) is { } refusal)
+        if (CallerStatus.Find(result) is { } refusal && !credentials.IsProbe)
         {
             audit.RecordRefusal(credentials, refusal, operation);
         }

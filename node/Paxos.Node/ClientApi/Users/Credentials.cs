@@ -45,6 +45,12 @@ internal sealed class Credentials
     /// <summary>The response to a call for which <see cref="Identify"/> finds nobody.</summary>
     public FailedResult Refusal => token is null ? AccessFailures.NoCaller : AccessFailures.InvalidToken;
 
+    /// <summary>The user whose name alone identifies this call; empty for nobody, and null until a token is authenticated.</summary>
+    public string? AuthenticatedUser => token is null ? certificateUser ?? string.Empty : authenticatedCaller?.Name;
+
+    /// <summary>Whether the node tests rights that the caller has not asked for, so that a refusal is not audited.</summary>
+    public bool IsProbe { get; private set; }
+
     public static Credentials Of(ServerCallContext context) => Of(context.GetHttpContext());
 
     public static Credentials Of(HttpContext http)
@@ -124,6 +130,14 @@ internal sealed class Credentials
 
         authenticatedCaller = caller;
         parentStream?.hasAuthenticatedWatch = true;
+    }
+
+    /// <summary>A copy with <see cref="IsProbe"/>.</summary>
+    public Credentials ForProbe()
+    {
+        var probe = (Credentials)MemberwiseClone();
+        probe.IsProbe = true;
+        return probe;
     }
 
     /// <summary>Credentials for a new watch on this stream. The token may have expired since, but the password must be unchanged.</summary>

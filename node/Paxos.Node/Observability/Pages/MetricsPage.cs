@@ -16,10 +16,13 @@ internal static class MetricsPage
     private static readonly string[] ProposerStates = ["Standby", "Preparing", "Leading"];
 
     /// <param name="hidesPrefixes">Whether the per-prefix quota series are omitted, because the caller may not see key prefixes.</param>
-    public static string Write(NodeStatus status, LogRing logs, EventCounters events, bool hidesPrefixes = false)
+    public static string Write(
+        NodeStatus status, LogRing logs, EventCounters events, bool hidesPrefixes = false, TimeSpan longestStep = default)
     {
         var text = new PrometheusText();
         WriteNode(text, status);
+        text.Gauge("paxos_loop_longest_step_seconds", "Longest step of the event loop in this and the previous minute.")
+            .Sample(longestStep.TotalSeconds);
         WriteMembers(text, status);
         WriteProposer(text, status.Proposer);
         WriteAcceptor(text, status.Acceptor);

@@ -79,7 +79,7 @@ internal sealed class WebEndpoints
 
             // With authentication enabled, key prefixes are shown only to callers with the web UI password.
             var hidesPrefixes = freshStatus.Learner?.Quotas.IsAuthEnabled == true && !PageGuard.HasShownPassword(context);
-            var paxosMetrics = MetricsPage.Write(freshStatus, logs, events, hidesPrefixes);
+            var paxosMetrics = MetricsPage.Write(freshStatus, logs, events, hidesPrefixes, meters.LongestStep.Value);
             await WriteAsync(context, PrometheusText.ContentType, paxosMetrics + EtcdMetrics.Write(freshStatus, meters));
         };
 

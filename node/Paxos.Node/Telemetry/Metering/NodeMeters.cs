@@ -24,6 +24,9 @@ internal sealed class NodeMeters
     /// <summary>The duration of each batched write to the learner's log.</summary>
     public DurationHistogram LearnerWrites { get; } = DurationHistogram.Doubling(firstSeconds: 0.001, count: 14);
 
+    /// <summary>The longest recent run of the event loop.</summary>
+    public RecentMaximum LongestStep { get; } = new();
+
     public WallClock Clock { get; } = new(TimeProvider.System);
 
     /// <summary>The memory budget for client connections; null without the client role.</summary>

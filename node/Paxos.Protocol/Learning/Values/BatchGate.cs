@@ -12,6 +12,9 @@ namespace Paxos.Protocol.Learning.Values;
 /// </summary>
 internal sealed class BatchGate(BaseNode node, AppliedState state, ValueStorage values)
 {
+    // Enough to find the values of the largest response. A batch that visits more reads the remaining ones itself.
+    private const int PlanningSteps = 32;
+
     private PrefetchRequest? prefetch;
     private Slot prefetchedSlot;
 
@@ -95,16 +98,16 @@ internal sealed class BatchGate(BaseNode node, AppliedState state, ValueStorage 
         return true;
     }
 
-    /// <summary>Applies a batch for which <see cref="TryPass"/> returned true.</summary>
-    /// <returns>Null if the batch read a damaged value that was not prefetched. The state is then only partly applied.</returns>
+    /// <summary>Applies or continues a batch for which <see cref="TryPass"/> returned true.</summary>
+    /// <returns>Null if it has paused, or has read a damaged value that was not prefetched and stays partly applied.</returns>
     public IReadOnlyList<ApplyResult>? Apply(Slot slot, Batch batch)
     {
         // Attach before and after: a restore may have replaced the store, and the batch may enable value files.
-        values.AttachStore();
+        AttachBetweenBatches();
         try
         {
             var results = state.Apply(slot, batch);
-            values.AttachStore();
+            AttachBetweenBatches();
             return results;
         }
         catch (ValueUnreadableException failure)
@@ -115,11 +118,20 @@ internal sealed class BatchGate(BaseNode node, AppliedState state, ValueStorage 
         }
     }
 
+    private void AttachBetweenBatches()
+    {
+        if (!state.IsApplying)
+        {
+            values.AttachStore();
+        }
+    }
+
     private List<ColdValue>? FindUncached(Slot slot, Batch batch) => !state.Machine.Store.Values.HasUncached || slot <= state.AppliedTo
         ? null
         : state.Machine.Store.FindUncached(
             batch.Commands.OfType<Execute>().Select(command => StateMachine.Decode(command.Payload).Operation).OfType<Operation>(),
-            changesUntil: long.MaxValue);
+            changesUntil: long.MaxValue,
+            PlanningSteps);
 
     private void OnPrefetched(Slot slot)
     {

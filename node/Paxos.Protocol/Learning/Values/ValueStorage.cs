@@ -170,6 +170,13 @@ internal sealed class ValueStorage
         Prefetcher.Flush();
         Collector.Step();
         Writer.Flush(isTick);
+        if (state.IsApplying && store.Values.CachedBytes - (2L * ValueLimits.LoadedBytesMax) < CacheBytes)
+        {
+            // The paused batch still needs the values that were loaded for it.
+            store.Values.EvictReplaced(node.Options.Values.ReplacedBytes + ValueLimits.LoadedBytesMax);
+            return;
+        }
+
         store.Values.EvictReplaced(node.Options.Values.ReplacedBytes);
         // Values without a file cannot be evicted, and rescanning them after each message would be expensive.
         if (isTick || store.Values.UnplacedCount == 0)

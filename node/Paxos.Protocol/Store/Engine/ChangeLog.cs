@@ -23,6 +23,11 @@ internal sealed class ChangeLog(VersionPages pages)
 
     public int Count { get; private set; }
 
+    /// <summary>
+    /// No later revision deletes a key that is absent or creates one that exists. Only a replica of etcd has such changes.
+    /// </summary>
+    public long LastIrregularRevision { get; set; }
+
     /// <summary>The change at <paramref name="index"/>, from 0, the oldest.</summary>
     public KeyVersion Read(int index, out ReadOnlyMemory<byte> key) =>
         pages.Read(segments[(start + index) / SegmentLength][(start + index) % SegmentLength], out key);
@@ -59,7 +64,7 @@ internal sealed class ChangeLog(VersionPages pages)
     /// <summary>An immutable copy of the log. It can share the segments, because they are append-only.</summary>
     public ChangeLog Freeze(VersionPages frozenPages)
     {
-        var copy = new ChangeLog(frozenPages) { start = start, Count = Count };
+        var copy = new ChangeLog(frozenPages) { start = start, Count = Count, LastIrregularRevision = LastIrregularRevision };
         copy.segments.AddRange(segments);
         return copy;
     }

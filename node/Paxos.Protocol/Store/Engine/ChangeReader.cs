@@ -1,5 +1,6 @@
 using Paxos.Protocol.Store.Tree;
 using Paxos.Protocol.Store.Versions;
+using Paxos.Protocol.Store.Work;
 
 namespace Paxos.Protocol.Store.Engine;
 
@@ -15,26 +16,56 @@ internal sealed class ChangeReader(ChangeHistory keys, ChangesOperation request,
     private long resultBytes;
 
     public ChangeReader(KeySpace keys, ChangesOperation request, long lastRevision)
-        : this(new ChangeHistory(keys.Keys, keys.Changes, keys.CompactRevision, keys.Revision), request, lastRevision)
+        : this(keys.History, request, lastRevision)
     {
     }
 
     public ChangeReader(StoreView view, ChangesOperation request)
-        : this(new ChangeHistory(view.Keys, view.Changes, view.CompactRevision, view.Revision), request, long.MaxValue)
+        : this(view.History, request, long.MaxValue)
     {
     }
 
     /// <summary>The maximum size of a result, unless its first change is larger.</summary>
     public int BytesMax { get; init; } = StoreLimits.ChangesBytesMax;
 
+    /// <summary>Set for a command of the Paxos log, whose result is replicated and must be the same in every release.</summary>
+    public bool ScansLog { get; init; }
+
     /// <returns>A <see cref="ChangesResult"/>, or a <see cref="FailedResult"/> if the revision is compacted.</returns>
-    public OperationResult Read()
+    public OperationResult Read() => Read(new WorkBudget(keys.Keys.Pages.Meter)).GetResult();
+
+    /// <inheritdoc cref="Read()"/>
+    public async Resumable<OperationResult> Read(WorkBudget budget)
     {
         if (request.From < keys.CompactRevision)
         {
             return StoreFailures.Compacted(request.From, keys.CompactRevision);
         }
 
+        return request is { RangeEnd.IsEmpty: true, FromOrder: 0 } && !ScansLog ? await ReadKeyHistory(budget) : await ReadLog(budget);
+    }
+
+    // The cost is that of the key's own changes, however many other keys have changed.
+    private async Resumable<OperationResult> ReadKeyHistory(WorkBudget budget)
+    {
+        if (keys.Keys.Find(request.Key.Span) is { } history)
+        {
+            for (var index = history.IndexAt(request.From - 1) + 1; index < history.VersionCount; index++)
+            {
+                await budget.PauseIfSpent();
+                var version = history[index];
+                if (version.ModRevision > Math.Max(lastRevision, request.From) || !TryAdd(history.Key, version))
+                {
+                    return ToResult(version.ModRevision, 0);
+                }
+            }
+        }
+
+        return ToResult(Math.Max(request.From, keys.Revision + 1), 0);
+    }
+
+    private async Resumable<OperationResult> ReadLog(WorkBudget budget)
+    {
         var log = keys.Changes;
         var first = log.IndexOf(request.From);
         var index = first;
@@ -51,7 +82,9 @@ internal sealed class ChangeReader(ChangeHistory keys, ChangesOperation request,
             index = alreadyRead > 0 ? (int)Math.Min((long)begin + alreadyRead, log.IndexOf(revision + 1)) : index;
             for (; index < log.Count && log.RevisionAt(index) == revision; index++)
             {
-                if (!TryAdd(index))
+                await budget.PauseIfSpent();
+                var version = log.Read(index, out var key);
+                if (!TryAdd(key, version))
                 {
                     // The result is full. Split this revision if the result has nothing else; otherwise leave all of it for the next.
                     return completeCount == 0 ? ToResult(revision, index - begin) : ToResult(revision, 0, completeCount);
@@ -78,9 +111,8 @@ internal sealed class ChangeReader(ChangeHistory keys, ChangesOperation request,
     }
 
     /// <returns>False if the change does not fit. The first change always fits.</returns>
-    private bool TryAdd(int index)
+    private bool TryAdd(ReadOnlyMemory<byte> key, in KeyVersion version)
     {
-        var version = keys.Changes.Read(index, out var key);
         if (!filter.IsWanted(key, version))
         {
             return true;

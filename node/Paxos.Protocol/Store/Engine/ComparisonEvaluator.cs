@@ -1,16 +1,22 @@
 using Paxos.Protocol.Store.Tree;
 using Paxos.Protocol.Store.Versions;
+using Paxos.Protocol.Store.Work;
 
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>Evaluates the comparisons of a transaction with etcd's rules.</summary>
 internal static class ComparisonEvaluator
 {
-    public static bool AllHold(IReadOnlyList<Comparison> comparisons, KeyTree keys)
+    public static async Resumable<bool> AllHold(IReadOnlyList<Comparison> comparisons, KeyTree keys, WorkBudget budget)
     {
         for (var index = 0; index < comparisons.Count; index++)
         {
-            if (!Holds(comparisons[index], keys))
+            await budget.PauseIfSpent(1);
+            var comparison = comparisons[index];
+            var holds = comparison.RangeEnd.IsEmpty
+                ? Holds(comparison, keys.Find(comparison.Key.Span)?.Newest ?? default)
+                : await HoldsInRange(comparison, keys, budget);
+            if (!holds)
             {
                 return false;
             }
@@ -19,17 +25,13 @@ internal static class ComparisonEvaluator
         return true;
     }
 
-    private static bool Holds(Comparison comparison, KeyTree keys)
+    private static async Resumable<bool> HoldsInRange(Comparison comparison, KeyTree keys, WorkBudget budget)
     {
         var range = new KeyRange(comparison.Key, comparison.RangeEnd);
-        if (range.IsSingle)
-        {
-            return Holds(comparison, keys.Find(comparison.Key.Span)?.Newest ?? default);
-        }
-
         var isEmpty = true;
         foreach (var history in keys.Within(range))
         {
+            await budget.PauseIfSpent();
             if (history.IsLive)
             {
                 isEmpty = false;

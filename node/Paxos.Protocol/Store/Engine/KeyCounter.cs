@@ -1,5 +1,6 @@
 using Paxos.Protocol.Store.Tree;
 using Paxos.Protocol.Store.Versions;
+using Paxos.Protocol.Store.Work;
 
 namespace Paxos.Protocol.Store.Engine;
 
@@ -10,12 +11,26 @@ namespace Paxos.Protocol.Store.Engine;
 internal readonly struct KeyCounter(KeyTree keys, ChangeLog changes)
 {
     /// <summary>The count at a readable revision.</summary>
-    public long Count(KeyRange range, long revision) =>
-        HasNoChangesAfter(revision) ? keys.CountLive(range) : ListTerms(range, revision).Sum();
+    public async Resumable<long> Count(KeyRange range, long revision, WorkBudget budget)
+    {
+        if (HasNoChangesAfter(revision))
+        {
+            return keys.CountLive(range);
+        }
+
+        var count = 0L;
+        foreach (var term in ListTerms(range, revision))
+        {
+            await budget.PauseIfSpent();
+            count += term;
+        }
+
+        return count;
+    }
 
     /// <summary>Estimates the cost of <see cref="Count"/>, as the number of keys or changes that it would visit.</summary>
     public long CountVisits(KeyRange range, long revision) =>
-        HasNoChangesAfter(revision) ? 0 : Math.Min(CountChangesAfter(revision), keys.CountLive(range));
+        HasNoChangesAfter(revision) ? 0 : Math.Min(CountChangesAfter(revision), keys.CountAll(range));
 
     /// <summary>An upper bound on the count.</summary>
     public long CountMax(KeyRange range, long revision) =>
@@ -26,10 +41,9 @@ internal readonly struct KeyCounter(KeyTree keys, ChangeLog changes)
     /// </summary>
     public IEnumerable<long> ListTerms(KeyRange range, long revision)
     {
-        var currentCount = keys.CountLive(range);
         var firstLaterChange = changes.IndexOf(revision + 1);
         // Scan the range directly if it has fewer keys than there are later changes.
-        if (currentCount < changes.Count - firstLaterChange)
+        if (keys.CountAll(range) < changes.Count - firstLaterChange)
         {
             foreach (var history in keys.Within(range))
             {
@@ -40,7 +54,7 @@ internal readonly struct KeyCounter(KeyTree keys, ChangeLog changes)
         }
 
         // Otherwise start from the current count and undo each later change: +1 for a deletion, -1 for a creation (version 1).
-        yield return currentCount;
+        yield return keys.CountLive(range);
         for (var index = firstLaterChange; index < changes.Count; index++)
         {
             var version = changes.Read(index, out var key);
@@ -51,7 +65,8 @@ internal readonly struct KeyCounter(KeyTree keys, ChangeLog changes)
 
     // etcd can both put and delete a key in one revision. Its replica keeps the last change, which then neither adds nor removes a key.
     private bool IsNeutral(ReadOnlyMemory<byte> key, KeyVersion version) =>
-        keys.Find(key.Span)!.Value.TryReadAt(version.ModRevision - 1, out _) != version.IsTombstone;
+        version.ModRevision <= changes.LastIrregularRevision
+        && keys.Find(key.Span)!.Value.TryReadAt(version.ModRevision - 1, out _) != version.IsTombstone;
 
     private bool HasNoChangesAfter(long revision) => changes.Count == 0 || changes.RevisionAt(changes.Count - 1) <= revision;
 

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
 using Paxos.Protocol.Store.Tree;
+using Paxos.Protocol.Store.Work;
 
 namespace Paxos.Protocol.Store.Engine;
 
@@ -9,7 +10,9 @@ namespace Paxos.Protocol.Store.Engine;
 /// comparisons, and checks the keys, leases and revisions of the chosen branches. If that and the quota check pass, <c>Execute</c> runs the
 /// same branches. So no operation is executed in part.
 /// </summary>
-internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
+/// <remarks>An instance runs one operation at a time, so readers do not share the writer's.</remarks>
+/// <param name="view">What it reads in the place of the store. It must then be given only reads, and may run on any thread.</param>
+internal sealed class KeyOperations(KeySpace keys, LeaseTable leases, WorkBudget budget, StoreView? view = null)
 {
     // Whether the comparisons held, for each transaction in the order of execution.
     private readonly Queue<bool> comparisonResults = new();
@@ -23,6 +26,10 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
 
     private bool isTruncated;
 
+    // Found by the writer's first pass: how many keys the second one visits, and whether it changes any.
+    private long keysToVisit;
+    private bool hasWrites;
+
     private long puts;
     private long deletions;
     private long ranges;
@@ -33,61 +40,75 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
     /// <summary>Whether the last result omits keys because of its size limit.</summary>
     public bool IsTruncated => isTruncated;
 
+    private ChangeHistory State => view?.History ?? keys.History;
+
     /// <summary>Executes a put, a deletion, a range or a transaction.</summary>
-    public OperationResult Run(Operation operation) =>
+    public Resumable<OperationResult> Run(Operation operation) =>
         Run(operation, operation is RangeOperation ? StoreLimits.ResponseBytesMax : StoreLimits.WriteResponseBytesMax);
 
     /// <summary>The same, with a result of at most <paramref name="bytesMax"/> in keys and values.</summary>
-    public OperationResult Run(Operation operation, long bytesMax)
+    public async Resumable<OperationResult> Run(Operation operation, long bytesMax)
     {
         bytesLeft = bytesMax;
         isTruncated = false;
+        keysToVisit = 0;
+        hasWrites = false;
         comparisonResults.Clear();
-        var rejection = Validate(operation) ?? quotas.FindRefusal(CollectionsMarshal.AsSpan(writes));
+        var rejection = await Validate(operation) ?? (hasWrites ? await quotas.FindRefusal(CollectionsMarshal.AsSpan(writes)) : null);
         writes.Clear();
-        return rejection ?? Execute(operation);
+        if (rejection is null && hasWrites)
+        {
+            keys.BeginOperation(keysToVisit);
+        }
+
+        return rejection ?? await Execute(operation);
     }
 
     /// <summary>The error for a plain put that would exceed a prefix quota; null if it fits.</summary>
     public FailedResult? FindQuotaRefusal(ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> value) =>
-        keys.Quotas.IsEmpty ? null : quotas.FindRefusal([new PutOperation(key, value)]);
+        keys.Quotas.IsEmpty ? null : quotas.FindRefusal([new PutOperation(key, value)]).GetResult();
 
     /// <summary>Estimates how many keys and changes a range visits; for a transaction of ranges, its more expensive branch.</summary>
     public long CountVisits(Operation read) => read is TransactionOperation transaction
         ? Math.Max(transaction.Then.Sum(CountVisits), transaction.Else.Sum(CountVisits))
-        : new RangeReader(keys.Keys, keys.Changes, keys.Revision).CountVisits((RangeOperation)read);
+        : NewReader().CountVisits((RangeOperation)read);
 
-    /// <summary>Deletes the keys of a range.</summary>
-    /// <returns>The deleted keys.</returns>
-    public IReadOnlyList<KeyHistory> Delete(KeyRange range)
+    private RangeReader NewReader()
     {
-        // Keys are collected first, because the index cannot be edited during the walk.
-        var deleted = new List<KeyHistory>();
-        foreach (var history in keys.Keys.Within(range))
-        {
-            if (history.IsLive)
-            {
-                deleted.Add(history);
-            }
-        }
-
-        deleted.ForEach(keys.Delete);
-        return deleted;
+        var state = State;
+        return new RangeReader(state.Keys, state.Changes, state.Revision, budget);
     }
 
-    private FailedResult? Validate(Operation operation)
+    private void Plan(Operation operation)
     {
-        if (!keys.Quotas.IsEmpty && operation is PutOperation or DeleteRangeOperation)
+        var isWrite = operation is PutOperation or DeleteRangeOperation;
+        hasWrites |= isWrite;
+        if (isWrite && !keys.Quotas.IsEmpty)
         {
             writes.Add(operation);
+        }
+
+        keysToVisit += operation switch
+        {
+            DeleteRangeOperation delete => keys.Keys.CountAll(new KeyRange(delete.Key, delete.RangeEnd)),
+            RangeOperation range => keys.Keys.CountAll(new KeyRange(range.Key, range.RangeEnd)),
+            _ => 1,
+        };
+    }
+
+    private Resumable<FailedResult?> Validate(Operation operation)
+    {
+        if (budget == keys.Budget)
+        {
+            Plan(operation);
         }
 
         return operation switch
         {
             PutOperation put => Validate(put),
-            RangeOperation range => Validate(range),
+            RangeOperation { Revision: > 0 } range => Validate(range),
             TransactionOperation transaction => Validate(transaction),
-            _ => null,
+            _ => default(FailedResult),
         };
     }
 
@@ -104,31 +125,32 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
     // A revision above the current one is rejected even if the transaction itself would reach it.
     private FailedResult? Validate(RangeOperation range)
     {
-        if (range.Revision > keys.Revision)
+        if (range.Revision > State.Revision)
         {
-            return StoreFailures.Future(range.Revision, keys.Revision);
+            return StoreFailures.Future(range.Revision, State.Revision);
         }
 
-        if (range.Revision > 0 && range.Revision < keys.CompactRevision)
+        if (range.Revision < State.CompactRevision)
         {
-            return StoreFailures.Compacted(range.Revision, keys.CompactRevision);
+            return StoreFailures.Compacted(range.Revision, State.CompactRevision);
         }
 
         return null;
     }
 
     // All comparisons are evaluated here, on the state before the transaction.
-    private FailedResult? Validate(TransactionOperation transaction)
+    private async Resumable<FailedResult?> Validate(TransactionOperation transaction)
     {
-        var holds = ComparisonEvaluator.AllHold(transaction.Comparisons, keys.Keys);
+        var holds = await ComparisonEvaluator.AllHold(transaction.Comparisons, State.Keys, budget);
         comparisonResults.Enqueue(holds);
         var branch = holds ? transaction.Then : transaction.Else;
         for (var index = 0; index < branch.Count; index++)
         {
             // Elsewhere a negative revision means the current one, but etcd takes it literally in transactions.
-            var rejection = branch[index] is RangeOperation { Revision: < 0 } range && keys.CompactRevision > 0
-                ? StoreFailures.Compacted(range.Revision, keys.CompactRevision)
-                : Validate(branch[index]);
+            var rejection = branch[index] is RangeOperation { Revision: < 0 } range && State.CompactRevision > 0
+                ? StoreFailures.Compacted(range.Revision, State.CompactRevision)
+                : await Validate(branch[index]);
+            await budget.PauseIfSpent(1);
             if (rejection is not null)
             {
                 return rejection;
@@ -138,7 +160,7 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
         return null;
     }
 
-    private OperationResult Execute(Operation operation) => operation switch
+    private Resumable<OperationResult> Execute(Operation operation) => operation switch
     {
         PutOperation put => Put(put),
         DeleteRangeOperation delete => Delete(delete),
@@ -147,7 +169,7 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
         _ => throw new UnreachableException($"{operation.GetType().Name} is not allowed in a transaction."),
     };
 
-    private TransactionResult Execute(TransactionOperation transaction)
+    private async Resumable<OperationResult> Execute(TransactionOperation transaction)
     {
         transactions++;
         var holds = comparisonResults.Dequeue();
@@ -155,17 +177,19 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
         var results = new OperationResult[chosen.Count];
         for (var index = 0; index < results.Length; index++)
         {
-            results[index] = Execute(chosen[index]);
+            await budget.PauseIfSpent(1);
+            results[index] = await Execute(chosen[index]);
         }
 
-        return new TransactionResult(holds, keys.Revision, results) { IsTruncated = isTruncated };
+        return new TransactionResult(holds, State.Revision, results) { IsTruncated = isTruncated };
     }
 
-    private RangeResult Read(RangeOperation range)
+    private async Resumable<OperationResult> Read(RangeOperation range)
     {
         ranges++;
-        var result = new RangeReader(keys.Keys, keys.Changes, keys.Revision).Read(range, bytesLeft, out var bytes);
-        bytesLeft -= bytes;
+        var page = new RangePage(range, bytesLeft);
+        var result = await NewReader().Read(range, page);
+        bytesLeft -= page.Bytes;
         isTruncated |= result.More && (range.Limit <= 0 || result.KeyValues.Count < range.Limit);
         return result;
     }
@@ -186,23 +210,23 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
             : written;
     }
 
-    private DeletedResult Delete(DeleteRangeOperation delete)
+    private async Resumable<OperationResult> Delete(DeleteRangeOperation delete)
     {
         deletions++;
-        var deleted = Delete(new KeyRange(delete.Key, delete.RangeEnd));
-        var result = new DeletedResult(keys.Revision, deleted.Count);
-        if (!delete.ReturnsPrevious)
-        {
-            return result;
-        }
-
         var previous = new List<KeyValue>();
-        for (var index = 0; index < deleted.Count && TryReserveResultBytes(deleted[index]); index++)
-        {
-            previous.Add(StoreView.ToKeyValue(deleted[index].Key, deleted[index].Newest));
-        }
+        var fits = true;
+        var count = await keys.Delete(new KeyRange(delete.Key, delete.RangeEnd), delete.ReturnsPrevious ? AddPrevious : null);
+        var result = new DeletedResult(keys.Revision, count);
+        return delete.ReturnsPrevious ? result with { Previous = previous } : result;
 
-        return result with { Previous = previous };
+        void AddPrevious(KeyHistory history)
+        {
+            fits = fits && TryReserveResultBytes(history);
+            if (fits)
+            {
+                previous.Add(StoreView.ToKeyValue(history.Key, history.Newest));
+            }
+        }
     }
 
     private bool TryReserveResultBytes(KeyHistory history)

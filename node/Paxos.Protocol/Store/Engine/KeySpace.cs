@@ -1,5 +1,6 @@
 using Paxos.Protocol.Store.Tree;
 using Paxos.Protocol.Store.Versions;
+using Paxos.Protocol.Store.Work;
 
 namespace Paxos.Protocol.Store.Engine;
 
@@ -19,7 +20,16 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     /// <summary>The overhead per version in the store's size. It must be equal in all releases too.</summary>
     public const int VersionOverheadBytes = 80;
 
+    // The index cannot be edited during a walk, so a few leaves' keys are collected at a time.
+    private const int CollectedKeysMax = 4 * TreeNode.Capacity;
+
     private readonly KeyTreeEditor tree = new(arena);
+    private readonly ChangeLog changes = new(arena.Pages);
+    private long revision = KeyValueStore.FirstRevision;
+    private long compactRevision;
+
+    // The state before the operation in progress, if that is long.
+    private ShownState? before;
 
     // The number of changes in the current revision.
     private int nextSubRevision;
@@ -30,16 +40,25 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     private long viewCount;
 
     /// <summary>The current keys, for the writer's own reads; invalid after the next change.</summary>
-    public KeyTree Keys => tree.Current;
+    public KeyTree Keys => Shown?.History.Keys ?? tree.Current;
+
+    /// <summary>The same with the changes of a paused operation.</summary>
+    public KeyTree WrittenKeys => tree.Current;
+
+    /// <summary>The writer's budget. While the writer is paused, this class shows the state before its operation.</summary>
+    public WorkBudget Budget { get; } = new(arena.Pages.Meter);
+
+    /// <summary>What readers need of the current state; invalid after the next change.</summary>
+    public ChangeHistory History => Shown?.History ?? new(tree.Current, changes, compactRevision, revision);
 
     /// <summary>The changes from the compacted revision on.</summary>
-    public ChangeLog Changes { get; } = new(arena.Pages);
+    public ChangeLog Changes => Shown?.History.Changes ?? changes;
 
     /// <summary>The revision of the last change.</summary>
-    public long Revision { get; private set; } = KeyValueStore.FirstRevision;
+    public long Revision => Shown?.History.Revision ?? revision;
 
     /// <summary>The oldest readable revision; 0 before the first compaction.</summary>
-    public long CompactRevision { get; private set; }
+    public long CompactRevision => Shown?.History.CompactRevision ?? compactRevision;
 
     /// <summary>The approximate memory of all versions, in bytes.</summary>
     public long Bytes { get; private set; }
@@ -50,8 +69,12 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     /// <summary>The quotas of prefixes, each with its part of <see cref="LiveBytes"/>.</summary>
     public QuotaTable Quotas { get; } = new();
 
+    public IEnumerable<QuotaUse> QuotaUses => Shown?.QuotaUses ?? Quotas.Uses;
+
     /// <summary>The progress of the sweep after the last compaction; null when it is complete.</summary>
     public SweepPosition? Sweep { get; private set; }
+
+    private ShownState? Shown => before is not null && Budget.IsPaused ? before : null;
 
     /// <summary>The accounted size of a live key with one version.</summary>
     public static long LiveBytesOf(int keyBytes, int valueBytes) =>
@@ -75,8 +98,9 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     /// <summary>The current keys, as an immutable copy.</summary>
     public (KeyTree Keys, ChangeLog Changes, FreezeMark Mark) Freeze()
     {
-        var frozen = tree.Freeze();
-        return (frozen, Changes.Freeze(frozen.Pages), new FreezeMark(++viewCount, arena.DroppedPages, tree.CopiedNodes, keyCount));
+        var frozen = Shown is null ? tree.Freeze() : new KeyTree(Keys.Root, arena.Freeze());
+        var copiedNodes = Shown?.CopiedNodes ?? tree.CopiedNodes;
+        return (frozen, Changes.Freeze(frozen.Pages), new FreezeMark(++viewCount, arena.DroppedPages, copiedNodes, keyCount));
     }
 
     /// <summary>The approximate memory that only a view retains: dropped pages, and tree nodes that were copied since.</summary>
@@ -88,17 +112,23 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     /// <summary>Restores the revisions and the sweep's position from a snapshot.</summary>
     public void Restore(StoreMetadata metadata)
     {
-        Revision = metadata.Revision;
-        CompactRevision = metadata.CompactRevision;
+        revision = metadata.Revision;
+        compactRevision = metadata.CompactRevision;
         Sweep = metadata.Sweep;
     }
 
     /// <summary>Stores a version, and returns its key's history, which is not in the index yet.</summary>
     public KeyHistory Append(KeyHistory? history, ReadOnlyMemory<byte> key, in KeyVersion version)
     {
+        Budget.MayPause = before is not null;
+        if (version.Version <= 1 && version.IsTombstone != (history is { IsLive: true }))
+        {
+            changes.LastIrregularRevision = Math.Max(changes.LastIrregularRevision, version.ModRevision);
+        }
+
         keyCount += history is null ? 1 : 0;
         Bytes += BytesOf(version) + (history is null ? BytesOf(key) : 0);
-        var growth = LiveBytesOf(key, version) - (history is { } before ? LiveBytesOf(key, before.Newest) : 0);
+        var growth = LiveBytesOf(key, version) - (history is { } older ? LiveBytesOf(key, older.Newest) : 0);
         LiveBytes += growth;
         Quotas.Count(key.Span, growth);
         return KeyHistory.Append(arena, history, key, version);
@@ -164,16 +194,16 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     public void Put(ReadOnlyMemory<byte> key, KeyHistory? history, ReadOnlyMemory<byte> value, long lease)
     {
         var subRevision = BeginChange();
-        var before = history?.Newest ?? default;
-        var version = new KeyVersion(before.IsTombstone ? Revision : before.CreateRevision, Revision, before.Version + 1, value)
+        var old = history?.Newest ?? default;
+        var version = new KeyVersion(old.IsTombstone ? Revision : old.CreateRevision, Revision, old.Version + 1, value)
         {
             Lease = lease,
             Order = subRevision,
         };
         Write(Append(history, key, version));
-        if (before.Lease != lease)
+        if (old.Lease != lease)
         {
-            leases.Move(key, before.Lease, lease);
+            leases.Move(key, old.Lease, lease);
         }
     }
 
@@ -188,67 +218,113 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
         }
     }
 
+    /// <summary>Deletes the keys of a range in their order, and returns their number.</summary>
+    /// <param name="onDeleting">Receives each key before its deletion.</param>
+    public async Resumable<long> Delete(KeyRange range, Action<KeyHistory>? onDeleting)
+    {
+        var count = 0L;
+        var found = new List<KeyHistory>();
+        for (KeyRange? rest = range; rest is not null; found.Clear())
+        {
+            rest = await Collect(rest.Value, CollectedKeysMax, static history => history.IsLive, found);
+            count += found.Count;
+            foreach (var history in found)
+            {
+                await Budget.PauseIfSpent();
+                onDeleting?.Invoke(history);
+                Delete(history);
+            }
+        }
+
+        return count;
+    }
+
+    /// <summary>
+    /// Announces how many keys an operation visits, before its first change. If that takes several steps, readers get the present state
+    /// until <see cref="EndOperation"/> (rule M7 in protocol.md). Any other operation cannot pause once it has changed something.
+    /// </summary>
+    public void BeginOperation(long keysVisited)
+    {
+        if (keysVisited > Budget.VisitsPerStep / WorkBudget.VisitsPerWrite)
+        {
+            var history = new ChangeHistory(tree.FreezeIndex(), changes.Freeze(arena.Pages), compactRevision, revision);
+            before = new ShownState(history, [.. Quotas.Uses], tree.CopiedNodes);
+        }
+    }
+
+    /// <summary>Ends the revision, and shows readers all changes of the operation at once.</summary>
+    public void EndOperation()
+    {
+        EndRevision();
+        before = null;
+        Budget.MayPause = true;
+    }
+
     /// <summary>Ends the revision, so that the next change gets a new one.</summary>
     public void EndRevision() => nextSubRevision = 0;
 
     /// <summary>
-    /// Compacts everything below <paramref name="revision"/>. Readers no longer see it (rule M2 in protocol.md), and
+    /// Compacts everything below <paramref name="oldest"/>. Readers no longer see it (rule M2 in protocol.md), and
     /// <see cref="SweepSlice"/> frees the memory.
     /// </summary>
-    public void Compact(long revision)
+    public void Compact(long oldest)
     {
-        CompactRevision = revision;
-        Changes.DeleteBelow(revision);
+        Budget.MayPause = before is not null;
+        compactRevision = oldest;
+        changes.DeleteBelow(oldest);
         // A sweep in progress has already passed some keys, so it is marked to run once more.
         Sweep = Sweep is null ? new SweepPosition(ReadOnlyMemory<byte>.Empty, IsRepeated: false) : Sweep with { IsRepeated = true };
     }
 
     /// <summary>Raises the revision, and compacts everything before it.</summary>
-    public void Advance(long revision)
+    public void Advance(long next)
     {
-        Revision = revision;
-        Compact(revision);
+        revision = next;
+        Compact(next);
     }
 
     /// <summary>
     /// Frees a part of the memory of compacted revisions. Called once for each batch, so that all learners hold the same versions.
     /// </summary>
-    public void SweepSlice()
+    /// <returns>Whether the sweep goes on.</returns>
+    public async Resumable<bool> SweepSlice()
     {
         if (Sweep is not { } sweep)
         {
-            return;
+            return false;
         }
 
-        // Keys are collected first, because the index cannot be edited during the walk. The key after the slice starts the next one.
-        var keysPerSlice = Math.Max(StoreLimits.CompactionSliceKeys, (keyCount / StoreLimits.CompactionSlices) + 1);
-        var visited = 0;
-        KeyHistory? next = null;
-        var keysToFree = new List<KeyHistory>();
-        foreach (var history in Keys.From(sweep.From))
+        Invariant.Check(before is null, $"M7: versions would be freed while readers are shown revision {before?.History.Revision}");
+
+        // The size of a slice is replicated state, so it is the same in all releases. The number of its steps is not.
+        var keysLeft = Math.Max(StoreLimits.CompactionSliceKeys, (keyCount / StoreLimits.CompactionSlices) + 1);
+        var found = new List<KeyHistory>();
+        KeyRange? rest = new KeyRange(sweep.From, KeyRange.Unbounded);
+        for (; rest is not null && keysLeft > 0; keysLeft -= CollectedKeysMax)
         {
-            if (visited++ == keysPerSlice)
+            found.Clear();
+            rest = await Collect(rest.Value, Math.Min(keysLeft, CollectedKeysMax), it => it.CountCompacted(compactRevision) > 0, found);
+            foreach (var history in found)
             {
-                next = history;
-                break;
-            }
-
-            if (history.CountCompacted(CompactRevision) > 0)
-            {
-                keysToFree.Add(history);
+                var compacted = RemoveCompacted(history);
+                for (var index = 0; index < compacted; index++)
+                {
+                    Bytes -= BytesOf(arena.Release(history.Ids[index]));
+                    await Budget.PauseIfSpent();
+                }
             }
         }
 
-        keysToFree.ForEach(FreeCompactedVersions);
-        if (next is { Key: var from })
+        if (rest is { From: var from })
         {
             Sweep = sweep with { From = from.ToArray() };
-            return;
+            return true;
         }
 
         // The pass is complete. Start defragmenting the pages that it left sparse.
         arena.BeginDefragmenting();
         Sweep = sweep.IsRepeated ? new SweepPosition(ReadOnlyMemory<byte>.Empty, IsRepeated: false) : null;
+        return sweep.IsRepeated;
     }
 
     private static long BytesOf(ReadOnlyMemory<byte> key) => key.Length + StoredKeyOverheadBytes;
@@ -262,7 +338,7 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     {
         if (nextSubRevision == 0)
         {
-            Revision++;
+            revision++;
         }
 
         return nextSubRevision++;
@@ -274,7 +350,28 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
         Changes.Add(history.Ids.Newest);
     }
 
-    private void FreeCompactedVersions(KeyHistory history)
+    // Returns the part of the range that was not visited, or null.
+    private async Resumable<KeyRange?> Collect(KeyRange range, int visitsMax, Func<KeyHistory, bool> isWanted, List<KeyHistory> found)
+    {
+        foreach (var history in tree.Current.Within(range))
+        {
+            if (visitsMax-- == 0)
+            {
+                return range with { From = history.Key };
+            }
+
+            await Budget.PauseIfSpent();
+            if (isWanted(history))
+            {
+                found.Add(history);
+            }
+        }
+
+        return null;
+    }
+
+    // Removes a key's compacted versions from the index, and returns their number.
+    private int RemoveCompacted(KeyHistory history)
     {
         var compacted = history.CountCompacted(CompactRevision);
         if (compacted < history.VersionCount)
@@ -288,11 +385,10 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
             tree.Remove(history.Key.Span);
         }
 
-        for (var index = 0; index < compacted; index++)
-        {
-            Bytes -= BytesOf(arena.Release(history.Ids[index]));
-        }
+        return compacted;
     }
+
+    private sealed record ShownState(ChangeHistory History, QuotaUse[] QuotaUses, long CopiedNodes);
 }
 
 /// <summary>The counters of a <see cref="KeySpace"/> when a view was taken, used to estimate the memory that the view retains.</summary>

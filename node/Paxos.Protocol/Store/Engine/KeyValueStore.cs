@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Text.Unicode;
 using Paxos.Protocol.Store.Values;
 using Paxos.Protocol.Store.Versions;
+using Paxos.Protocol.Store.Work;
 
 namespace Paxos.Protocol.Store.Engine;
 
@@ -24,6 +25,9 @@ public sealed partial class KeyValueStore
     private readonly VersionArena arena = new();
     private readonly KeySpace keys;
     private readonly KeyOperations operations;
+    private readonly KeyOperations reads;
+    private readonly WorkBudget readBudget;
+    private readonly LeaseOperations leasing;
     private readonly ReplicaEditor replication;
     private AccessCheck access;
 
@@ -31,7 +35,10 @@ public sealed partial class KeyValueStore
     public KeyValueStore()
     {
         keys = new KeySpace(leases, arena);
-        operations = new KeyOperations(keys, leases);
+        operations = new KeyOperations(keys, leases, Budget);
+        readBudget = new WorkBudget(Budget.Meter);
+        reads = new KeyOperations(keys, leases, readBudget);
+        leasing = new LeaseOperations(this, keys, leases);
         Values = new StoreValues(keys, arena);
         access = new AccessCheck(AccessTable.Empty, leases);
         replication = new ReplicaEditor(this, leases);
@@ -56,13 +63,16 @@ public sealed partial class KeyValueStore
     public ReplicaState Replica => replication.State;
 
     /// <summary>The quotas of prefixes, with what each uses.</summary>
-    public IEnumerable<QuotaUse> Quotas => keys.Quotas.Uses;
+    public IEnumerable<QuotaUse> Quotas => keys.QuotaUses;
 
     /// <summary>A number that rises with every change of users or roles; 0 while authentication is disabled.</summary>
     internal long AccessVersion => Access.State.IsEnabled ? Access.State.Version : 0;
 
     /// <summary>The key space, for importing a snapshot.</summary>
     internal KeySpace KeySpace => keys;
+
+    /// <summary>The budget of the writer. Each read in the event loop gets one of the same size.</summary>
+    internal WorkBudget Budget => keys.Budget;
 
     /// <summary>
     /// Receives a view (an immutable copy of the store) after a write whose response was truncated, so that the rest stays readable despite
@@ -82,7 +92,11 @@ public sealed partial class KeyValueStore
         && Replica.IsInitial;
 
     /// <summary>The number of executed operations by type, for metrics.</summary>
-    public OperationCounts Counts => operations.Counts;
+    public OperationCounts Counts => operations.Counts with
+    {
+        Ranges = operations.Counts.Ranges + reads.Counts.Ranges,
+        Transactions = operations.Counts.Transactions + reads.Counts.Transactions,
+    };
 
     /// <summary>The number of keys.</summary>
     public int KeyCount => keys.Keys.LiveKeys;
@@ -90,7 +104,7 @@ public sealed partial class KeyValueStore
     /// <summary>
     /// The approximate memory of all versions and leases, in bytes. It depends on the state alone, so it is equal on all learners.
     /// </summary>
-    public long Bytes => keys.Bytes + ((long)leases.Leases.Count * LeaseBytes);
+    public long Bytes => replication.SizeBefore?.Bytes ?? (keys.Bytes + AllLeaseBytes);
 
     /// <summary>The locations and cache of its large values.</summary>
     public StoreValues Values { get; }
@@ -102,7 +116,9 @@ public sealed partial class KeyValueStore
     public bool SeparatesValues { get; internal set; }
 
     /// <summary>The part of <see cref="Bytes"/> that must be in memory.</summary>
-    public long IndexBytes => Bytes - (SeparatesValues ? Values.Bytes : 0);
+    public long IndexBytes => replication.SizeBefore?.IndexBytes ?? (Bytes - (SeparatesValues ? Values.Bytes : 0));
+
+    private long AllLeaseBytes => (long)leases.Leases.Count * LeaseBytes;
 
     /// <summary>
     /// The maximum number of batches until the memory of compacted revisions is freed in a store of <paramref name="bytes"/>: twice that
@@ -116,14 +132,7 @@ public sealed partial class KeyValueStore
     /// </summary>
     /// <param name="to">The new cluster time, in milliseconds.</param>
     /// <param name="untilRevision">No lease expires beyond it.</param>
-    public void PassTime(long to, long untilRevision = long.MaxValue)
-    {
-        ClusterTime = Math.Max(ClusterTime, to);
-        for (var expired = 0; expired < StoreLimits.LeasesEndedMax && FirstLeaseEnd <= ClusterTime && Revision < untilRevision; expired++)
-        {
-            Expire(leases.Find(leases.First)!.Value);
-        }
-    }
+    public void PassTime(long to, long untilRevision = long.MaxValue) => Budget.Finish(PassTimeInSteps(to, untilRevision));
 
     /// <summary>
     /// Executes an operation, or rejects it if it breaks a rule of <see cref="OperationRules"/> or its caller may not run it, equally on
@@ -132,45 +141,28 @@ public sealed partial class KeyValueStore
     public OperationResult Apply(Operation operation) => Apply(operation, untilRevision: long.MaxValue);
 
     /// <summary>The same for a restore: a replica's command with several revisions stops at <paramref name="untilRevision"/>.</summary>
-    internal OperationResult Apply(Operation operation, long untilRevision)
+    internal OperationResult Apply(Operation operation, long untilRevision) => Budget.Finish(ApplyInSteps(operation, untilRevision));
+
+    /// <summary>The same within <see cref="Budget"/>. While it is paused the store may be read, but not changed.</summary>
+    internal async Resumable<OperationResult> ApplyInSteps(Operation operation, long untilRevision)
     {
-        (var caller, operation) = Caller.Unwrap(operation);
-        if ((OperationRules.Check(operation) ?? FindRefusal(caller, operation)) is { } failure)
+        var result = await Run(operation, Budget, untilRevision);
+        keys.EndOperation();
+        if (operations.IsTruncated && result is not FailedResult
+            && Caller.Unwrap(operation).Inner is PutOperation or DeleteRangeOperation or TransactionOperation
+            && !OperationRules.IsReadOnly(operation))
         {
-            return failure;
+            OnResponseTruncated?.Invoke(Snapshot());
         }
 
-        var result = operation switch
-        {
-            PutOperation or DeleteRangeOperation or RangeOperation or TransactionOperation => RunOnKeys(operation),
-            AppendOperation append => Append(append),
-            CompareAndSetOperation compare => CompareAndSet(compare),
-            CompactOperation compact => Compact(compact.Revision),
-            // Bumps the revision after a restore.
-            AdvanceOperation advance => Advance(advance.Revision),
-            LoadBackupOperation part => Load(part),
-            GrantLeaseOperation grant => Grant(grant),
-            RenewLeaseOperation renew => Renew(renew.Lease),
-            RevokeLeaseOperation revoke => Revoke(revoke.Lease),
-            TimeToLiveOperation query => ReadTimeToLive(query),
-            LeasesOperation => new LeasesResult(Revision, leases.Ids),
-            AlarmOperation change => new AlarmResult(Revision, alarms.Change(change)),
-            ChangesOperation changes => ReadChanges(changes, long.MaxValue),
-            AccessOperation change => RunAccess(change),
-            SetQuotaOperation(var quota) => keys.Quotas.Set(quota, keys.Keys)
-                ?? (OperationResult)ListQuotas(prefix => prefix.From.Span.SequenceEqual(quota.Prefix.Span)),
-            QuotasOperation => ListQuotas(prefix => ReadableBy(caller).Contains(prefix.From, prefix.RangeEnd)),
-            ReplicaOperation step => replication.Run(step, alarms.Active.Count > 0, untilRevision),
-            HashOperation hash => Current().Hash(hash.Revision),
-            // The size without history.
-            StatisticsOperation { OmitsHistory: true } =>
-                ReadStatistics() with { Bytes = Bytes - keys.Bytes + keys.LiveBytes, SeparatedBytes = 0 },
-            StatisticsOperation => ReadStatistics(),
-            ViewOperation => new FailedResult(StoreError.Malformed, "A view is read outside the log."),
-            _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
-        };
-        keys.EndRevision();
         return result;
+    }
+
+    /// <inheritdoc cref="PassTime"/>
+    internal Resumable<int> PassTimeInSteps(long to, long untilRevision)
+    {
+        ClusterTime = Math.Max(ClusterTime, to);
+        return leasing.ExpireDue(untilRevision);
     }
 
     /// <summary>Executes an operation that changes nothing, and rejects any other.</summary>
@@ -178,7 +170,8 @@ public sealed partial class KeyValueStore
     {
         if (OperationRules.IsReadOnly(operation))
         {
-            return Apply(operation);
+            readBudget.BeginStep(WorkBudget.Unlimited);
+            return Run(operation, readBudget, long.MaxValue).GetResult();
         }
 
         // As a read, a revision bump changes nothing. It only tests that this learner supports the operation.
@@ -194,10 +187,14 @@ public sealed partial class KeyValueStore
     /// <summary>
     /// Frees a part of the memory of compacted revisions. It is part of applying a batch, so that all learners hold the same versions.
     /// </summary>
-    public void Sweep()
+    public void Sweep() => Budget.Finish(SweepInSteps());
+
+    /// <inheritdoc cref="KeySpace.SweepSlice"/>
+    internal async Resumable<bool> SweepInSteps()
     {
-        keys.SweepSlice();
+        var goesOn = await keys.SweepSlice();
         Repack();
+        return goesOn;
     }
 
     /// <summary>
@@ -228,21 +225,17 @@ public sealed partial class KeyValueStore
     /// <summary>The current state, for the writer's own reads; invalid after the next change.</summary>
     internal StoreView Current() => new(keys.Keys, keys.Changes, ToMetadata(), leases.Leases);
 
-    /// <summary>Like <see cref="Read(Operation)"/>, but returns no changes after <paramref name="changesUntil"/>.</summary>
-    internal OperationResult Read(Operation operation, long changesUntil) =>
-        changesUntil < Revision && Caller.Unwrap(operation) is (var caller, ChangesOperation changes)
-            ? OperationRules.Check(changes) ?? FindRefusal(caller, changes) ?? ReadChanges(changes, changesUntil)
-            : Read(operation);
-
     /// <summary>The values that are not cached, and that operations would probably read; see <see cref="PrefetchPlanner"/>.</summary>
-    internal List<ColdValue> FindUncached(IEnumerable<Operation> upcoming, long changesUntil) => Values.FindUncached(uncached =>
+    /// <param name="steps">How many budgets the search may spend.</param>
+    internal List<ColdValue> FindUncached(IEnumerable<Operation> upcoming, long changesUntil, int steps = 2) => Values.FindUncached(found =>
     {
-        var planner = new PrefetchPlanner(keys, uncached);
+        readBudget.BeginStep(steps * Math.Max(Budget.VisitsPerStep, WorkBudget.UsualVisits));
+        var planner = new PrefetchPlanner(keys, found, readBudget);
         foreach (var (caller, operation) in upcoming.Select(Caller.Unwrap))
         {
             if ((OperationRules.Check(operation) ?? FindRefusal(caller, (operation as BoundedReadOperation)?.Read ?? operation)) is null)
             {
-                planner.Add(operation, changesUntil);
+                readBudget.TakeOrAbandon(planner.Add(operation, changesUntil));
             }
         }
     });
@@ -257,11 +250,31 @@ public sealed partial class KeyValueStore
     internal RangeSet ReadableBy(Caller? caller) => access.ReadableBy(caller);
 
     /// <summary>Whether a range, or a transaction of ranges, visits few enough keys for the event loop.</summary>
-    internal bool IsQuick(Operation read) => operations.CountVisits(read) <= ViewLimits.LoopStepsMax;
+    internal bool IsQuick(Operation read) => reads.CountVisits(read) <= ViewLimits.LoopStepsMax;
 
-    /// <summary>Executes an authorized read; null if its keys and values exceed <paramref name="bytesMax"/>.</summary>
-    internal OperationResult? TryRead(Operation read, long bytesMax) =>
-        operations.Run(read, bytesMax) is var result && !operations.IsTruncated ? result : null;
+    /// <summary>Executes an authorized read; null if it exceeds <paramref name="bytesMax"/> or takes more than one step.</summary>
+    internal OperationResult? TryRead(Operation read, long bytesMax)
+    {
+        readBudget.BeginStep(Budget.VisitsPerStep);
+        return readBudget.TakeOrAbandon(reads.Run(read, bytesMax)) is { } result && !reads.IsTruncated ? result : null;
+    }
+
+    /// <summary>Like <see cref="Read"/>, but null if a range, a transaction or a read of changes takes more than one step.</summary>
+    /// <param name="changesUntil">No later changes are returned.</param>
+    internal OperationResult? TryReadInOneStep(Operation operation, long changesUntil = long.MaxValue)
+    {
+        if (Caller.Unwrap(operation).Inner is HashOperation || !OperationRules.IsReadOnly(operation))
+        {
+            return Read(operation);
+        }
+
+        readBudget.BeginStep(Budget.VisitsPerStep);
+        return readBudget.TakeOrAbandon(Run(operation, readBudget, changesUntil));
+    }
+
+    /// <summary>Executes an authorized range, or a transaction of ranges, on a view. Any thread may call it.</summary>
+    internal Resumable<OperationResult> ReadFrom(StoreView view, Operation read, WorkBudget budget) =>
+        new KeyOperations(keys, leases, budget, view).Run(read);
 
     /// <inheritdoc cref="KeySpace.MeasureKeptAlive"/>
     internal long MeasureKeptAlive(StoreView view, HashSet<VersionPage> counted) => keys.MeasureKeptAlive(view, counted);
@@ -294,16 +307,49 @@ public sealed partial class KeyValueStore
         Sweep = keys.Sweep,
     };
 
-    private OperationResult RunOnKeys(Operation operation)
+    private Resumable<OperationResult> Run(Operation operation, WorkBudget budget, long untilRevision)
     {
-        var result = operations.Run(operation);
-        if (operations.IsTruncated && !OperationRules.IsReadOnly(operation))
+        (var caller, operation) = Caller.Unwrap(operation);
+        if ((OperationRules.Check(operation) ?? FindRefusal(caller, operation)) is { } failure)
         {
-            OnResponseTruncated?.Invoke(Snapshot());
+            return failure;
         }
 
-        return result;
+        return operation switch
+        {
+            PutOperation or DeleteRangeOperation or RangeOperation or TransactionOperation =>
+                (budget == Budget ? operations : reads).Run(operation),
+            RevokeLeaseOperation revoke => leasing.Revoke(revoke.Lease),
+            TimeToLiveOperation query => leasing.ReadTimeToLive(query),
+            ChangesOperation changes => ReadChanges(changes, untilRevision, budget),
+            ReplicaOperation step => replication.Run(step, alarms.Active.Count > 0, untilRevision),
+            HashOperation hash => Current().Hash(hash.Revision, budget),
+            _ => RunInOneStep(caller, operation),
+        };
     }
+
+    private OperationResult RunInOneStep(Caller? caller, Operation operation) => operation switch
+    {
+        AppendOperation append => Append(append),
+        CompareAndSetOperation compare => CompareAndSet(compare),
+        CompactOperation compact => Compact(compact.Revision),
+        // Bumps the revision after a restore.
+        AdvanceOperation advance => Advance(advance.Revision),
+        LoadBackupOperation part => Load(part),
+        GrantLeaseOperation grant => leasing.Grant(grant),
+        RenewLeaseOperation renew => leasing.Renew(renew.Lease),
+        LeasesOperation => new LeasesResult(Revision, leases.Ids),
+        AlarmOperation change => new AlarmResult(Revision, alarms.Change(change)),
+        AccessOperation change => RunAccess(change),
+        SetQuotaOperation(var quota) => keys.Quotas.Set(quota, keys.Keys)
+            ?? (OperationResult)ListQuotas(prefix => prefix.From.Span.SequenceEqual(quota.Prefix.Span)),
+        QuotasOperation => ListQuotas(prefix => ReadableBy(caller).Contains(prefix.From, prefix.RangeEnd)),
+        // The size without history.
+        StatisticsOperation { OmitsHistory: true } => ReadStatistics() with { Bytes = AllLeaseBytes + keys.LiveBytes, SeparatedBytes = 0 },
+        StatisticsOperation => ReadStatistics(),
+        ViewOperation => new FailedResult(StoreError.Malformed, "A view is read outside the log."),
+        _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
+    };
 
     private OperationResult RunAccess(AccessOperation operation)
     {
@@ -313,9 +359,9 @@ public sealed partial class KeyValueStore
         return result;
     }
 
-    private OperationResult ReadChanges(ChangesOperation operation, long until)
+    private async Resumable<OperationResult> ReadChanges(ChangesOperation operation, long until, WorkBudget budget)
     {
-        var result = new ChangeReader(keys, operation, until).Read();
+        var result = await new ChangeReader(keys, operation, until) { ScansLog = budget == Budget }.Read(budget);
         return result is ChangesResult changes && AccessVersion > 0 ? changes with { AccessVersion = AccessVersion } : result;
     }
 
@@ -389,72 +435,4 @@ public sealed partial class KeyValueStore
 
     private StatisticsResult ReadStatistics() =>
         new(Revision, CompactRevision, KeyCount, Bytes, alarms.Active) { SeparatedBytes = Bytes - IndexBytes };
-
-    private OperationResult Grant(GrantLeaseOperation grant)
-    {
-        if (leases.Contains(grant.Lease))
-        {
-            return new FailedResult(StoreError.LeaseExists, $"There is a lease {grant.Lease} already.");
-        }
-
-        return Renew(new Lease(grant.Lease, Math.Max(grant.TimeToLiveSeconds, StoreLimits.LeaseSecondsMin), 0));
-    }
-
-    // A lease past its expiry time no longer exists for clients, even if it has not been removed yet.
-    private LeaseResult Renew(long id) => leases.Find(id) is { } lease && lease.EndsAt > ClusterTime
-        ? Renew(lease)
-        : new LeaseResult(Revision, id, 0);
-
-    private LeaseResult Renew(Lease lease)
-    {
-        leases.Set(lease with { EndsAt = ClusterTime + (lease.TimeToLiveSeconds * 1_000) });
-        return new LeaseResult(Revision, lease.Id, lease.TimeToLiveSeconds);
-    }
-
-    private OperationResult Revoke(long id)
-    {
-        if (leases.Find(id) is not { } lease)
-        {
-            return StoreFailures.LeaseNotFound(id);
-        }
-
-        Expire(lease);
-        return new RevokedResult(Revision);
-    }
-
-    private TimeToLiveResult ReadTimeToLive(TimeToLiveOperation query)
-    {
-        if (leases.Find(query.Lease) is not { } lease)
-        {
-            return new TimeToLiveResult(Revision, query.Lease, -1, 0, []);
-        }
-
-        var secondsLeft = Replica.Rules.AcceptsWrites ? Math.Max(lease.EndsAt - ClusterTime, 0) / 1_000 : lease.TimeToLiveSeconds;
-        var attachedKeys = new List<ReadOnlyMemory<byte>>();
-        var bytesLeft = query.HasKeys ? StoreLimits.WriteResponseBytesMax : 0;
-        foreach (var key in leases.KeysOf(lease.Id))
-        {
-            bytesLeft -= key.Length + StoreLimits.KeyOverheadBytes;
-            if (bytesLeft < 0)
-            {
-                break;
-            }
-
-            attachedKeys.Add(key);
-        }
-
-        return new TimeToLiveResult(Revision, lease.Id, secondsLeft, lease.TimeToLiveSeconds, attachedKeys);
-    }
-
-    // The keys are deleted in the order of their bytes, all at one revision.
-    private void Expire(Lease lease)
-    {
-        foreach (var key in leases.KeysOf(lease.Id).ToArray())
-        {
-            keys.Delete(keys.Keys.Find(key)!.Value);
-        }
-
-        keys.EndRevision();
-        leases.Remove(lease);
-    }
 }

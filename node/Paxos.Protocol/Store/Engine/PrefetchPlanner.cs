@@ -1,4 +1,5 @@
 using Paxos.Protocol.Store.Values;
+using Paxos.Protocol.Store.Work;
 
 namespace Paxos.Protocol.Store.Engine;
 
@@ -11,7 +12,8 @@ namespace Paxos.Protocol.Store.Engine;
 /// The output. During the dry run, reading an uncached (cold) value appends it to this list instead of going to disk. That is why the
 /// results of the reads below are discarded.
 /// </param>
-internal sealed class PrefetchPlanner(KeySpace keys, List<ColdValue> uncached)
+/// <param name="budget">The dry run is abandoned when it is spent.</param>
+internal sealed class PrefetchPlanner(KeySpace keys, List<ColdValue> uncached, WorkBudget budget)
 {
     // Read-ahead: a watch that needs the disk also loads the values of its next responses, so that many reads run in parallel.
     private const int ReadAheadBytes = 16 * StoreLimits.ChangesBytesMax;
@@ -20,7 +22,8 @@ internal sealed class PrefetchPlanner(KeySpace keys, List<ColdValue> uncached)
 
     /// <summary>Adds an operation that is well-formed and allowed.</summary>
     /// <param name="changesUntil">The last revision that a watch will read.</param>
-    public void Add(Operation operation, long changesUntil)
+    /// <returns>The output so far.</returns>
+    public async Resumable<List<ColdValue>> Add(Operation operation, long changesUntil)
     {
         bytesLeft = operation switch
         {
@@ -32,10 +35,10 @@ internal sealed class PrefetchPlanner(KeySpace keys, List<ColdValue> uncached)
         {
             case ChangesOperation changes:
                 var countBefore = uncached.Count;
-                new ChangeReader(keys, changes, changesUntil).Read();
+                await new ChangeReader(keys, changes, changesUntil).Read(budget);
                 if (uncached.Count > countBefore)
                 {
-                    new ChangeReader(keys, changes, changesUntil) { BytesMax = ReadAheadBytes }.Read();
+                    await new ChangeReader(keys, changes, changesUntil) { BytesMax = ReadAheadBytes }.Read(budget);
                 }
 
                 break;
@@ -45,17 +48,19 @@ internal sealed class PrefetchPlanner(KeySpace keys, List<ColdValue> uncached)
                 break;
             case BoundedReadOperation bounded:
                 // A bounded read runs on the event loop only if it visits at most LoopStepsMax keys. Longer ones are streamed instead.
-                Add(bounded.Read, skipsLongScans: true);
+                await Add(bounded.Read, skipsLongScans: true);
                 break;
             default:
-                Add(operation, skipsLongScans: false);
+                await Add(operation, skipsLongScans: false);
                 break;
         }
+
+        return uncached;
     }
 
-    private void Add(Operation operation, bool skipsLongScans)
+    private async Resumable<List<ColdValue>> Add(Operation operation, bool skipsLongScans)
     {
-        var reader = new RangeReader(keys.Keys, keys.Changes, keys.Revision);
+        var reader = new RangeReader(keys.Keys, keys.Changes, keys.Revision, budget);
         switch (operation)
         {
             case PutOperation put when put.KeepsValue || put.ReturnsPrevious:
@@ -64,26 +69,30 @@ internal sealed class PrefetchPlanner(KeySpace keys, List<ColdValue> uncached)
             case DeleteRangeOperation { ReturnsPrevious: true } delete:
                 foreach (var history in keys.Keys.Within(new KeyRange(delete.Key, delete.RangeEnd)).TakeWhile(_ => bytesLeft > 0))
                 {
+                    await budget.PauseIfSpent();
                     bytesLeft -= history.IsLive ? history.Key.Length + history.Newest.Value.Read().Length : 0;
                 }
 
                 break;
             case RangeOperation range when IsReadable(range) && (!skipsLongScans || reader.CountVisits(range) <= ViewLimits.LoopStepsMax):
-                reader.Read(range, bytesLeft, out var bytes);
-                bytesLeft -= bytes;
+                var page = new RangePage(range, bytesLeft);
+                await reader.Read(range, page);
+                bytesLeft -= page.Bytes;
                 break;
             case TransactionOperation transaction:
                 var countBefore = uncached.Count;
-                var holds = ComparisonEvaluator.AllHold(transaction.Comparisons, keys.Keys);
+                var holds = await ComparisonEvaluator.AllHold(transaction.Comparisons, keys.Keys, budget);
                 // The branch that will run is unknown until the compared values are loaded.
                 var branch = holds ? transaction.Then : transaction.Else;
                 foreach (var inner in uncached.Count > countBefore ? [] : branch)
                 {
-                    Add(inner, skipsLongScans);
+                    await Add(inner, skipsLongScans);
                 }
 
                 break;
         }
+
+        return uncached;
     }
 
     private bool IsReadable(RangeOperation range) =>

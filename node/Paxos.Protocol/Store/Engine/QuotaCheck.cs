@@ -1,3 +1,5 @@
+using Paxos.Protocol.Store.Work;
+
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
@@ -8,33 +10,39 @@ internal sealed class QuotaCheck(KeySpace keys)
 {
     private QuotaTable Table => keys.Quotas;
 
-    /// <summary>The refusal of an operation that makes these puts and deletions; null if there is none.</summary>
-    public FailedResult? FindRefusal(ReadOnlySpan<Operation> writes)
-    {
-        if (Table.IsEmpty || FitsInWorstCase(writes))
-        {
-            return null;
-        }
-
-        var growth = new SortedDictionary<int, long>();
-        foreach (var (key, bytes) in ListSizeDeltas([.. writes]))
-        {
-            // Quotas can be nested: charge the longest matching prefix and all that enclose it.
-            for (var index = Table.FindInnermost(key.Span); index >= 0; index = Table.ParentOf(index))
-            {
-                growth[index] = growth.GetValueOrDefault(index) + bytes;
-            }
-        }
-
-        return growth.Where(pair => pair.Value > Math.Max(0, Table.FreeBytesOf(pair.Key))).Select(pair => Refuse(Table.Quotas[pair.Key]))
-            .FirstOrDefault();
-    }
+    /// <summary>The refusal of an operation that makes these puts and deletions; null if there is none. One write never pauses.</summary>
+    public Resumable<FailedResult?> FindRefusal(ReadOnlySpan<Operation> writes) =>
+        Table.IsEmpty || FitsInWorstCase(writes) ? default : FindExceeded([.. writes]);
 
     // The writer may lack the right to read the prefix, so the message does not reveal its usage.
     public static FailedResult Refuse(PrefixQuota quota) => new(
         StoreError.PrefixFull,
         $"The prefix \"{KeyText.Escape(quota.Prefix.Span)}\" has no room for this write within its quota of {quota.BytesMax} bytes. "
         + "Delete keys under it, or raise the quota with 'paxosctl quota set'.");
+
+    private async Resumable<FailedResult?> FindExceeded(Operation[] writes)
+    {
+        var growth = new SortedDictionary<int, long>();
+        foreach (var (key, bytes) in ListSizeDeltas(writes))
+        {
+            // Quotas can be nested: charge the longest matching prefix and all that enclose it.
+            for (var index = Table.FindInnermost(key.Span); index >= 0; index = Table.ParentOf(index))
+            {
+                growth[index] = growth.GetValueOrDefault(index) + bytes;
+            }
+
+            if (writes.Length > 1)
+            {
+                await keys.Budget.PauseIfSpent();
+            }
+        }
+
+        // Deletions may overlap, and a key is freed only once.
+        var deleted = new RangeSet(writes.OfType<DeleteRangeOperation>().Select(delete => new KeyRange(delete.Key, delete.RangeEnd)));
+        return growth.Where(pair => pair.Value - MeasureFreed(deleted, pair.Key) > Math.Max(0, Table.FreeBytesOf(pair.Key)))
+            .Select(pair => Refuse(Table.Quotas[pair.Key]))
+            .FirstOrDefault();
+    }
 
     // Fast path: nearly all writes are far below their quotas, and need no key lookups.
     private bool FitsInWorstCase(ReadOnlySpan<Operation> writes)
@@ -63,12 +71,8 @@ internal sealed class QuotaCheck(KeySpace keys)
             var oldBytes = keys.Keys.Find(put.Key.Span) is { } history ? KeySpace.LiveBytesOf(history) : 0;
             yield return (put.Key, KeySpace.LiveBytesOf(put.Key.Length, put.Value.Length) - oldBytes);
         }
-
-        // Deletions may overlap, and a key is freed only once.
-        var deleted = new RangeSet(writes.OfType<DeleteRangeOperation>().Select(delete => new KeyRange(delete.Key, delete.RangeEnd)));
-        foreach (var history in deleted.Within(KeyRange.OfPrefix(default)).SelectMany(keys.Keys.Within))
-        {
-            yield return (history.Key, -KeySpace.LiveBytesOf(history));
-        }
     }
+
+    private long MeasureFreed(RangeSet deleted, int quota) =>
+        deleted.Within(KeyRange.OfPrefix(Table.Quotas[quota].Prefix)).Sum(range => QuotaTable.MeasureUsage(range, keys.Keys));
 }

@@ -40,6 +40,10 @@ internal sealed class QuotaTable
         return null;
     }
 
+    /// <summary>What the keys between two bounds count against a quota, in logarithmic time.</summary>
+    public static long MeasureUsage(KeyRange range, KeyTree keys) =>
+        keys.SumLiveBytes(range) + (keys.CountLive(range) * KeySpace.LiveBytesOf(keyBytes: 0, valueBytes: 0));
+
     /// <summary>The index of the quota with the longest prefix that matches a key; -1 if none matches.</summary>
     public int FindInnermost(ReadOnlySpan<byte> key)
     {
@@ -82,7 +86,7 @@ internal sealed class QuotaTable
 
         // The prefix is copied, or it would keep its batch in memory.
         PrefixQuota[] added = quota.BytesMax == 0 ? [] : [quota with { Prefix = quota.Prefix.ToArray() }];
-        long[] addedUsage = quota.BytesMax == 0 ? [] : [exists ? usedBytes[floor] : MeasureUsage(quota.Prefix, keys)];
+        long[] addedUsage = quota.BytesMax == 0 ? [] : [exists ? usedBytes[floor] : MeasureUsage(KeyRange.OfPrefix(quota.Prefix), keys)];
         var headEnd = exists ? floor : floor + 1;
         var tailStart = floor + 1;
         quotas = [.. quotas[..headEnd], .. added, .. quotas[tailStart..]];
@@ -90,9 +94,6 @@ internal sealed class QuotaTable
         RebuildParents();
         return null;
     }
-
-    private static long MeasureUsage(ReadOnlyMemory<byte> prefix, KeyTree keys) =>
-        keys.SumLiveBytes(prefix) + (keys.CountLive(KeyRange.OfPrefix(prefix)) * KeySpace.LiveBytesOf(keyBytes: 0, valueBytes: 0));
 
     private void RebuildParents()
     {

@@ -1,5 +1,6 @@
 using Paxos.Protocol.Store.Tree;
 using Paxos.Protocol.Store.Versions;
+using Paxos.Protocol.Store.Work;
 
 namespace Paxos.Protocol.Store.Engine;
 
@@ -7,25 +8,23 @@ namespace Paxos.Protocol.Store.Engine;
 /// Reads a range with etcd's rules: the count ignores limit and filters, the limit applies after filters and order, and the default order
 /// is ascending.
 /// </summary>
-internal readonly struct RangeReader(KeyTree keys, ChangeLog changes, long currentRevision)
+internal readonly struct RangeReader(KeyTree keys, ChangeLog changes, long currentRevision, WorkBudget budget)
 {
     private readonly KeyCounter counter = new(keys, changes);
 
     /// <summary>Reads at a revision that must be readable.</summary>
-    /// <param name="bytesMax">The maximum size of the keys and values.</param>
-    /// <param name="bytes">The size of the keys and values returned.</param>
-    public RangeResult Read(RangeOperation range, long bytesMax, out long bytes)
+    /// <param name="page">An empty page, which limits and counts the size of the result.</param>
+    public async Resumable<RangeResult> Read(RangeOperation range, RangePage page)
     {
         var revision = range.Revision <= 0 ? currentRevision : range.Revision;
         var keyRange = new KeyRange(range.Key, range.RangeEnd);
-        var page = new RangePage(range, bytesMax);
         var count = range switch
         {
-            { HasCountOnly: true } => counter.Count(keyRange, revision),
-            _ when RangeSorter.IsInKeyOrder(range) => FillInKeyOrder(page, range, keyRange, revision),
-            _ => FillSorted(page, range, keyRange, revision),
+            { HasCountOnly: true } => await counter.Count(keyRange, revision, budget),
+            _ when keyRange.IsSingle => keys.Find(range.Key.Span) is { } history ? Add(page, range, history, revision) : 0,
+            _ when RangeSorter.IsInKeyOrder(range) => await FillInKeyOrder(page, range, keyRange, revision),
+            _ => await FillSorted(page, range, keyRange, revision),
         };
-        bytes = page.Bytes;
         return new RangeResult(currentRevision, page.KeyValues, page.More, count);
     }
 
@@ -52,38 +51,43 @@ internal readonly struct RangeReader(KeyTree keys, ChangeLog changes, long curre
         && (range.MinCreateRevision == 0 || version.CreateRevision >= range.MinCreateRevision)
         && (range.MaxCreateRevision == 0 || version.CreateRevision <= range.MaxCreateRevision);
 
+    // Returns the key's part of the count.
+    private static long Add(RangePage page, RangeOperation range, KeyHistory history, long revision)
+    {
+        var exists = history.TryReadAt(revision, out var version);
+        if (exists && IsWanted(range, version))
+        {
+            page.Add(history.Key, version);
+        }
+
+        return exists ? 1 : 0;
+    }
+
     // Both Fill methods return the total number of keys in the range.
-    private long FillInKeyOrder(RangePage page, RangeOperation range, KeyRange keyRange, long revision)
+    private async Resumable<long> FillInKeyOrder(RangePage page, RangeOperation range, KeyRange keyRange, long revision)
     {
         var keyCount = 0L;
         foreach (var history in keys.Within(keyRange))
         {
+            await budget.PauseIfSpent();
             if (page.More)
             {
-                return counter.Count(keyRange, revision);
+                return await counter.Count(keyRange, revision, budget);
             }
 
-            if (!history.TryReadAt(revision, out var version))
-            {
-                continue;
-            }
-
-            keyCount++;
-            if (IsWanted(range, version))
-            {
-                page.Add(history.Key, version);
-            }
+            keyCount += Add(page, range, history, revision);
         }
 
         return keyCount;
     }
 
-    private long FillSorted(RangePage page, RangeOperation range, KeyRange keyRange, long revision)
+    private async Resumable<long> FillSorted(RangePage page, RangeOperation range, KeyRange keyRange, long revision)
     {
         var count = 0L;
         var sorter = new RangeSorter(range, keys.Pages, capacity: 0);
         foreach (var history in keys.Within(keyRange))
         {
+            await budget.PauseIfSpent();
             if (history.TryReadAt(revision, out var version))
             {
                 count++;
@@ -97,11 +101,13 @@ internal readonly struct RangeReader(KeyTree keys, ChangeLog changes, long curre
         var sorted = new VersionId[sorter.Count];
         while (sorter.Count > 0)
         {
+            await budget.PauseIfSpent(4);
             sorted[sorter.Count - 1] = sorter.TakeLast();
         }
 
         for (var index = 0; index < sorted.Length && !page.More; index++)
         {
+            await budget.PauseIfSpent();
             var version = keys.Pages.Read(sorted[index], out var key);
             page.Add(key, version);
         }

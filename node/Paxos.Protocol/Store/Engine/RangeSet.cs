@@ -33,12 +33,17 @@ internal sealed class RangeSet
         FindContaining(key.Span) is { } stored
             && (new KeyRange(key, rangeEnd).IsUnbounded ? stored.IsUnbounded : EndsAtOrAfter(stored, rangeEnd));
 
-    /// <summary>
-    /// Whether the set contains all the keys. Fast path: a lease's keys usually lie within one range, so checking the lowest and highest is
-    /// enough.
-    /// </summary>
-    public bool Contains(SortedSet<byte[]> keys) =>
-        keys.Count == 0 || FindContaining(keys.Min)?.EndsAbove(keys.Max) == true || keys.All(key => FindContaining(key) is not null);
+    /// <summary>Whether the set contains all the keys. It looks at one key for each of its ranges, however many a lease has.</summary>
+    public bool Contains(SortedSet<byte[]> keys)
+    {
+        var key = keys.Min;
+        while (key is not null && FindContaining(key) is { } range)
+        {
+            key = range.EndsAbove(keys.Max) ? null : keys.GetViewBetween(range.RangeEnd.ToArray(), keys.Max).Min;
+        }
+
+        return key is null;
+    }
 
     /// <summary>The intersection of the set with a range, in key order. The range must have an end (not be a single key).</summary>
     public IEnumerable<KeyRange> Within(KeyRange range)

@@ -1,4 +1,5 @@
 using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Store.Work;
 
 namespace Paxos.Protocol.Store.Engine;
 
@@ -8,6 +9,9 @@ namespace Paxos.Protocol.Store.Engine;
 /// </summary>
 internal sealed class ReplicaChanges(KeySpace keys, ReplicaLeases leases)
 {
+    /// <summary>The cost of decoding a staged change.</summary>
+    public const int VisitsPerChange = 2;
+
     // A revision deletes at most all keys, and writes at most one request. No source accepts a request of this size.
     private const long WrittenBytesMax = 64 << 20;
 
@@ -23,9 +27,10 @@ internal sealed class ReplicaChanges(KeySpace keys, ReplicaLeases leases)
 
     /// <param name="untilRevision">For a restore: later revisions are left out.</param>
     /// <returns>The first difference; the revisions before it are applied.</returns>
-    public ReplicaFault? Apply(ApplyChanges command, long untilRevision)
+    public async Resumable<ReplicaFault?> Apply(ApplyChanges command, long untilRevision)
     {
         Staged = command.Continues ? Staged : [];
+        keys.BeginOperation(Staged.Count > 0 ? int.MaxValue : command.Changes.Count);
         var group = new List<KeyValue>();
         foreach (var (index, change) in command.Changes.Index().TakeWhile(it => it.Item.ModRevision <= untilRevision))
         {
@@ -33,7 +38,7 @@ internal sealed class ReplicaChanges(KeySpace keys, ReplicaLeases leases)
             var isLast = index == command.Changes.Count - 1;
             if (isLast || command.Changes[index + 1].ModRevision != change.ModRevision)
             {
-                if (ApplyRevision(change.ModRevision, group, !isLast || command.IsComplete) is { } fault)
+                if (await ApplyRevision(change.ModRevision, group, !isLast || command.IsComplete) is { } fault)
                 {
                     return fault;
                 }
@@ -51,39 +56,35 @@ internal sealed class ReplicaChanges(KeySpace keys, ReplicaLeases leases)
         .Finish();
 
     // etcd lets a transaction put and delete the same key. This store keeps one change per key and revision (rule M1): the last.
-    private static IEnumerable<KeyValue> KeepLast(IEnumerable<KeyValue> changes)
-    {
-        var lastIndexes = IndexPuts(changes, 0);
-        foreach (var (index, change) in changes.Index().Where(it => lastIndexes.ContainsKey(it.Item.Key)))
-        {
-            lastIndexes[change.Key] = index;
-        }
-
-        return changes.Where((change, index) => lastIndexes.GetValueOrDefault(change.Key, index) == index);
-    }
-
-    // Only a key that is put can change twice, so a huge deletion needs no index.
-    private static SortedDictionary<ReadOnlyMemory<byte>, T> IndexPuts<T>(IEnumerable<KeyValue> changes, T initial)
-    {
-        var index = new SortedDictionary<ReadOnlyMemory<byte>, T>(KeyComparer.Instance);
-        foreach (var put in changes.Where(change => !change.IsTombstone))
-        {
-            index[put.Key] = initial;
-        }
-
-        return index;
-    }
+    private static IEnumerable<KeyValue> KeepLast(IEnumerable<KeyValue> changes, SortedDictionary<ReadOnlyMemory<byte>, int> lastIndexes) =>
+        changes.Where((change, index) => lastIndexes.GetValueOrDefault(change.Key, index) == index);
 
     private static bool Follows(KeyValue change, long version, long createRevision) => change.IsTombstone
         ? version > 0
         : change.Version == version + 1 && (version == 0 || change.CreateRevision == createRevision);
 
-    private ReplicaFault? ApplyRevision(long revision, List<KeyValue> group, bool isComplete)
+    // Only a key that is put can change twice, so a huge deletion needs no index.
+    private async Resumable<SortedDictionary<ReadOnlyMemory<byte>, int>> IndexLastChanges(IEnumerable<KeyValue> changes)
+    {
+        var lastIndexes = new SortedDictionary<ReadOnlyMemory<byte>, int>(KeyComparer.Instance);
+        foreach (var (index, change) in changes.Index())
+        {
+            await keys.Budget.PauseIfSpent(VisitsPerChange);
+            if (!change.IsTombstone || lastIndexes.ContainsKey(change.Key))
+            {
+                lastIndexes[change.Key] = index;
+            }
+        }
+
+        return lastIndexes;
+    }
+
+    private async Resumable<ReplicaFault?> ApplyRevision(long revision, List<KeyValue> group, bool isComplete)
     {
         if (revision <= keys.Revision)
         {
             // Only the last part of a revision is certain to have each key's last change.
-            var isEqual = !isComplete || revision < keys.CompactRevision || KeepLast(group).All(IsInHistory);
+            var isEqual = !isComplete || revision < keys.CompactRevision || KeepLast(group, await IndexLastChanges(group)).All(IsInHistory);
             return isEqual ? null : new(ReplicaCondition.SourceRestored, revision);
         }
 
@@ -101,13 +102,15 @@ internal sealed class ReplicaChanges(KeySpace keys, ReplicaLeases leases)
         var isSingle = Staged.Count == 0 && group.Count == 1;
         var changes = isSingle ? group : Staged.SelectMany(Decode).Concat(group);
         Staged = [];
-        if (!(isSingle ? FollowsStore(group[0]) : AllFollow(changes, revision)))
+        var lastIndexes = isSingle ? null : await IndexLastChanges(changes);
+        if (!(isSingle ? FollowsStore(group[0]) : await AllFollow(changes, revision, lastIndexes!)))
         {
             return new(ReplicaCondition.Diverged, revision);
         }
 
-        foreach (var change in isSingle ? changes : KeepLast(changes).Where(change => !IsChangedAt(change.Key, revision)))
+        foreach (var change in isSingle ? changes : KeepLast(changes, lastIndexes!).Where(change => !IsChangedAt(change.Key, revision)))
         {
+            await keys.Budget.PauseIfSpent(VisitsPerChange);
             leases.Ensure(change.Lease);
             keys.Repeat(change);
         }
@@ -116,19 +119,20 @@ internal sealed class ReplicaChanges(KeySpace keys, ReplicaLeases leases)
         return null;
     }
 
-    private bool AllFollow(IEnumerable<KeyValue> changes, long revision)
+    private async Resumable<bool> AllFollow(IEnumerable<KeyValue> changes, long revision, SortedDictionary<ReadOnlyMemory<byte>, int> puts)
     {
-        var earlier = IndexPuts<KeyValue?>(changes, null);
+        var earlier = new SortedDictionary<ReadOnlyMemory<byte>, KeyValue>(KeyComparer.Instance);
         foreach (var change in changes)
         {
-            var isPut = earlier.TryGetValue(change.Key, out var before);
+            await keys.Budget.PauseIfSpent(VisitsPerChange);
+            var before = earlier.GetValueOrDefault(change.Key);
             var follows = before is null ? FollowsStore(change) : Follows(change, before.Version, before.CreateRevision);
             if (!follows || change.ModRevision != revision)
             {
                 return false;
             }
 
-            if (isPut)
+            if (puts.ContainsKey(change.Key))
             {
                 earlier[change.Key] = change;
             }

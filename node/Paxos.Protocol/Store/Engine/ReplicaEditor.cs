@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Paxos.Protocol.Store.Work;
 
 namespace Paxos.Protocol.Store.Engine;
 
@@ -17,7 +18,7 @@ internal sealed class ReplicaEditor
     {
         this.store = store;
         keys = store.KeySpace;
-        leases = new ReplicaLeases(leaseTable);
+        leases = new ReplicaLeases(leaseTable, keys.Budget);
         Changes = new ReplicaChanges(keys, leases);
         resync = new ReplicaResync(store, Changes, leases);
     }
@@ -26,15 +27,32 @@ internal sealed class ReplicaEditor
 
     public ReplicaChanges Changes { get; }
 
+    /// <summary>While a copy or a resynchronization replaces keys: the store's size before, which it goes on reporting.</summary>
+    public (long Bytes, long IndexBytes)? SizeBefore { get; private set; }
+
     /// <param name="untilRevision">For a restore: later revisions are left out.</param>
-    public ReplicaResult Run(ReplicaOperation operation, bool hasAlarm, long untilRevision)
+    public async Resumable<OperationResult> Run(ReplicaOperation operation, bool hasAlarm, long untilRevision)
     {
+        var replacesKeys = operation is BeginCopy or ApplyDifference;
+        SizeBefore = replacesKeys ? (store.Bytes, store.IndexBytes) : SizeBefore;
         var isAccepted = operation is ReplicaQuery;
-        if (!isAccepted && (State.IsReplica ? RunAsReplica(operation, untilRevision) : RunAsPrimary(operation)) is { } next)
+        if (!isAccepted && (State.IsReplica ? await RunAsReplica(operation, untilRevision) : RunAsPrimary(operation)) is { } next)
         {
             Changes.Staged = next.Epoch == State.Epoch && next.Fault == State.Fault ? Changes.Staged : [];
             State = next with { Sequence = State.Sequence + 1 };
             isAccepted = true;
+        }
+
+        if (replacesKeys)
+        {
+            // The replaced versions must not count against the quota.
+            keys.EndOperation();
+            while (isAccepted && store.IsSweeping)
+            {
+                await store.SweepInSteps();
+            }
+
+            SizeBefore = null;
         }
 
         return new ReplicaResult(store.Revision, store.KeyCount, State, isAccepted, store.IsBlank, hasAlarm)
@@ -68,9 +86,9 @@ internal sealed class ReplicaEditor
         _ => null,
     };
 
-    private ReplicaState? RunAsReplica(ReplicaOperation operation, long untilRevision) => operation switch
+    private async Resumable<ReplicaState?> RunAsReplica(ReplicaOperation operation, long untilRevision) => operation switch
     {
-        FeederCommand it when it.Epoch == State.Epoch => Run(it, untilRevision),
+        FeederCommand it when it.Epoch == State.Epoch => await Run(it, untilRevision),
         ClaimFeeder it when it.Epoch == State.Epoch => Claim(it.Name),
         RequestFence it when State is { Stage: ReplicaStage.Streaming, Fault: null } =>
             State with { Stage = ReplicaStage.Checking, OwnUrls = it.OwnUrls, FenceFailure = "" },
@@ -80,23 +98,23 @@ internal sealed class ReplicaEditor
         // A revision is skipped, so that every watch learns that its history is compacted.
         ReinitializeReplica it when it.Term == State.Term && !State.HoldsFence =>
             Enter(ReplicaStage.Copying) with { SourceId = 0, DemotedTerm = 0, BaseRevision = store.Revision + 2 },
-        PromoteReplica it when it.Term == State.Term && State.Stage == ReplicaStage.Fenced => Promote(),
-        ForcePromotion it when State.Rules.IsRestorable && it.Revision > store.Revision => Force(it.Revision),
-        ResumeSource it when it.SuccessorId == State.SourceId && it.Term == State.DemotedTerm => Promote(),
+        PromoteReplica it when it.Term == State.Term && State.Stage == ReplicaStage.Fenced => await Promote(),
+        ForcePromotion it when State.Rules.IsRestorable && it.Revision > store.Revision => await Force(it.Revision),
+        ResumeSource it when it.SuccessorId == State.SourceId && it.Term == State.DemotedTerm => await Promote(),
         _ => null,
     };
 
-    private ReplicaState? Run(FeederCommand command, long untilRevision) => command switch
+    private async Resumable<ReplicaState?> Run(FeederCommand command, long untilRevision) => command switch
     {
         ReportProgress it => State with { Source = it.Source, Report = it.Report },
         ChangeStage it => it.From == State.Stage && it.Term == State.Term ? Change(it) : null,
         StageDifference it => resync.Stage(it),
-        ApplyDifference it => resync.Apply(it),
+        ApplyDifference it => await resync.Apply(it),
         _ when State.Fault is not null && !(resync.IsStaging && command is CopyUsers or StopReplication) => null,
         StopReplication it => Stop(it.Fault),
-        BeginCopy it => Begin(it),
-        CopyKeys it => Copy(it),
-        ApplyChanges it => State.Stage == ReplicaStage.Copying ? null : Apply(it, untilRevision),
+        BeginCopy it => await Begin(it),
+        CopyKeys it => await Copy(it),
+        ApplyChanges it => State.Stage == ReplicaStage.Copying ? null : await Apply(it, untilRevision),
         CopyLeases it => Copy(it),
         CopyUsers it => Copy(it),
         CopyQuotas it => Copy(it),
@@ -123,16 +141,17 @@ internal sealed class ReplicaEditor
         return isInterrupted ? AbandonFence(next, "its checks were interrupted") : next;
     }
 
-    private ReplicaState Promote()
+    private async Resumable<ReplicaState> Promote()
     {
-        leases.Restart(store.ClusterTime);
+        await leases.Restart(store.ClusterTime);
         return Enter(ReplicaStage.Primary) with { Report = new() { Kind = State.Report.Kind } };
     }
 
-    private ReplicaState Force(long revision)
+    private async Resumable<ReplicaState> Force(long revision)
     {
+        var promoted = await Promote();
         keys.Advance(revision);
-        return Promote();
+        return promoted;
     }
 
     private ReplicaState? Change(ChangeStage change)
@@ -160,7 +179,7 @@ internal sealed class ReplicaEditor
         }
         : AbandonFence(State with { Fault = fault }, "the replication has stopped");
 
-    private ReplicaState? Begin(BeginCopy copy)
+    private async Resumable<ReplicaState?> Begin(BeginCopy copy)
     {
         // The old keys are deleted at the next revision, which must be below the copy's to be compacted away.
         var isEmpty = store.Revision == KeyValueStore.FirstRevision;
@@ -169,29 +188,27 @@ internal sealed class ReplicaEditor
             return null;
         }
 
-        keys.Keys.From(default).Where(history => history.IsLive).ToList().ForEach(keys.Delete);
+        keys.BeginOperation(keys.Keys.Root.AllKeys);
+        await keys.Delete(KeyRange.OfPrefix(default), onDeleting: null);
         if (copy.Revision > KeyValueStore.FirstRevision)
         {
             keys.Advance(copy.Revision);
         }
 
-        while (store.IsSweeping)
-        {
-            store.Sweep();
-        }
-
         return State with { SourceId = copy.SourceId, BaseRevision = copy.Revision };
     }
 
-    private ReplicaState? Copy(CopyKeys page)
+    private async Resumable<ReplicaState?> Copy(CopyKeys page)
     {
         if (State.Stage != ReplicaStage.Copying || page.Keys.Any(entry => entry.ModRevision > store.Revision))
         {
             return null;
         }
 
+        keys.BeginOperation(page.Keys.Count);
         foreach (var entry in page.Keys.Where(entry => keys.Keys.Find(entry.Key.Span) is null))
         {
+            await keys.Budget.PauseIfSpent();
             leases.Ensure(entry.Lease);
             keys.Load(entry);
         }
@@ -199,10 +216,10 @@ internal sealed class ReplicaEditor
         return State;
     }
 
-    private ReplicaState Apply(ApplyChanges command, long untilRevision)
+    private async Resumable<ReplicaState> Apply(ApplyChanges command, long untilRevision)
     {
         var breaksFence = State.Stage == ReplicaStage.Fenced && command.Changes.Any(change => change.ModRevision > store.Revision);
-        if (Changes.Apply(command, untilRevision) is { } fault)
+        if (await Changes.Apply(command, untilRevision) is { } fault)
         {
             return Stop(fault);
         }

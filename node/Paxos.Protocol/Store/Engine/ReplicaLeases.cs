@@ -1,10 +1,12 @@
+using Paxos.Protocol.Store.Work;
+
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
 /// The leases of a replica, which do not expire. A watch has no events for leases, so one is created provisionally when a key names it,
 /// and gets its time to live when the feeder has read that from the source.
 /// </summary>
-internal sealed class ReplicaLeases(LeaseTable leases)
+internal sealed class ReplicaLeases(LeaseTable leases, WorkBudget budget)
 {
     // It takes effect only after a forced promotion. It is longer than the usual lock, and short enough to wait for.
     private const long ProvisionalSeconds = 300;
@@ -43,12 +45,16 @@ internal sealed class ReplicaLeases(LeaseTable leases)
     }
 
     /// <summary>Gives every lease its whole time to live, because the replica has not seen the renewals.</summary>
-    public void Restart(long clusterTime)
+    /// <returns>The number of leases.</returns>
+    public async Resumable<int> Restart(long clusterTime)
     {
         foreach (var lease in leases.Leases.Values)
         {
+            await budget.PauseIfSpent(WorkBudget.VisitsPerWrite);
             leases.Set(lease with { EndsAt = clusterTime + (lease.TimeToLiveSeconds * 1_000) });
         }
+
+        return leases.Leases.Count;
     }
 
     // A lease with keys stays until their deletions have arrived.

@@ -1,3 +1,5 @@
+using Paxos.Protocol.Store.Work;
+
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
@@ -7,7 +9,7 @@ namespace Paxos.Protocol.Store.Engine;
 /// <param name="changes">Holds the staged parts, so that snapshots keep the format of 0.6.0.</param>
 internal sealed class ReplicaResync(KeyValueStore store, ReplicaChanges changes, ReplicaLeases leases)
 {
-    /// <summary>The largest difference. It is held in memory, and the event loop waits while it is applied.</summary>
+    /// <summary>The largest difference. It is held in memory, and later commands wait while it is applied.</summary>
     public const long StagedBytesMax = 1L << 30;
 
     /// <summary>Whether a resynchronization has begun. No command of 0.6.0 leads to this state.</summary>
@@ -31,26 +33,19 @@ internal sealed class ReplicaResync(KeyValueStore store, ReplicaChanges changes,
         return State;
     }
 
-    public ReplicaState? Apply(ApplyDifference command)
+    public async Resumable<ReplicaState?> Apply(ApplyDifference command)
     {
         // Keys are deleted at the next revision, which must be below the new one to be compacted away.
-        var difference = changes.Staged.SelectMany(ReplicaChanges.Decode);
         if (!IsStaging || command.Parts != changes.Staged.Count || command.Revision < store.Revision + 2
-            || difference.Any(change => change.ModRevision > command.Revision))
+            || await VisitStaged(visit: null) > command.Revision)
         {
             return null;
         }
 
-        Delete(difference.Where(change => change.IsTombstone));
+        store.KeySpace.BeginOperation(keysVisited: int.MaxValue);
+        await VisitStaged(Delete);
         store.KeySpace.Advance(command.Revision);
-        Put(difference.Where(change => !change.IsTombstone));
-
-        // The replaced versions must not count against the quota.
-        while (store.IsSweeping)
-        {
-            store.Sweep();
-        }
-
+        await VisitStaged(Put);
         return Restart() with { Fault = null, BaseRevision = command.Revision, CopyRestarts = ReplicaState.ResynchronizedMark };
     }
 
@@ -61,27 +56,35 @@ internal sealed class ReplicaResync(KeyValueStore store, ReplicaChanges changes,
         Report = State.Report with { ComparingKeys = 0, Problem = State.Report.Problem is { NeedsLogin: true } closure ? closure : null },
     };
 
-    private void Delete(IEnumerable<KeyValue> deletions)
+    // Returns the highest revision.
+    private async Resumable<long> VisitStaged(Action<KeyValue>? visit)
     {
-        foreach (var deletion in deletions)
+        var highest = 0L;
+        foreach (var change in changes.Staged.SelectMany(ReplicaChanges.Decode))
         {
-            if (store.KeySpace.Keys.Find(deletion.Key.Span) is { IsLive: true } history)
-            {
-                store.KeySpace.Delete(history);
-            }
+            await store.Budget.PauseIfSpent(ReplicaChanges.VisitsPerChange);
+            visit?.Invoke(change);
+            highest = Math.Max(highest, change.ModRevision);
+        }
+
+        return highest;
+    }
+
+    private void Delete(KeyValue change)
+    {
+        if (change.IsTombstone && store.KeySpace.Keys.Find(change.Key.Span) is { IsLive: true } history)
+        {
+            store.KeySpace.Delete(history);
         }
     }
 
-    private void Put(IEnumerable<KeyValue> entries)
+    private void Put(KeyValue change)
     {
-        foreach (var entry in entries)
+        if (!change.IsTombstone && store.KeySpace.Keys.Find(change.Key.Span) is var history
+            && change.ModRevision > (history?.Newest.ModRevision ?? 0))
         {
-            var history = store.KeySpace.Keys.Find(entry.Key.Span);
-            if (entry.ModRevision > (history?.Newest.ModRevision ?? 0))
-            {
-                leases.Ensure(entry.Lease);
-                store.KeySpace.Load(entry, history);
-            }
+            leases.Ensure(change.Lease);
+            store.KeySpace.Load(change, history);
         }
     }
 }

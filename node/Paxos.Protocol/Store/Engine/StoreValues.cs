@@ -84,7 +84,7 @@ public sealed class StoreValues
     internal StoredValue? Find(ValueName name) => FindId(name) is { } id ? arena.Pages.Read(id).Value : default(StoredValue?);
 
     /// <summary>Whether the value belongs to its key's newest version.</summary>
-    internal bool IsNewest(ValueName name) => keys.Keys.Find(name.Key.Span)?.Newest.ModRevision == name.Revision;
+    internal bool IsNewest(ValueName name) => keys.WrittenKeys.Find(name.Key.Span)?.Newest.ModRevision == name.Revision;
 
     /// <summary>The value's location on disk; null if it is missing or not written yet.</summary>
     internal ValuePlace? FindWritten(ValueName name) =>
@@ -159,7 +159,7 @@ public sealed class StoreValues
     internal void EvictReplaced(long keptBytes) => arena.EvictReplaced(keptBytes, Log!.WrittenTo);
 
     private VersionId? FindId(ValueName name) =>
-        keys.Keys.Find(name.Key.Span)?.FindAt(name.Revision) is { Bits: not 0 } id
+        keys.WrittenKeys.Find(name.Key.Span)?.FindAt(name.Revision) is { Bits: not 0 } id
         && arena.Pages.Read(id) is { Value.IsLarge: true } version && version.ModRevision == name.Revision
             ? id
             : null;

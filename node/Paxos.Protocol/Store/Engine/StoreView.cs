@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Paxos.Protocol.Store.Tree;
 using Paxos.Protocol.Store.Versions;
+using Paxos.Protocol.Store.Work;
 
 namespace Paxos.Protocol.Store.Engine;
 
@@ -39,6 +40,8 @@ public sealed class StoreView
     internal KeyTree Keys => keys;
 
     internal ChangeLog Changes { get; }
+
+    internal ChangeHistory History => new(keys, Changes, CompactRevision, Revision);
 
     /// <summary>The store's allocation counters when the view was taken, used to estimate the memory that the view retains.</summary>
     internal FreezeMark Mark { get; init; }
@@ -83,7 +86,8 @@ public sealed class StoreView
             return failure;
         }
 
-        return new RangeReader(keys, Changes, Revision).Read(range, StoreLimits.ResponseBytesMax, out _);
+        var reader = new RangeReader(keys, Changes, Revision, NewBudget());
+        return reader.Read(range, new RangePage(range, StoreLimits.ResponseBytesMax)).GetResult();
     }
 
     /// <summary>
@@ -106,7 +110,13 @@ public sealed class StoreView
     /// </summary>
     /// <param name="revision">The revision; 0 or less for the current one.</param>
     /// <returns>A <see cref="HashResult"/> or a <see cref="FailedResult"/>.</returns>
-    public OperationResult Hash(long revision)
+    public OperationResult Hash(long revision) => Hash(revision, NewBudget()).GetResult();
+
+    /// <summary>A budget for one read of this view, at first without a limit.</summary>
+    internal WorkBudget NewBudget() => new(keys.Pages.Meter);
+
+    /// <inheritdoc cref="Hash(long)"/>
+    internal async Resumable<OperationResult> Hash(long revision, WorkBudget budget)
     {
         if (CheckRevision(revision) is { } failure)
         {
@@ -122,7 +132,10 @@ public sealed class StoreView
                 index++)
             {
                 hash.Add(history.Key.Span, history[index]);
+                await budget.PauseIfSpent();
             }
+
+            await budget.PauseIfSpent();
         }
 
         return new HashResult(Revision, until, CompactRevision, hash.Value);

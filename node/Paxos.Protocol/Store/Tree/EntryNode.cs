@@ -22,7 +22,7 @@ internal abstract class EntryNode<TItem>(object owner) : TreeNode(owner)
         Shift(index, index + 1);
         Items[index] = item;
 
-        // Sum adds the entry to this node's LiveKeys and LiveBytes; with -1 it subtracts the entry.
+        // Sum adds the entry to this node's totals; with -1 it subtracts the entry.
         Sum(index, 1, pages);
         UpdateHead(index, pages);
     }
@@ -49,7 +49,9 @@ internal abstract class EntryNode<TItem>(object owner) : TreeNode(owner)
         other.Items[sourceIndex..(sourceIndex + count)].CopyTo(Items[index..]);
         var sourceKeysBefore = other.LiveKeys;
         var sourceBytesBefore = other.LiveBytes;
+        var sourceAllKeysBefore = other.AllKeys;
         other.Remove(sourceIndex, count, pages);
+        AllKeys += sourceAllKeysBefore - other.AllKeys;
         LiveKeys += sourceKeysBefore - other.LiveKeys;
         LiveBytes += sourceBytesBefore - other.LiveBytes;
         UpdateHeads(pages);
@@ -87,6 +89,8 @@ internal sealed class InnerNode(object owner) : EntryNode<(byte[] Key, TreeNode 
 
     public override int LiveKeysAt(int index) => Items[index].Node.LiveKeys;
 
+    public override int AllKeysAt(int index) => Items[index].Node.AllKeys;
+
     public override long LiveBytesAt(int index, VersionPages pages) => Items[index].Node.LiveBytes;
 }
 
@@ -106,6 +110,8 @@ internal sealed class LeafNode(object owner) : EntryNode<VersionIds>(owner)
     public override TreeNode NewSibling() => new LeafNode(Owner);
 
     public override int LiveKeysAt(int index) => Items[index].Newest.IsTombstone ? 0 : 1;
+
+    public override int AllKeysAt(int index) => 1;
 
     public override long LiveBytesAt(int index, VersionPages pages) =>
         Items[index].Newest is { IsTombstone: false } id ? pages.Read(id, out var key).Value.Length + key.Length : 0;

@@ -60,9 +60,11 @@ internal sealed class KeyTree(TreeNode root, VersionPages pages)
         return Sum(range, Root.LiveKeys, static (node, index, _) => node.LiveKeysAt(index));
     }
 
-    /// <summary>The bytes of the current keys with a prefix and of their values, in logarithmic time.</summary>
-    public long SumLiveBytes(ReadOnlyMemory<byte> prefix) =>
-        Sum(KeyRange.OfPrefix(prefix), Root.LiveBytes, static (node, index, pages) => node.LiveBytesAt(index, pages));
+    /// <summary>The bytes of the current keys between two bounds and of their values, in logarithmic time.</summary>
+    public long SumLiveBytes(KeyRange range) => Sum(range, Root.LiveBytes, static (node, index, pages) => node.LiveBytesAt(index, pages));
+
+    /// <summary>How many keys <see cref="Within"/> visits at most, in logarithmic time.</summary>
+    public long CountAll(KeyRange range) => range.IsSingle ? 1 : Sum(range, Root.AllKeys, static (node, index, _) => node.AllKeysAt(index));
 
     // The path holds the inner nodes above the current leaf, each with the index of its next child.
     private IEnumerable<KeyHistory> Walk(ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> rangeEnd)
@@ -81,6 +83,7 @@ internal sealed class KeyTree(TreeNode root, VersionPages pages)
                     yield break;
                 }
 
+                pages.Meter.Visits++;
                 yield return new KeyHistory(pages, leaf.Items[index]);
             }
 

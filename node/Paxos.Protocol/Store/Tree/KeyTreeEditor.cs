@@ -32,11 +32,14 @@ internal sealed class KeyTreeEditor
     public long CopiedNodes { get; private set; }
 
     /// <summary>The current tree, as an immutable copy.</summary>
-    public KeyTree Freeze()
+    public KeyTree Freeze() => new(FreezeIndex().Root, arena.Freeze());
+
+    /// <summary>The current tree, for the writer's thread. It is unaffected by changes, and valid until a version is released.</summary>
+    public KeyTree FreezeIndex()
     {
         // Existing nodes no longer have the owner of the next edit, which therefore copies them.
         owner = new object();
-        return new KeyTree(root, arena.Freeze());
+        return Current;
     }
 
     /// <summary>Adds a key's version history, or replaces the one with the same key.</summary>

@@ -31,6 +31,9 @@ internal abstract class TreeNode(object owner)
     /// <summary>The bytes of those keys and their newest values.</summary>
     public long LiveBytes;
 
+    /// <summary>The number of keys below this node, including deleted ones: what a walk visits.</summary>
+    public int AllKeys;
+
     private const int PrefixBytesMax = 256;
 
     private byte[] prefix = [];
@@ -45,13 +48,17 @@ internal abstract class TreeNode(object owner)
     /// <summary>An entry's part of <see cref="LiveKeys"/>.</summary>
     public abstract int LiveKeysAt(int index);
 
+    /// <summary>An entry's part of <see cref="AllKeys"/>.</summary>
+    public abstract int AllKeysAt(int index);
+
     /// <summary>An entry's part of <see cref="LiveBytes"/>.</summary>
     public abstract long LiveBytesAt(int index, VersionPages pages);
 
-    /// <summary>Adds an entry to <see cref="LiveKeys"/> and <see cref="LiveBytes"/>; a sign of -1 subtracts it.</summary>
+    /// <summary>Adds an entry to this node's totals; a sign of -1 subtracts it.</summary>
     public void Sum(int index, int sign, VersionPages pages)
     {
         LiveKeys += sign * LiveKeysAt(index);
+        AllKeys += sign * AllKeysAt(index);
         LiveBytes += sign * LiveBytesAt(index, pages);
     }
 

@@ -1,3 +1,5 @@
+using Paxos.Protocol.Store.Work;
+
 namespace Paxos.Protocol.Store.Values;
 
 /// <summary>
@@ -9,6 +11,9 @@ internal sealed class ValueReader
     // The last two values of at least this size are cached: one may span several chunks of a response, and a watch event has two values.
     private const int CachedBytesMin = 32 << 10;
 
+    // A read from a fast disk takes about as long as this many visits in memory.
+    private const int VisitsPerRead = 256;
+
     private CachedValue? last;
     private CachedValue? beforeLast;
     private byte[] zeroes = [];
@@ -17,6 +22,9 @@ internal sealed class ValueReader
     public static ValueReader None { get; } = new();
 
     public IValueFiles? Files { get; set; }
+
+    /// <summary>Counts the work of everybody who reads through this reader.</summary>
+    public WorkMeter Meter { get; } = new();
 
     /// <summary>Set during a dry run: values are added to this list instead of being read, and zeroes are returned.</summary>
     public List<ColdValue>? Wanted { get; set; }
@@ -41,6 +49,7 @@ internal sealed class ValueReader
         }
 
         Reads++;
+        Meter.Visits += VisitsPerRead;
         var bytes = (Files is null || value.IsMissing ? null : value.Place.ReadFrom(Files)) ?? throw new ValueUnreadableException(value);
         if (bytes.Length >= CachedBytesMin)
         {

@@ -18,6 +18,9 @@ internal sealed class VersionArena
     private const int DefragmentedBytesMax = 1 << 20;
     private const int VisitedPagesMax = 8_192;
 
+    // Old versions are scattered, so each one misses the processor's cache several times.
+    private const int VisitsPerRelease = 4;
+
     // Page 0 is never used, so that no id is 0.
     private readonly List<VersionPage?> pages = [null, new()];
     private readonly Stack<int> freePageNumbers = new();
@@ -107,6 +110,7 @@ internal sealed class VersionArena
     {
         var page = pages[id.Page]!;
         var version = page.Release(id.Index);
+        Pages.Meter.Visits += VisitsPerRelease;
         if (version.Value.IsLarge)
         {
             Values.Release(page.Slots!, ref Pages.SlotOf(id));

@@ -1,19 +1,30 @@
 using Paxos.Protocol.Store.Values;
+using Paxos.Protocol.Store.Work;
 
 namespace Paxos.Protocol.Store.Versions;
 
 /// <summary>Looks up key versions by id in the memory pages that hold them.</summary>
 internal sealed class VersionPages(List<VersionPage?> pages, ValueReader values)
 {
+    public WorkMeter Meter { get; } = values.Meter;
+
     public int Count => pages.Count;
 
     public VersionPage? this[int number] => pages[number];
 
-    public ReadOnlyMemory<byte> ReadKey(VersionId id) => pages[id.Page]!.ReadKey(id.Index);
+    public ReadOnlyMemory<byte> ReadKey(VersionId id)
+    {
+        Meter.Visits++;
+        return pages[id.Page]!.ReadKey(id.Index);
+    }
 
     public KeyVersion Read(VersionId id) => Read(id, out _);
 
-    public KeyVersion Read(VersionId id, out ReadOnlyMemory<byte> key) => pages[id.Page]!.Read(id.Index, values, out key);
+    public KeyVersion Read(VersionId id, out ReadOnlyMemory<byte> key)
+    {
+        Meter.Visits++;
+        return pages[id.Page]!.Read(id.Index, values, out key);
+    }
 
     /// <summary>The entry with the file address and cached bytes of a version's large value.</summary>
     public ref ValueSlot SlotOf(VersionId id)

@@ -77,6 +77,15 @@ internal sealed class HeldViews(ViewLimits limits)
         }
     }
 
+    /// <summary>Adds a view that was frozen a while ago, unless it no longer fits. Its client node then opens it again.</summary>
+    public void AddLate(HeldView? held, KeyValueStore source)
+    {
+        if (held is not null && ReferenceEquals(source, store) && held.Reader!.SortBytes <= Math.Max(0, FreeSortBytes))
+        {
+            Add(held with { UsedAt = now });
+        }
+    }
+
     public HeldView? Find(NodeId client, ulong id) => byId.TryGetValue(id, out var held) && held.Client == client ? held : null;
 
     /// <summary>A view in which the revisions of all scans are readable.</summary>

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Paxos.Protocol.Store.Engine;
+using Paxos.Protocol.Store.Work;
 
 namespace Paxos.Protocol.Store.Views;
 
@@ -88,7 +89,7 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
 
         hashInFlight = query;
         var view = store.Snapshot();
-        return (null, ViewWork.Of(query, () => view.Hash(hash.Revision)));
+        return (null, ViewWork.InSteps(query, view, budget => view.Hash(hash.Revision, budget)));
     }
 
     /// <summary>Records that work has ended.</summary>
@@ -100,8 +101,32 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
             views.CloseAllOf(unreadableView.View);
         }
 
+        done.Finish?.Invoke();
         queriesInFlight.Remove(done.Query);
         hashInFlight = hashInFlight == done.Query ? null : hashInFlight;
+    }
+
+    /// <summary>Serves an authorized range, transaction or read of changes that is too long for the event loop.</summary>
+    /// <returns>Null if the query is dropped as a duplicate or because of overload.</returns>
+    internal ViewWork? ServeLong(KeyValueStore store, ViewQuery query, Operation read)
+    {
+        if (queriesInFlight.Count >= ViewLimits.WorkMax || !queriesInFlight.Add(query))
+        {
+            return null;
+        }
+
+        var view = store.Snapshot();
+        return read is ChangesOperation changes
+            ? ReadChanges(store, query, view, changes)
+            : ViewWork.InSteps(query, view, budget => store.ReadFrom(view, read, budget));
+    }
+
+    private static ViewWork ReadChanges(KeyValueStore store, ViewQuery query, StoreView view, ChangesOperation changes)
+    {
+        var revision = store.Revision;
+        var version = store.AccessVersion;
+        return ViewWork.InSteps(query, view, async budget =>
+            (ChangesResult)await new ChangeReader(view, changes).Read(budget) with { Revision = revision, AccessVersion = version });
     }
 
     private static OperationResult? TryServeInline(KeyValueStore store, Caller? caller, BoundedReadOperation bounded) =>
@@ -145,15 +170,16 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
             return (StoreFailures.Compacted(changes.From, store.CompactRevision), null);
         }
 
-        var revision = store.Revision;
-        var version = store.AccessVersion;
-        return (null, ViewWork.Of(
-            query, () => (ChangesResult)new ChangeReader(view, changes).Read() with { Revision = revision, AccessVersion = version }));
+        return (null, ReadChanges(store, query, view, changes));
     }
 
     private (OperationResult?, ViewWork?) OpenRead(KeyValueStore store, ViewQuery query, BoundedReadOperation read, Instant now)
     {
-        var result = store.TryRead(WithoutKeys(read.Read), bytesMax: 0)!;
+        if (store.TryRead(WithoutKeys(read.Read), bytesMax: 0) is not { } result)
+        {
+            return (null, CompareAndOpen(store, query, read));
+        }
+
         if (result is FailedResult)
         {
             return (result, null);
@@ -166,6 +192,27 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
         return scans.Count == 0
             ? (result, null)
             : Open(query, store.Snapshot(), new OpenViewOperation(scans, read.SliceBytes), outline, now);
+    }
+
+    // For a transaction whose comparisons alone are too long for the event loop.
+    private ViewWork CompareAndOpen(KeyValueStore store, ViewQuery query, BoundedReadOperation read)
+    {
+        var view = store.Snapshot();
+        var id = random.NextBits() | 1;
+        HeldView? opened = null;
+        return ViewWork.InSteps(query, view, Compare) with { Finish = () => views.AddLate(opened, store) };
+
+        async Resumable<OperationResult> Compare(WorkBudget budget)
+        {
+            var result = await store.ReadFrom(view, WithoutKeys(read.Read), budget);
+            if (result is FailedResult || new CutAnswer(read.Read, MarkTruncated(result), view.Revision).Scans is not [_, ..] scans)
+            {
+                return result;
+            }
+
+            opened = new HeldView(id, query.Client, view, new ViewReader([.. scans.Select(scan => (view, scan))], read.SliceBytes));
+            return new ViewResult(id, view.Revision, []) { Outline = MarkTruncated(result) };
+        }
     }
 
     private (OperationResult?, ViewWork?) OpenScans(

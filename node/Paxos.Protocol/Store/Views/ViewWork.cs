@@ -1,16 +1,18 @@
 using Paxos.Protocol.Store.Codecs;
+using Paxos.Protocol.Store.Engine;
 using Paxos.Protocol.Store.Values;
+using Paxos.Protocol.Store.Work;
 
 namespace Paxos.Protocol.Store.Views;
 
 /// <summary>
 /// A job on a view (an immutable copy of the store), such as encoding one slice of a large response, that a learner hands to its host
-/// process. It takes a few milliseconds, except for a hash. The host runs one job at a time outside the event loop, and passes the result
+/// process. It runs in steps of a few milliseconds. The host runs one step at a time outside the event loop, and passes the result
 /// back to the learner.
 /// </summary>
 public sealed record ViewWork : Message
 {
-    // Takes the optional buffer allocator of Run, and returns the encoded result.
+    // Takes the optional buffer allocator of Run, and returns the encoded result, which is empty while steps remain.
     private readonly Func<Func<int, Memory<byte>>?, ReadOnlyMemory<byte>> run;
 
     private ViewWork(ViewQuery query, Func<Func<int, Memory<byte>>?, ReadOnlyMemory<byte>> run)
@@ -25,18 +27,54 @@ public sealed record ViewWork : Message
     /// <summary>The id of its view; 0 if the view exists only for this job.</summary>
     internal ulong View { get; init; }
 
+    /// <summary>What remains to do on the store's thread after the job has succeeded.</summary>
+    internal Action? Finish { get; init; }
+
     /// <summary>Does the work.</summary>
     /// <param name="allocate">Allocates a slice's buffer of the given length; null to use a new array.</param>
     public ViewWorkDone Run(Func<int, Memory<byte>>? allocate = null)
     {
+        while (true)
+        {
+            if (RunStep(allocate) is { } done)
+            {
+                return done;
+            }
+        }
+    }
+
+    /// <summary>Does a part of the work; null if there is more.</summary>
+    internal ViewWorkDone? RunStep(Func<int, Memory<byte>>? allocate)
+    {
         try
         {
-            return new(Query, run(allocate));
+            return run(allocate) is { IsEmpty: false } result ? new(Query, result) { Finish = Finish } : null;
         }
         catch (ValueUnreadableException failure)
         {
             return new(Query, default) { Unreadable = failure.Value.Name, View = View };
         }
+    }
+
+    /// <summary>A job of any length, which takes turns with the others.</summary>
+    internal static ViewWork InSteps(ViewQuery query, StoreView view, Func<WorkBudget, Resumable<OperationResult>> read)
+    {
+        var budget = view.NewBudget();
+        Resumable<OperationResult> result = default;
+        return new(query, _ =>
+        {
+            budget.BeginStep(ViewLimits.MeasuringSteps);
+            if (budget.IsPaused)
+            {
+                budget.Resume();
+            }
+            else
+            {
+                result = read(budget);
+            }
+
+            return result.IsCompleted ? OperationResultCodec.Encode(result.GetResult()) : default;
+        });
     }
 
     /// <summary>A job that continues computing the response size, for at most <paramref name="steps"/> keys.</summary>
@@ -55,6 +93,9 @@ public sealed record ViewWorkDone(ViewQuery Query, ReadOnlyMemory<byte> Result) 
 {
     /// <summary>The key and revision of the unreadable value that made the job fail; null on success.</summary>
     public ValueName? Unreadable { get; init; }
+
+    /// <inheritdoc cref="ViewWork.Finish"/>
+    internal Action? Finish { get; init; }
 
     /// <summary>The view to close because of the unreadable value.</summary>
     internal ulong View { get; init; }

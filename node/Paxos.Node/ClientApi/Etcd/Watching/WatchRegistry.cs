@@ -13,7 +13,10 @@ using Paxos.Protocol.Watching;
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 
 /// <summary>The creator of a watch (<see cref="CreateWatch.Caller"/>), and the memory charged to its connection for the watch.</summary>
-internal sealed record WatchOwner(Credentials Credentials, CallerAccount? Account = null, long Bytes = 0);
+internal sealed record WatchOwner(Credentials Credentials, CallerAccount? Account = null, long Bytes = 0) : IWatchCaller
+{
+    public string? User => Credentials.AuthenticatedUser;
+}
 
 /// <summary>
 /// Runs the node's <see cref="WatchHub"/>, the single-threaded state machine that serves all etcd watches. The hub has no lock, clock or
@@ -139,6 +142,7 @@ internal sealed class WatchRegistry : IWatchHost, IDisposable
     private async Task RunQueryAsync(WatchQuery query)
     {
         var credentials = (query.Caller as WatchOwner)?.Credentials ?? Credentials.Node;
+        credentials = query.IsProbe ? credentials.ForProbe() : credentials;
         var timeout = TimeSpan.FromMilliseconds(query.TimeoutMilliseconds);
         var queryTask = store.TryRunAsync(credentials, query.Operation, query.Kind, timeout, CancellationToken.None);
 

@@ -3,13 +3,14 @@ using Paxos.Protocol.Store;
 namespace Paxos.Protocol.Watching;
 
 /// <summary>
-/// Indexes the synced (caught-up) watches by key range, to find those that a change affects. Watches of a single key are found by a
-/// look-up, and equal ranges are compared only once, however many watches have them.
+/// Indexes watches that share a read by key range. A change costs logarithmic time and the watches that it affects, however many others
+/// there are.
 /// </summary>
-internal sealed class SyncedWatches
+internal sealed class WatchSet
 {
     private readonly SortedDictionary<KeyRange, LinkedList<Watch>> singleKeys = new(KeyRanges.Order);
     private readonly SortedDictionary<KeyRange, LinkedList<Watch>> ranges = new(KeyRanges.Order);
+    private readonly IntervalTree<LinkedList<Watch>> intervals = new();
     private int removalsSinceRecompute;
 
     public int Count { get; private set; }
@@ -29,11 +30,14 @@ internal sealed class SyncedWatches
         {
             watches = [];
             MapFor(keys).Add(keys, watches);
+            if (!keys.IsSingle)
+            {
+                intervals.Add(keys, watches);
+            }
         }
 
         ExtendToCover(watch.Request, isFirst: Count == 0);
         watch.MoveTo(watches);
-        watch.IsSynced = true;
         Count++;
     }
 
@@ -41,10 +45,10 @@ internal sealed class SyncedWatches
     {
         var keys = watch.Request.Keys;
         watch.MoveTo(null);
-        watch.IsSynced = false;
         if (MapFor(keys)[keys].Count == 0)
         {
             MapFor(keys).Remove(keys);
+            intervals.Remove(keys);
         }
 
         Count--;
@@ -52,36 +56,36 @@ internal sealed class SyncedWatches
     }
 
     /// <summary>Maps the watches of each affected range to the changes within that range, in order.</summary>
-    public OrderedDictionary<LinkedList<Watch>, List<Change>> Distribute(List<Change> changes)
+    public OrderedDictionary<LinkedList<Watch>, List<Change>> Distribute(IEnumerable<Change> changes)
     {
         var affected = new OrderedDictionary<LinkedList<Watch>, List<Change>>();
+        var found = new List<LinkedList<Watch>>();
         foreach (var change in changes)
         {
-            if (singleKeys.TryGetValue(new KeyRange(change.Current.Key, default), out var watches) && !affected.TryAdd(watches, [change]))
+            found.Clear();
+            if (singleKeys.TryGetValue(new KeyRange(change.Current.Key, default), out var ofKey))
             {
-                affected[watches].Add(change);
+                found.Add(ofKey);
             }
-        }
 
-        foreach (var (range, watches) in ranges)
-        {
-            List<Change>? changesInRange = null;
-            foreach (var change in changes)
+            intervals.FindContaining(change.Current.Key.Span, found);
+            foreach (var watches in found)
             {
-                if (range.Contains(change.Current.Key.Span))
+                if (!affected.TryGetValue(watches, out var theirs))
                 {
-                    (changesInRange ??= []).Add(change);
+                    affected.Add(watches, theirs = []);
                 }
-            }
 
-            if (changesInRange is not null)
-            {
-                affected.Add(watches, changesInRange);
+                theirs.Add(change);
             }
         }
 
         return affected;
     }
+
+    /// <summary>The watches that may be affected by changes somewhere in a range; none for null.</summary>
+    public List<Watch> FindOverlapping(KeyRange? range) =>
+        range is { } keys ? [.. All.Where(watch => watch.Request.Keys.Overlaps(keys))] : [];
 
     private SortedDictionary<KeyRange, LinkedList<Watch>> MapFor(KeyRange keys) => keys.IsSingle ? singleKeys : ranges;
 

@@ -1,0 +1,91 @@
+using Paxos.Protocol.Store.Work;
+
+namespace Paxos.Protocol.Store.Engine;
+
+/// <summary>Grants, renews and ends the leases of a store.</summary>
+internal sealed class LeaseOperations(KeyValueStore store, KeySpace keys, LeaseTable leases)
+{
+    // The cost of finding a key among those of its lease.
+    private const int VisitsPerKey = 4;
+
+    /// <summary>Ends the leases that are due, each at a revision of its own, and returns their number.</summary>
+    public async Resumable<int> ExpireDue(long untilRevision)
+    {
+        var expired = 0;
+        for (; expired < StoreLimits.LeasesEndedMax && store.FirstLeaseEnd <= store.ClusterTime && keys.Revision < untilRevision; expired++)
+        {
+            await keys.Budget.PauseIfSpent(WorkBudget.VisitsPerWrite);
+            await Revoke(leases.First);
+        }
+
+        return expired;
+    }
+
+    public OperationResult Grant(GrantLeaseOperation grant)
+    {
+        if (leases.Contains(grant.Lease))
+        {
+            return new FailedResult(StoreError.LeaseExists, $"There is a lease {grant.Lease} already.");
+        }
+
+        return Renew(new Lease(grant.Lease, Math.Max(grant.TimeToLiveSeconds, StoreLimits.LeaseSecondsMin), 0));
+    }
+
+    // A lease past its expiry time no longer exists for clients, even if it has not been removed yet.
+    public LeaseResult Renew(long id) => leases.Find(id) is { } lease && lease.EndsAt > store.ClusterTime
+        ? Renew(lease)
+        : new LeaseResult(store.Revision, id, 0);
+
+    public Resumable<OperationResult> Revoke(long id) => leases.Find(id) is { } lease ? End(lease) : StoreFailures.LeaseNotFound(id);
+
+    public async Resumable<OperationResult> ReadTimeToLive(TimeToLiveOperation query)
+    {
+        if (leases.Find(query.Lease) is not { } lease)
+        {
+            return new TimeToLiveResult(store.Revision, query.Lease, -1, 0, []);
+        }
+
+        var secondsLeft = store.Replica.Rules.AcceptsWrites
+            ? Math.Max(lease.EndsAt - store.ClusterTime, 0) / 1_000
+            : lease.TimeToLiveSeconds;
+        var attachedKeys = new List<ReadOnlyMemory<byte>>();
+        var bytesLeft = query.HasKeys ? StoreLimits.WriteResponseBytesMax : 0;
+        foreach (var key in leases.KeysOf(lease.Id))
+        {
+            await keys.Budget.PauseIfSpent(1);
+            bytesLeft -= key.Length + StoreLimits.KeyOverheadBytes;
+            if (bytesLeft < 0)
+            {
+                break;
+            }
+
+            attachedKeys.Add(key);
+        }
+
+        return new TimeToLiveResult(store.Revision, lease.Id, secondsLeft, lease.TimeToLiveSeconds, attachedKeys);
+    }
+
+    // The keys are deleted in the order of their bytes, all at one revision.
+    private async Resumable<OperationResult> End(Lease lease)
+    {
+        var attached = leases.KeysOf(lease.Id);
+        keys.BeginOperation(attached.Count);
+        for (var left = attached.Count; left > 0; left--)
+        {
+            await keys.Budget.PauseIfSpent(VisitsPerKey);
+
+            // The deletion detaches the key.
+            keys.Delete(keys.Keys.Find(attached.Min)!.Value);
+        }
+
+        leases.Remove(lease);
+        keys.EndOperation();
+        return new RevokedResult(store.Revision);
+    }
+
+    private LeaseResult Renew(Lease lease)
+    {
+        leases.Set(lease with { EndsAt = store.ClusterTime + (lease.TimeToLiveSeconds * 1_000) });
+        return new LeaseResult(store.Revision, lease.Id, lease.TimeToLiveSeconds);
+    }
+}
