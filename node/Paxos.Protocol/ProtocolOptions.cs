@@ -310,4 +310,7 @@ public sealed partial record ProtocolOptions
 
     /// <summary>The settings for key-value separation.</summary>
     public Store.ValueLimits Values { get; init; } = new();
+
+    /// <summary>From so many bytes of pending writes on, a client node asks whether late ones are lost before it repeats them.</summary>
+    internal int InquiryBytesMin { get; init; } = 16 << 10;
 }

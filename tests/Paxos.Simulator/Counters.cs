@@ -379,6 +379,15 @@ internal sealed class Counters
     /// <summary>Times that a client node began to send its writes through a standby proposer.</summary>
     public long Relays { get; set; }
 
+    /// <summary>Bytes of long messages on thin links.</summary>
+    public long ThinBytes { get; set; }
+
+    /// <summary>Emptied learners that caught up over thin links.</summary>
+    public long ThinCatchUps { get; set; }
+
+    /// <summary>Messages that a link did not send because a copy was on its way.</summary>
+    public long RepetitionsDropped { get; set; }
+
     /// <summary>Adds another run's counts to these.</summary>
     public void Add(Counters other)
     {

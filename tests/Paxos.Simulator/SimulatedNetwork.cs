@@ -34,6 +34,9 @@ internal sealed class SimulatedNetwork
     /// <summary>Non-null when a test delivers every message itself; then nothing is delivered automatically.</summary>
     public Action<Parcel>? Custody { get; set; }
 
+    /// <summary>Non-null when messages take connections with a bandwidth; then no random fault strikes them.</summary>
+    public ThinLinks? ThinLinks { get; set; }
+
     /// <summary>The name of a learner that reports wrong hashes although its state is right; null for none.</summary>
     public string? Liar { get; set; }
 
@@ -122,6 +125,12 @@ internal sealed class SimulatedNetwork
         if (Custody is { } custody)
         {
             custody(parcel);
+            return;
+        }
+
+        if (ThinLinks is { } links)
+        {
+            links.Send(parcel);
             return;
         }
 

@@ -2,6 +2,7 @@ using Paxos.Node.Disk;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Gossip.Swim;
+using Paxos.Protocol.Links;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
@@ -134,6 +135,7 @@ internal sealed class SimulatedProcess
             DrawCache() with { JoinOnly = isJoinOnly, HasRestoreSource = world.Origins.ContainsKey(Name) })
         {
             ValueFiles = Values,
+            Links = world.Network.ThinLinks?.StatusOf(this) ?? UnmeasuredLinks.Instance,
             ReadDate = world.ReadDate,
         };
         Values.Open();

@@ -84,7 +84,7 @@ internal sealed class World
     public ProtocolOptions Options { get; }
 
     /// <summary>Bytes of a segment of the journals: small, so that segments change often.</summary>
-    public long SegmentBytes { get; }
+    public long SegmentBytes { get; set; }
 
     /// <summary>What happens.</summary>
     public Trace Trace { get; }

@@ -16,16 +16,16 @@ internal static class LinkFeatures
     public const string Header = "paxos-features";
 
     /// <summary>Returns the message at <paramref name="index"/>, using only the optimizations that its receiver supports.</summary>
-    public static Envelope Adapt(IReadOnlyList<Envelope> envelopes, int index, IPeerSender peers)
+    public static Message Adapt(IReadOnlyList<Envelope> envelopes, int index, IPeerSender peers)
     {
         var envelope = envelopes[index];
         return envelope.Message switch
         {
             Learn { Batches.Count: > 0 } learn when FollowsItsAccept(envelopes, index, learn) && peers.HasFeatures(envelope.To.Name) =>
-                envelope with { Message = learn with { Batches = [] } },
+                learn with { Batches = [] },
             ReadIndexRequest { Confirmation: not null } request when !peers.HasFeatures(envelope.To.Name) =>
-                envelope with { Message = request with { Confirmation = null } },
-            _ => envelope,
+                request with { Confirmation = null },
+            _ => envelope.Message,
         };
     }
 

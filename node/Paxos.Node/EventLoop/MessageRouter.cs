@@ -41,13 +41,14 @@ internal sealed class MessageRouter(string ownName, Inbox inbox, IPeerSender pee
                 continue;
             }
 
-            envelope = LinkFeatures.Adapt(envelopes, index, peers);
-            if (!ReferenceEquals(envelope.Message, lastEncoded))
+            var adapted = LinkFeatures.Adapt(envelopes, index, peers);
+            if (!ReferenceEquals(adapted, lastEncoded))
             {
-                lastEncoded = envelope.Message;
+                lastEncoded = adapted;
                 bytes = MessageCodec.Encode(lastEncoded);
             }
 
+            // The original decides the lane, so that a Learn without its batches stays behind the Accept that has them.
             peers.Send(envelope, bytes);
         }
     }
@@ -95,7 +96,7 @@ internal interface IPeerSender
     /// every step that needs a response.
     /// </summary>
     /// <param name="envelope">The message with its sender and receiver.</param>
-    /// <param name="encoded">The message's encoding; not changed afterwards.</param>
+    /// <param name="encoded">Its encoding, adapted to the receiver; not changed afterwards.</param>
     public void Send(Envelope envelope, ReadOnlyMemory<byte> encoded);
 
     /// <summary>Whether the stream to that process is open, and the process knows the <see cref="LinkFeatures"/>.</summary>

@@ -1,6 +1,7 @@
 using Paxos.Node.Backup.Restore;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Settings;
+using Paxos.Protocol.Links;
 
 namespace Paxos.Node.Hosting;
 
@@ -28,6 +29,7 @@ internal static class HostingServices
     private static HostedRoles RecoverRoles(IServiceProvider provider)
     {
         var factory = ActivatorUtilities.CreateInstance<RoleFactory>(provider, provider.GetRequiredService<RestoreLoader>().HasSource);
+        factory.Links = provider.GetRequiredService<ILinkStatus>();
         var roles = factory.Create(provider.GetRequiredService<MessageRouter>(), provider.GetRequiredService<NodeFailure>().ExitForDisk);
 
         // Replaying the journals leaves much garbage, which an idle node would never collect. No caller waits yet.

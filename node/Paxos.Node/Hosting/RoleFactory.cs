@@ -11,6 +11,7 @@ using Paxos.Node.Telemetry.Metering;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Gossip.Swim;
+using Paxos.Protocol.Links;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
@@ -62,6 +63,8 @@ internal sealed class RoleFactory
             options.Gossip,
             new Prng(RandomSeeds.Next()));
     }
+
+    public ILinkStatus Links { get; set; } = UnmeasuredLinks.Instance;
 
     /// <summary>Opens the disks, creates the roles and recovers what their disks hold.</summary>
     /// <param name="router">Takes messages that are ready to send.</param>
@@ -186,6 +189,7 @@ internal sealed class RoleFactory
             options.Memory.ApplyTo(options.Protocol) with { HasRestoreSource = hasRestoreSource })
         {
             LocalRoles = localRoles,
+            Links = Links,
             ValueFiles = valueFolder,
             ReadDate = meters.Clock.ReadDate,
             ReadLearnerRoundTrip = member => LearnerRoundTrip.Find(member, meters),

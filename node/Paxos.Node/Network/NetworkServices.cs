@@ -10,6 +10,7 @@ using Paxos.Node.Settings.Memory;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Telemetry.Metering;
 using Paxos.Protocol;
+using Paxos.Protocol.Links;
 
 namespace Paxos.Node.Network;
 
@@ -52,6 +53,9 @@ internal static class NetworkServices
         services.AddSingleton<ClusterIdFilter>();
         services.AddHook<IPeerPortObserver, FormerCluster>();
         services.AddSingleton<SenderRegistry>();
+        services.AddSingleton<LinkClock>();
+        services.AddSingleton<PeerBacklogs>();
+        services.AddSingleton<ILinkStatus, LinkStatus>();
         services.AddSingleton<PeerDialler>();
         services.AddSingleton<PeerRefusals>();
         services.AddSingleton<IStartupFilter, PeerAccess>();

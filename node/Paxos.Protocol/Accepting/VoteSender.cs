@@ -34,6 +34,12 @@ internal sealed class VoteSender(BaseNode node, VoteLog votes)
     public void OnVotesRequest(NodeId from, VotesRequest request, DiskId disk, Ballot promised)
     {
         var slots = new SlotRange(request.Slots.First, votes.FindUnloaded(request.Slots)?.Previous ?? request.Slots.Last);
+        if (slots.First <= votes.TrimmedTo)
+        {
+            // The learner will fetch a snapshot, which may well contain the later slots too.
+            slots = new SlotRange(slots.First, Slot.Min(slots.Last, votes.TrimmedTo));
+        }
+
         int responsesLeft = Math.Min(request.ResponsesMax, node.Options.FetchResponsesMax);
         foreach (var chunk in votes.Read(slots, node.Options.ChunkBytesMax).Take(responsesLeft))
         {

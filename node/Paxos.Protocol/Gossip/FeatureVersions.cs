@@ -64,6 +64,9 @@ public static class FeatureVersions
     /// <summary>The setting <c>--initial-root-password-file</c>, and learners that prefer a source to a restore.</summary>
     internal static readonly Version Modes = new(0, 7, 0);
 
+    /// <summary>The question whether the leader has a client node's commands.</summary>
+    internal static readonly Version Inquiries = new(0, 7, 0);
+
     /// <summary>A replica's resynchronization, and its comparisons key by key.</summary>
     internal static readonly Version Resync = new(0, 7, 0);
 

@@ -14,10 +14,14 @@ namespace Paxos.Protocol.Learning;
 /// slots, up to <c>window.Base</c>, need the votes of a quorum, of which the highest ballot wins. Fetched batches go into <c>window</c>,
 /// the buffer of batches that are not applied yet.
 /// </remarks>
-internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow window, BatchApplier applier, SnapshotWriter snapshots)
+internal sealed class LogCatchUp(
+    BaseNode node, AppliedState state, LearnWindow window, BatchApplier applier, SnapshotWriter snapshots, CurrentLeader leader)
 {
     // Sources are tried in this order: each other learner, one acceptor, all acceptors at once. This counts the last two.
     private const int AcceptorSources = 2;
+
+    // A source with an open connection has not lost the request. It gets the time to read megabytes before another is asked for them too.
+    private const int ConnectedResendIntervals = 5;
 
     // Lengthens ("stretches") the timeout for sources that respond slowly.
     private readonly SourceTimeouts timeouts = new(node);
@@ -25,6 +29,9 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
     private Instant missingSince;
     private Instant nextRequestAt;
     private int firstAcceptor;
+
+    // A watermark that covers the first missing slot, and when it was known. The leader had queued that slot's batch before.
+    private (Slot ChosenTo, Instant At) announced;
 
     // Collects the responses to the last request to all acceptors. Late responses still count (rule Q1 in protocol.md).
     private VoteCollector? votes;
@@ -112,10 +119,11 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
         }
 
         missingSlots = slots;
+        announced = slots.First > announced.ChosenTo ? (window.KnownChosenTo, node.Now) : announced;
 
         // Messages that are on their way usually bring the slots without a request.
         var isDue = node.Now.Since(missingSince) >= node.Options.MissingSlotDelayMilliseconds && node.Now.HasReached(nextRequestAt);
-        if (isDue && !snapshots.IsFetching && !state.IsApplying)
+        if (isDue && !snapshots.IsFetching && !state.IsApplying && !IsArriving(slots.First))
         {
             if (isRequestPending)
             {
@@ -135,6 +143,18 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
         isRequestPending = false;
         nextSource = 0;
         failedRequests = 0;
+    }
+
+    // Rule Q8: whether the slot may wait on a link, in the response to the pending request or in the leader's own message.
+    private bool IsArriving(Slot slot)
+    {
+        if (isRequestPending && !(requestedFrom is { } one ? [one] : AllAcceptors()).All(it => timeouts.HasPassed(it, nextRequestAt)))
+        {
+            return true;
+        }
+
+        var delay = slot > window.Base ? node.Context.Links.DelayFrom(leader.Name) : 0;
+        return delay > 0 && node.Now.Since(announced.At) < delay + node.Options.MissingSlotDelayMilliseconds;
     }
 
     private void AddChosen(Slot first, IReadOnlyList<Batch> batches)
@@ -245,7 +265,8 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
     private IEnumerable<NodeId> AllAcceptors() =>
         node.Configurations!.Acceptors.Select(acceptor => new NodeId(acceptor.Name, Role.Acceptor)).Distinct();
 
-    private long FindTimeout() => requestedFrom is { } source
-        ? timeouts.Stretch(source, node.Options.ResendMilliseconds)
-        : AllAcceptors().Max(acceptor => timeouts.Stretch(acceptor, node.Options.ResendMilliseconds));
+    private long FindTimeout() => requestedFrom is { } source ? FindTimeout(source) : AllAcceptors().Max(FindTimeout);
+
+    private long FindTimeout(NodeId source) => timeouts.Stretch(
+        source, node.Options.ResendMilliseconds * (node.Context.Links.WindowTo(source.Name) is null ? 1 : ConnectedResendIntervals));
 }

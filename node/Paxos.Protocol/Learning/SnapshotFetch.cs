@@ -53,7 +53,7 @@ internal sealed class SnapshotFetch(BaseNode node, SnapshotManifest manifest, Sn
     {
         foreach (var (source, sentAt) in pendingRequests.Values.ToArray())
         {
-            if (node.Now.Since(sentAt) >= timeouts.Stretch(source, node.Options.ChunkTimeoutMilliseconds))
+            if (timeouts.HasPassed(source, sentAt.Plus(timeouts.Stretch(source, node.Options.ChunkTimeoutMilliseconds))))
             {
                 DropSource(source);
             }

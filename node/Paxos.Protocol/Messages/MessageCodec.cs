@@ -205,6 +205,10 @@ public static class MessageCodec
             .List(it.Commands, static (writer, command) => writer.Command(command)),
         RouteProbe it => writer.Kind(MessageKind.RouteProbe).Text(it.Client).SignedVarint(it.SentAt),
         RouteProbeResponse it => writer.Kind(MessageKind.RouteProbeResponse).Text(it.Client).SignedVarint(it.SentAt),
+        CommandsInquiry it =>
+            writer.Kind(MessageKind.CommandsInquiry).Text(it.Client).List(it.Commands, static (writer, command) => writer.Command(command)),
+        CommandsAbsent it => writer.Kind(MessageKind.CommandsAbsent).Text(it.Client)
+            .List(it.Commands, static (writer, command) => writer.Command(command)).Slot(it.ChosenTo),
         SubscribeRequest it => writer.Kind(MessageKind.SubscribeRequest).Varint(it.Generation).Fixed64(it.IncarnationId)
             .List(it.Sessions, static (writer, session) => writer.Session(session.Session).Varint(session.AckedBelow)),
         SubscribeResponse it =>
@@ -235,6 +239,9 @@ public static class MessageCodec
             Known((RejectionReason)reader.Byte()), reader.Text(), reader.List(static (ref reader) => reader.Command())),
         MessageKind.RouteProbe => new RouteProbe(reader.Text(), reader.SignedVarint()),
         MessageKind.RouteProbeResponse => new RouteProbeResponse(reader.Text(), reader.SignedVarint()),
+        MessageKind.CommandsInquiry => new CommandsInquiry(reader.Text(), reader.List(static (ref reader) => reader.Command())),
+        MessageKind.CommandsAbsent =>
+            new CommandsAbsent(reader.Text(), reader.List(static (ref reader) => reader.Command()), reader.Slot()),
         MessageKind.SubscribeRequest => new SubscribeRequest(
             reader.Varint(),
             reader.Fixed64(),

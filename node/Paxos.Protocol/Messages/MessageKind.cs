@@ -53,6 +53,8 @@ internal enum MessageKind : byte
     ConfirmedReadIndexRequest = 60,
     RouteProbe = 61,
     RouteProbeResponse = 62,
+    CommandsInquiry = 65,
+    CommandsAbsent = 66,
 
     // Snapshots.
     SnapshotStatusRequest = 70,

@@ -16,7 +16,8 @@ public static class MessageSenders
     {
         Role.Proposer => message is Accept or Learn or Confirm or ReadIndexResponse or Heartbeat or Rejected or Trim
             or SnapshotStatusRequest or PreElectionRequest or ProgressRequest or Prepare or NominateSuccessor
-            or RoundTripRequest or RoundTripResponse or ForwardedVotes or ReportsMissing or Submit or RouteProbe or RouteProbeResponse,
+            or RoundTripRequest or RoundTripResponse or ForwardedVotes or ReportsMissing or Submit or RouteProbe or RouteProbeResponse
+            or CommandsInquiry or CommandsAbsent,
 
         // An acceptor fetches a chosen batch to repair a damaged vote.
         Role.Acceptor => message is Accepted or Confirmed or NoSpace or Nack or Trimmed or PreElectionResponse or Promise or VotesResponse
@@ -28,7 +29,7 @@ public static class MessageSenders
             or ProgressReport or FetchRequest or FetchResponse or VotesRequest or SnapshotStatusResponse or StateReport or OfferRequest
             or OfferResponse or ChunkRequest or ChunkResponse or ValuesRequest or ValuesResponse
             or Submit { Commands: [PassTime or BeginFrom or KeepValuesApart or ArchiveNote] },
-        Role.Client => message is Submit or Query or SubscribeRequest or RouteProbe,
+        Role.Client => message is Submit or Query or SubscribeRequest or RouteProbe or CommandsInquiry,
         _ => false,
     };
 }

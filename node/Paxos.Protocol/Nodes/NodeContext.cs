@@ -1,4 +1,5 @@
 using Paxos.Protocol.Gossip.Swim;
+using Paxos.Protocol.Links;
 using Paxos.Protocol.Log;
 
 namespace Paxos.Protocol.Nodes;
@@ -37,6 +38,9 @@ public sealed record NodeContext(
     /// null if that is unknown or the learner is not ready. Without it, a client node chooses its learner by name alone.
     /// </summary>
     public Func<Gossip.Member, TimeSpan?>? ReadLearnerRoundTrip { get; init; }
+
+    /// <summary>The connections to other processes.</summary>
+    internal ILinkStatus Links { get; init; } = UnmeasuredLinks.Instance;
 
     /// <summary>The other nodes with a role that gossip believes to be alive.</summary>
     public IReadOnlyList<NodeId> OthersWith(Role role) =>

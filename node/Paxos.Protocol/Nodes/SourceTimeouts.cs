@@ -17,6 +17,10 @@ internal sealed class SourceTimeouts(BaseNode node)
     public long Stretch(NodeId source, long milliseconds) => milliseconds
         + (2 * Math.Max(node.Membership.RoundTripTo(source.Name), sources.GetValueOrDefault(source)?.Latency.Milliseconds ?? 0));
 
+    /// <summary>Whether a deadline has passed, not counting the time that the response waits on its link (rule Q8).</summary>
+    public bool HasPassed(NodeId source, Instant deadline) =>
+        node.Now.HasReached(deadline) && node.Now.Since(deadline) >= node.Context.Links.DelayFrom(source.Name);
+
     public void OnRequest(NodeId to)
     {
         if (!sources.TryGetValue(to, out var source))

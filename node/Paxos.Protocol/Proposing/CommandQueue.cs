@@ -20,6 +20,8 @@ internal sealed class CommandQueue(ProtocolOptions options)
 
     public int Count => waiting.Count;
 
+    public long Bytes => waiting.Bytes;
+
     /// <summary>About how many commands are proposed and not yet chosen; only those of sessions are tracked.</summary>
     public int InFlightCount => queuedOrInFlight.Count - waiting.Count;
 
@@ -30,6 +32,9 @@ internal sealed class CommandQueue(ProtocolOptions options)
         PassTime => hasPassTime,
         _ => false,
     };
+
+    /// <summary>The commands that neither wait nor are in flight.</summary>
+    public IReadOnlyList<CommandKey> FindAbsent(IEnumerable<CommandKey> keys) => [.. keys.Where(key => !queuedOrInFlight.Contains(key))];
 
     /// <summary>Adds a command; false if the queue is full.</summary>
     public bool TryAdd(NodeId from, Command command)
@@ -59,7 +64,7 @@ internal sealed class CommandQueue(ProtocolOptions options)
 
     /// <summary>Takes the commands of one batch: everything that waits, up to the bounds of a batch.</summary>
     /// <param name="date">The wall-clock timestamp for the backup archive. If given, it becomes the first command.</param>
-    public IReadOnlyList<Command> TakeBatch(CommitDate? date = null)
+    public IReadOnlyList<Command> TakeBatch(CommitDate? date = null, long bytesMax = long.MaxValue)
     {
         var taken = new List<Command>(Math.Min(waiting.Count + 1, Batch.CommandsMax));
         if (date is not null)
@@ -69,7 +74,7 @@ internal sealed class CommandQueue(ProtocolOptions options)
 
         var size = 0L;
         while (taken.Count < Batch.CommandsMax && waiting.Next is { } next
-            && (size == 0 || size + next.Bytes <= options.BatchBytesMax))
+            && (size == 0 || size + next.Bytes <= Math.Min(bytesMax, options.BatchBytesMax)))
         {
             size += next.Bytes;
             taken.Add(waiting.Dequeue().Command);

@@ -26,9 +26,12 @@ internal sealed class CommandRelay(BaseNode node)
             case RouteProbe probe when from == new NodeId(probe.Client, Role.Client) && (clients.Count < ClientsMax || Serves(from)):
                 clients[from] = node.Now;
                 return TrySend(leader, message);
-            case Submit when Serves(from):
+            case Submit or CommandsInquiry when Serves(from):
                 return TrySend(leader, message);
             case RouteProbeResponse response when new NodeId(response.Client, Role.Client) is var client && Serves(client):
+                node.SendAtOnce(client, message);
+                return true;
+            case CommandsAbsent absent when new NodeId(absent.Client, Role.Client) is var client && Serves(client):
                 node.SendAtOnce(client, message);
                 return true;
             case Rejected:

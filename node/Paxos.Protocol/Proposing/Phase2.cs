@@ -45,6 +45,8 @@ internal sealed class Phase2(
 
     public Slot NextSlot { get; private set; } = plan.RecoveredTo.Next;
 
+    public QuorumLinks Links { get; } = new(node, configuration);
+
     /// <summary>How many slots are proposed and above the watermark.</summary>
     public int InFlightCount => inFlight.Count;
 
@@ -57,7 +59,7 @@ internal sealed class Phase2(
     /// <summary>Whether learners have been sent the current watermark.</summary>
     public bool IsChosenToReported => reportedChosenTo == ChosenTo;
 
-    /// <summary>When a message was last sent to all learners.</summary>
+    /// <summary>When learners were last sent the watermark alone. Batches are no heartbeat, because they may wait for a link.</summary>
     public Instant ReportedAt { get; private set; }
 
     public void Propose(Slot first, IReadOnlyList<Batch> batches)
@@ -79,14 +81,15 @@ internal sealed class Phase2(
 
     /// <summary>
     /// Proposes again what has no quorum yet: only to acceptors that have not voted, and less often the longer it lasts. Large batches get
-    /// more time, because a copy would queue behind them and delay the next ones.
+    /// more time, and the time on a full link does not count (rule Q8 in protocol.md).
     /// </summary>
     public void Resend()
     {
         foreach (var (slot, entry) in inFlight.From(ChosenTo.Next))
         {
             var intervals = (1L << Math.Min(entry.Resends, 3)) + entry.TransferIntervals;
-            if (node.Now.Since(entry.SentAt) < (intervals * node.Options.ResendMilliseconds) + (2 * commits.Milliseconds))
+            var timeout = (intervals * node.Options.ResendMilliseconds) + (2 * commits.Milliseconds);
+            if (node.Now.Since(entry.SentAt) < timeout)
             {
                 continue;
             }
@@ -96,9 +99,10 @@ internal sealed class Phase2(
             var accept = new Accept(ballot, slot, [entry.Batch], ChosenTo, trimming.Tracker.TrimPoint, reads.Counter);
             for (var index = 0; index < configuration.Acceptors.Count; index++)
             {
-                if (!entry.Votes.Contains(index))
+                var acceptor = configuration.Acceptors[index];
+                if (!entry.Votes.Contains(index) && node.Now.Since(entry.ProposedAt) >= timeout + node.Context.Links.DelayTo(acceptor.Name))
                 {
-                    node.SendToAcceptor(configuration.Acceptors[index], accept);
+                    node.SendToAcceptor(acceptor, accept);
                 }
             }
         }
@@ -128,7 +132,7 @@ internal sealed class Phase2(
         }
 
         ChosenTo = slot;
-        commits.Add(entry.ProposedAt, node.Now);
+        MeasureCommit(entry.ProposedAt);
         chosenHash = chosenHash.With(slot, entry.Batch);
         inFlight.Remove(slot);
         InFlightBytes -= entry.Batch.Bytes.Length;
@@ -169,10 +173,17 @@ internal sealed class Phase2(
     /// <summary>Sends learners the watermark alone.</summary>
     public void ReportChosenTo() => SendToLearners(NextSlot, []);
 
+    // A wait for a full link does not become usual. The slot stays overdue, so cluster time pauses while renewals cannot pass it (rule C4).
+    private void MeasureCommit(Instant proposedAt)
+    {
+        var latency = node.Now.Since(proposedAt);
+        commits.Add(proposedAt.Plus(latency > node.Options.ResendMilliseconds ? Math.Min(latency, Links.FindDelay()) : 0), node.Now);
+    }
+
     private void SendToLearners(Slot first, IReadOnlyList<Batch> batches)
     {
         reportedChosenTo = ChosenTo;
-        ReportedAt = node.Now;
+        ReportedAt = batches.Count == 0 ? node.Now : ReportedAt;
         var learn = new Learn(ballot, first, batches, plan.Base, ChosenTo, chosenHash);
         foreach (var learner in learners.Reachable())
         {

@@ -19,6 +19,10 @@ internal sealed class Pipeline(BaseNode node, Phase2 phase2)
     private const long BatchIntervalMilliseconds = 4;
     private const int AveragedCommits = 8;
 
+    // The batches in flight may fill so many of the links' windows, which keeps the links busy while disks sync.
+    private const int WindowsInFlight = 4;
+    private const long LinkLimitBytesMin = 64 << 10;
+
     private readonly FastestAnswer minimumLatency = new();
     private (Slot Slot, Instant ProposedAt)? sampledProposal;
     private Instant lastProposal;
@@ -48,8 +52,16 @@ internal sealed class Pipeline(BaseNode node, Phase2 phase2)
     {
         var isLargeEnough = queue.Count * Depth >= queue.InFlightCount;
         var hasWaited = Depth > 1 && node.Now.Since(lastProposal) * Depth >= MinCommitMilliseconds;
-        return queue.Count > 0 && HasFreeSlot && (isLargeEnough || hasWaited);
+        return queue.Count > 0 && HasFreeSlot && (isLargeEnough || hasWaited) && phase2.InFlightBytes < FindLinkLimit(queue);
     }
+
+    /// <summary>
+    /// The bytes in flight that the links to a quorum carry soon (rule Q9 in protocol.md). Further commands wait in the fair queue, where
+    /// the renewal of a lease overtakes them, as it cannot in the log.
+    /// </summary>
+    public long FindLinkLimit(CommandQueue queue) => phase2.InFlightBytes + queue.Bytes < LinkLimitBytesMin
+        ? LinkLimitBytesMin
+        : Math.Max(LinkLimitBytesMin, WindowsInFlight * phase2.Links.FindWindow());
 
     public void OnProposed(Slot slot)
     {

@@ -98,6 +98,9 @@ public sealed class Client : AdoptingNode
             case Rejected rejected:
                 writes.OnRejected(from, rejected);
                 break;
+            case CommandsAbsent absent:
+                writes.Inquiries.OnAbsent(absent);
+                break;
             case SubscribeResponse response:
                 OnSubscribeResponse(from, response);
                 break;
@@ -189,6 +192,7 @@ public sealed class Client : AdoptingNode
         if (learnerChoice.TryAcceptResponse(from, response))
         {
             writes.SetLeader(response.Leader);
+            writes.Inquiries.OnLearnerProgress(response.AppliedTo);
         }
     }
 

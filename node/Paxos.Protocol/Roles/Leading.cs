@@ -191,7 +191,7 @@ internal sealed class Leading : ProposerState
         while (Phase2.ChosenTo >= fencedTo && pipeline.IsBatchDue(Queue))
         {
             pipeline.OnProposed(Phase2.NextSlot);
-            Propose(clock.Milliseconds, Queue.TakeBatch(Proposer.Context.ReadDate?.Invoke()));
+            Propose(clock.Milliseconds, Queue.TakeBatch(Proposer.Context.ReadDate?.Invoke(), pipeline.FindLinkLimit(Queue)));
         }
     }
 
@@ -249,6 +249,9 @@ internal sealed class Leading : ProposerState
                 break;
             case RoundTripResponse response:
                 placement.OnResponse(from.Name, response);
+                break;
+            case CommandsInquiry inquiry when Queue.FindAbsent(inquiry.Commands) is [_, ..] absent:
+                Proposer.SendAtOnce(from, new CommandsAbsent(inquiry.Client, absent, Phase2.ChosenTo));
                 break;
             case RouteProbe probe:
                 Proposer.SendAtOnce(from, new RouteProbeResponse(probe.Client, probe.SentAt));
@@ -338,7 +341,11 @@ internal sealed class Leading : ProposerState
     {
         nextHeartbeat = Proposer.Now.Plus(Proposer.Options.HeartbeatMilliseconds);
         Proposer.SendToAcceptors(own, new Confirm(ballot, reads.NextCounter(), Phase2.ChosenTo));
-        placement.Heartbeats.OnSent(reads.Counter, Queue.Count + Queue.InFlightCount, Phase2.InFlightBytes);
+        if (!Phase2.Links.IsAnyFull)
+        {
+            placement.Heartbeats.OnSent(reads.Counter, Queue.Count + Queue.InFlightCount, Phase2.InFlightBytes);
+        }
+
         learners.NotifyUnheard();
         foreach (var other in Proposer.Context.OthersWith(Role.Proposer))
         {

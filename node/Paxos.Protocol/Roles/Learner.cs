@@ -59,7 +59,7 @@ public sealed partial class Learner : AdoptingNode
         clients = new ClientHandler(this, state, values, leader, restore, gate, () => MayServe);
         passTime = new PassTimeTimer(this, state, snapshots);
         applier = new BatchApplier(this, state, window, snapshots, restore, values, gate, clients.Subscriptions, clients.Watches);
-        catchUp = new LogCatchUp(this, state, window, applier, snapshots);
+        catchUp = new LogCatchUp(this, state, window, applier, snapshots, leader);
         var tally = new VoteTally(this, window);
         log = new LogHandler(state, window, tally, applier, catchUp, leader, clients);
         context.LocalRoles.AddLearner(slot => AppliedTo >= slot && NotReadyReason.Length == 0);

@@ -121,7 +121,11 @@ internal sealed class Preparing : ProposerState
     private void SendPrepare()
     {
         nextPrepare = Proposer.Now.Plus(Proposer.Options.ResendMilliseconds);
-        Proposer.SendToAcceptors(PendingAcceptors, new Prepare(ballot, from));
+
+        // A promise with large votes may be on its way (rule Q8 in protocol.md).
+        var waited = Proposer.Now.Since(began);
+        var silent = PendingAcceptors.Where(acceptor => waited == 0 || 2 * Proposer.Context.Links.DelayFrom(acceptor.Name) < waited);
+        Proposer.SendToAcceptors(silent, new Prepare(ballot, from));
         Proposer.RequestProgress();
     }
 

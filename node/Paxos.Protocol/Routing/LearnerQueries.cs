@@ -87,7 +87,7 @@ internal sealed class LearnerQueries(BaseNode node, ClientRoutes routes)
             return;
         }
 
-        foreach (var read in reads.Values.Where(readTimer.IsLate))
+        foreach (var read in reads.Values.Where(read => readTimer.IsLate(read, routes.Learner, routes.Learner)))
         {
             QueueForSend(read);
         }

@@ -1,6 +1,16 @@
+using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 
 namespace Paxos.Protocol.Routing;
+
+/// <summary>What <see cref="WriteInquiries"/> has found out about the latest attempt of a write.</summary>
+internal enum InquiryState
+{
+    None,
+    Asked,
+    Absent,
+    Lost,
+}
 
 /// <summary>An application's request that has no response yet.</summary>
 /// <param name="deadline">When it times out.</param>
@@ -22,6 +32,11 @@ internal sealed class PendingRequest(ClientRequest request, Instant deadline)
     /// <summary>Whether the proposer rejected the latest attempt.</summary>
     public bool IsRejected { get; set; }
 
+    public InquiryState Inquiry { get; set; }
+
+    /// <summary>The leader's watermark when it did not have the write.</summary>
+    public Slot AbsentAt { get; set; }
+
     public Instant FirstSentAt { get; private set; }
 
     public int Sends { get; private set; }
@@ -37,6 +52,7 @@ internal sealed class PendingRequest(ClientRequest request, Instant deadline)
     public void RecordSend(Instant now, long retryDelay)
     {
         IsRejected = false;
+        Inquiry = InquiryState.None;
         FirstSentAt = Sends == 0 ? now : FirstSentAt;
         SendAt = now.Plus(retryDelay);
         Sends++;

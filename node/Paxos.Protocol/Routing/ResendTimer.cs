@@ -24,7 +24,10 @@ internal sealed class ResendTimer(BaseNode node)
         latency.Add(request.FirstSentAt, node.Now);
     }
 
-    public bool IsLate(PendingRequest request) => node.Now.HasReached(request.SendAt) && !IsBehindEarlierRequests(request);
+    /// <summary>Whether a request's time is over, not counting what it and its response wait on links (rule Q8 in protocol.md).</summary>
+    public bool IsLate(PendingRequest request, string receiver, string responder) => node.Now.HasReached(request.SendAt)
+        && !IsBehindEarlierRequests(request)
+        && node.Now.Since(request.SendAt) >= node.Context.Links.DelayTo(receiver) + node.Context.Links.DelayFrom(responder);
 
     private bool IsBehindEarlierRequests(PendingRequest request) => lastResponse is { } response
         && response.Number < request.Number

@@ -11,12 +11,17 @@ namespace Paxos.Protocol.Routing;
 /// </summary>
 internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSessions sessions)
 {
+    // The leader keeps a session's order. Behind so many bytes, the first urgent write does better to wait until its own session is open.
+    private const int OvertakenBytesMin = 64 << 10;
+
     // Writes that have no session and sequence number yet. Urgent ones, such as lease renewals, have their own queue and sessions.
     private readonly Queue<PendingRequest> unassigned = new();
     private readonly Queue<PendingRequest> unassignedUrgent = new();
     private readonly Queue<(ClientSession Session, ulong Sequence, PendingRequest Write)> sendQueue = new();
     private readonly ResendTimer timer = new(node);
     private Instant nextSubmit;
+
+    public WriteInquiries Inquiries { get; } = new(node, routes, sessions);
 
     public int Count { get; private set; }
 
@@ -48,7 +53,15 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
 
     public void ResendAll() => Resend(_ => true);
 
-    public void ResendLate() => Resend(timer.IsLate);
+    public void ResendLate()
+    {
+        if (Inquiries.AreWorthwhile(Bytes))
+        {
+            Inquiries.Ask(IsLate);
+        }
+
+        Resend(IsLate);
+    }
 
     public void Expire()
     {
@@ -74,7 +87,11 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
         }
 
         AssignToSessions(unassignedUrgent, toUrgentSessions: true);
-        AssignToSessions(unassignedUrgent, toUrgentSessions: false);
+        if (unassignedUrgent.Count > 0 && (Bytes < OvertakenBytesMin || sessions.All.Any(session => session.IsUrgent)))
+        {
+            AssignToSessions(unassignedUrgent, toUrgentSessions: false);
+        }
+
         AssignToSessions(unassigned, toUrgentSessions: false);
 
         // Hold writes back while no leader is known. If they time out unsent, the caller can be told that they were definitely not stored.
@@ -137,6 +154,8 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
             }
         }
     }
+
+    private bool IsLate(PendingRequest write) => timer.IsLate(write, routes.LeaderRoute.FirstHop, routes.Learner);
 
     private Queue<PendingRequest> QueueOf(ClientRequest request) => request.IsUrgent ? unassignedUrgent : unassigned;
 
@@ -226,6 +245,7 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
     {
         var commands = new List<Command>();
         var bytes = 0;
+        var wasUrgent = false;
         while (sendQueue.TryDequeue(out var next))
         {
             var (session, sequence, write) = next;
@@ -235,8 +255,11 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
                 continue;
             }
 
+            // An urgent write does not share a message with others, so that it can overtake them on the link.
+            var bytesMax = write.Request.IsUrgent == wasUrgent ? node.Options.ChunkBytesMax : 0;
             var size = write.Request.Operation.Length;
-            if (commands.Count == Batch.CommandsMax || (commands.Count > 0 && bytes + size > node.Options.ChunkBytesMax))
+            wasUrgent = write.Request.IsUrgent;
+            if (commands.Count == Batch.CommandsMax || (commands.Count > 0 && bytes + size > bytesMax))
             {
                 routes.Submit(commands);
                 commands = [];

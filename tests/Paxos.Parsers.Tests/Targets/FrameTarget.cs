@@ -38,7 +38,7 @@ internal sealed class FrameTarget : ParserTarget
 
         foreach (var (parcel, envelope) in frame.Parcels.Zip(envelopes))
         {
-            var again = WireMapping.ToParcel(envelope, MessageCodec.Encode(envelope.Message));
+            var again = WireMapping.ToParcel(new(envelope.From.Role, envelope.To.Role, MessageCodec.Encode(envelope.Message)));
             Assert.Equal((parcel.FromRole, parcel.ToRole), (again.FromRole, again.ToRole));
             Assert.All([again.FromRole, again.ToRole], role => Assert.InRange(role, 0U, (uint)Role.Client));
             Assert.Equal((frame.Sender, frame.ClusterId, frame.Epoch), (envelope.From.Name, envelope.ClusterId, envelope.Epoch));
@@ -51,6 +51,7 @@ internal sealed class FrameTarget : ParserTarget
     private static List<Envelope> Open(Frame frame)
     {
         WireMapping.CheckHead(frame);
+        WireMapping.JoinFragments(frame, new(WireMapping.MessageBytesMax));
         var batches = new OmittedBatches();
         return [.. frame.Parcels.Select(parcel =>
             batches.Restore(WireMapping.ToEnvelope(frame, parcel, "acceptor1"), parcel.Message.Length).Envelope)];

@@ -74,7 +74,7 @@ internal static class Networks
         {
             var name = Name($"n{run}.{number}");
             var outside = Name($"v{run}.{number}");
-            var network = new NodeNetwork(name, $"{subnet}.{number}", gateway);
+            var network = new NodeNetwork(name, $"{subnet}.{number}", gateway) { BridgePort = outside };
             await Shell.RunAsync("ip", "netns", "add", name);
             undo.Add($"the network namespace {name}", () => Shell.RunAsync("ip", "netns", "del", name));
             await Shell.RunAsync("ip", "link", "add", outside, "type", "veth", "peer", "name", NodeNetwork.Interface, "netns", name);

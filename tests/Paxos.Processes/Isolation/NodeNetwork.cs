@@ -13,6 +13,9 @@ internal sealed class NodeNetwork(string name, string address, string gateway)
 
     public string Address => address;
 
+    /// <summary>The other end of its interface, through which passes all that the node receives.</summary>
+    public string BridgePort { get; init; } = "";
+
     /// <summary>This program's address as the node sees it.</summary>
     public string Gateway => gateway;
 

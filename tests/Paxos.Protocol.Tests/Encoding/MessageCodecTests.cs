@@ -45,6 +45,8 @@ public sealed class MessageCodecTests
         new RouteProbe("client1", 7),
         new RouteProbeResponse("client1", 7),
         new ReportsMissing(),
+        new CommandsInquiry("client1", [new CommandKey(Session, 4)]),
+        new CommandsAbsent("client1", [new CommandKey(Session, 4)], At(2)),
         new RoundTripRequest(),
         new RoundTripResponse(400),
         new ForwardedVotes(new Ballot(1, 2, 3), new DiskId(4, 5), new Slot(6), [new ChainHash(7), new ChainHash(8)]),

@@ -104,7 +104,8 @@ public sealed class AcceptorJournalTests
 
         var response = Assert.Single(acceptor.Sent<VotesResponse>());
         Assert.Equal((At(2), 0, 0), (response.TrimmedTo, response.Faulty.Count, acceptor.FaultyCount));
-        Assert.Equal([Old(3)], response.Votes);
+        acceptor.Receive(LearnerNode, new VotesRequest(2, Range(3, 3), 1));
+        Assert.Equal([Old(3)], Assert.Single(acceptor.Sent<VotesResponse>()).Votes);
     }
 
     [Fact]

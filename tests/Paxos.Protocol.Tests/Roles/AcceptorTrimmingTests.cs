@@ -67,7 +67,7 @@ public sealed class AcceptorTrimmingTests
     }
 
     [Fact]
-    public void Votes_read_below_what_is_trimmed_come_with_what_is_trimmed()
+    public void A_learner_that_asks_for_trimmed_votes_is_told_so_and_sent_no_later_ones()
     {
         var acceptor = Voted(3, new TrimRecord(At(2)));
 
@@ -75,7 +75,7 @@ public sealed class AcceptorTrimmingTests
 
         var read = Assert.Single(acceptor.Sent<VotesResponse>());
         Assert.Equal(At(2), read.TrimmedTo);
-        Assert.Equal([At(3)], read.Votes.Select(vote => vote.Slot));
+        Assert.Equal((Range(1, 2), 0, true), (read.Covers, read.Votes.Count, read.IsLast));
     }
 
     // Bad input: a trim beyond its own watermark would forget slots that may not be chosen.

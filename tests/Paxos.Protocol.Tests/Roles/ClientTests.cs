@@ -33,6 +33,22 @@ public sealed class ClientTests
     }
 
     [Fact]
+    [Trait("Rule", "Q8")]
+    public void Large_write_is_sent_again_only_when_neither_the_leader_nor_the_applied_log_has_it()
+    {
+        var client = Ready();
+        client.ReceiveFromHost(Write(1, new string('a', 20_000)));
+        client.TakeEffects();
+
+        var inquiry = PassUntil<CommandsInquiry>(client);
+        Assert.Equal(0, CountResentAfter(client, new SubscribeResponse(1, At(4), "proposer1")));
+        client.Receive(Leader, new CommandsAbsent("client1", inquiry.Commands, ChosenTo: At(5)));
+
+        Assert.Equal(0, CountResentAfter(client, new SubscribeResponse(1, At(4), "proposer1")));
+        Assert.Equal(1, CountResentAfter(client, new SubscribeResponse(1, At(5), "proposer1")));
+    }
+
+    [Fact]
     public void Write_without_an_answer_is_sent_again_with_the_same_number()
     {
         var client = Ready();

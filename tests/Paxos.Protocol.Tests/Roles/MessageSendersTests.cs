@@ -45,6 +45,7 @@ public sealed class MessageSendersTests
 
         Assert.Equal(
             [
+                "CommandsInquiry: Proposer,Client",
                 "FetchRequest: Acceptor,Learner",
                 "IdentityRequest: Proposer,Acceptor,Learner,Client",
                 "RouteProbe: Proposer,Client",

@@ -159,6 +159,7 @@ internal sealed record ClusterPlan(Feature Features, Topology Topology, FaultRat
             VoteWaitersMax = random.Chance(0.3) ? (int)random.Next(4, 16) : options.VoteWaitersMax,
             LearnWindowBytesMax = random.Chance(0.3) ? random.Next(2_000, 20_000) : options.LearnWindowBytesMax,
             Views = new(ViewBytes: random.Next(0, 20_000), StoreBytes: 0),
+            InquiryBytesMin = random.Chance(0.3) ? 0 : options.InquiryBytesMin,
         };
     }
 }

@@ -37,6 +37,7 @@ internal sealed record Preset(string Name, Feature? Features, string FirstCounte
         Component("replicas", Feature.Standby, nameof(Counters.ReplicatedRevisions), it => new ReplicaRun(it.Seed, it.Options, it.Trace)),
         Mixed,
         new("gray", Feature.None, nameof(Counters.CutLinks)) { Script = GrayRun.Of, ChangesLeaders = false },
+        new("thin", Feature.None, nameof(Counters.ThinBytes)) { Script = it => new ThinRun(it), ChangesLeaders = false },
     ];
 
     /// <summary>Its own course of events; null if the features decide that.</summary>

@@ -8,10 +8,11 @@ namespace Paxos.Simulator.Running;
 /// <summary>What every run of the roles has: a world, the requests of its applications, and waits bounded in virtual time.</summary>
 internal abstract class Simulation : ISeededRun
 {
-    protected Simulation(Scenario scenario)
+    protected Simulation(Scenario scenario, Func<ClusterPlan, ClusterPlan>? adjust = null)
     {
         var random = new Prng(scenario.Seed);
-        Plan = ClusterPlan.Draw(scenario, random);
+        var drawn = ClusterPlan.Draw(scenario, random);
+        Plan = adjust?.Invoke(drawn) ?? drawn;
         World = Plan.Build(random, scenario.Trace);
     }
 

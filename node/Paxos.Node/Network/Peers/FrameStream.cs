@@ -1,4 +1,3 @@
-using Grpc.Core;
 using Paxos.Node.Protos;
 
 namespace Paxos.Node.Network.Peers;
@@ -7,22 +6,39 @@ namespace Paxos.Node.Network.Peers;
 /// An open gRPC stream that sends frames (batches of messages) to a peer. The thread that queued a message also writes the frame, because
 /// waking another thread would cost more. While one frame is being written, further messages accumulate for the next.
 /// </summary>
-internal sealed class FrameStream(AsyncClientStreamingCall<Frame, FramesEnd> call, FrameQueue queue)
+internal sealed class FrameStream(PeerCall call, FrameQueue queue)
 {
     private readonly TaskCompletionSource writeFailure = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private int isWriting;
+    private volatile bool isOpen;
     private volatile bool isEnding;
 
     /// <summary>Whether the receiver supports the optional message optimizations in <see cref="EventLoop.LinkFeatures"/>.</summary>
-    public bool HasFeatures { get; init; }
+    public bool HasFeatures => call.HasFeatures;
 
     /// <summary>Whether nothing waits and nothing is being written.</summary>
     public bool IsIdle => queue.IsEmpty && Volatile.Read(ref isWriting) == 0;
 
-    /// <summary>Writes what is queued, unless another thread is writing already.</summary>
+    /// <summary>Takes the queue over, and writes what waits in it.</summary>
+    public void Open()
+    {
+        call.OnReceipt = OnReceipt;
+        queue.Attach(this, call.HasReceipts);
+        isOpen = true;
+        Flush();
+    }
+
+    /// <summary>Gives the queue up, after the call has ended.</summary>
+    public void Close()
+    {
+        isOpen = false;
+        queue.Attach(stream: null, hasReceipts: false);
+    }
+
+    /// <summary>Writes what may leave, unless another thread is writing already.</summary>
     public void Flush()
     {
-        if (!queue.IsEmpty && TryBecomeWriter())
+        if (queue.HasFrame && TryBecomeWriter())
         {
             _ = WriteAsync();
         }
@@ -39,9 +55,15 @@ internal sealed class FrameStream(AsyncClientStreamingCall<Frame, FramesEnd> cal
     }
 
     /// <summary>Completes when the other process closes the stream; throws when the stream breaks.</summary>
-    public async Task UntilEndedAsync() => await await Task.WhenAny(call.ResponseAsync, writeFailure.Task);
+    public async Task UntilEndedAsync() => await await Task.WhenAny(call.Ended, writeFailure.Task);
 
-    private bool TryBecomeWriter() => Interlocked.Exchange(ref isWriting, 1) == 0;
+    private void OnReceipt(Receipt receipt)
+    {
+        queue.OnReceipt(this, receipt);
+        Flush();
+    }
+
+    private bool TryBecomeWriter() => isOpen && Interlocked.Exchange(ref isWriting, 1) == 0;
 
     private async Task WriteAsync()
     {
@@ -49,21 +71,21 @@ internal sealed class FrameStream(AsyncClientStreamingCall<Frame, FramesEnd> cal
         {
             do
             {
-                while (!isEnding && queue.TakeFrame() is { } frame)
+                while (!isEnding && queue.TakeFrame(this) is { } frame)
                 {
-                    await call.RequestStream.WriteAsync(frame);
+                    await call.Frames.WriteAsync(frame);
                 }
 
                 if (isEnding)
                 {
-                    await call.RequestStream.CompleteAsync();
+                    await call.Frames.CompleteAsync();
                     return;
                 }
 
                 // A message that was queued after the last TakeFrame is written by the first thread that finds isWriting unset.
                 Interlocked.Exchange(ref isWriting, 0);
             }
-            while ((isEnding || !queue.IsEmpty) && TryBecomeWriter());
+            while ((isEnding || queue.HasFrame) && TryBecomeWriter());
         }
 #pragma warning disable CA1031 // UntilEndedAsync throws it to the link, which distinguishes broken connections from bugs.
         catch (Exception failure)

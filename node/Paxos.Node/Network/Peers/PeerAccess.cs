@@ -20,6 +20,7 @@ internal sealed class PeerAccess(NodeOptions options, AuditLog audit) : IStartup
     public static IReadOnlyDictionary<string, string[]> Rules { get; } = new Dictionary<string, string[]>(StringComparer.Ordinal)
     {
         ["/paxos.v1.Peer/Frames"] = NodeRoles,
+        ["/paxos.v1.Peer/PacedFrames"] = NodeRoles,
         ["/paxos.v1.Admin/GetStatus"] = AdminRoles,
         ["/paxos.v1.Admin/HandOver"] = AdminRoles,
         ["/paxos.v1.Acceptors/GetAcceptors"] = ReaderRoles,

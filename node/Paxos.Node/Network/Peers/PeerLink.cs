@@ -1,9 +1,8 @@
-using System.Net.Security;
 using Grpc.Core;
 using Paxos.Node.EventLoop;
-using Paxos.Node.Protos;
 using Paxos.Node.Telemetry.Metering;
 using Paxos.Protocol;
+using Paxos.Protocol.Links;
 
 namespace Paxos.Node.Network.Peers;
 
@@ -34,7 +33,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
     private volatile FrameStream? openStream;
 
     // The next stream, opened ahead of time after a certificate change; null otherwise.
-    private DialledCall? replacement;
+    private PeerCall? replacement;
     private int silentCloses;
 
     /// <summary>Starts the link to the process <paramref name="name"/>.</summary>
@@ -42,7 +41,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
     {
         this.name = name;
         this.context = context;
-        Queue = new FrameQueue(context.Self, context.Budget);
+        Queue = new FrameQueue(context.Self, context.Budget, new LinkClock(context.TimeProvider));
         meter = context.Meters.ForPeer(name);
         logger = context.Logger;
         runLoop = Task.Run(() => RunAsync(stopping.Token));
@@ -70,11 +69,8 @@ internal sealed partial class PeerLink : IAsyncDisposable
     public bool HasFeatures => openStream is { HasFeatures: true };
 
     /// <summary>Queues a message, or loses it when the queue is full.</summary>
-    public void Send(Envelope envelope, ReadOnlyMemory<byte> encoded)
-    {
-        meter.OnSent(envelope.Message, encoded.Length);
-        Queue.TryAdd(envelope, encoded);
-    }
+    public void Send(Envelope envelope, ReadOnlyMemory<byte> encoded) =>
+        meter.OnSent(envelope.Message, Queue.TryAdd(envelope, encoded) ? encoded.Length : 0);
 
     /// <summary>Sends what is queued, if the stream is open.</summary>
     public void Flush() => openStream?.Flush();
@@ -105,6 +101,9 @@ internal sealed partial class PeerLink : IAsyncDisposable
                 Queue.Clear();
                 meter.Failures.Add();
                 await Task.Delay(backoff, context.TimeProvider, cancellationToken);
+
+                // A learner that has waited for these in vain asks another node.
+                Queue.Clear(Lane.CatchUp);
                 backoff = TimeSpan.FromTicks(Math.Min(backoff.Ticks * 2, PeerTimes.BackoffMaximum.Ticks));
             }
         }
@@ -150,23 +149,22 @@ internal sealed partial class PeerLink : IAsyncDisposable
         return StreamEnd.Failed;
     }
 
-    private async Task<DialledCall> DialAsync(string address, CancellationToken cancellationToken)
+    private async Task<PeerCall> DialAsync(string address, CancellationToken cancellationToken)
     {
         var certificate = context.Dialler.Certificate;
         var connection = await context.Dialler.ConnectAsync(name, address, PeerTimes.ConnectTimeout, cancellationToken);
         var headers = context.Self.Token is { } token ? new Metadata { { TokenHeader, token.Hash } } : null;
-        var call = new Peer.PeerClient(connection.Channel).Frames(headers, cancellationToken: cancellationToken);
-        return new DialledCall(connection, call, certificate);
+        return new PeerCall(connection, certificate, headers);
     }
 
     /// <summary>Keeps the stream open until it breaks or is replaced.</summary>
-    private async Task<StreamEnd> RunStreamAsync(DialledCall dialled, string address, CancellationToken cancellationToken)
+    private async Task<StreamEnd> RunStreamAsync(PeerCall dialled, string address, CancellationToken cancellationToken)
     {
         var isOpen = false;
-        var (connection, call, _) = dialled;
+        var connection = dialled.Connection;
         try
         {
-            await call.ResponseHeadersAsync.WaitAsync(PeerTimes.AcceptTimeout, context.TimeProvider, cancellationToken);
+            await dialled.OpenAsync(cancellationToken).WaitAsync(PeerTimes.AcceptTimeout, context.TimeProvider, cancellationToken);
             isOpen = true;
             ForgetRefusal();
             LogOpened(name, address);
@@ -175,7 +173,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
         catch (Exception failure) when (IsBroken(failure))
         {
             cancellationToken.ThrowIfCancellationRequested();
-            var rejection = await ReadRejectionAsync(call, failure);
+            var rejection = await ReadRejectionAsync(dialled, failure);
             if (rejection.Trailers.GetValue(DuplicateNameTrailer) is { } duplicateAddress)
             {
                 context.OnDuplicateName(duplicateAddress);
@@ -204,13 +202,12 @@ internal sealed partial class PeerLink : IAsyncDisposable
     // Makes the stream available to Flush, and waits until it ends. With TLS it also polls for a certificate change, and then opens the
     // next stream before closing this one: all links change at about the same time, and on a busy machine a pause for their handshakes
     // could exceed the election timeout.
-    private async Task WriteAsync(DialledCall dialled, string address, CancellationToken cancellationToken)
+    private async Task WriteAsync(PeerCall dialled, string address, CancellationToken cancellationToken)
     {
-        var headers = await dialled.Call.ResponseHeadersAsync;
-        var stream = openStream = new FrameStream(dialled.Call, Queue) { HasFeatures = headers.Get(LinkFeatures.Header) is not null };
+        var stream = openStream = new FrameStream(dialled, Queue);
         try
         {
-            stream.Flush();
+            stream.Open();
             var ended = stream.UntilEndedAsync();
             while (dialled.Connection.Identity is not null
                 && await Task.WhenAny(ended, Task.Delay(PeerTimes.RenewalInterval, context.TimeProvider, CancellationToken.None)) != ended)
@@ -235,18 +232,19 @@ internal sealed partial class PeerLink : IAsyncDisposable
         finally
         {
             openStream = null;
+            stream.Close();
         }
     }
 
-    private bool NeedsReplacing(DialledCall dialled) => replacement is not null || dialled.IsDistrusted;
+    private bool NeedsReplacing(PeerCall dialled) => replacement is not null || dialled.IsDistrusted;
 
-    private async Task<DialledCall?> TryOpenAsync(string address, CancellationToken cancellationToken)
+    private async Task<PeerCall?> TryOpenAsync(string address, CancellationToken cancellationToken)
     {
-        DialledCall? next = null;
+        PeerCall? next = null;
         try
         {
             next = await DialAsync(address, cancellationToken);
-            await next.Call.ResponseHeadersAsync.WaitAsync(PeerTimes.AcceptTimeout, context.TimeProvider, cancellationToken);
+            await next.OpenAsync(cancellationToken).WaitAsync(PeerTimes.AcceptTimeout, context.TimeProvider, cancellationToken);
             return next;
         }
         catch (Exception failure) when (IsBroken(failure))
@@ -303,7 +301,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
     /// <summary>
     /// The status of the call itself is more precise than the exception of a write that failed because the call had ended.
     /// </summary>
-    private async Task<RpcException> ReadRejectionAsync(AsyncClientStreamingCall<Frame, FramesEnd> call, Exception failure)
+    private async Task<RpcException> ReadRejectionAsync(PeerCall call, Exception failure)
     {
         if (failure is RpcException rpc)
         {
@@ -312,7 +310,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
 
         try
         {
-            await call.ResponseAsync.WaitAsync(PeerTimes.StatusTimeout, context.TimeProvider);
+            await call.Ended.WaitAsync(PeerTimes.StatusTimeout, context.TimeProvider);
             return new RpcException(Status.DefaultSuccess);
         }
         catch (Exception ended) when (IsBroken(ended))
@@ -336,17 +334,4 @@ internal sealed partial class PeerLink : IAsyncDisposable
     [LoggerMessage(
         2004, LogLevel.Warning, "{Peer} at {Address} rejects this node's messages with {Status}: {Detail} ({Suppressed} more not logged.)")]
     private partial void LogRejected(string peer, string address, StatusCode status, string detail, long suppressed);
-
-    /// <param name="Certificate">This node's certificate when the connection was opened.</param>
-    private sealed record DialledCall(
-        PeerConnection Connection, AsyncClientStreamingCall<Frame, FramesEnd> Call, SslStreamCertificateContext? Certificate) : IDisposable
-    {
-        public bool IsDistrusted => Connection.Identity is { Distrusted.IsCancellationRequested: true };
-
-        public void Dispose()
-        {
-            Call.Dispose();
-            Connection.Dispose();
-        }
-    }
 }

@@ -56,6 +56,8 @@ internal sealed class PeerLinks(LinkContext context) : IPeerSender, IAsyncDispos
 
     public bool HasFeatures(string name) => links.TryGetValue(name, out var link) && link.Value.HasFeatures;
 
+    public FrameQueue? FindQueue(string name) => links.TryGetValue(name, out var link) ? link.Value.Queue : null;
+
     public void Flush()
     {
         foreach (var link in activeLinks)

@@ -6,6 +6,7 @@ using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Telemetry.Metering;
 using Paxos.Protocol;
+using Paxos.Protocol.Links;
 
 namespace Paxos.Node.Network.Peers;
 
@@ -19,6 +20,8 @@ internal sealed partial class PeerService(
     ClusterIdFilter clusterIdFilter,
     FormerCluster formerCluster,
     SenderRegistry senders,
+    PeerBacklogs backlogs,
+    LinkClock clock,
     AddressBook addresses,
     PeerEvents events,
     EventCounters counters,
@@ -30,7 +33,18 @@ internal sealed partial class PeerService(
 {
     public override async Task<FramesEnd> Frames(IAsyncStreamReader<Frame> requestStream, ServerCallContext context)
     {
+        await ReceiveAsync(requestStream, receipts: null, context);
+        return new FramesEnd();
+    }
+
+    public override Task PacedFrames(
+        IAsyncStreamReader<Frame> requestStream, IServerStreamWriter<Receipt> responseStream, ServerCallContext context) =>
+        ReceiveAsync(requestStream, responseStream, context);
+
+    private async Task ReceiveAsync(IAsyncStreamReader<Frame> frames, IServerStreamWriter<Receipt>? receipts, ServerCallContext context)
+    {
         Frame? lastFrame = null;
+        var fragments = new Reassembly(WireMapping.MessageBytesMax);
         var batches = new OmittedBatches();
         var http = context.GetHttpContext();
         var caller = http.Features.Get<RemoteIdentity>();
@@ -45,10 +59,19 @@ internal sealed partial class PeerService(
             // The sender considers the stream open when it receives these.
             await context.WriteResponseHeadersAsync(new Metadata { { LinkFeatures.Header, "1" } });
             var hasOtherToken = CheckToken(context);
-            while (await requestStream.MoveNext(cancellation.Token))
+            while (await frames.MoveNext(cancellation.Token))
             {
-                Receive(requestStream.Current, senderCheck, batches, hasOtherToken);
-                lastFrame = requestStream.Current;
+                var frame = frames.Current;
+                WireMapping.CheckHead(frame);
+                senderCheck?.Check(frame);
+                if (frame.WantsReceipt && receipts is not null)
+                {
+                    await ConfirmAsync(receipts, cancellation.Token);
+                }
+
+                WireMapping.JoinFragments(frame, fragments);
+                Receive(frame, batches, hasOtherToken);
+                lastFrame = frame;
             }
 
             ForgetSender(lastFrame);
@@ -73,8 +96,19 @@ internal sealed partial class PeerService(
                 events.OnLost(lastFrame.Sender);
             }
         }
+    }
 
-        return new FramesEnd();
+    private async Task ConfirmAsync(IServerStreamWriter<Receipt> receipts, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await receipts.WriteAsync(new Receipt { ReceivedAt = clock.Now.Milliseconds }, cancellationToken);
+        }
+        catch (InvalidOperationException ended)
+        {
+            // This is how gRPC reports a call whose connection has just closed.
+            throw new IOException(ended.Message, ended);
+        }
     }
 
     // When a process is gone, its next incarnation may use the name from another address at once.
@@ -83,14 +117,12 @@ internal sealed partial class PeerService(
         if (lastFrame is not null)
         {
             senders.Forget(lastFrame.Sender, lastFrame.SenderAddress);
+            backlogs.Forget(lastFrame.Sender);
         }
     }
 
-    private void Receive(Frame frame, SenderCheck? senderCheck, OmittedBatches batches, bool hasOtherToken)
+    private void Receive(Frame frame, OmittedBatches batches, bool hasOtherToken)
     {
-        WireMapping.CheckHead(frame);
-        senderCheck?.Check(frame);
-
         // During a restore, frames from the cluster that existed before it are dropped.
         if (formerCluster.Hides(frame))
         {
@@ -98,7 +130,16 @@ internal sealed partial class PeerService(
         }
 
         CheckName(frame);
+        backlogs.OnFrame(frame.Sender, frame.BacklogMilliseconds);
         addresses.Update(frame.Sender, frame.SenderAddress, AddressSource.Frame);
+        if (frame.Parcels.Count > 0)
+        {
+            Post(frame, batches, hasOtherToken);
+        }
+    }
+
+    private void Post(Frame frame, OmittedBatches batches, bool hasOtherToken)
+    {
         var meter = meters.ForPeer(frame.Sender);
         var droppedCount = 0;
         var isFromOtherCluster = false;

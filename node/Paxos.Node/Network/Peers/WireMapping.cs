@@ -5,6 +5,7 @@ using Paxos.Node.Settings;
 using Paxos.Protocol;
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Links;
 using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.Network.Peers;
@@ -24,7 +25,7 @@ internal sealed class FrameException(StatusCode status, string message) : Except
 
 /// <summary>
 /// Converts between frames of peer.proto and envelopes. Every field of a frame is checked here and nowhere else. A frame is a batch of
-/// parcels, each of which is one encoded message.
+/// parcels, each of which is an encoded message or a fragment of one.
 /// </summary>
 internal static class WireMapping
 {
@@ -35,15 +36,51 @@ internal static class WireMapping
     public const int FrameBytesMax = MessageBytesMax + (64 << 10);
 
     /// <summary>Messages in one frame.</summary>
-    public const int ParcelsMax = 4_096;
+    public const int ParcelsMax = LinkFrame.FragmentsMax;
 
-    /// <summary>A message as part of a frame; its bytes are not copied.</summary>
-    public static Parcel ToParcel(Envelope envelope, ReadOnlyMemory<byte> encoded) => new()
+    /// <summary>A frame of this process; the messages' bytes are not copied.</summary>
+    public static Frame ToFrame(LinkFrame content, NodeIdentity self)
     {
-        FromRole = (uint)envelope.From.Role,
-        ToRole = (uint)envelope.To.Role,
-        Message = UnsafeByteOperations.UnsafeWrap(encoded),
+        var frame = new Frame
+        {
+            Version = content.Epoch == 0 ? MessageCodec.Version : MessageCodec.ReconfiguredVersion,
+            Sender = self.Name,
+            SenderAddress = self.PeerAddress,
+            ClusterId = content.ClusterId,
+            Epoch = content.Epoch,
+            Date = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds(),
+            WantsReceipt = content.WantsReceipt,
+            BacklogMilliseconds = uint.CreateSaturating(content.BacklogMilliseconds),
+        };
+        foreach (var fragment in content.Fragments)
+        {
+            frame.Parcels.Add(ToParcel(fragment));
+        }
+
+        return frame;
+    }
+
+    public static Parcel ToParcel(Fragment fragment) => new()
+    {
+        FromRole = (uint)fragment.From,
+        ToRole = (uint)fragment.To,
+        Message = UnsafeByteOperations.UnsafeWrap(fragment.Bytes),
+        Lane = (uint)fragment.Lane,
+        HasMore = fragment.HasMore,
     };
+
+    /// <summary>Leaves only whole messages in a frame: those that it had, and those whose last fragment it had.</summary>
+    /// <exception cref="FrameException">A rule is broken.</exception>
+    public static void JoinFragments(Frame frame, Reassembly fragments)
+    {
+        for (var index = 0; index < frame.Parcels.Count; index++)
+        {
+            if (frame.Parcels[index] is not { Lane: 0, HasMore: false } && !TryComplete(frame.Parcels[index], fragments))
+            {
+                frame.Parcels.RemoveAt(index--);
+            }
+        }
+    }
 
     /// <summary>Checks the fields of a frame that belong to no message.</summary>
     /// <exception cref="FrameException">A rule is broken.</exception>
@@ -90,6 +127,20 @@ internal static class WireMapping
         var to = ToRole(parcel.ToRole, allowNone: isGossip);
         return new Envelope(
             new NodeId(frame.Sender, from), new NodeId(receiver, to), frame.ClusterId, frame.Epoch, message);
+    }
+
+    private static bool TryComplete(Parcel parcel, Reassembly fragments)
+    {
+        try
+        {
+            var isWhole = fragments.TryComplete(unchecked((Lane)parcel.Lane), parcel.HasMore, parcel.Message.Memory, out var message);
+            parcel.Message = UnsafeByteOperations.UnsafeWrap(message);
+            return isWhole;
+        }
+        catch (EncodingException failure)
+        {
+            throw Malformed(failure.Message);
+        }
     }
 
     private static Message Decode(ReadOnlyMemory<byte> bytes)

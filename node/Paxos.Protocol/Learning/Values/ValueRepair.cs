@@ -63,7 +63,7 @@ internal sealed class ValueRepair(BaseNode node, AppliedState state, ValueWriter
             return;
         }
 
-        foreach (var attempt in inFlight.Values.Where(attempt => node.Now.HasReached(attempt.Deadline)).ToList())
+        foreach (var attempt in inFlight.Values.Where(attempt => timeouts.HasPassed(attempt.Source, attempt.Deadline)).ToList())
         {
             inFlight.Remove(attempt.Nonce);
             timedOut.Add(attempt);
@@ -122,6 +122,7 @@ internal sealed class ValueRepair(BaseNode node, AppliedState state, ValueWriter
             return;
         }
 
+        urgentValues.RemoveAll(value => IsArriving(value.Name));
         if (urgentValues.Count > 0 && node.Now.HasReached(nextUrgentRequest) && inFlight.Count <= node.Options.ChunksInFlightMax)
         {
             var bytesLeft = (long)node.Options.ChunkBytesMax;
@@ -147,6 +148,9 @@ internal sealed class ValueRepair(BaseNode node, AppliedState state, ValueWriter
             Send(sources[nextSource++ % sources.Count], [.. found.Select(value => value.Name)]);
         }
     }
+
+    private bool IsArriving(ValueName name) => inFlight.Values.Any(attempt => node.Context.Links.DelayFrom(attempt.Source.Name) > 0
+        && attempt.Names.Any(asked => asked.Revision == name.Revision && asked.Key.Span.SequenceEqual(name.Key.Span)));
 
     private void Send(NodeId source, IReadOnlyList<ValueName> names)
     {

@@ -1,5 +1,6 @@
 using Paxos.Node.Network.Peers;
 using Paxos.Protocol;
+using Paxos.Protocol.Links;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 
@@ -8,11 +9,12 @@ namespace Paxos.Node.Tests.Network.Peers;
 public sealed class FrameQueueTests
 {
     private static readonly NodeIdentity Self = new("p1", "127.0.0.1:7001");
+    private static readonly LinkClock Clock = new(TimeProvider.System);
 
     [Fact]
     public void All_queued_messages_leave_in_one_frame_in_order()
     {
-        var queue = new FrameQueue(Self, new LinkBudget());
+        var queue = new FrameQueue(Self, new LinkBudget(), Clock);
         queue.TryAdd(To(Role.Acceptor), new byte[] { 1 });
         queue.TryAdd(To(Role.Learner), new byte[] { 2 });
 
@@ -26,7 +28,7 @@ public sealed class FrameQueueTests
     [Fact]
     public void A_frame_has_messages_of_one_cluster_only()
     {
-        var queue = new FrameQueue(Self, new LinkBudget());
+        var queue = new FrameQueue(Self, new LinkBudget(), Clock);
         queue.TryAdd(To(Role.Acceptor), new byte[] { 1 });
         queue.TryAdd(To(Role.Acceptor) with { ClusterId = 9 }, new byte[] { 2 });
 
@@ -39,10 +41,10 @@ public sealed class FrameQueueTests
     [Fact]
     public void A_frame_takes_no_further_messages_beyond_its_target_size()
     {
-        var queue = new FrameQueue(Self, new LinkBudget());
+        var queue = new FrameQueue(Self, new LinkBudget(), Clock);
         for (var count = 0; count < 3; count++)
         {
-            queue.TryAdd(To(Role.Acceptor), new byte[(FrameQueue.FrameBytesTarget / 2) - 1]);
+            queue.TryAdd(To(Role.Acceptor), new byte[(LinkFrame.BytesTarget / 2) - 1]);
         }
 
         var first = queue.TakeFrame()!;
@@ -54,7 +56,7 @@ public sealed class FrameQueueTests
     [Fact]
     public void Messages_beyond_the_count_bound_are_lost_and_counted()
     {
-        var queue = new FrameQueue(Self, new LinkBudget());
+        var queue = new FrameQueue(Self, new LinkBudget(), Clock);
         for (var count = 0; count < FrameQueue.MessagesMax; count++)
         {
             Assert.True(queue.TryAdd(To(Role.Acceptor), new byte[] { 1 }));
@@ -67,7 +69,7 @@ public sealed class FrameQueueTests
     [Fact]
     public void Messages_beyond_the_byte_bound_are_lost_but_one_message_always_fits()
     {
-        var queue = new FrameQueue(Self, new LinkBudget { BytesMax = 10 });
+        var queue = new FrameQueue(Self, new LinkBudget { BytesMax = 10 }, Clock);
 
         Assert.True(queue.TryAdd(To(Role.Acceptor), new byte[20]));
         Assert.False(queue.TryAdd(To(Role.Acceptor), new byte[1]));
@@ -78,7 +80,7 @@ public sealed class FrameQueueTests
     [Fact]
     public void Clear_drops_and_counts_all_messages()
     {
-        var queue = new FrameQueue(Self, new LinkBudget());
+        var queue = new FrameQueue(Self, new LinkBudget(), Clock);
         queue.TryAdd(To(Role.Acceptor), new byte[] { 1 });
 
         queue.Clear();
@@ -90,7 +92,7 @@ public sealed class FrameQueueTests
     [Fact]
     public void A_frame_has_the_version_of_older_programs_until_the_acceptors_change()
     {
-        var queue = new FrameQueue(Self, new LinkBudget());
+        var queue = new FrameQueue(Self, new LinkBudget(), Clock);
         queue.TryAdd(To(Role.Acceptor), new byte[] { 1 });
         queue.TryAdd(To(Role.Acceptor) with { Epoch = 1 }, new byte[] { 2 });
 
@@ -101,8 +103,8 @@ public sealed class FrameQueueTests
     public void Queues_to_frozen_nodes_have_one_bound_together_and_leave_capacity_for_a_link_that_works()
     {
         var budget = new LinkBudget { BytesMax = 1_200 };
-        FrameQueue[] frozen = [new(Self, budget), new(Self, budget), new(Self, budget)];
-        var working = new FrameQueue(Self, budget);
+        FrameQueue[] frozen = [new(Self, budget, Clock), new(Self, budget, Clock), new(Self, budget, Clock)];
+        var working = new FrameQueue(Self, budget, Clock);
         for (var count = 0; count < 1_000; count++)
         {
             Array.ForEach(frozen, queue => queue.TryAdd(To(Role.Acceptor), new byte[10]));
@@ -115,41 +117,50 @@ public sealed class FrameQueueTests
         Assert.Equal(0, budget.Used);
     }
 
-    [Theory]
-    [InlineData(0, 1)]
-    [InlineData(1, 1)]
-    [InlineData(2, FrameQueue.BulkResponseBytes)]
-    public void Bulk_neither_delays_votes_and_small_responses_nor_takes_their_capacity(int kind, int bytes)
+    [Fact]
+    public void A_full_lane_neither_delays_votes_and_small_responses_nor_takes_their_capacity()
     {
-        Message[] kinds =
-        [
-            new FetchResponse(Slot.First, [], IsLast: true),
-            new VotesResponse(1, default, Slot.None, default, [], [], IsLast: true),
-            new QueryResponse(1, default),
-        ];
-        var queue = new FrameQueue(Self, new LinkBudget { BytesMax = 1 << 20 });
-        while (queue.TryAdd(To(Role.Learner) with { Message = kinds[kind] }, new byte[bytes]))
+        var queue = new FrameQueue(Self, new LinkBudget { BytesMax = 1 << 20 }, Clock);
+        while (queue.TryAdd(To(Role.Learner) with { Message = new FetchResponse(Slot.First, [], IsLast: true) }, new byte[1_000]))
         {
         }
 
         Assert.True(queue.TryAdd(To(Role.Acceptor), new byte[100]));
-        Assert.True(queue.TryAdd(To(Role.Client) with { Message = kinds[2] }, new byte[100]));
+        Assert.True(queue.TryAdd(To(Role.Client) with { Message = new QueryResponse(1, default) }, new byte[100]));
 
-        Assert.Equal([Role.Acceptor, Role.Client], queue.TakeFrame()!.Parcels.Select(parcel => (Role)parcel.ToRole));
-        Assert.Equal((uint)Role.Learner, queue.TakeFrame()!.Parcels[0].ToRole);
+        Assert.Equal([Role.Acceptor, Role.Client, Role.Learner], queue.TakeFrame()!.Parcels.Take(3).Select(parcel => (Role)parcel.ToRole));
     }
 
     [Fact]
-    public void Bulk_is_not_starved_on_a_link_that_is_never_idle()
+    public void A_repetition_takes_no_budget_and_a_former_stream_takes_no_frame()
     {
-        var queue = new FrameQueue(Self, new LinkBudget());
-        queue.TryAdd(To(Role.Learner) with { Message = new FetchResponse(Slot.First, [], IsLast: true) }, new byte[1]);
-        queue.TryAdd(To(Role.Acceptor), new byte[FrameQueue.FrameBytesTarget]);
-        queue.TryAdd(To(Role.Acceptor), new byte[FrameQueue.FrameBytesTarget]);
+        var budget = new LinkBudget();
+        var queue = new FrameQueue(Self, budget, Clock);
+        var response = To(Role.Client) with { Message = new QueryResponse(1, default) };
+        queue.Attach("second", hasReceipts: true);
 
-        var order = Enumerable.Range(0, 3).Select(_ => (Role)queue.TakeFrame()!.Parcels[0].ToRole).ToList();
+        Assert.True(queue.TryAdd(response, new byte[10_000]));
+        Assert.False(queue.TryAdd(response, new byte[10_000]));
 
-        Assert.Equal([Role.Acceptor, Role.Learner, Role.Acceptor], order);
+        Assert.Equal((10_000, 0), (budget.Used, queue.Losses));
+        Assert.Null(queue.TakeFrame("first"));
+        Assert.NotNull(queue.TakeFrame("second"));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_long_message_arrives_whole_at_a_peer_with_or_without_receipts(bool hasReceipts)
+    {
+        await using var port = await PeerPort.StartAsync(hasReceipts: hasReceipts);
+        await using var links = port.LinksOf("p1");
+        var response = new QueryResponse(1, System.Security.Cryptography.RandomNumberGenerator.GetBytes(3 << 20));
+
+        links.Send(To(Role.Client) with { To = new NodeId("a1", Role.Client), Message = response }, MessageCodec.Encode(response));
+
+        Assert.True(response.Result.Span.SequenceEqual(((QueryResponse)port.Take().Single().Message).Result.Span));
+        Assert.Equal(hasReceipts, links.FindQueue("a1")!.Window.HasValue);
+        Assert.True(links.HasFeatures("a1"));
     }
 
     private static Envelope To(Role role) =>

@@ -78,10 +78,10 @@ public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
 
     [Theory]
     [InlineData(Orders, "operator", $"GetStatus HandOver {Changes} Plan {Reads}")]
-    [InlineData(Orders, "client", $"Frames GetStatus HandOver {Changes} Plan {Reads} {OfNodes} GetNodeTop AskStore")]
-    [InlineData(Orders, "proposer", $"Frames {Changes} {Reads} {OfNodes} AskStore")]
-    [InlineData(Orders, "acceptor", $"Frames {Changes} {Reads} {OfNodes} AskStore")]
-    [InlineData(Orders, "learner", $"Frames GetAcceptors {Reads} {OfNodes} AskStore")]
+    [InlineData(Orders, "client", $"Frames PacedFrames GetStatus HandOver {Changes} Plan {Reads} {OfNodes} GetNodeTop AskStore")]
+    [InlineData(Orders, "proposer", $"Frames PacedFrames {Changes} {Reads} {OfNodes} AskStore")]
+    [InlineData(Orders, "acceptor", $"Frames PacedFrames {Changes} {Reads} {OfNodes} AskStore")]
+    [InlineData(Orders, "learner", $"Frames PacedFrames GetAcceptors {Reads} {OfNodes} AskStore")]
     [InlineData(Orders, "auditor", "")]
     [InlineData("billing", "operator", "")]
     public async Task A_role_reaches_its_methods_of_the_peer_port_and_no_others(string ofCluster, string role, string expected)
@@ -94,7 +94,9 @@ public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
             {
                 // No request can be read from this byte, so a call that is let in changes nothing.
                 var code = (await CallAsync(channel, method, [0xff])).StatusCode;
-                var isLetIn = code is StatusCode.Unknown or StatusCode.OK;
+
+                // A stream that ends well without a response is an internal error to a caller that expects one.
+                var isLetIn = code is StatusCode.Unknown or StatusCode.OK || (code == StatusCode.Internal && method.IsServerStreaming);
                 reached.AddRange(code == StatusCode.PermissionDenied ? [] : [isLetIn ? method.Name : $"{code}"]);
             }
 
@@ -235,7 +237,7 @@ public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
         Version = MessageCodec.Version,
         Sender = sender,
         SenderAddress = cluster["client1"].PeerAddress,
-        Parcels = { WireMapping.ToParcel(new(new(sender, role), new("", Role.Acceptor), 0, 0, message), MessageCodec.Encode(message)) },
+        Parcels = { WireMapping.ToParcel(new(role, Role.Acceptor, MessageCodec.Encode(message))) },
     };
 
     private Task<PeerConnection> DialAsync(string address)

@@ -44,7 +44,7 @@ internal sealed class PeerPort : IAsyncDisposable
 
     public PeerEvents Events => app.Services.GetRequiredService<PeerEvents>();
 
-    public static async Task<PeerPort> StartAsync(int envelopesMax = 1_000)
+    public static async Task<PeerPort> StartAsync(int envelopesMax = 1_000, bool hasReceipts = true)
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         var inbox = new Inbox(envelopesMax, Inbox.BytesMax);
@@ -65,8 +65,15 @@ internal sealed class PeerPort : IAsyncDisposable
         builder.Services.AddSingleton<PeerEvents>();
         builder.Services.AddSingleton<ClusterIdFilter>().AddSingleton<FormerCluster>();
         builder.Services.AddSingleton<SenderRegistry>();
+        builder.Services.AddSingleton<LinkClock>().AddSingleton<PeerBacklogs>();
         builder.Services.AddSingleton<PeerService>();
         var app = builder.Build();
+        app.Use((http, next) =>
+        {
+            // An older version does not know the method.
+            http.Request.Path = hasReceipts ? http.Request.Path.Value : http.Request.Path.Value!.Replace("Paced", "Unknown");
+            return next(http);
+        });
         app.UseRouting();
         app.MapGrpcService<PeerService>();
         await app.StartAsync();

@@ -1,0 +1,71 @@
+using System.Net.Security;
+using Grpc.Core;
+using Paxos.Node.EventLoop;
+using Paxos.Node.Protos;
+
+namespace Paxos.Node.Network.Peers;
+
+/// <summary>A connection to a peer, and the call on it that carries frames: with receipts if the peer's version has them.</summary>
+/// <param name="certificate">This node's certificate when the connection was opened.</param>
+internal sealed class PeerCall(PeerConnection connection, SslStreamCertificateContext? certificate, Metadata? headers) : IDisposable
+{
+    private AsyncDuplexStreamingCall<Frame, Receipt>? paced;
+    private AsyncClientStreamingCall<Frame, FramesEnd>? plain;
+    private Task? opening;
+
+    public PeerConnection Connection => connection;
+
+    public SslStreamCertificateContext? Certificate => certificate;
+
+    public bool IsDistrusted => connection.Identity is { Distrusted.IsCancellationRequested: true };
+
+    /// <summary>Whether the peer knows the <see cref="LinkFeatures"/>.</summary>
+    public bool HasFeatures { get; private set; }
+
+    public bool HasReceipts => plain is null;
+
+    public IClientStreamWriter<Frame> Frames => plain?.RequestStream ?? paced!.RequestStream;
+
+    public Action<Receipt>? OnReceipt { get; set; }
+
+    /// <summary>Completes when the peer ends the call; throws when the call breaks.</summary>
+    public Task Ended { get; private set; } = Task.CompletedTask;
+
+    /// <summary>Starts the call, once, and waits for the peer's first response.</summary>
+    public Task OpenAsync(CancellationToken cancellationToken) => opening ??= StartAsync(cancellationToken);
+
+    public void Dispose()
+    {
+        paced?.Dispose();
+        plain?.Dispose();
+        connection.Dispose();
+    }
+
+    private async Task StartAsync(CancellationToken cancellationToken)
+    {
+        var client = new Peer.PeerClient(connection.Channel);
+        paced = client.PacedFrames(headers, cancellationToken: cancellationToken);
+        Ended = ReadReceiptsAsync(paced.ResponseStream, cancellationToken);
+        HasFeatures = (await paced.ResponseHeadersAsync).Get(LinkFeatures.Header) is not null;
+        if (HasFeatures)
+        {
+            return;
+        }
+
+        await Task.WhenAny(Ended);
+        if (Ended.Exception?.InnerException is RpcException { StatusCode: StatusCode.Unimplemented })
+        {
+            plain = client.Frames(headers, cancellationToken: cancellationToken);
+            Ended = plain.ResponseAsync;
+            HasFeatures = (await plain.ResponseHeadersAsync).Get(LinkFeatures.Header) is not null;
+        }
+    }
+
+    private async Task ReadReceiptsAsync(IAsyncStreamReader<Receipt> receipts, CancellationToken cancellationToken)
+    {
+        while (await receipts.MoveNext(cancellationToken))
+        {
+            OnReceipt?.Invoke(receipts.Current);
+        }
+    }
+}

@@ -1,0 +1,51 @@
+namespace Paxos.Protocol.Links;
+
+/// <summary>How long a frame took, in milliseconds.</summary>
+/// <param name="OneWay">Until it arrived, plus the difference between the two clocks.</param>
+internal readonly record struct FrameTime(long RoundTrip, long OneWay);
+
+/// <summary>
+/// Tells a connection's distance from its queues. The distance is the time of the fastest frame, and must rise when the route gets longer.
+/// </summary>
+/// <remarks>
+/// Senders that share a bottleneck must not take each other's queues for distance, or each would add its own on top, again and again. So
+/// a longer time counts only if a train of frames arrives close together, which shows that the link has capacity to spare.
+/// </remarks>
+internal sealed class RouteDelay
+{
+    private const int TrainBytes = 6 << 10;
+    private const int TrainsPerRoundTripMin = 20;
+
+    private FrameTime? fastest;
+    private (FrameTime First, Instant ReceivedAt, long Bytes)? train;
+
+    public long RoundTrip => fastest?.RoundTrip ?? 0;
+
+    /// <summary>Lets the next frame decide.</summary>
+    public void Forget() => fastest = null;
+
+    /// <param name="isProbe">Whether the frame was short, and sent with nothing before it.</param>
+    /// <returns>The frame's time in queues.</returns>
+    public long Add(FrameTime time, Instant receivedAt, long bytes, bool isProbe)
+    {
+        if (isProbe)
+        {
+            train = (time, receivedAt, 0);
+        }
+        else if (train is { } begun && begun.Bytes + bytes < TrainBytes)
+        {
+            train = begun with { Bytes = begun.Bytes + bytes };
+        }
+        else if (train is { } ended)
+        {
+            fastest = TrainsPerRoundTripMin * receivedAt.Since(ended.ReceivedAt) < ended.First.RoundTrip ? ended.First : fastest;
+            train = null;
+        }
+
+        var least = fastest ?? time;
+        fastest = least = new(Math.Min(least.RoundTrip, time.RoundTrip), Math.Min(least.OneWay, time.OneWay));
+
+        // The round trip includes queues in the other direction, and the one-way time includes the clocks' drift. So the smaller counts.
+        return Math.Clamp(time.OneWay - least.OneWay, 0, time.RoundTrip - least.RoundTrip);
+    }
+}

@@ -1,0 +1,13 @@
+using Paxos.Protocol.Log;
+
+namespace Paxos.Protocol.Messages;
+
+/// <summary>
+/// Asks the leader whether it has these commands, which would cost much to send again (rule Q8 in protocol.md). It takes the commands' own
+/// route, and is sent only to version 0.7.0 or later.
+/// </summary>
+/// <param name="Client">The name of the client node that asks.</param>
+internal sealed record CommandsInquiry(string Client, IReadOnlyList<CommandKey> Commands) : Message;
+
+/// <summary>The commands of an inquiry that are neither queued nor in flight: each is lost, or chosen up to the watermark.</summary>
+internal sealed record CommandsAbsent(string Client, IReadOnlyList<CommandKey> Commands, Slot ChosenTo) : Message;
