@@ -36,6 +36,9 @@ internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool i
     /// <summary>Whether a member's version supports the leader placement messages. An older one would close the connection.</summary>
     public static bool IsSupportedBy(BaseNode node, string name) => node.Context.Supports(name, FeatureVersions.LeaderPlacement);
 
+    /// <summary>How many living nodes a proposer does not reach, and so could not serve directly as the leader.</summary>
+    public static int CountUnreached(BaseNode node, string name) => node.Membership.Find(name)?.UnreachedCount ?? 0;
+
     public void OnResponse(string proposer, RoundTripResponse response)
     {
         if (FindCandidate(proposer) is null && node.Membership.Find(proposer) is { } member)
@@ -77,7 +80,8 @@ internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool i
     private bool Outranks(string name) => !isPinned && !IsPreferred && preferred.Contains(name);
 
     // A preferred leader transfers only to another preferred proposer, because any other would hand the leadership back.
-    private bool IsEligible(string name) => IsSupportedBy(node, name) && (!IsPreferred || preferred.Contains(name));
+    private bool IsEligible(string name) => IsSupportedBy(node, name) && (!IsPreferred || preferred.Contains(name))
+        && CountUnreached(node, name) <= CountUnreached(node, node.Id.Name);
 
     private string? ChoosePreferred(List<Candidate> eligible)
     {

@@ -28,12 +28,12 @@ internal sealed class LeadershipTransfer(BaseNode node, Ballot ballot)
         + (4 * (proposer.FindQuorumRoundTrip() + proposer.Membership.RoundTripTo(other)));
 
     /// <summary>Nominates a successor.</summary>
-    /// <param name="name">The proposer that should lead next; empty: any other one.</param>
+    /// <param name="name">The proposer that should lead next; empty: the one that reaches most nodes.</param>
     /// <param name="isPinned">Whether a user chose the successor, so that automatic leader placement must not undo the transfer.</param>
     public void Start(string name, bool isPinned = false)
     {
         var others = node.Context.OthersWith(Role.Proposer).Select(other => other.Name);
-        var candidate = name.Length > 0 ? name : others.FirstOrDefault(string.Empty);
+        var candidate = name.Length > 0 ? name : others.MinBy(other => LeaderPlacement.CountUnreached(node, other)) ?? string.Empty;
         if (candidate == node.Id.Name || node.Membership.Find(candidate) is not { } member)
         {
             node.Report(new HandOverFailed(candidate, "no such other proposer is known"));

@@ -122,6 +122,35 @@ public sealed class GrayScenarios : IDisposable
     }
 
     [Fact]
+    [Trait("Rule", "Q6")]
+    public void A_leader_that_stops_hands_over_to_the_proposer_that_reaches_all()
+    {
+        Cut(leader, follower);
+        cluster.Run(8_000);
+
+        cluster.World.Find(leader)!.Tell(Role.Proposer, new Stopping());
+        cluster.Run(400);
+
+        Assert.Equal([third], cluster.Leaders());
+    }
+
+    [Fact]
+    [Trait("Rule", "Q6")]
+    public void A_preferred_proposer_waits_until_it_reaches_as_many_nodes_as_the_leader()
+    {
+        using var apart = ScenarioCluster.Running(Topology.Apart(2, 3, 2, 1), options: new() { PreferredLeaders = ["proposer2"] });
+        apart.World.Find("proposer2")!.Tell(Role.Proposer, new TransferLeadership("proposer1"));
+        apart.Lose(envelope => envelope.From.Name == "proposer2" && envelope.To.Name == "learner1");
+
+        apart.Run(70_000);
+        Assert.Equal(["proposer1"], apart.Leaders());
+
+        apart.Heal();
+        apart.Run(80_000);
+        Assert.Equal(["proposer2"], apart.Leaders());
+    }
+
+    [Fact]
     [Trait("Rule", "Q7")]
     public void Reads_go_on_when_a_second_acceptor_stops_voting()
     {
