@@ -80,6 +80,9 @@ internal sealed class LearnWindow(int slotsMax, long bytesMax = long.MaxValue)
         KnownChosenTo = Slot.Max(KnownChosenTo, chosenTo);
     }
 
+    /// <summary>Records that another learner has applied the slots up to this one. That says nothing about their batches.</summary>
+    public void AddAppliedElsewhere(Slot slot) => KnownChosenTo = Slot.Max(KnownChosenTo, slot);
+
     public void AddTrimmed(Slot slot) => KnownTrimmedTo = Slot.Max(KnownTrimmedTo, slot);
 
     /// <summary>Adds a batch that is known to be chosen.</summary>

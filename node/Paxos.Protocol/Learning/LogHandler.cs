@@ -48,6 +48,15 @@ internal sealed class LogHandler(
         }
     }
 
+    /// <summary>A learner that is cut off from the leader follows the others, so that it stays a recent copy of the store.</summary>
+    public void OnStateReport(StateReport report)
+    {
+        if (leader.Node is null)
+        {
+            window.AddAppliedElsewhere(report.AppliedTo);
+        }
+    }
+
     // Learn carries the leader's batches and its watermark (commit index). The window buffers them, unless that leader is outdated.
     private void OnLearn(NodeId from, Learn learn)
     {

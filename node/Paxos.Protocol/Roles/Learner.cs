@@ -303,6 +303,7 @@ public sealed partial class Learner : AdoptingNode
         {
             case StateReport report:
                 divergence.OnStateReport(from, report);
+                log.OnStateReport(report);
                 break;
             case SnapshotChunkWritten written:
                 snapshots.OnChunkWritten(written);

@@ -41,8 +41,11 @@ internal sealed class NodeNetwork(string name, string address, string gateway)
     }
 
     /// <summary>Drops the connections that this node opens to a peer, and leaves those that the peer opens.</summary>
-    public Task DropCallsToAsync(string peer, int peerPort) =>
-        TablesAsync("-A", "OUTPUT", "-p", "tcp", "-d", peer, "--dport", $"{peerPort}", "-j", "DROP");
+    public async Task DropCallsToAsync(string peer, int peerPort)
+    {
+        await TablesAsync("-A", "OUTPUT", "-p", "tcp", "-d", peer, "--dport", $"{peerPort}", "-j", "DROP");
+        await TablesAsync("-A", "INPUT", "-p", "tcp", "-s", peer, "--sport", $"{peerPort}", "-j", "DROP");
+    }
 
     /// <summary>Loses a share of the packets that come from a peer.</summary>
     public Task LoseFromAsync(string peer, double share) => TablesAsync(["-A", "INPUT", "-s", peer, .. DropAtRandom(share)]);

@@ -1,5 +1,6 @@
 using Paxos.Protocol;
 using Paxos.Protocol.Messages;
+using Paxos.Protocol.Roles;
 
 namespace Paxos.Simulator.Tests.Scenarios;
 
@@ -79,6 +80,8 @@ public sealed class GrayScenarios : IDisposable
         cluster.Run(70_000);
 
         Assert.Equal([(follower, third), (third, leader)], Write(follower));
+        var written = cluster.Node<Learner>(third).AppliedTo;
+        cluster.RunUntil(() => cluster.Node<Learner>(follower).AppliedTo >= written, "the learner behind the cut follows");
 
         cluster.Heal();
         cluster.Run(8_000);
