@@ -12,12 +12,13 @@ internal sealed record ChaosArguments(TimeSpan Duration, ulong Seed, bool Keep)
     public const string Usage =
         """
         Usage: dotnet run -c Release --project tests/Paxos.Chaos -- [--duration 2m] [--topology T] [--signals-only] [--seed N] [--keep]
-               [--no-cache] [--workers N]
+               [--no-cache] [--workers N] [--claims]
                --duration       how long faults strike each topology: a number and s, m or h (default: 2m; at most 24h)
                --topology       apart: ten nodes with one role each; combined: three with all roles (default: one after the other)
                --signals-only   makes no network namespace, disk or cgroup, even as root
                --no-cache       learners keep large values in files from the first one on, and cache none
                --workers        worker threads of each node, as on a machine with twice as many processors (1 to 256)
+               --claims         checks the claims about health under every lasting fault (default: under one for each minute)
                --seed           what decides the schedule (default: 1)
                --keep           leaves logs and the history behind even when all went well
                dotnet run -c Release --project tests/Paxos.Chaos -- --planted-bugs
@@ -42,6 +43,11 @@ internal sealed record ChaosArguments(TimeSpan Duration, ulong Seed, bool Keep)
     /// <summary>Whether it tries the planted bugs, and no faults.</summary>
     public bool PlantsBugs { get; init; }
 
+    public bool TriesAllClaims { get; init; }
+
+    /// <summary>How many lasting faults follow the random ones, to check the claims about health.</summary>
+    public int ClaimTrialsMax => TriesAllClaims ? int.MaxValue : (int)Duration.TotalMinutes;
+
     /// <summary>Reads the command line.</summary>
     /// <exception cref="FormatException">It is wrong.</exception>
     public static ChaosArguments Parse(IReadOnlyList<string> words)
@@ -59,6 +65,7 @@ internal sealed record ChaosArguments(TimeSpan Duration, ulong Seed, bool Keep)
                 "--planted-bugs" => throw new FormatException("--planted-bugs takes no other option."),
                 "--no-cache" => arguments with { HasNoCache = true },
                 "--workers" => arguments with { Workers = ParseWorkers(Following(words, ++index)) },
+                "--claims" => arguments with { TriesAllClaims = true },
                 "--keep" => arguments with { Keep = true },
                 var unknown => throw new FormatException($"'{unknown}' is no option."),
             };

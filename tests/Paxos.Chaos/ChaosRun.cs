@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Paxos.Chaos.Claims;
 using Paxos.Chaos.Faults;
 using Paxos.Chaos.Machine;
 using Paxos.Linearizability.Etcd;
@@ -84,6 +85,9 @@ internal sealed class ChaosRun(ChaosArguments arguments, Topology topology, Prog
             await load.UntilAcknowledgedAsync(Loops, TimeSpan.Zero);
             await InjectAsync(testbed, load, random, cancellationToken);
             await JudgeAsync(testbed, load);
+
+            // The load has ended, and a cluster without calls has the least evidence of its health.
+            await new ClaimTrials(testbed, random, progress, Check).RunAsync(arguments.ClaimTrialsMax, cancellationToken);
             isJudged = true;
         }
         finally

@@ -388,6 +388,24 @@ internal sealed class Counters
     /// <summary>Messages that a link did not send because a copy was on its way.</summary>
     public long RepetitionsDropped { get; set; }
 
+    /// <summary>Claims about reads or writes that were compared with calls.</summary>
+    public long ClaimsTried { get; set; }
+
+    /// <summary>Those of them that said that the calls fail.</summary>
+    public long FailuresClaimed { get; set; }
+
+    /// <summary>Nodes, disks and links that a summary named.</summary>
+    public long BlamesChecked { get; set; }
+
+    /// <summary>Times that as many nodes were killed as were said to be spare.</summary>
+    public long TolerancesTried { get; set; }
+
+    /// <summary>Acceptors that were stopped as soon as an emptied one was ready.</summary>
+    public long Readmissions { get; set; }
+
+    /// <summary>Slow clusters whose nodes all stayed ready.</summary>
+    public long SteadyProbes { get; set; }
+
     /// <summary>Adds another run's counts to these.</summary>
     public void Add(Counters other)
     {

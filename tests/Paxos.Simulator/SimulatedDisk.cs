@@ -38,6 +38,12 @@ internal sealed class SimulatedDisk(NodeId role, World world, bool isLazy)
     /// <summary>Whether faults have damaged it; if not, nothing on it may be found damaged.</summary>
     public bool IsDamaged { get; set; }
 
+    /// <summary>Whether no call to it ends.</summary>
+    public bool IsHung { get; set; }
+
+    /// <summary>For how long the present call to it has been running.</summary>
+    public long BusyMilliseconds => journal?.BusyMilliseconds ?? 0;
+
     /// <summary>The state of forming that is durable; null on an empty disk.</summary>
     public DiskState? DurableState { get; private set; }
 

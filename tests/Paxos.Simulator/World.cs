@@ -68,6 +68,9 @@ internal sealed class World
     /// <summary>For the processes that have a state to begin from, what their host answers to a learner's request.</summary>
     public Dictionary<string, Func<LoadOrigin, Message>> Origins { get; } = [];
 
+    /// <summary>Selects messages that are lost, even within a process; null for none.</summary>
+    public Func<Envelope, bool>? Swallows { get; set; }
+
     /// <summary>Virtual time.</summary>
     public Agenda Agenda { get; init; } = new();
 
@@ -187,7 +190,10 @@ internal sealed class World
             return;
         }
 
-        Network.Send(envelope);
+        if (Swallows?.Invoke(envelope) != true)
+        {
+            Network.Send(envelope);
+        }
     }
 
     /// <summary>Notes something at the present time.</summary>

@@ -116,7 +116,7 @@ assembly_of() {
 start_seeds() {
   local preset first=$((1 + (PAXOS_SEED - 1) % 900000))
   for preset in faults:10 changes:10 users:4 views:2 quotas:2 values:4 slow:4 leases:4 archive:8 watches:16 flow:8 distance:16 \
-    replicas:16 mixed:10 gray:16 thin:2; do
+    replicas:16 mixed:10 gray:16 thin:2 health:8; do
     start "$3-simulator-${preset%:*}" "$DOTNET" "$(assembly_of Paxos.Simulator)" \
       --preset "${preset%:*}" --seeds $(($1 * ${preset#*:})) --first-seed $((first + $2 * ${preset#*:}))
   done

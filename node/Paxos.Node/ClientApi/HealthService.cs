@@ -11,7 +11,7 @@ internal sealed class HealthService(INodeStatusSource status, TimeProvider timeP
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(1);
 
     private HealthCheckResponse Current =>
-        new() { Status = status.Current.Ready ? ServingStatus.Serving : ServingStatus.NotServing };
+        new() { Status = status.ForProbe.Ready ? ServingStatus.Serving : ServingStatus.NotServing };
 
     public override Task<HealthCheckResponse> Check(HealthCheckRequest request, ServerCallContext context) => request.Service.Length == 0
         ? Task.FromResult(Current)

@@ -2,8 +2,8 @@ using Paxos.Node.Backup.Restore;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.Network.Peers;
 using Paxos.Node.Settings;
-using Paxos.Node.Telemetry.Health;
 using Paxos.Protocol;
+using Paxos.Protocol.Health;
 
 namespace Paxos.Node.Clustering;
 

@@ -3,9 +3,9 @@ using Paxos.Node.EventLoop;
 using Paxos.Node.Replication;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
-using Paxos.Node.Telemetry.Health;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Health;
 using Paxos.Protocol.Roles;
 using Paxos.Protocol.Store;
 

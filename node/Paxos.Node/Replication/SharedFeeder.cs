@@ -95,9 +95,6 @@ internal sealed partial class SharedFeeder : IStatusContributor
         return status with
         {
             Warnings = health.IsHealthy ? status.Warnings : [.. status.Warnings, $"Replication: {health.Sentence}."],
-            Service = isReadOnly && known is not null && status.Service.State < ClusterHealthState.ReadsOnly
-                ? status.Service with { Sentence = $"{status.Service.Sentence}; it is a read-only replica ({health.Condition})" }
-                : status.Service,
             Replica = new ReplicaStatus
             {
                 ReadOnly = isReadOnly,

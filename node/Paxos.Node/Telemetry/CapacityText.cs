@@ -2,6 +2,7 @@ using System.Globalization;
 using Paxos.Node.Settings.Memory;
 using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Health;
 
 namespace Paxos.Node.Telemetry;
 
@@ -11,12 +12,6 @@ namespace Paxos.Node.Telemetry;
 /// </summary>
 internal static class CapacityText
 {
-    /// <summary>The entry for etcd's alarm NOSPACE.</summary>
-    public const string Alarm = "StoreFull";
-
-    /// <summary>Follows <see cref="Alarm"/> on a learner whose memory is used up.</summary>
-    public const string BeyondMemory = "memory";
-
     private const string AcceptorFull = "NoSpace";
 
     // "Room" is capacity: the largest store that fits into a learner's memory, or on its disk.
@@ -69,7 +64,8 @@ internal static class CapacityText
         [DiskEntry, var size, "MiB"] when Number(size) is <= int.MaxValue and long mebibytes => report with { DiskBytes = mebibytes << 20 },
         [LimitEntry, var name, var size, ..] when Enum.TryParse<LimitKind>(name, out var kind) && Number(size) is { } bytes =>
             report with { Reached = new(kind, bytes) },
-        [Alarm, .. var detail] => report with { HasAlarm = true, IsBeyondMemory = detail is [BeyondMemory] },
+        [ReportedCondition.StoreFull, .. var detail] =>
+            report with { HasAlarm = true, IsBeyondMemory = detail is [ReportedCondition.BeyondMemory] },
         [AcceptorFull, ..] => report with { IsAcceptorFull = true },
         _ => report,
     };

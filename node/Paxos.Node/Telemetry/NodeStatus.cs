@@ -3,6 +3,7 @@ using System.IO.Hashing;
 using System.Text;
 using System.Text.Json.Serialization;
 using Paxos.Protocol.FlowControl;
+using Paxos.Protocol.Health;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Store;
 
@@ -20,53 +21,11 @@ internal interface INodeStatusSource
     /// <summary>The same, up to a second old. Unlike <see cref="Current"/>, it does not make the node publish more often.</summary>
     public NodeStatus Last => Current;
 
+    /// <summary>For probes, which come all day. Only a node that is not ready publishes more often for them.</summary>
+    public NodeStatus ForProbe => Last is { Ready: true } last ? last : Current;
+
     /// <summary>A status made after this call; the newest one if the node's loop is too busy for that.</summary>
     public Task<NodeStatus> ReadFreshAsync(CancellationToken cancellationToken) => Task.FromResult(Current);
-}
-
-/// <summary>The state of a node in one word. Only <see cref="Ready"/> means that it can do its role's work.</summary>
-internal enum NodeCondition
-{
-    /// <summary>The process has started and reads its disk or looks for its peers.</summary>
-    Starting = 1,
-
-    /// <summary>The cluster is being formed: not all of the initial acceptors have responded yet.</summary>
-    Forming = 2,
-
-    /// <summary>The acceptor's disk is blank in a formed cluster; it does not vote until it is admitted.</summary>
-    Blank = 3,
-
-    /// <summary>The acceptor's disk cannot be trusted; it must not vote until it is replaced.</summary>
-    Quarantined = 4,
-
-    /// <summary>The node knows no leader.</summary>
-    NoLeader = 5,
-
-    /// <summary>The learner, or the client node's learner, is too far behind what is chosen.</summary>
-    CatchingUp = 6,
-
-    /// <summary>The disk is full: the acceptor promises but does not vote, or too many acceptors do so.</summary>
-    NoSpace = 7,
-
-    /// <summary>The node is shutting down and accepts no new work.</summary>
-    Stopping = 8,
-
-    /// <summary>The node does its role's work.</summary>
-    Ready = 9,
-
-    /// <summary>Another running node has the same name; an administrator must stop or rename one of them.</summary>
-    NameConflict = 10,
-
-    /// <summary>
-    /// The learner's state differs from another learner's at the same slot; it serves nothing until an administrator decides.
-    /// </summary>
-    Diverged = 11,
-
-    /// <summary>A sync of the acceptor's disk has been in flight for too long; the acceptor does not vote until it ends.</summary>
-    DiskStalled = 12,
-
-    /// <summary>A reconfiguration has removed this acceptor's disk from the cluster.</summary>
-    Removed = 13,
 }
 
 /// <summary>
@@ -131,20 +90,30 @@ internal sealed record NodeStatus
     /// <summary>The last slot that this node's learner applied, or the newest that another learner reported; 0 before the first.</summary>
     public required ulong AppliedSlot { get; init; }
 
+    /// <summary>All that the node claims about its health. The following fields render it.</summary>
+    [JsonIgnore]
+    public Assessment Assessment { get; init; } = Assessment.Starting;
+
     /// <summary>The node's state in one word.</summary>
-    public required NodeCondition Condition { get; init; }
+    public NodeCondition Condition => Assessment.Condition;
 
     /// <summary>What the node waits for or what blocks it, as a sentence; empty when nothing does.</summary>
-    public required string Reason { get; init; }
+    public string Reason => Progress ?? Assessment.Reason;
+
+    /// <summary>How far a restore has come; null unless one runs.</summary>
+    [JsonIgnore]
+    public string? Progress { get; init; }
 
     /// <summary>Whether the node can do its role's work; <c>/readyz</c> returns it.</summary>
-    public required bool Ready { get; init; }
+    public bool Ready => Assessment.IsReady;
 
     /// <summary>Whether the cluster as a whole is available, as this node sees it.</summary>
-    public ClusterHealth Service { get; init; } = ClusterHealth.Starting;
+    public ClusterHealth Service => Assessment.Cluster;
+
+    public HealthStatus Health => HealthStatus.Of(Assessment);
 
     /// <summary>The store's alarms, named as in etcd: <c>NOSPACE</c>, <c>CORRUPT</c>.</summary>
-    public IReadOnlyList<string> Alarms { get; init; } = [];
+    public IReadOnlyList<string> Alarms => [.. Assessment.Alarms.Select(NameOf)];
 
     /// <summary>Null without certificates.</summary>
     public TlsStatus? Tls { get; init; }
@@ -281,35 +250,4 @@ internal sealed record ClusterMember
 
     /// <summary>Its current round-trip time to the leader in milliseconds; null for the leader itself, or if not reported.</summary>
     public double? RoundTripMilliseconds { get; init; }
-}
-
-/// <summary>The cluster's availability. A larger value is worse.</summary>
-internal enum ClusterHealthState
-{
-    /// <summary>It serves reads and writes, and at least one more node may fail.</summary>
-    Serves = 1,
-
-    /// <summary>It serves reads and writes; the next failure may stop it.</summary>
-    ServesWithoutSpare = 2,
-
-    /// <summary>It serves reads and refuses writes.</summary>
-    ReadsOnly = 3,
-
-    /// <summary>It serves nothing.</summary>
-    DoesNotServe = 4,
-}
-
-/// <summary>Whether the cluster serves, as one node concludes from what all nodes report.</summary>
-/// <param name="State">The result in one word.</param>
-/// <param name="MayFail">How many nodes of any kind may fail at once without a change of <paramref name="State"/>.</param>
-/// <param name="Sentence">The state as text, with the reason and what to do.</param>
-internal sealed record ClusterHealth(ClusterHealthState State, int MayFail, string Sentence)
-{
-    /// <summary>The health before a node has heard from the others.</summary>
-    public static ClusterHealth Starting { get; } = new(
-        ClusterHealthState.DoesNotServe, 0, "does not serve: this node is starting and has not reached the others yet");
-
-    /// <summary>Whether the sentence names something that is slow, or a timeout that is too short.</summary>
-    [JsonIgnore]
-    public bool IsSlow { get; init; }
 }

@@ -2,6 +2,7 @@ using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
 using Paxos.Protocol.Routing;
+using Paxos.Protocol.Sessions;
 
 namespace Paxos.Protocol.Roles;
 
@@ -29,6 +30,7 @@ public sealed class Client : AdoptingNode
         queries = new LearnerQueries(this, routes);
         everyLearnerQueries = new EveryLearnerQueries(this, routes);
         learnerChoice = new LearnerChoice(this, routes, sessions, queries);
+        Calls = new CallMonitor(this, routes, sessions);
     }
 
     /// <inheritdoc/>
@@ -78,6 +80,9 @@ public sealed class Client : AdoptingNode
     /// <summary>How many watches wait for changes.</summary>
     public int WatchCount => queries.WatchCount;
 
+    /// <summary>Whether calls through it work.</summary>
+    internal CallMonitor Calls { get; }
+
     /// <inheritdoc/>
     protected override void OnRoleMessage(NodeId from, Message message)
     {
@@ -87,13 +92,14 @@ public sealed class Client : AdoptingNode
                 OnRequest(request);
                 break;
             case CommandResponses responses:
-                writes.OnCommandResponses(responses);
+                OnCommandResponses(responses);
                 break;
             case QueryResponse response:
                 OnQueryResponse(from, response);
                 break;
             case SessionOpened opened:
                 sessions.OnSessionOpened(opened);
+                Calls.OnCommit();
                 break;
             case Rejected rejected:
                 writes.OnRejected(from, rejected);
@@ -131,6 +137,8 @@ public sealed class Client : AdoptingNode
             writes.ResendLate();
             queries.ResendLate();
         }
+
+        Calls.Tick(hasPendingWrites: writes.Count > 0);
     }
 
     /// <inheritdoc/>
@@ -161,6 +169,7 @@ public sealed class Client : AdoptingNode
         else if (request.Kind == RequestKind.Write)
         {
             writes.Add(request, deadline);
+            Calls.ExpectCommit();
         }
         else
         {
@@ -177,10 +186,23 @@ public sealed class Client : AdoptingNode
             && (PendingCount == 0 || bytes <= Options.PendingBytesMax * limitEighths / 8);
     }
 
+    private void OnCommandResponses(CommandResponses responses)
+    {
+        writes.OnCommandResponses(responses);
+        if (responses.Responses.Any(static response => response.Kind == CommandResponseKind.Executed))
+        {
+            Calls.OnCommit();
+        }
+    }
+
     private void OnQueryResponse(NodeId from, QueryResponse response)
     {
         var requestId = routes.RequestIdOf(response);
-        if (!queries.TryComplete(requestId, response.Result))
+        if (requestId == CallMonitor.ProbeId)
+        {
+            Calls.Reads.Succeed(Now);
+        }
+        else if (!queries.TryComplete(requestId, response.Result))
         {
             everyLearnerQueries.OnResponse(requestId, from, response.Result);
         }
@@ -188,6 +210,7 @@ public sealed class Client : AdoptingNode
 
     private void OnSubscribeResponse(NodeId from, SubscribeResponse response)
     {
+        Calls.OnLearnerHeard();
         Expected = response.Reconfiguration.Expected.Version > Expected.Version ? response.Reconfiguration.Expected : Expected;
         if (learnerChoice.TryAcceptResponse(from, response))
         {

@@ -26,6 +26,9 @@ internal sealed class ClientRoutes(BaseNode node)
     /// <summary>The name of the learner that responds to commands, reads and watches; empty while none is known.</summary>
     public string Learner { get; set; } = string.Empty;
 
+    /// <summary>How many have been completed.</summary>
+    public long LinearizableReads { get; private set; }
+
     /// <summary>For error messages: why this client node is not ready, or else its current leader and learner.</summary>
     public string Description => node.NotReadyReason is { Length: > 0 } reason ? reason : $"leader {Leader}, learner {Learner}";
 
@@ -48,8 +51,11 @@ internal sealed class ClientRoutes(BaseNode node)
     /// </summary>
     public ulong RequestIdOf(QueryResponse response) => response.RequestId ^ RequestIdMask;
 
-    public void Complete(ClientRequest request, ReadOnlyMemory<byte> result) =>
+    public void Complete(ClientRequest request, ReadOnlyMemory<byte> result)
+    {
+        LinearizableReads += request.Kind == RequestKind.LinearizableRead ? 1 : 0;
         node.SendToHost(new ClientResponse(request.RequestId, ClientResponseKind.Done, result, string.Empty));
+    }
 
     public void Fail(ClientRequest request, ClientResponseKind kind, string reason) =>
         node.SendToHost(new ClientResponse(request.RequestId, kind, default, reason));

@@ -59,6 +59,9 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
 
     public int Count => sessions.Count;
 
+    /// <summary>Counts the commands that it has sent to open and renew sessions.</summary>
+    public long SubmittedCount { get; private set; }
+
     /// <summary>
     /// Whether an urgent session is needed; set by the first urgent write. Until it is open, urgent writes use normal sessions.
     /// </summary>
@@ -116,6 +119,15 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
         }
     }
 
+    /// <summary>Sends a keep-alive ahead of time, to see whether it is committed. Without a session, one is being opened anyway.</summary>
+    public void RenewOne()
+    {
+        if (sessions.Count > 0)
+        {
+            Renew(sessions.GetValueAtIndex(sessions.Count - 1));
+        }
+    }
+
     public void OnSessionOpened(SessionOpened opened)
     {
         if (opening.Remove(opened.Nonce, out var pending))
@@ -160,6 +172,7 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
     private void Open(ulong nonce, bool isUrgent, int repeats)
     {
         opening[nonce] = new PendingOpen(isUrgent, node.Now, repeats, routes.LeaderRoute.FirstHop, routes.Learner);
+        SubmittedCount++;
         routes.Submit([new OpenSession(nonce)]);
     }
 
@@ -169,10 +182,16 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
         {
             if (node.Now.Since(session.SentAt) >= node.Options.SessionTimeToLiveMilliseconds / 3)
             {
-                session.SentAt = node.Now;
-                routes.Submit([new KeepAlive(session.Id)]);
+                Renew(session);
             }
         }
+    }
+
+    private void Renew(ClientSession session)
+    {
+        session.SentAt = node.Now;
+        SubmittedCount++;
+        routes.Submit([new KeepAlive(session.Id)]);
     }
 
     private readonly record struct PendingOpen(bool IsUrgent, Instant SentAt, int Repeats, string FirstHop, string Learner);

@@ -234,6 +234,9 @@ public static class Reasons
     /// <summary>There is a leader, but writes fail because a role has no available node or disk space has run out.</summary>
     public const string NotServing = "NotServing";
 
+    /// <summary>Two running nodes reach each other only through others.</summary>
+    internal const string LinkDown = "LinkDown";
+
     /// <summary>The cluster is starting for the first time, and has not accepted writes yet.</summary>
     public const string NotFormed = "NotFormed";
 

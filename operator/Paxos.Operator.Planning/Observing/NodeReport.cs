@@ -73,6 +73,10 @@ public sealed partial record NodeReport
     [JsonIgnore]
     public string? KnownCluster => ClusterId.Length == 0 || ClusterId == UnknownCluster ? null : ClusterId;
 
+    /// <summary>More of the node's assessment; null before version 0.7.0.</summary>
+    [JsonInclude]
+    internal HealthReport? Health { get; init; }
+
     /// <summary>Whether this node considers the named node alive, according to gossip.</summary>
     public bool Hears(string node) =>
         Members?.Any(member => member.Name == node && member.State is not ("Suspect" or "Dead" or "Left")) == true;
@@ -183,6 +187,9 @@ public sealed partial record NodeReport
 
     /// <summary>The numbers of open plaintext connections.</summary>
     public sealed record PlainReport(int Client, int Peer);
+
+    /// <param name="BrokenLinks">The two ends of each link that calls may need, and that is down.</param>
+    internal sealed record HealthReport(IReadOnlyList<string[]>? BrokenLinks);
 
     [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
     [JsonSerializable(typeof(NodeReport))]

@@ -172,6 +172,10 @@ public static class ConditionReport
         {
             conditions.Add(Degraded, Unknown, availability.Reason, availability.Message);
         }
+        else if (ServiceRule.FindBrokenLink(view) is { } link)
+        {
+            conditions.Add(Degraded, true, Reasons.LinkDown, link);
+        }
         else if ((ReplicaConditions.FindFailure(view) ?? ArchiveConditions.FindFailure(view)) is { } failure)
         {
             conditions.Add(Degraded, true, failure.Reason, failure.Message);

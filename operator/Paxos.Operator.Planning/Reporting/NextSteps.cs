@@ -86,6 +86,7 @@ public static class NextSteps
             + $"the learners' memory limit: {Edit}. Then run paxosctl alarm disarm.",
         [Reasons.StoreCorrupt] = "Do not disarm the CORRUPT alarm. Copy each learner's volume for analysis, and collect "
             + "diagnostics: kubectl paxos report {cluster} -n {namespace}.",
+        [Reasons.LinkDown] = $"Check the network between the two pods' hosts: kubectl get pods {Selector} -o wide.",
         [Reasons.NotServing] = $"Follow the condition's message. To list the pods: kubectl get pods {Selector} -o wide.",
         [Reasons.ActionFailed] = "Remove the obstacle, such as a quota (kubectl get resourcequota -n {namespace}) or an object with the "
             + "same name that belongs to somebody else. The operator tries again automatically.",

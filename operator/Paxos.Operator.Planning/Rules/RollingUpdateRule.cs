@@ -45,6 +45,14 @@ internal static class RollingUpdateRule
                 return;
             }
 
+            // The two ends of a broken link may depend on this node, although all three are ready.
+            if (view.Leader?.Report?.Service?.MayFail == 0 && ServiceRule.FindBrokenLink(view, except: next.Identity.Name) is { } link)
+            {
+                plan.AddWait(new PlannedWait(next.Identity.Name, Reasons.LinkDown,
+                    $"{link} {next.Identity.Name} is replaced when it works again.", view.UnreadySince + PlannedWait.ProgressDeadline));
+                continue;
+            }
+
             if (NodeDisruption.IsAllowed(view, next))
             {
                 Replace(view, next, plan);

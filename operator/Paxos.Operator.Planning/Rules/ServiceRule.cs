@@ -27,6 +27,13 @@ internal static class ServiceRule
         }
     }
 
+    /// <summary>Describes a link that the leader reports as down; null if there is none.</summary>
+    /// <param name="except">A node whose own links do not count.</param>
+    public static string? FindBrokenLink(ClusterView view, string? except = null) =>
+        view.Leader?.Report?.Health?.BrokenLinks?.FirstOrDefault(ends => Array.IndexOf(ends, except) < 0) is [var one, var other]
+            ? $"The link between {one} and {other} is down."
+            : null;
+
     /// <summary>Why the nodes refuse writes although a proposer leads; null if they do not, or none leads.</summary>
     public static string? FindReason(ClusterView view) => FindRefusal(view) switch
     {

@@ -17,6 +17,8 @@ public sealed class ReplicaFailureTests(ITestOutputHelper output) : ReplicaOfEtc
 
         await AssertStateAsync("SourceUnreachable", Source.Urls);
         await Replica.AssertRefusesAsync("get colour --timeout 10s", "source");
+        await Replica.Cluster.UntilAsync("the outage is an event", async () =>
+            (await Replica.RunAsync("events")).Contains("SourceUnreachable", StringComparison.Ordinal));
         await Source.StartAsync();
         await AssertRecoversAsync();
     }

@@ -129,6 +129,8 @@ public sealed class RestoreProcessTests(ITestOutputHelper output) : IDisposable
 
         Directory.Move(archive.Sub("orders"), archive.Sub("away"));
         await cluster.UntilLoggedAsync(other.Item, "the archive is not healthy, see");
+        await cluster.UntilAsync("the outage is an event", async () =>
+            (await CommandLine.RunAsync([.. backUp[..2], "events"])).Output.Contains("archive is not healthy", StringComparison.Ordinal));
         Assert.Contains("Mount the archive's volume", (await CommandLine.RunAsync(backUp)).Error, StringComparison.Ordinal);
         Assert.Equal(0, (await CommandLine.RunAsync([.. backUp, "--reinitialize"])).ExitCode);
 

@@ -19,6 +19,7 @@ using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Tests.Observability.Pages;
 using Paxos.Protocol;
+using Paxos.Protocol.Health;
 using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.Tests.ClientApi;
@@ -79,7 +80,7 @@ internal sealed class ClientPort : IAsyncDisposable
 
     public void SetHealth(ClusterHealth health) =>
         ((FakeStatusSource)app.Services.GetRequiredService<INodeStatusSource>()).Current =
-            StatusSamples.Everything with { Service = health };
+            StatusSamples.Everything with { Assessment = new(NodeCondition.Ready, "", health) };
 
     public async ValueTask DisposeAsync()
     {

@@ -7,6 +7,7 @@ using Paxos.Node.Network;
 using Paxos.Node.Protos;
 using Paxos.Node.Telemetry;
 using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Health;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;

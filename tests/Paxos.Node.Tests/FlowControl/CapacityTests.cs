@@ -1,10 +1,10 @@
 using Paxos.Node.FlowControl;
 using Paxos.Node.Settings.Memory;
 using Paxos.Node.Telemetry;
-using Paxos.Node.Telemetry.Health;
 using Paxos.Protocol;
 using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Health;
 
 namespace Paxos.Node.Tests.FlowControl;
 

@@ -4,6 +4,7 @@ using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Tests.Cli;
 using Paxos.Node.Tests.Observability.Pages;
+using Paxos.Protocol.Health;
 
 namespace Paxos.Node.Tests.Hosting;
 
@@ -12,9 +13,7 @@ public sealed class HealthCheckTests
     private static readonly NodeStatus Waits = StatusSamples.Everything with
     {
         ReportedAt = DateTimeOffset.UtcNow,
-        Ready = false,
-        Condition = NodeCondition.NoLeader,
-        Reason = "No proposer leads: acceptor2 and acceptor3 do not answer.",
+        Assessment = StatusSamples.NotReady(NodeCondition.NoLeader, "No proposer leads: acceptor2 and acceptor3 do not answer."),
     };
 
     [Theory]

@@ -1,5 +1,5 @@
 using Paxos.Node.Telemetry;
-using Paxos.Node.Telemetry.Health;
+using Paxos.Protocol.Health;
 using Paxos.Protocol.Proposing;
 
 namespace Paxos.Node.Tests.Telemetry;

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Paxos.Node.Telemetry;
 using Paxos.Operator.Planning.Observing;
+using Paxos.Protocol.Health;
 
 namespace Paxos.Operator.Tests.Contract;
 
@@ -35,9 +36,7 @@ public sealed class NodeReportTests
             Ballot = "4.17.proposer1",
             ChosenSlot = 900,
             AppliedSlot = 890,
-            Condition = NodeCondition.NoSpace,
-            Reason = "the disk is full",
-            Ready = false,
+            Assessment = new(NodeCondition.NoSpace, "the disk is full", ClusterHealth.Starting) { BrokenLinks = [["a", "b"]] },
             StartedAt = DateTimeOffset.UnixEpoch,
             ReportedAt = DateTimeOffset.UnixEpoch,
             UptimeMilliseconds = 1,
@@ -67,6 +66,7 @@ public sealed class NodeReportTests
                 report.Reason, report.Ready));
         Assert.Equal(new NodeReport.AcceptorReport("d1", "Active", 850), report.Acceptor);
         Assert.Null(report.Learner);
+        Assert.Equal(["a", "b"], Assert.Single(report.Health!.BrokenLinks!));
     }
 
     [Theory]

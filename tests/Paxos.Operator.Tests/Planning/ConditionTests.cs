@@ -25,6 +25,23 @@ public sealed class ConditionTests
     }
 
     [Fact]
+    public void A_broken_link_is_reported_and_only_its_ends_are_updated_until_it_works()
+    {
+        var simulation = SimulatedClusters.Changeable();
+        simulation.Sentence = "serves";
+        simulation.BrokenLinks.Add(["acceptor1", "learner1"]);
+        Assert.Contains(simulation.Status().Conditions, it => it is { Type: "Degraded", Status: "True", Reason: Reasons.LinkDown });
+
+        simulation.Edit(spec => spec with { Consensus = spec.Consensus with { QuotaMebibytes = 4_096 } });
+        simulation.Run(30);
+        Assert.Equal(2, simulation.Pods.Values.Count(pod => pod.Setting("quota-mebibytes") == "4096"));
+
+        simulation.BrokenLinks.Clear();
+        simulation.Run(30);
+        Assert.All(simulation.Pods.Values, pod => Assert.Equal("4096", pod.Setting("quota-mebibytes")));
+    }
+
+    [Fact]
     public void A_full_store_takes_the_update_that_raises_its_quota()
     {
         var simulation = SimulatedClusters.Changeable();

@@ -68,6 +68,8 @@ internal sealed class SimulatedCluster
 
     public List<string> Alarms { get; } = [];
 
+    public List<string[]> BrokenLinks { get; } = [];
+
     public Dictionary<string, NodeReport.ArchiveReport> Archives { get; } = [];
 
     public Dictionary<string, NodeReport.ReplicaReport> Replicas { get; } = [];
@@ -326,7 +328,8 @@ internal sealed class SimulatedCluster
         Reason = Acceptors.FaultOf(pod) is not null ? "It does not vote." : pod.State == PodState.Ready ? "" : "No leader is known.",
         Ready = pod.State == PodState.Ready && Acceptors.FaultOf(pod) is null,
         Tls = Secrets.Report(pod),
-        Service = Sentence is null ? null : new(ServiceState, 1, Sentence),
+        Service = Sentence is null ? null : new(ServiceState, BrokenLinks.Count > 0 ? 0 : 1, Sentence),
+        Health = new(BrokenLinks),
         Alarms = Alarms,
         Mode = Mode,
         Archive = Archives.GetValueOrDefault(pod.Node),

@@ -254,10 +254,10 @@ public sealed class ClientTests
         Assert.Equal("learner1", first.To.Name);
         Assert.Equal(59_800, ((Query)first.Message).WaitMilliseconds);
         Pass(client, 900);
-        Assert.Empty(client.Sent<Query>());
+        Assert.DoesNotContain(client.Sent<Query>(), query => query.Kind == RequestKind.Watch);
 
         Pass(client, 100);
-        var second = client.TakeEffects().AtOnce.Single(sent => sent.Message is Query);
+        var second = client.TakeEffects().AtOnce.Single(sent => sent.Message is Query { Kind: RequestKind.Watch });
         client.Receive(SecondLearner, new QueryResponse(((Query)second.Message).RequestId, new byte[] { 7 }));
 
         Assert.Equal("learner2", second.To.Name);
@@ -375,7 +375,9 @@ public sealed class ClientTests
         .. client.TakeEffects().AtOnce.SelectMany(IEnumerable<Message> (sent) => sent.Message switch
         {
             Submit submit => submit.Commands.OfType<Execute>().Select(Executed),
-            Query query => [new QueryResponse(query.RequestId, new byte[] { 1 })],
+
+            // The rest are the probes of its health.
+            Query query when !OperationCodec.HasCaller(query.Operation) => [new QueryResponse(query.RequestId, new byte[] { 1 })],
             _ => [],
         }),
     ];

@@ -18,6 +18,7 @@ internal sealed class SimulatedJournal
     private readonly JournalWriter writer;
     private readonly List<DurableRecord> unsure = [];
     private Action? underWay;
+    private long begunAt;
     private bool isReportedFull;
     private bool isWakePlanned;
     private bool isDead;
@@ -37,6 +38,8 @@ internal sealed class SimulatedJournal
 
     /// <summary>The newest group of records that this incarnation has written.</summary>
     public ulong DurableDataSequence { get; private set; }
+
+    public long BusyMilliseconds => underWay is null ? 0 : world.Agenda.Now - begunAt;
 
     /// <summary>Takes a step's records and the messages that wait for them, or for the newest records before.</summary>
     public void Append(IReadOnlyList<DurableRecord> records, IReadOnlyList<Envelope> afterDurable)
@@ -101,6 +104,7 @@ internal sealed class SimulatedJournal
     private void Begin(Action work)
     {
         underWay = work;
+        begunAt = world.Agenda.Now;
         world.Agenda.After(owner.DrawMilliseconds(), End);
     }
 
@@ -108,6 +112,12 @@ internal sealed class SimulatedJournal
     {
         if (isDead)
         {
+            return;
+        }
+
+        if (owner.IsHung)
+        {
+            world.Agenda.After(world.TickMilliseconds, End);
             return;
         }
 

@@ -38,6 +38,7 @@ internal sealed record Preset(string Name, Feature? Features, string FirstCounte
         Mixed,
         new("gray", Feature.None, nameof(Counters.CutLinks)) { Script = GrayRun.Of, ChangesLeaders = false },
         new("thin", Feature.None, nameof(Counters.ThinBytes)) { Script = it => new ThinRun(it), ChangesLeaders = false },
+        new("health", Feature.None, nameof(Counters.ClaimsTried)) { Script = Health.HealthRun.Of, ChangesLeaders = false },
     ];
 
     /// <summary>Its own course of events; null if the features decide that.</summary>

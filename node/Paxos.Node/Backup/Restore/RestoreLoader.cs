@@ -83,7 +83,7 @@ internal sealed partial class RestoreLoader(
     }
 
     public NodeStatus AddTo(NodeStatus status) =>
-        status with { Reason = progress ?? status.Reason, Start = status.Ready ? null : wait?.Decision.ToString() };
+        status with { Progress = progress, Start = status.Ready ? null : wait?.Decision.ToString() };
 
     /// <summary>Completes when the restored store is durable, or immediately if there is no restore source.</summary>
     /// <exception cref="DataFolderException">The cluster was not restored from this folder.</exception>

@@ -1,12 +1,13 @@
 using Grpc.Core;
+using Paxos.Protocol.Health;
 
 namespace Paxos.Node.ClientApi.Etcd;
 
 /// <summary>
-/// Implements etcd's <c>hasleader</c> metadata: refuses and cancels such calls while there is no leader. A normal election is too short
-/// to count, and requests wait for it. Also cancels all long-running calls at shutdown. Thread-safe.
+/// Implements etcd's <c>hasleader</c> metadata: refuses and cancels such calls while the node's assessment says that no leader serves
+/// it. A normal election is too short to count, and requests wait for it. Also cancels all long-running calls at shutdown. Thread-safe.
 /// </summary>
-internal sealed class LeaderRequirement(TimeSpan timeout, TimeProvider timeProvider) : IDisposable
+internal sealed class LeaderRequirement(TimeProvider timeProvider) : IDisposable
 {
     private readonly Lock gate = new();
     private readonly CancellationTokenSource stopping = new();
@@ -43,19 +44,21 @@ internal sealed class LeaderRequirement(TimeSpan timeout, TimeProvider timeProvi
         lock (gate)
         {
             isLeaderKnown = hasLeader;
-            if (!hasLeader)
+            lastLeaderAt = hasLeader ? timeProvider.GetTimestamp() : lastLeaderAt;
+        }
+    }
+
+    /// <summary>Takes each new assessment before it is published, so that no call that it admits is cancelled by the old one.</summary>
+    public void Follow(Assessment assessment)
+    {
+        lock (gate)
+        {
+            if (assessment.IsCutOff && !leaderLost.IsCancellationRequested)
             {
-                if (!leaderLost.IsCancellationRequested && timeProvider.GetElapsedTime(lastLeaderAt) >= timeout)
-                {
-                    // Asynchronously, because this is the Paxos event loop's thread, which the cancellation callbacks would delay.
-                    _ = leaderLost.CancelAsync();
-                }
-
-                return;
+                // Asynchronously, because this is the Paxos event loop's thread, which the cancellation callbacks would delay.
+                _ = leaderLost.CancelAsync();
             }
-
-            lastLeaderAt = timeProvider.GetTimestamp();
-            if (leaderLost.IsCancellationRequested)
+            else if (!assessment.IsCutOff && leaderLost.IsCancellationRequested)
             {
                 leaderLost = new CancellationTokenSource();
             }

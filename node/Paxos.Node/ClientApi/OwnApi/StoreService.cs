@@ -5,7 +5,7 @@ using Paxos.Node.ClientApi.Etcd.Responses;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.Protos;
 using Paxos.Node.Telemetry;
-using Paxos.Node.Telemetry.Health;
+using Paxos.Protocol.Health;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Wire = Paxos.Node.Protos.KeyValue;

@@ -2,7 +2,7 @@ using Grpc.Core;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Network;
 using Paxos.Node.Telemetry;
-using Paxos.Node.Telemetry.Health;
+using Paxos.Protocol.Health;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 

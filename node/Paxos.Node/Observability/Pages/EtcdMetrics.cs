@@ -50,7 +50,7 @@ internal static class EtcdMetrics
         text.Gauge("etcd_server_version", "The etcd API version that is served.").Sample(1, ("server_version", EtcdVersion.Server));
         text.Gauge("etcd_cluster_version", "The major and minor etcd API version.").Sample(1, ("cluster_version", EtcdVersion.Minor));
         text.Gauge("etcd_server_id", "The member's id.").Sample(1, ("server_id", $"{status.MemberIdOf(status.Name):x}"));
-        text.Gauge("etcd_server_has_leader", "1 while this node knows a leader.", status.Leader is null ? 0 : 1);
+        text.Gauge("etcd_server_has_leader", "1 while this node knows a leader that serves it.", status.Assessment.HasLeader ? 1 : 0);
         text.Gauge("etcd_server_is_leader", "1 while this node leads.", status.Leader == status.Name ? 1 : 0);
         text.Gauge("etcd_server_is_learner", "1 while this member waits for its promotion.", status.AwaitsPromotion ? 1 : 0);
         text.Counter("etcd_server_leader_changes_seen_total", "Leader changes that this node has seen.", meters.LeaderChanges.Value);

@@ -2,6 +2,7 @@ using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Protocol.FlowControl;
+using Paxos.Protocol.Health;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Observability.Pages;
@@ -52,6 +53,9 @@ internal static class MetricsPage
         text.Gauge("paxos_service_state", "1 for the cluster's service state as this node evaluates it, 0 for the others.")
             .StateSet("state", Enum.GetValues<ClusterHealthState>(), status.Service.State);
         text.Gauge("paxos_service_may_fail", "How many node failures the cluster tolerates.", status.Service.MayFail);
+        text.Gauge("paxos_serves", "1 while linearizable reads, or writes, work through this client node; on other nodes, through some.");
+        text.Sample(Flag(status.Assessment.ServesReads), ("calls", "reads"));
+        text.Sample(Flag(status.Assessment.ServesWrites), ("calls", "writes"));
         text.Gauge("paxos_write_limit", "1 for the limit that refuses writes, with the node that has it; None while they are accepted.");
         foreach (var limit in Enum.GetValues<LimitKind>())
         {

@@ -2,6 +2,7 @@ using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Telemetry.Metering;
+using Paxos.Protocol.Health;
 
 namespace Paxos.Node.Observability.Pages;
 
@@ -162,7 +163,7 @@ internal sealed class WebEndpoints
 
     private Task WriteHealthAsync(HttpContext context)
     {
-        var age = timeProvider.GetUtcNow() - status.Current.ReportedAt;
+        var age = timeProvider.GetUtcNow() - status.Last.ReportedAt;
         return age <= options.ReportAgeMax
             ? WriteAsync(context, PlainText, "ok\n")
             : WriteErrorAsync(
@@ -176,9 +177,8 @@ internal sealed class WebEndpoints
 
     private Task WriteReadinessAsync(HttpContext context)
     {
-        // A working node stays ready while the cluster is unavailable, because administrators need to reach it for the repair. The response
-        // text then also describes the cluster's state.
-        var current = status.Current;
+        // A node may be ready in a cluster that refuses writes, so the response then describes the cluster too.
+        var current = status.ForProbe;
         if (PageGuard.IsAnonymous(context))
         {
             return current.Ready

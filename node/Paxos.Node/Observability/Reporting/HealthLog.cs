@@ -1,5 +1,6 @@
 using Paxos.Node.Telemetry;
 using Paxos.Protocol;
+using Paxos.Protocol.Health;
 
 namespace Paxos.Node.Observability.Reporting;
 

@@ -1,3 +1,4 @@
+using Paxos.Node.ClientApi.Etcd;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.Disk.Linux;
 using Paxos.Node.EventLoop;
@@ -13,9 +14,11 @@ using Paxos.Protocol;
 using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Gossip.Swim;
+using Paxos.Protocol.Health;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Nodes;
 using Paxos.Protocol.Roles;
+using Paxos.Protocol.Routing;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Observability.Reporting;
@@ -31,6 +34,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
     private const int ActiveIntervalMilliseconds = 250;
     private const int IdleIntervalMilliseconds = 1_000;
     private const int ActiveWindowMilliseconds = 5_000;
+    private const int StuckMillisecondsMin = 4_500;
 
     private readonly NodeOptions options;
     private readonly IReadOnlyList<HostedRole> roles;
@@ -40,10 +44,15 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
     private readonly FormerCluster formerCluster;
     private readonly RequestStages requests;
     private readonly WriteGate writes;
+    private readonly LeaderRequirement leaders;
     private readonly NodeMeters meters;
     private readonly Client? client;
     private readonly EventLog eventLog;
     private readonly HealthLog healthLog;
+    private readonly HealthMonitor health;
+    private readonly HealthEvents healthEvents;
+    private readonly TimeSpan stuckAfter;
+    private readonly BaseNode[] nodes;
     private readonly IEnumerable<IStatusContributor> contributors;
     private readonly TimeProvider timeProvider;
     private readonly ProgressHistory progress = new();
@@ -59,7 +68,8 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
     private Instant reportedAt;
     private Instant gossipedAt;
     private string? lastLeader;
-    private (string? Leader, bool IsOpen) clientState;
+    private long tickedAt;
+    private (string? Leader, bool IsOpen, bool IsStopping, bool ReadsFail, bool WritesFail) urgentState;
     private TaskCompletionSource? nextReport;
     private volatile NodeStatus current;
 
@@ -72,6 +82,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         FormerCluster formerCluster,
         RequestStages requests,
         WriteGate writes,
+        LeaderRequirement leaders,
         NodeMeters meters,
         EventLog eventLog,
         IEnumerable<IStatusContributor> contributors,
@@ -87,16 +98,21 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         this.formerCluster = formerCluster;
         this.requests = requests;
         this.writes = writes;
+        this.leaders = leaders;
         this.meters = meters;
         client = Find<Client>()?.Role as Client;
         ownLearner = Find<Learner>()?.Role as Learner;
         this.eventLog = eventLog;
+        nodes = [.. roles.All.Select(hosted => hosted.Role)];
+        health = new HealthMonitor(membership, client, [.. options.Acceptors.Select(acceptor => acceptor.Name)]);
+        healthEvents = new HealthEvents(options.Name, eventLog.History.AddChange);
+        stuckAfter = TimeSpan.FromMilliseconds(Math.Max(StuckMillisecondsMin, 3L * options.Protocol.ElectionMaximumMilliseconds));
         healthLog = new HealthLog(eventLog.Write);
         timings = new ReportedTimings(Sync: null, RoundTrip: null, options.Protocol.ElectionMinimumMilliseconds);
         this.contributors = contributors;
         this.timeProvider = timeProvider;
         startedAt = timeProvider.GetUtcNow();
-        current = CreateFullStatus() with { Condition = NodeCondition.Starting, Reason = "the process is starting", Ready = false };
+        current = CreateFullStatus(Assessment.Starting) with { Assessment = Assessment.Starting };
     }
 
     /// <summary>Set once when the process begins to stop.</summary>
@@ -106,13 +122,14 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
     {
         get
         {
-            Volatile.Write(ref lastReadAt, timeProvider.GetTimestamp());
-            return current;
+            var timestamp = timeProvider.GetTimestamp();
+            Volatile.Write(ref lastReadAt, timestamp);
+            return ReadAt(timestamp);
         }
     }
 
     /// <summary>The latest status. Unlike <see cref="Current"/>, reading it does not raise the refresh rate.</summary>
-    public NodeStatus Last => current;
+    public NodeStatus Last => ReadAt(timeProvider.GetTimestamp());
 
     public async Task<NodeStatus> ReadFreshAsync(CancellationToken cancellationToken)
     {
@@ -120,30 +137,30 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         var report = Interlocked.CompareExchange(ref nextReport, own, null) ?? own;
         var limit = TimeSpan.FromMilliseconds(ActiveIntervalMilliseconds);
         await Task.WhenAny(report.Task, Task.Delay(limit, timeProvider, cancellationToken));
-        return current;
+        return Last;
     }
 
     public void AfterTick(HostedRoles roles, Instant now)
     {
+        Volatile.Write(ref tickedAt, timeProvider.GetTimestamp());
         var lastRead = Volatile.Read(ref lastReadAt);
         var wasReadRecently = lastRead != long.MinValue
             && timeProvider.GetElapsedTime(lastRead).TotalMilliseconds < ActiveWindowMilliseconds;
         var waiter = Interlocked.Exchange(ref nextReport, null);
 
-        // Refresh at once when the leader changes or the node starts accepting requests, because tools query the leader right then.
-        var state = (client?.Leader, requests.Node.IsOpen);
-        if (waiter is not null || state != clientState
-            || now.Since(reportedAt) >= (wasReadRecently ? ActiveIntervalMilliseconds : IdleIntervalMilliseconds))
+        // Refresh at once when what probes say may change. Tools also query the leader right then.
+        var calls = client?.Calls.Evidence ?? default;
+        var state = (client?.Leader, requests.Node.IsOpen, IsStopping, calls.Reads == CallOutcome.Fails, calls.Writes == CallOutcome.Fails);
+        var isActive = (wasReadRecently || health.IsInGrace) && now.Since(reportedAt) >= ActiveIntervalMilliseconds;
+        var isGossipDue = now.Since(gossipedAt) >= IdleIntervalMilliseconds;
+        if (waiter is not null || state != urgentState || isGossipDue || isActive)
         {
-            reportedAt = now;
-            clientState = state;
-            current = CreateFullStatus();
-            meters.LeaderChanges.Add(current.Leader is { } leader && leader != lastLeader ? 1 : 0);
-            lastLeader = current.Leader ?? lastLeader;
+            urgentState = state;
+            Refresh(now);
             waiter?.SetResult();
         }
 
-        if (now.Since(gossipedAt) >= IdleIntervalMilliseconds)
+        if (isGossipDue)
         {
             gossipedAt = now;
             progress.Add(now.Milliseconds, current.ChosenSlot);
@@ -160,19 +177,36 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         }
     }
 
+    private void Refresh(Instant now)
+    {
+        var previous = current.Assessment;
+        reportedAt = now;
+        var next = CreateFullStatus(previous);
+        leaders.Follow(next.Assessment);
+        current = next;
+        meters.LeaderChanges.Add(current.Leader is { } leader && leader != lastLeader ? 1 : 0);
+        lastLeader = current.Leader ?? lastLeader;
+        healthEvents.Observe(current.Assessment);
+        if ((current.Condition, current.Assessment.IsCutOff) != (previous.Condition, previous.IsCutOff))
+        {
+            health.Publish();
+        }
+    }
+
+    // A loop that has stopped cannot say so itself.
+    private NodeStatus ReadAt(long timestamp)
+    {
+        var status = current;
+        var isStuck = Volatile.Read(ref tickedAt) is not 0 and var last && timeProvider.GetElapsedTime(last, timestamp) >= stuckAfter;
+        return isStuck ? status with { Assessment = status.Assessment.AsStuck() } : status;
+    }
+
     private TimeSpan? ReadRoundTrip(string? leader) =>
         leader is null || leader == options.Name ? null : meters.ForPeer(leader).MedianRoundTrip.Read();
 
     private void PublishByGossip(NodeStatus status)
     {
-        var facts = RoleFacts.FromRoles(roles, memory.StoreBytes);
-        membership.SetHints(new MemberHints(
-            facts.Configuration?.ClusterId ?? 0,
-            facts.Configuration?.Epoch ?? 0,
-            facts.Ballot,
-            facts.Progress,
-            FormatConditions(facts, status.Condition),
-            facts.Leader));
+        health.Publish();
         foreach (var member in status.Members)
         {
             if (member.PeerAddress.Length > 0 && member.Name != options.Name)
@@ -204,7 +238,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         return freeBytes > 0 ? journalGrowth.FindTimeLeft(now.Milliseconds, freeBytes) : TimeSpan.Zero;
     }
 
-    private string FormatConditions(RoleFacts facts, NodeCondition condition)
+    private List<ReportedCondition> ListStatistics(NodeStatus status)
     {
         var statistics = CapacityText.Format(writes.Read(control => control.Report))
             .Select(entry => new ReportedCondition(entry.Name, entry.Detail))
@@ -223,51 +257,40 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
             statistics.Insert(0, new ReportedCondition(ReportedCondition.Users));
         }
 
-        statistics.AddRange(ArchiveWarnings.Report(current));
-        return ReportedCondition.Format(CombineConditions(facts, condition), statistics, timings);
+        statistics.AddRange(ReportedVerdicts.Of(status));
+        return statistics;
     }
 
-    // A condition of the whole process comes before those of its roles.
-    private static IReadOnlyList<ReportedCondition> CombineConditions(RoleFacts facts, NodeCondition condition) =>
-        condition == facts.Condition
-        ? facts.ReportedConditions
-        : [new ReportedCondition(condition.ToString()), .. facts.ReportedConditions];
-
-    private ClusterFacts CreateClusterFacts(RoleFacts facts, NodeCondition condition, IReadOnlyList<Member> members)
+    // The features' verdicts are inputs of the assessment, so they see the previous one.
+    private NodeStatus CreateFullStatus(Assessment previous)
     {
-        // Gossip's entry for this node is up to a second old.
-        var own = FormatConditions(facts, condition);
-        return new ClusterFacts(
-            options.Name,
-            [.. members.Select(member => member.Name == options.Name
-                ? member with { Hints = member.Hints with { Condition = own } }
-                : member)],
-            facts.Configuration?.Acceptors.Select(acceptor => acceptor.Name).ToList()
-                ?? options.Acceptors.Select(acceptor => acceptor.Name).ToList(),
-            facts.Configuration is { } configuration
-                ? Math.Max(configuration.Phase1Quorum, configuration.Phase2Quorum)
-                : Quorum.Majority(options.Acceptors.Count),
-            facts.Leader.Length > 0
-                || members.Any(member => member.State == MemberState.Alive && member.Hints.Leader == member.Name),
-            facts.Alarms);
+        var facts = RoleFacts.FromRoles(nodes, ReadDisk(), memory.StoreBytes);
+        var status = contributors.Aggregate(CreateStatus(facts, previous), (sum, contributor) => contributor.AddTo(sum));
+        var host = new HostFacts
+        {
+            Cause = FindProcessCause(),
+            Obstacle = formerCluster.Obstacle,
+            Refusal = client is null ? null : requests.Node.FindRefusal(),
+            Writes = status.Writes,
+            Mode = Enum.TryParse<ClusterMode>(status.Mode, out var mode) ? mode : null,
+            Statistics = ListStatistics(status),
+            Timings = timings,
+        };
+        return status with { Assessment = health.Assess(facts, host, reportedAt) };
     }
 
-    private NodeStatus CreateFullStatus() => contributors.Aggregate(CreateStatus(), (status, contributor) => contributor.AddTo(status));
+    private DiskFacts ReadDisk() => Find<Acceptor>()?.Disk is { Statistics: var statistics } journal
+        ? new(statistics.SyncInFlight >= journal.StalledAfter ? statistics.SyncInFlight : null, statistics.SpaceError)
+        : default;
 
-    private NodeStatus CreateStatus()
+    private NodeStatus CreateStatus(RoleFacts facts, Assessment assessment)
     {
-        var facts = RoleFacts.FromRoles(roles, memory.StoreBytes);
-        var (condition, reason) = ConditionOf(facts);
         var now = timeProvider.GetUtcNow();
         var members = membership.Members;
         var applied = facts.AppliedTo is { } own ? own.Number : NewestApplied(members);
 
         // A slot that another node has applied is chosen, even if this process does not know the newest slots itself.
         var chosen = Math.Max(facts.ChosenTo.Number, applied);
-        var cluster = CreateClusterFacts(facts, condition, members) with { Writes = writes.Verdict };
-
-        // Obstacle says why this node does not serve: it has formed a new cluster, but members of its previous one still connect.
-        var health = formerCluster.Obstacle is { } obstacle ? HealthEvaluator.Down(obstacle) : HealthEvaluator.Evaluate(cluster);
         var size = ownLearner?.Store is { } store
             ? new StoreSize(store.Bytes, store.Bytes - store.IndexBytes)
             : writes.Read(control => control.Credit.Size) ?? default;
@@ -279,7 +302,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
             ClientUrls = options.AdvertiseClientUrls,
             QuotaBytes = options.QuotaBytes,
             StoreMemory = quota.Memory,
-            Writes = cluster.Writes,
+            Writes = writes.Verdict,
             Warnings = client is not null && quota.Warning is { } warning ? [warning] : [],
             Roles = [.. options.Roles.Select(NodeOptions.NameOf)],
             Version = ProgramVersion.Text,
@@ -293,11 +316,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
             Ballot = members.Select(member => member.Hints.Ballot).Aggregate(facts.Ballot, Ballot.Max).ToString(),
             ChosenSlot = chosen,
             AppliedSlot = applied,
-            Condition = condition,
-            Reason = reason,
-            Ready = condition == NodeCondition.Ready,
-            Service = health,
-            Alarms = [.. Enum.GetValues<AlarmKind>().Where(cluster.HasAlarm).Select(NodeStatus.NameOf)],
+            Assessment = assessment,
             ClockOffsetMilliseconds = meters.Clock.OffsetMilliseconds,
             StartedAt = startedAt,
             ReportedAt = now,
@@ -313,24 +332,19 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         };
     }
 
-    private (NodeCondition Condition, string Reason) ConditionOf(RoleFacts facts)
+    private NotReadyReason? FindProcessCause()
     {
         if (IsStopping)
         {
-            return (NodeCondition.Stopping, "the process is shutting down");
+            return new(NodeCondition.Stopping, "the process is shutting down");
         }
 
         if (peerEvents.DuplicateNameAddress is { } other)
         {
-            return (NodeCondition.NameConflict, $"another node named {options.Name} runs at {other}; stop or rename one of them");
+            return new(NodeCondition.NameConflict, $"another node named {options.Name} runs at {other}; stop or rename one of them");
         }
 
-        if (formerCluster.Obstacle is { } obstacle)
-        {
-            return (NodeCondition.Forming, obstacle);
-        }
-
-        return (facts.Condition, facts.Reason);
+        return formerCluster.Obstacle is { } obstacle ? new(NodeCondition.Forming, obstacle) : null;
     }
 
     private HostedRole? Find<TRole>()

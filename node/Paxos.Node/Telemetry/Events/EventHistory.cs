@@ -1,6 +1,7 @@
 using Paxos.Node.Protos;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Health;
 using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.Telemetry.Events;
@@ -28,6 +29,9 @@ internal sealed class EventHistory(string node, TimeProvider timeProvider)
         var text = char.ToLowerInvariant(warning[0]) + warning[1..].Split(". ")[0].TrimEnd('.');
         Add(text, text, isWarning: true);
     }
+
+    /// <summary>Records a change that <see cref="HealthEvents"/> has found.</summary>
+    public void AddChange(string text, bool isWarning) => Add(text, text, isWarning);
 
     public void Add(Event roleEvent)
     {
@@ -68,10 +72,10 @@ internal sealed class EventHistory(string node, TimeProvider timeProvider)
         }
     }
 
-    /// <summary>Records a change of the cluster's health state. The first change after this node's startup is ignored.</summary>
+    /// <summary>Records a change of the cluster's state or fault tolerance, except the first after this node's start.</summary>
     public void Add(ClusterHealth health, ClusterHealth previous)
     {
-        if (health.State != previous.State && previous != ClusterHealth.Starting)
+        if ((health.State, health.MayFail) != (previous.State, previous.MayFail) && previous != ClusterHealth.Starting)
         {
             Add($"health {health.State}", $"the cluster {health.Sentence.Split(';')[0]}", health.State > previous.State);
         }

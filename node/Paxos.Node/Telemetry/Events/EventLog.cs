@@ -1,5 +1,6 @@
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Protocol;
+using Paxos.Protocol.Health;
 using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.Telemetry.Events;

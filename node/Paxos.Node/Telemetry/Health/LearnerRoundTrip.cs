@@ -1,6 +1,7 @@
 using Paxos.Node.Telemetry.Metering;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Health;
 
 namespace Paxos.Node.Telemetry.Health;
 

@@ -179,6 +179,8 @@ internal sealed class EtcdPort : IAsyncDisposable
         return status;
     }
 
+    public void CutOff() => Leaders.Follow(StatusSamples.Ready with { IsCutOff = true });
+
     /// <summary>Opens a stream of watches.</summary>
     public WatchCaller Watch(params (string Name, string Value)[] metadata) => new(new Watch.WatchClient(Channel), metadata);
 

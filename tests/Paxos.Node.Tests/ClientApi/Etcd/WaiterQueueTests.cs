@@ -122,7 +122,6 @@ public sealed class WaiterQueueTests
         var elections = new Election.ElectionClient(port.Channel);
         var locks = new Lock.LockClient(port.Channel);
         var metadata = new Metadata { { "hasleader", "true" } };
-        port.Leaders.Observe(hasLeader: true);
         await locks.LockAsync(new LockRequest { Name = EtcdPort.Bytes("l") });
         await elections.CampaignAsync(new CampaignRequest { Name = EtcdPort.Bytes("e") });
         var locking = locks.LockAsync(new LockRequest { Name = EtcdPort.Bytes("l") }, metadata).ResponseAsync;
@@ -132,11 +131,7 @@ public sealed class WaiterQueueTests
         await port.UntilKeysAsync("l/", 2);
         await port.UntilKeysAsync("e/", 2);
 
-        await Wait.UntilAsync("the lock and the campaign end", () =>
-        {
-            port.Leaders.Observe(hasLeader: false);
-            return locking.IsCompleted && campaigning.IsCompleted;
-        });
+        port.CutOff();
 
         foreach (var call in new Func<Task>[] { () => locking, () => campaigning, () => NextAsync(observing) })
         {

@@ -353,34 +353,20 @@ public sealed class WatchServiceTests
     [Fact]
     public async Task A_caller_that_requires_a_leader_gets_an_error_when_there_is_none()
     {
-        await using var port = await EtcdPort.StartAsync(settings: ["--election-maximum-milliseconds", "600"]);
-        port.Leaders.Observe(hasLeader: true);
+        await using var port = await EtcdPort.StartAsync();
         await using var caring = port.Watch(("hasleader", "true"));
         await using var other = port.Watch();
         await caring.CreateAsync("k");
         await other.CreateAsync("k");
 
-        using var end = new CancellationTokenSource();
-        var observing = ObserveNoLeaderAsync(port, end.Token);
+        port.CutOff();
         var failure = await Assert.ThrowsAsync<RpcException>(caring.NextAsync);
         var entry = await Assert.ThrowsAsync<RpcException>(async () => await port.Kv.RangeAsync(
             new RangeRequest { Key = EtcdPort.Bytes("k") }, new Metadata { { "hasleader", "true" } }));
-        await end.CancelAsync();
-        await observing;
         await port.PutAsync("k", "1");
 
         Assert.Equal((StatusCode.Unavailable, "etcdserver: no leader"), (failure.StatusCode, failure.Status.Detail));
         Assert.Equal("etcdserver: no leader", entry.Status.Detail);
         Assert.Equal(["2 k"], await other.EventsAsync(1));
-    }
-
-    // The node's own thread does this several times a second.
-    private static async Task ObserveNoLeaderAsync(EtcdPort port, CancellationToken cancellationToken)
-    {
-        while (!cancellationToken.IsCancellationRequested)
-        {
-            port.Leaders.Observe(hasLeader: false);
-            await Task.Delay(20, CancellationToken.None);
-        }
     }
 }

@@ -2,6 +2,7 @@ using System.Net;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Tests.ClientApi.Etcd;
 using Paxos.Node.Tests.ClientApi.Http;
+using Paxos.Protocol.Health;
 
 namespace Paxos.Node.Tests.Observability.Pages;
 
@@ -19,7 +20,7 @@ public sealed class ClientPortPagesTests
     [InlineData("/readyz/linearizable_read", "ok\n")]
     public async Task A_healthy_node_responds_as_etcd(string path, string answer)
     {
-        await using var port = await EtcdPort.StartAsync();
+        await using var port = await StartAsync(StatusSamples.Ready);
         using var http = JsonGatewayTests.Client(port);
 
         Assert.Equal(answer, await http.GetStringAsync(path));
@@ -32,7 +33,7 @@ public sealed class ClientPortPagesTests
     [InlineData("/readyz", HttpStatusCode.OK, "ok\n")]
     public async Task A_full_store_is_unhealthy_and_alive(string path, HttpStatusCode status, string answer)
     {
-        await using var port = await EtcdPort.StartAsync();
+        await using var port = await StartAsync(StatusSamples.Ready);
         using var http = JsonGatewayTests.Client(port);
         var full = new AlarmRequest { Action = AlarmRequest.Types.AlarmAction.Activate, Alarm = AlarmType.Nospace };
         await port.PutAsync("just before", "");
@@ -44,10 +45,35 @@ public sealed class ClientPortPagesTests
         Assert.Equal(answer, await got.Content.ReadAsStringAsync());
     }
 
+    [Theory]
+    [InlineData("Blank", "None", "Serves", "/livez /health /health?serializable=true /readyz/writable")]
+    [InlineData("NoSpace", "None", "Serves", "/livez /health /health?serializable=true /readyz/writable")]
+    [InlineData("DiskStalled", "None", "ReadsOnly", "/livez /health /health?serializable=true /readyz")]
+    [InlineData("NotServing", "Writes", "ReadsOnly", "/livez /health?serializable=true")]
+    [InlineData("NoLeader", "LinearizableReads", "DoesNotServe", "/livez /health?serializable=true")]
+    [InlineData("CatchingUp", "All", "DoesNotServe", "/livez")]
+    public async Task The_assessment_decides_which_probes_pass(string condition, string failure, string state, string expected)
+    {
+        await using var port = await StartAsync(
+            new(Enum.Parse<NodeCondition>(condition), "secret", new(Enum.Parse<ClusterHealthState>(state), 0, "secret"))
+            {
+                Failure = Enum.Parse<CallFailure>(failure),
+                CommitsFail = state != "Serves",
+            });
+        using var http = JsonGatewayTests.Client(port);
+
+        foreach (var path in "/livez /health /health?serializable=true /readyz /readyz/writable".Split(' '))
+        {
+            using var response = await http.GetAsync(path);
+            Assert.Equal((path, expected.Split(' ').Contains(path)), (path, response.IsSuccessStatusCode));
+            Assert.DoesNotContain("secret", await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        }
+    }
+
     [Fact]
     public async Task An_unknown_check_returns_the_known_ones()
     {
-        await using var port = await EtcdPort.StartAsync();
+        await using var port = await StartAsync(StatusSamples.Ready);
         using var http = JsonGatewayTests.Client(port);
 
         using var answer = await http.GetAsync("/livez/leader");
@@ -59,9 +85,16 @@ public sealed class ClientPortPagesTests
     [Fact]
     public async Task Metrics_are_those_of_the_web_port()
     {
-        await using var port = await EtcdPort.StartAsync();
+        await using var port = await StartAsync(StatusSamples.Ready);
         using var http = JsonGatewayTests.Client(port);
 
         Assert.Contains("paxos_node_", await http.GetStringAsync("/metrics"), StringComparison.Ordinal);
+    }
+
+    private static async Task<EtcdPort> StartAsync(Assessment assessment)
+    {
+        var port = await EtcdPort.StartAsync();
+        port.Reports.Current = port.Reports.Current with { Assessment = assessment, ReportedAt = DateTimeOffset.UtcNow };
+        return port;
     }
 }

@@ -5,6 +5,7 @@ using Paxos.Node.Observability.Pages;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Logging;
+using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Tests.Observability.Pages;
 
@@ -96,7 +97,7 @@ public sealed partial class MetricsPageTests
     [Fact]
     public void An_active_alarm_has_a_sample_of_one()
     {
-        var text = Write(StatusSamples.Everything with { Alarms = ["NOSPACE"] });
+        var text = Write(StatusSamples.Everything with { Assessment = StatusSamples.Ready with { Alarms = [AlarmKind.StoreFull] } });
 
         Assert.Contains("paxos_alarm{alarm=\"NOSPACE\"} 1\n", text, StringComparison.Ordinal);
         Assert.Contains("paxos_alarm{alarm=\"CORRUPT\"} 0\n", text, StringComparison.Ordinal);

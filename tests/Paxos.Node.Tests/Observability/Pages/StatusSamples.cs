@@ -1,5 +1,6 @@
 using Paxos.Node.Settings.Memory;
 using Paxos.Node.Telemetry;
+using Paxos.Protocol.Health;
 
 namespace Paxos.Node.Tests.Observability.Pages;
 
@@ -9,6 +10,14 @@ internal static class StatusSamples
     public static readonly DateTimeOffset Start = new(2026, 1, 2, 3, 4, 5, TimeSpan.Zero);
 
     private const string Ballot = "1.42.9f3c0a1b2c3d4e5f";
+
+    public static Assessment Ready { get; } = new(
+        NodeCondition.Ready,
+        Reason: "",
+        new(ClusterHealthState.ServesWithoutSpare, 0, "serves, none may fail: 2 of 3 acceptors, 2 needed; start acceptor2"))
+    {
+        HasLeader = true,
+    };
 
     /// <summary>A node that holds all four roles and leads, so that every field has a value.</summary>
     public static NodeStatus Everything => new()
@@ -61,11 +70,7 @@ internal static class StatusSamples
         Ballot = Ballot,
         ChosenSlot = 1_234_567,
         AppliedSlot = 1_234_560,
-        Condition = NodeCondition.Ready,
-        Reason = "",
-        Ready = true,
-        Service = new ClusterHealth(
-            ClusterHealthState.ServesWithoutSpare, 0, "serves, none may fail: 2 of 3 acceptors, 2 needed; start acceptor2"),
+        Assessment = Ready,
         StartedAt = Start,
         ReportedAt = Start.AddHours(5),
         UptimeMilliseconds = 5 * 3_600_000,
@@ -140,9 +145,7 @@ internal static class StatusSamples
         Leader = null,
         ChosenSlot = 0,
         AppliedSlot = 0,
-        Condition = NodeCondition.Blank,
-        Reason = "The disk is blank, but its cluster knows acceptor2 by another disk. It must not vote.",
-        Ready = false,
+        Assessment = NotReady(NodeCondition.Blank, "The disk is blank, but its cluster knows acceptor2 by another disk. It must not vote."),
         Proposer = null,
         Learner = null,
         Client = null,
@@ -183,6 +186,8 @@ internal static class StatusSamples
         },
         Member("proposer2", "proposer", 2, 0),
     ];
+
+    public static Assessment NotReady(NodeCondition condition, string reason) => new(condition, reason, Ready.Cluster);
 
     private static ClusterMember Member(string name, string role, int number, ulong applied) => new()
     {

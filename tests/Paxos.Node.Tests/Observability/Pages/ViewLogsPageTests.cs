@@ -2,6 +2,7 @@ using System.Globalization;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
 using Paxos.Processes.Browsing;
+using Paxos.Protocol.Health;
 
 namespace Paxos.Node.Tests.Observability.Pages;
 
@@ -139,7 +140,7 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
     public async Task Markup_in_a_line_or_in_the_status_is_shown_as_text()
     {
         const string Markup = "<script>window.broken = 1</script><img src=x onerror='window.broken = 2'><b>bold</b>";
-        var status = StatusSamples.Blank with { Name = Markup, Reason = Markup, Leader = Markup, Version = Markup };
+        var status = StatusSamples.Blank with { Name = Markup, Progress = Markup, Leader = Markup, Version = Markup };
         await using var host = await WebHost.StartAsync(status);
         host.Logs.Append(LogLevel.Error, Markup, 1, Markup);
         await using var page = await browser.OpenAsync();
@@ -201,10 +202,8 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
 
         host.Status.Current = StatusSamples.Everything with
         {
-            Condition = Paxos.Node.Telemetry.NodeCondition.NoLeader,
+            Assessment = StatusSamples.NotReady(NodeCondition.NoLeader, "No proposer leads."),
             Leader = null,
-            Ready = false,
-            Reason = "No proposer leads.",
         };
 
         await page.WaitForAsync("document.getElementById('condition').textContent === 'NoLeader'");

@@ -3,6 +3,7 @@ using System.Text.Json;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
 using Paxos.Node.Telemetry;
+using Paxos.Protocol.Health;
 
 namespace Paxos.Node.Tests.Observability.Pages;
 
@@ -144,7 +145,7 @@ public sealed class WebEndpointsTests
         const string Sentence = "serves reads only: the store is full (alarm NOSPACE)";
         await using var host = await WebHost.StartAsync(StatusSamples.Everything with
         {
-            Service = new ClusterHealth(ClusterHealthState.ReadsOnly, 1, Sentence),
+            Assessment = new(NodeCondition.Ready, "", new ClusterHealth(ClusterHealthState.ReadsOnly, 1, Sentence)),
         });
 
         Assert.Equal((HttpStatusCode.OK, $"ready\nThe cluster {Sentence}.\n"), await GetAsync(host, "/readyz"));

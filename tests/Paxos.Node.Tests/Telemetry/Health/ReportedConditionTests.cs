@@ -1,7 +1,7 @@
 using Paxos.Node.Observability.Reporting;
-using Paxos.Node.Telemetry.Health;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Health;
 
 namespace Paxos.Node.Tests.Telemetry.Health;
 

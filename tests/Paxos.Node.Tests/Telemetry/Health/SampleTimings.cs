@@ -1,6 +1,6 @@
-using Paxos.Node.Telemetry.Health;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Health;
 
 namespace Paxos.Node.Tests.Telemetry.Health;
 

@@ -24,10 +24,7 @@ internal static class EtcdApi
         var bytesMax = NodePorts.MessageBytesMax(options);
         services.AddGrpc(grpc => grpc.MaxReceiveMessageSize = bytesMax);
         services.PostConfigure<KestrelServerOptions>(kestrel => kestrel.Limits.MaxRequestBodySize = bytesMax);
-
-        // As in etcd, three elections may pass before calls that require a leader are refused.
-        var leaderTimeout = TimeSpan.FromMilliseconds(3L * options.Protocol.ElectionMaximumMilliseconds);
-        services.AddSingleton(provider => new LeaderRequirement(leaderTimeout, provider.GetRequiredService<TimeProvider>()));
+        services.AddSingleton<LeaderRequirement>();
         services.AddSingleton<WatchRegistry>();
         services.AddSingleton<WatchGate>();
         services.AddSingleton<PieceBudget>();

@@ -1,15 +1,13 @@
-using Paxos.Node.EventLoop;
-using Paxos.Node.Telemetry;
-using Paxos.Node.Telemetry.Health;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
+using Paxos.Protocol.Nodes;
 using Paxos.Protocol.Roles;
 using Paxos.Protocol.Store;
 
-namespace Paxos.Node.Observability.Reporting;
+namespace Paxos.Protocol.Health;
 
 /// <summary>
-/// The combined state of the roles in one process (proposer, acceptor, learner, client), from which <c>StatusReporter</c> builds the node's
+/// The combined state of the roles in one process (proposer, acceptor, learner, client), from which its host builds the node's
 /// status and gossip. In Raft's terms, a slot is a log index, a ballot a term, chosen means committed, and a configuration is the set of
 /// voters.
 /// </summary>
@@ -19,9 +17,10 @@ namespace Paxos.Node.Observability.Reporting;
 /// <param name="ChosenTo">Slots up to it are chosen.</param>
 /// <param name="AppliedTo">The last slot that the learner applied; null without a learner.</param>
 /// <param name="Progress">The slot to gossip: the last applied, else the last voted in, else the last chosen.</param>
-/// <param name="Condition">The condition of the role that is least ready.</param>
-/// <param name="Reason">Why a role is not ready; if all are, a notice for a person, or empty.</param>
-/// <param name="ReportedConditions">What gossip spreads about the process; the condition comes first.</param>
+/// <param name="Causes">Why roles are not ready, the most telling first.</param>
+/// <param name="Notice">What a person should know of a leader that is ready, or empty.</param>
+/// <param name="Notices">Conditions that keep no role from its work, but that the other nodes should know.</param>
+/// <param name="IsSwitching">See <see cref="ReportedCondition.Switching"/>.</param>
 /// <param name="Alarms">The store's alarms; none without a learner.</param>
 internal sealed record RoleFacts(
     Configuration? Configuration,
@@ -30,19 +29,20 @@ internal sealed record RoleFacts(
     Slot ChosenTo,
     Slot? AppliedTo,
     Slot Progress,
-    NodeCondition Condition,
-    string Reason,
-    IReadOnlyList<ReportedCondition> ReportedConditions,
+    IReadOnlyList<NotReadyReason> Causes,
+    string Notice,
+    IReadOnlyList<ReportedCondition> Notices,
+    bool IsSwitching,
     IReadOnlyList<AlarmKind> Alarms)
 {
     /// <summary>Reads the roles; only the owner of the event loop may call it.</summary>
-    public static RoleFacts FromRoles(IReadOnlyList<HostedRole> roles, long storeCapacityBytes)
+    public static RoleFacts FromRoles(IReadOnlyList<BaseNode> nodes, DiskFacts disk, long storeCapacityBytes)
     {
-        var nodes = roles.Select(hosted => hosted.Role).ToList();
         var proposer = nodes.OfType<Proposer>().FirstOrDefault();
         var acceptor = nodes.OfType<Acceptor>().FirstOrDefault();
         var learner = nodes.OfType<Learner>().FirstOrDefault();
         var client = nodes.OfType<Client>().FirstOrDefault();
+        var change = proposer?.Acceptors;
         var leaders = new[] { proposer?.Leader, client?.Leader, learner?.Leader, acceptor?.Leader };
         var chosenTo = Slot.Max(
             Slot.Max(proposer?.ChosenTo ?? Slot.None, acceptor?.ChosenTo ?? Slot.None), learner?.KnownChosenTo ?? Slot.None);
@@ -51,34 +51,34 @@ internal sealed record RoleFacts(
             : [];
 
         // NoLeader sorts last, because it is usually only a symptom of a problem on other nodes or of another reason in this list.
-        var reasons = roles
-            .Select(NotReadyReason.Find)
+        var reasons = nodes
+            .Select(node => NotReadyReason.Find(node, disk))
             .OfType<NotReadyReason>()
             .OrderBy(reason => reason.Condition == NodeCondition.NoLeader)
             .ToList();
+        var leader = leaders.FirstOrDefault(name => !string.IsNullOrEmpty(name)) ?? string.Empty;
         return new RoleFacts(
             nodes.Select(node => node.Configuration).MaxBy(configuration => configuration?.Epoch),
-            leaders.FirstOrDefault(leader => !string.IsNullOrEmpty(leader)) ?? string.Empty,
+            leader,
             Ballot.Max(
                 Ballot.Max(proposer?.HighestBallot ?? Ballot.Zero, acceptor?.Promised ?? Ballot.Zero),
                 learner?.LeaderBallot ?? Ballot.Zero),
             chosenTo,
             learner?.AppliedTo,
             learner?.AppliedTo ?? acceptor?.HighestVote ?? proposer?.ChosenTo ?? Slot.None,
-            reasons.Count == 0 ? NodeCondition.Ready : reasons[0].Condition,
-            reasons.Count == 0 ? LeaderNotice(proposer) : reasons[0].Reason,
-            [.. reasons.Select(reason => new ReportedCondition(reason.Condition.ToString(), reason.Detail)),
-                .. Notices(proposer, alarms, exceedsMemory: learner?.Store.IndexBytes > storeCapacityBytes)],
+            reasons,
+            LeaderNotice(proposer, change),
+            [.. ListNotices(proposer, alarms, exceedsMemory: learner?.Store.IndexBytes > storeCapacityBytes)],
+            IsSwitching: leader == proposer?.Id.Name && change is not { Phase: >= ChangePhase.Started },
             alarms);
     }
 
-    // Conditions that keep no role of this process from its work, but that the other nodes should know.
-    private static IEnumerable<ReportedCondition> Notices(Proposer? proposer, IReadOnlyList<AlarmKind> alarms, bool exceedsMemory)
+    private static IEnumerable<ReportedCondition> ListNotices(Proposer? proposer, IReadOnlyList<AlarmKind> alarms, bool exceedsMemory)
     {
         foreach (var alarm in alarms)
         {
             yield return alarm == AlarmKind.StoreFull
-                ? new ReportedCondition(ReportedCondition.StoreFull, exceedsMemory ? CapacityText.BeyondMemory : "")
+                ? new ReportedCondition(ReportedCondition.StoreFull, exceedsMemory ? ReportedCondition.BeyondMemory : "")
                 : new ReportedCondition(ReportedCondition.StoreCorrupt);
         }
 
@@ -89,11 +89,11 @@ internal sealed record RoleFacts(
     }
 
     // A notice from a ready leader: what blocks log trimming (so the acceptors' disks fill), or what a reconfiguration waits for.
-    private static string LeaderNotice(Proposer? proposer) => proposer switch
+    private static string LeaderNotice(Proposer? proposer, AcceptorsReport? change) => change switch
     {
-        { TrimWaitsFor.Length: > 0 } => $"trim blocked by {proposer.TrimWaitsFor}",
-        { Acceptors: { Phase: ChangePhase.Complete } report } => report.WaitsFor,
-        { Acceptors: { Phase: not ChangePhase.Recovering } report } => $"the acceptors are being changed: {report.WaitsFor}",
+        _ when proposer is { TrimWaitsFor.Length: > 0 } => $"trim blocked by {proposer.TrimWaitsFor}",
+        { Phase: ChangePhase.Complete } => change.WaitsFor,
+        { Phase: not ChangePhase.Recovering } => $"the acceptors are being changed: {change.WaitsFor}",
         _ => string.Empty,
     };
 }

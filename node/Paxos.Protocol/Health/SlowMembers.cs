@@ -1,6 +1,8 @@
 using System.Globalization;
+using Paxos.Protocol.Gossip.Swim;
+using Paxos.Protocol.Log;
 
-namespace Paxos.Node.Telemetry.Health;
+namespace Paxos.Protocol.Health;
 
 /// <summary>Names the slow disks and links for the health summary; a pure function.</summary>
 internal static class SlowMembers
@@ -31,6 +33,12 @@ internal static class SlowMembers
                 : $"slow link to the leader from {List(links, "round trip")}";
         }
     }
+
+    /// <summary>Whether the leader responds slowly to this process, while a quorum of other acceptors is several times faster.</summary>
+    public static bool IsLeaderAlone(double? roundTrip, string leader, Configuration configuration, Membership membership) =>
+        roundTrip >= SlowMilliseconds
+        && configuration.Acceptors.Count(acceptor => acceptor.Name != leader && ClusterFacts.IsRunning(membership.Find(acceptor.Name))
+            && 4 * membership.RoundTripTo(acceptor.Name) < roundTrip) >= configuration.Phase2Quorum;
 
     /// <summary>Such as <c>700 ms</c> or <c>1.5 s</c>.</summary>
     public static string Format(double milliseconds) => milliseconds < 1_000

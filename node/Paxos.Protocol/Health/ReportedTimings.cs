@@ -1,7 +1,7 @@
 using System.Globalization;
 using Paxos.Protocol.Gossip;
 
-namespace Paxos.Node.Telemetry.Health;
+namespace Paxos.Protocol.Health;
 
 /// <summary>
 /// The latencies and the election timeout that a member gossips, in milliseconds, such as <c>Timings 2.5 0.4 500</c>. A value is null if

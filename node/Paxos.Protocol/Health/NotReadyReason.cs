@@ -1,12 +1,7 @@
-using Paxos.Node.EventLoop;
-using Paxos.Node.Settings;
-using Paxos.Node.Telemetry;
-using Paxos.Node.Telemetry.Health;
-using Paxos.Protocol;
 using Paxos.Protocol.Nodes;
 using Paxos.Protocol.Roles;
 
-namespace Paxos.Node.Observability.Reporting;
+namespace Paxos.Protocol.Health;
 
 /// <summary>
 /// Why one of the process's roles (proposer, acceptor, learner or client) is not ready. The node's status and <c>/readyz</c> show it, and
@@ -17,31 +12,39 @@ namespace Paxos.Node.Observability.Reporting;
 /// <param name="Detail">Extra text that is gossiped with the condition; usually empty.</param>
 internal sealed record NotReadyReason(NodeCondition Condition, string Reason, string Detail = "")
 {
-    /// <summary>The reason that a role or its disk gives; null when the role is ready.</summary>
-    public static NotReadyReason? Find(HostedRole hosted)
+    /// <summary>Whether a healthy cluster has this condition for a moment now and then.</summary>
+    public bool IsOftenBrief => Condition is NodeCondition.NoLeader or NodeCondition.CatchingUp or NodeCondition.DiskStalled;
+
+    /// <summary>The reason that a role or the acceptor's disk gives; null when the role is ready.</summary>
+    public static NotReadyReason? Find(BaseNode role, DiskFacts disk)
     {
-        var role = hosted.Role;
-        if (role.NotReadyReason.Length > 0)
+        if (role.NotReadyReason is not { Length: > 0 } reason)
         {
-            var condition = ConditionOf(role);
-            var isClientStarting = condition == NodeCondition.Starting && role is Client;
-            var cause = condition == NodeCondition.NoSpace ? hosted.Disk?.Statistics.SpaceError : null;
-            return new NotReadyReason(
-                condition,
-                string.IsNullOrEmpty(cause) ? role.NotReadyReason : $"{role.NotReadyReason}: {cause}",
-                isClientStarting ? NodeOptions.NameOf(Role.Client) : "");
+            return role is Acceptor && disk.StalledFor is { } time ? DiskStalled(time) : null;
         }
 
-        return role is Acceptor && hosted.Disk is { Statistics.SyncInFlight: var time } disk && time >= disk.StalledAfter
-            ? DiskStalled(time)
-            : null;
+        return (ConditionOf(role), role) switch
+        {
+            // Sessions run out in a cluster that can only be read, and reads need none.
+            (NodeCondition.Starting, Client { Calls.Writes.SucceededAt: not null }) => null,
+            (NodeCondition.Starting, Client) => new(NodeCondition.Starting, reason, ReportedCondition.OfClient),
+            (NodeCondition.NoSpace, _) when disk.SpaceError is { Length: > 0 } error => new(NodeCondition.NoSpace, $"{reason}: {error}"),
+            var (condition, _) => new(condition, reason),
+        };
     }
+
+    /// <summary>The reason of a client node whose calls fail.</summary>
+    public static NotReadyReason NotServing(CallFailure failure) => failure == CallFailure.Writes
+        ? new(NodeCondition.NotServing, "writes through this node get no response", ReportedCondition.OfWrites)
+        : new(NodeCondition.NotServing, "reads through this node get no response");
 
     /// <summary>The reason of an acceptor whose disk does not respond.</summary>
     public static NotReadyReason DiskStalled(TimeSpan time) => new(
         NodeCondition.DiskStalled,
         $"a disk sync has been running for {(long)time.TotalSeconds} s; this acceptor does not vote until it completes",
         ReportedCondition.FormatRoundedDown(time));
+
+    public ReportedCondition ToCondition() => new(Condition.ToString(), Detail);
 
     // Classifies a role that is known not to be ready; the first match wins. An acceptor's disk is "confirmed" once other acceptors have
     // verified that it was not rolled back, and "quarantined" if it must never vote again.
@@ -62,3 +65,7 @@ internal sealed record NotReadyReason(NodeCondition Condition, string Reason, st
         _ => NodeCondition.NoLeader,
     };
 }
+
+/// <summary>What the host knows about its acceptor's disk.</summary>
+/// <param name="StalledFor">For how long a sync has been running, if that is too long.</param>
+internal readonly record struct DiskFacts(TimeSpan? StalledFor, string? SpaceError = null);

@@ -1,8 +1,6 @@
-using Paxos.Node.Settings;
-using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
 
-namespace Paxos.Node.Telemetry.Health;
+namespace Paxos.Protocol.Health;
 
 /// <summary>
 /// Warns of timeouts that are too short for the measured fsync and round-trip times; a pure function. An unreported time counts as 0, so
@@ -21,12 +19,21 @@ internal static class TimingWarnings
     /// </summary>
     private const double AdviceStepMilliseconds = 500;
 
+    /// <summary>The highest value that the setting takes.</summary>
+    private const double AdviceMillisecondsMax = 60_000;
+
     /// <summary>As in etcd, the request timeout is this time plus two election timeouts.</summary>
     private const double RequestBaseMilliseconds = 5_000;
 
     /// <summary>The clauses to append to the health summary, ending with the remedy; empty if the timeouts are long enough.</summary>
     public static IReadOnlyList<string> Describe(ClusterFacts facts)
     {
+        // Longer timeouts would only keep such a leader in office.
+        if (facts.FindReporters(ReportedCondition.SlowLeader).FirstOrDefault() is { Hints.Leader: { Length: > 0 } leader })
+        {
+            return [$"only the leader is slow, so check the processor and the network of {leader}, or move the leadership"];
+        }
+
         var findings = new[] { CheckRequests(facts), CheckElections(facts) }.OfType<Finding>().ToList();
         if (findings.Count == 0)
         {
@@ -34,11 +41,11 @@ internal static class TimingWarnings
         }
 
         var steps = Math.Ceiling(findings.Max(finding => finding.AdvisedElectionMilliseconds) / AdviceStepMilliseconds);
-        var advised = (long)Math.Min(steps * AdviceStepMilliseconds, SettingTable.ElectionMinimum.Rule.Range.High);
+        var advised = (long)Math.Min(steps * AdviceStepMilliseconds, AdviceMillisecondsMax);
         return
         [
             .. findings.Select(finding => finding.Text),
-            $"set {SettingTable.ElectionMinimum.Name} to {advised} and {SettingTable.ElectionMaximum.Name} to {2 * advised}",
+            $"set election-minimum-milliseconds to {advised} and election-maximum-milliseconds to {2 * advised}",
         ];
     }
 

@@ -1,9 +1,10 @@
 using Paxos.Node.Telemetry.Health;
 using Paxos.Node.Tests.Observability.Pages;
+using Paxos.Protocol.Health;
 
 namespace Paxos.Node.Tests.Telemetry.Health;
 
-public sealed class ArchiveWarningsTests
+public sealed class ReportedVerdictsTests
 {
     [Theory]
     [InlineData(false, "", 900, "")]
@@ -18,7 +19,7 @@ public sealed class ArchiveWarningsTests
             ClockOffsetMilliseconds = clockOffset,
         };
         var facts = SampleTimings.Cluster("old, old, old");
-        var hints = facts.Members[0].Hints with { Condition = ReportedCondition.Format([], [.. ArchiveWarnings.Report(status)]) };
+        var hints = facts.Members[0].Hints with { Condition = ReportedCondition.Format([], [.. ReportedVerdicts.Of(status)]) };
 
         var health = HealthEvaluator.Evaluate(facts with { Members = [facts.Members[0] with { Hints = hints }, .. facts.Members.Skip(1)] });
 

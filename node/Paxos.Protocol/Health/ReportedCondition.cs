@@ -1,10 +1,7 @@
-using Paxos.Node.Settings;
-using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Roles;
-using Paxos.Protocol.Store;
 
-namespace Paxos.Node.Telemetry.Health;
+namespace Paxos.Protocol.Health;
 
 /// <summary>
 /// A condition that a member reports by gossip, as text, so that a new condition needs no new format: <c>NoSpace</c>, or with details
@@ -20,7 +17,10 @@ internal readonly record struct ReportedCondition(string Name, string Detail = "
     public const string TrimBlocked = "TrimBlocked";
 
     /// <summary>A learner works, but its store accepts nothing that makes it larger: alarm NOSPACE.</summary>
-    public const string StoreFull = CapacityText.Alarm;
+    public const string StoreFull = "StoreFull";
+
+    /// <summary>Follows <see cref="StoreFull"/> on a learner whose memory is used up.</summary>
+    public const string BeyondMemory = "memory";
 
     /// <summary>A learner works, but its store refuses everything: alarm CORRUPT.</summary>
     public const string StoreCorrupt = "StoreCorrupt";
@@ -37,18 +37,34 @@ internal readonly record struct ReportedCondition(string Name, string Detail = "
     /// <summary>Statistics: the member's <see cref="ReportedTimings"/>.</summary>
     public const string Timings = "Timings";
 
+    /// <summary>A statistic: the mode and the state of replication, as a client node of a replica knows them.</summary>
+    public const string Replica = "Replica";
+
+    /// <summary>A statistic: a learner's archive is not healthy.</summary>
+    public const string NoArchive = "NoArchive";
+
+    /// <summary>A statistic: the cluster began empty beside another one's backups.</summary>
+    public const string NotRestored = "NotRestored";
+
+    /// <summary>A statistic: the member's clock is far from the others'.</summary>
+    public const string WrongClock = "Clock";
+
+    /// <summary>A statistic: the leader does not know that the newest epoch has started.</summary>
+    public const string Switching = "Switching";
+
+    /// <summary>A statistic: the leader responds slowly to this member, while a quorum of other nodes responds fast.</summary>
+    public const string SlowLeader = "SlowLeader";
+
+    /// <summary>Follows <c>Starting</c> if only the client role starts.</summary>
+    public const string OfClient = "client";
+
+    /// <summary>Follows <c>NotServing</c> if reads still work.</summary>
+    public const string OfWrites = "writes";
+
     // Nodes display the first entry as the member's state. So a healthy member puts this placeholder before its statistics.
     private const string Alive = nameof(MemberState.Alive);
     private const string Separator = ", ";
     private static readonly int[] RoundingSteps = [1, 2, 5, 10, 20, 30, 50, 100, 1_000];
-
-    /// <summary>The store's alarm that this condition stands for, if any.</summary>
-    public AlarmKind? Alarm => Name switch
-    {
-        StoreFull => AlarmKind.StoreFull,
-        StoreCorrupt => AlarmKind.Corrupt,
-        _ => null,
-    };
 
     /// <summary>
     /// Formats a duration, rounded down coarsely so that the text rarely changes: every node receives and logs each change.
@@ -75,8 +91,17 @@ internal readonly record struct ReportedCondition(string Name, string Detail = "
             .Select(parts => new ReportedCondition(parts[0], parts.Length > 1 ? parts[1] : ""))];
 
     /// <summary>The detail of a condition that a member reports; null if it does not.</summary>
-    public static string? Find(Member member, string name) =>
-        Parse(member.Hints.Condition).Where(condition => condition.Name == name).Select(condition => condition.Detail).FirstOrDefault();
+    public static string? Find(Member member, string name) => member.Hints.Condition.Contains(name, StringComparison.Ordinal)
+        ? Parse(member.Hints.Condition).Where(condition => condition.Name == name).Select(condition => condition.Detail).FirstOrDefault()
+        : null;
+
+    /// <summary>Which calls fail through a member, by its own report.</summary>
+    public static CallFailure FindFailure(Member member) => Find(member, nameof(NodeCondition.NotServing)) switch
+    {
+        null => CallFailure.None,
+        OfWrites => CallFailure.Writes,
+        _ => CallFailure.LinearizableReads,
+    };
 
     /// <summary>Formats the conditions, followed by as many statistics (informational entries) as fit into gossip's length limit.</summary>
     public static string Format(IReadOnlyList<ReportedCondition> conditions, IReadOnlyList<ReportedCondition> statistics)
@@ -119,12 +144,13 @@ internal readonly record struct ReportedCondition(string Name, string Detail = "
     public RoleSet BlockedRoles(RoleSet roles) => Name switch
     {
         // A client node that waits for its session does not block the other roles of its process.
-        nameof(NodeCondition.Starting) when Detail == NodeOptions.NameOf(Role.Client) => RoleSet.Of(Role.Client),
+        nameof(NodeCondition.Starting) when Detail == OfClient => RoleSet.Of(Role.Client),
         nameof(NodeCondition.Starting) when roles.Has(Role.Acceptor) => RoleSet.Of(Role.Acceptor),
         nameof(NodeCondition.Starting) or nameof(NodeCondition.Forming) or nameof(NodeCondition.Stopping)
             or nameof(NodeCondition.NameConflict) => RoleSet.All,
         nameof(NodeCondition.Blank) or nameof(NodeCondition.Quarantined) or nameof(NodeCondition.NoSpace)
             or nameof(NodeCondition.DiskStalled) or nameof(NodeCondition.Removed) => RoleSet.Of(Role.Acceptor),
+        nameof(NodeCondition.NotServing) => RoleSet.Of(Role.Client),
         nameof(NodeCondition.Diverged) => RoleSet.Of(Role.Learner),
         nameof(NodeCondition.CatchingUp) => RoleSet.Of(Role.Learner, Role.Client),
         _ => RoleSet.None,

@@ -1,8 +1,6 @@
-using Paxos.Node.Settings;
-using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
 
-namespace Paxos.Node.Telemetry.Health;
+namespace Paxos.Protocol.Health;
 
 /// <summary>A node that is unavailable for a role.</summary>
 /// <param name="Condition">The condition that it reports. The condition's name is empty if the node is unreachable.</param>
@@ -16,7 +14,7 @@ internal sealed record RoleAvailability(Role Role, int Needed, int Working, IRea
     /// <summary>How many more nodes may fail. If negative, how many more are needed.</summary>
     public int Spare => Working - Needed;
 
-    public string DisplayName => Role == Role.Client ? "client node" : NodeOptions.NameOf(Role);
+    public string DisplayName => Role == Role.Client ? "client node" : Role.ToString().ToLowerInvariant();
 
     /// <summary>Such as <c>1 of 3 acceptors, 2 needed</c>, or <c>only one learner</c> where none is missing.</summary>
     public string Summary => Missing.Count == 0 && Working == 1 ? $"only one {DisplayName}"

@@ -1,0 +1,55 @@
+using Paxos.Protocol.FlowControl;
+using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Routing;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Protocol.Health;
+
+/// <summary>What a node knows about its cluster at one point in time, as far as it matters for the cluster's health.</summary>
+/// <param name="Observer">The node that knows it.</param>
+/// <param name="Members">All members, the observer included, with the conditions that they report.</param>
+/// <param name="Acceptors">The names of the configured acceptors; before the cluster is formed, those of the initial acceptors.</param>
+/// <param name="Quorum">How many of them must vote.</param>
+/// <param name="Alarms">The store's alarms, where the observer holds the store; other nodes learn of them by gossip.</param>
+internal sealed record ClusterFacts(
+    string Observer,
+    IReadOnlyList<Member> Members,
+    IReadOnlyList<string> Acceptors,
+    int Quorum,
+    bool HasLeader,
+    IReadOnlyList<AlarmKind> Alarms)
+{
+    /// <summary>Whether the store has capacity for writes, according to the observer. <c>Taken</c> means that they are accepted.</summary>
+    public WriteVerdict Writes { get; init; } = WriteVerdict.Taken;
+
+    /// <summary>What calls through the observer have shown; null unless it is a client node.</summary>
+    public CallEvidence? Evidence { get; init; }
+
+    /// <summary>Why the observer, a client node, has not begun to accept requests; null if it has.</summary>
+    public string? Refusal { get; init; }
+
+    /// <summary>Why the observer's new cluster must not serve, while members of its previous one still connect.</summary>
+    public string? Obstacle { get; init; }
+
+    /// <summary>The cluster's mode; null unless the observer is a client node that knows it.</summary>
+    public ClusterMode? Mode { get; init; }
+
+    /// <summary>The state of replication: the observer's own if it knows the mode, else another client node's. Null on a primary.</summary>
+    public (ClusterMode Mode, ReplicaCondition Condition)? Replication =>
+        FindReporters(ReportedCondition.Replica).FirstOrDefault(member => Mode is null || member.Name == Observer) is { } reporter
+        && ReportedCondition.Find(reporter, ReportedCondition.Replica)!.Split(' ') is [var first, var second, ..]
+        && Enum.TryParse<ClusterMode>(first, out var mode) && Enum.IsDefined(mode) && Enum.TryParse<ReplicaCondition>(second, out var state)
+            ? (mode, state)
+            : null;
+
+    /// <summary>Whether an alarm is raised, according to the observer's store or to any running learner.</summary>
+    public bool HasAlarm(AlarmKind alarm) => Alarms.Contains(alarm)
+        || FindReporters(alarm == AlarmKind.StoreFull ? ReportedCondition.StoreFull : ReportedCondition.StoreCorrupt).Any();
+
+    /// <summary>The running members that report a condition.</summary>
+    public IEnumerable<Member> FindReporters(string condition) =>
+        Members.Where(member => IsRunning(member) && ReportedCondition.Find(member, condition) is not null);
+
+    /// <summary>Whether a member runs. A member that is only suspected is pinged again within seconds, and usually responds.</summary>
+    public static bool IsRunning(Member? member) => member is { State: MemberState.Alive or MemberState.Suspect };
+}

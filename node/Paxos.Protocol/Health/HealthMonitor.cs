@@ -1,0 +1,132 @@
+using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Gossip.Swim;
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Roles;
+
+namespace Paxos.Protocol.Health;
+
+/// <summary>
+/// Collects the inputs of a process's <see cref="Assessment"/>, and gossips the result. It remembers what one moment cannot show.
+/// </summary>
+/// <param name="client">Null unless the process has that role.</param>
+/// <param name="seeds">The initial acceptors.</param>
+internal sealed class HealthMonitor(Membership membership, Client? client, IReadOnlyList<string> seeds)
+{
+    /// <summary>An election, one slow sync or a burst of writes must not take every node from its balancer.</summary>
+    private const long GraceMilliseconds = 2_000;
+
+    private readonly string name = membership.Self.Name;
+    private MemberHints hints = MemberHints.None;
+    private Instant? hinderedSince;
+    private bool wasReady;
+    private bool isJoining;
+    private int failingPeers;
+
+    /// <summary>Whether a hindrance is being ignored, so that the next assessment should come soon.</summary>
+    public bool IsInGrace => wasReady && hinderedSince is not null;
+
+    public Assessment Assess(RoleFacts roles, HostFacts host, Instant now)
+    {
+        var members = membership.Members;
+        var causes = ListCauses(roles, host, members);
+        List<ReportedCondition> conditions = [.. causes.Select(cause => cause.ToCondition()), .. roles.Notices];
+        var statistics = ListStatistics(roles, host);
+        var text = ReportedCondition.Format(conditions, statistics, host.Timings);
+        var facts = CreateFacts(roles, host, members, text);
+
+        hinderedSince = causes.Count == 0 ? null : hinderedSince ?? now;
+        var isIgnored = wasReady && causes.TrueForAll(cause => cause.IsOftenBrief) && now.Since(hinderedSince ?? now) < GraceMilliseconds;
+        var node = new NodeState(
+            isIgnored ? null : causes.FirstOrDefault(), roles.Leader.Length > 0, IsClosed: host.Refusal is not null, roles.Notice);
+        var assessment = Assessment.Of(node, facts);
+        wasReady = assessment.IsReady;
+
+        // While a cluster forms, no call has worked yet, and saying so would only outlast the start.
+        if (assessment.IsCutOff && (facts.HasLeader || host.Refusal is null))
+        {
+            conditions.Insert(causes.Count, NotReadyReason.NotServing(assessment.Failure).ToCondition());
+            text = ReportedCondition.Format(conditions, statistics, host.Timings);
+        }
+
+        hints = new(roles.Configuration?.ClusterId ?? 0, roles.Configuration?.Epoch ?? 0, roles.Ballot, roles.Progress, text, roles.Leader);
+        CheckCommitsIfOthersFail(facts);
+        return assessment;
+    }
+
+    /// <summary>Gossips the last assessment.</summary>
+    public void Publish() => membership.SetHints(hints);
+
+    // A condition of the whole process comes before those of its roles.
+    private List<NotReadyReason> ListCauses(RoleFacts roles, HostFacts host, IReadOnlyList<Member> members)
+    {
+        List<NotReadyReason> causes = host.Cause is null ? [.. roles.Causes] : [host.Cause, .. roles.Causes];
+
+        // A new disk votes before its epoch has started. Until then an election needs a quorum of the old disks too (rule J4).
+        var isBlank = causes.Exists(cause => cause.Condition == NodeCondition.Blank);
+        isJoining = isBlank || (isJoining && !members.Any(member => HasStarted(member, roles.Configuration?.Epoch)));
+        if (isJoining && !isBlank)
+        {
+            causes.Add(new(NodeCondition.Starting, "this disk is admitted, and waits until the leader has switched to the new acceptors"));
+        }
+
+        if (causes.Count == 0 && host.Refusal is { } refusal)
+        {
+            causes.Add(new(NodeCondition.Starting, refusal, ReportedCondition.OfClient));
+        }
+
+        return causes;
+    }
+
+    private static bool HasStarted(Member member, uint? epoch) => member.Hints.Leader == member.Name && member.Hints.Ballot.Epoch >= epoch
+        && ReportedCondition.Find(member, ReportedCondition.Switching) is null;
+
+    private List<ReportedCondition> ListStatistics(RoleFacts roles, HostFacts host)
+    {
+        List<ReportedCondition> statistics = [.. host.Statistics];
+        if (roles.IsSwitching)
+        {
+            statistics.Insert(0, new(ReportedCondition.Switching));
+        }
+
+        if (roles.Configuration is { } configuration
+            && SlowMembers.IsLeaderAlone(host.Timings.RoundTrip, roles.Leader, configuration, membership))
+        {
+            statistics.Add(new(ReportedCondition.SlowLeader));
+        }
+
+        return statistics;
+    }
+
+    private ClusterFacts CreateFacts(RoleFacts roles, HostFacts host, IReadOnlyList<Member> members, string text)
+    {
+        // Gossip's entry for this node is up to a second old.
+        var own = UnreachedPeers.AppendTo(text, membership.Unreached);
+        return new ClusterFacts(
+            name,
+            [.. members.Select(member => member.Name == name ? member with { Hints = member.Hints with { Condition = own } } : member)],
+            roles.Configuration?.Acceptors.Select(acceptor => acceptor.Name).ToList() ?? seeds,
+            roles.Configuration is { } it ? Math.Max(it.Phase1Quorum, it.Phase2Quorum) : Quorum.Majority(seeds.Count),
+            roles.Leader.Length > 0 || members.Any(member => member.State == MemberState.Alive && member.Hints.Leader == member.Name),
+            roles.Alarms)
+        {
+            Writes = host.Writes,
+            Mode = host.Mode,
+            Obstacle = host.Obstacle,
+            Evidence = client?.Calls.Evidence,
+            Refusal = host.Cause is null ? host.Refusal : null,
+        };
+    }
+
+    // An idle node would otherwise notice only with its next keep-alive that nothing is committed.
+    private void CheckCommitsIfOthersFail(ClusterFacts facts)
+    {
+        var count = facts.FindReporters(nameof(NodeCondition.NotServing)).Count()
+            + facts.FindReporters(nameof(NodeCondition.DiskStalled)).Skip(facts.Acceptors.Count - facts.Quorum).Count();
+        if (count > failingPeers)
+        {
+            client?.Calls.ExpectCommit();
+        }
+
+        failingPeers = count;
+    }
+}
