@@ -73,7 +73,7 @@ internal sealed record Assessment(NodeCondition Condition, string Reason, Cluste
         var shown = facts.Evidence switch
         {
             { Reads: CallOutcome.Fails } evidence => evidence.IsLearnerSilent ? CallFailure.All : CallFailure.LinearizableReads,
-            { Writes: CallOutcome.Fails } when !causes.ExplainsFailingWrites => CallFailure.Writes,
+            { Writes: CallOutcome.Fails } when !causes.ExplainsFailingWrites && !node.IsRecovering => CallFailure.Writes,
             _ => CallFailure.None,
         };
         var cause = node.Cause ?? (shown == CallFailure.None ? null : NotReadyReason.NotServing(shown));
@@ -124,4 +124,8 @@ internal sealed record Assessment(NodeCondition Condition, string Reason, Cluste
 /// <summary>What a node knows about itself, apart from the evidence of calls.</summary>
 /// <param name="Cause">Why the process or one of its roles does not do its part; null if all do.</param>
 /// <param name="IsClosed">Whether it is a client node that refuses all requests, because it starts or stops.</param>
-internal sealed record NodeState(NotReadyReason? Cause, bool KnowsLeader, bool IsClosed = false, string Notice = "");
+internal sealed record NodeState(NotReadyReason? Cause, bool KnowsLeader, bool IsClosed = false, string Notice = "")
+{
+    /// <summary>Whether a cause that stopped all writes has only just ended, so that none may have been tried since.</summary>
+    public bool IsRecovering { get; init; }
+}

@@ -15,9 +15,13 @@ internal sealed class HealthMonitor(Membership membership, Client? client, IRead
     /// <summary>An election, one slow sync or a burst of writes must not take every node from its balancer.</summary>
     private const long GraceMilliseconds = 2_000;
 
+    /// <summary>Longer than the time between two attempts to open a session.</summary>
+    private const long RecoveryMilliseconds = 5_000;
+
     private readonly string name = membership.Self.Name;
     private MemberHints hints = MemberHints.None;
     private Instant? hinderedSince;
+    private Instant? readOnlyAt;
     private bool wasReady;
     private bool isJoining;
     private int failingPeers;
@@ -38,7 +42,9 @@ internal sealed class HealthMonitor(Membership membership, Client? client, IRead
         var isIgnored = wasReady && causes.TrueForAll(cause => cause.IsOftenBrief) && now.Since(hinderedSince ?? now) < GraceMilliseconds;
         var node = new NodeState(
             isIgnored ? null : causes.FirstOrDefault(), roles.Leader.Length > 0, IsClosed: host.Refusal is not null, roles.Notice);
-        var assessment = Assessment.Of(node, facts);
+        var isRecovering = readOnlyAt is { } last && now.Since(last) < RecoveryMilliseconds;
+        var assessment = Assessment.Of(node with { IsRecovering = isRecovering }, facts);
+        readOnlyAt = assessment.Cluster.ExplainsFailingWrites ? now : readOnlyAt;
         wasReady = assessment.IsReady;
 
         // While a cluster forms, no call has worked yet, and saying so would only outlast the start.

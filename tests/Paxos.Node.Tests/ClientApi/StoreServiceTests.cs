@@ -5,7 +5,6 @@ using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.Network;
 using Paxos.Node.Protos;
-using Paxos.Node.Telemetry;
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Health;
 using Paxos.Protocol.Messages;

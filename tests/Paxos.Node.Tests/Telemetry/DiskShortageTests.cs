@@ -1,4 +1,3 @@
-using Paxos.Node.Telemetry;
 using Paxos.Protocol.Health;
 using Paxos.Protocol.Proposing;
 

@@ -26,6 +26,9 @@ internal sealed class Claims
         };
     }
 
+    /// <summary>How often a node has begun to refuse calls that require a leader.</summary>
+    public int CutOffs { get; private set; }
+
     public Assessment Of(SimulatedProcess process) => reporters[process].Last;
 
     private void Plan(SimulatedProcess process, int incarnation) => world.Agenda.After(IntervalMilliseconds, () =>
@@ -55,6 +58,7 @@ internal sealed class Claims
             world.Note(TraceKind.Phase, default, default, [], $"{process.Name} is {next.Condition}; the cluster {next.Cluster.Sentence}");
         }
 
+        CutOffs += next.IsCutOff && !reporter.Last.IsCutOff ? 1 : 0;
         reporter.Last = next;
         if (++reporter.Rounds % RoundsPerGossip == 0)
         {

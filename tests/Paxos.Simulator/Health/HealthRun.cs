@@ -51,6 +51,10 @@ internal sealed class HealthRun : Simulation
         {
             UpdateWithEmptyDisk();
         }
+        else if (World.Random.Chance(0.1))
+        {
+            FillAndFreeDisks();
+        }
         else
         {
             FailAndRecover();
@@ -86,6 +90,21 @@ internal sealed class HealthRun : Simulation
         checker.CheckBlame();
         checker.CheckService();
         checker.CheckTolerance();
+    }
+
+    // Watches that require a leader must survive that, even if it outlasts the sessions.
+    private void FillAndFreeDisks()
+    {
+        var before = claims.CutOffs;
+        Phase(faults.BreakDisks(isFull: true));
+        World.Agenda.Run(World.Random.Next(20_000, 45_000));
+        checker.CheckService();
+        faults.Heal();
+        World.Agenda.Run(10_000);
+        if (claims.CutOffs > before)
+        {
+            throw new ViolationException(ClaimChecker.Name, "J2: a node sent its callers away, although the disks were only full");
+        }
     }
 
     // A rolling update stops the next node as soon as the last one says that it is ready.

@@ -73,7 +73,7 @@ internal sealed class LastingFaults(World world)
         return $"cut from {one.Name} to {string.Join(", ", others.Select(it => it.Name))}: {directions != 1}; back: {directions != 2}";
     }
 
-    private string BreakDisks(bool isFull)
+    public string BreakDisks(bool isFull)
     {
         var owners = Enumerable.Range(0, 2).Select(_ => Draw(process => process.Plan.Has(Role.Acceptor))).Distinct().ToList();
         NeedsWrite |= !isFull;

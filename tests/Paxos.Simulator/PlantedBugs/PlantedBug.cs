@@ -304,6 +304,7 @@ internal enum PlantedBug
     DeniedReplicaStaysOpen,
     LagIsRestoredAsCurrent,
     HealthIgnoresKeys,
+    FreedDisksCutOff,
     HealthNeedsCause,
     IdleNodeDoesNotProbe,
     RecoveryNeedsCall,

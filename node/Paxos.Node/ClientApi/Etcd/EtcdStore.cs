@@ -68,7 +68,7 @@ internal sealed class EtcdStore(
         await TryRunAsync(credentials, new QuotasOperation(), RequestKind.LinearizableRead, RequestTimeouts.Maximum, cancellationToken)
             is not FailedResult { Error: StoreError.Malformed } and var result ? Cast<QuotasResult>(result).Quotas : [];
 
-    protected override void CheckCaller(ServerCallContext context) => leaderRequirement.Check(context);
+    protected override void CheckCaller(ServerCallContext context) => leaderRequirement.Check(context, StatusSource);
 
     // A write above the legacy limits is allowed only once every learner is upgraded, or the replicas would diverge.
     protected override FailedResult? CheckOperation(Operation operation, RequestKind kind) =>

@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Paxos.Node.Telemetry;
 using Paxos.Protocol.Health;
 
 namespace Paxos.Node.ClientApi.Etcd;
@@ -66,9 +67,10 @@ internal sealed class LeaderRequirement(TimeProvider timeProvider) : IDisposable
     }
 
     /// <summary>Refuses a call that requires a leader while there is none.</summary>
-    public void Check(ServerCallContext context)
+    /// <param name="status">Also shows an event loop that is stuck, and so makes no new assessment.</param>
+    public void Check(ServerCallContext context, INodeStatusSource? status = null)
     {
-        if (RequiresLeader(context) && LeaderLostToken.IsCancellationRequested)
+        if (RequiresLeader(context) && (status?.Last.Assessment.IsCutOff == true || LeaderLostToken.IsCancellationRequested))
         {
             throw new RpcException(EtcdStatus.NoLeader);
         }

@@ -1,7 +1,6 @@
 using Grpc.Core;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Network;
-using Paxos.Node.Telemetry;
 using Paxos.Protocol.Health;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;

@@ -1,4 +1,3 @@
-using Paxos.Node.Telemetry;
 using Paxos.Protocol;
 using Paxos.Protocol.Health;
 

@@ -1,4 +1,3 @@
-using Paxos.Node.Observability.Reporting;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Health;

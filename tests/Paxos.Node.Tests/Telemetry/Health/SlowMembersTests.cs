@@ -1,5 +1,4 @@
 using Paxos.Node.Observability.Reporting;
-using Paxos.Node.Telemetry;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Health;

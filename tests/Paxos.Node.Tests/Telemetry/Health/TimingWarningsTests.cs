@@ -1,4 +1,3 @@
-using Paxos.Node.Telemetry;
 using Paxos.Protocol.Health;
 
 namespace Paxos.Node.Tests.Telemetry.Health;
