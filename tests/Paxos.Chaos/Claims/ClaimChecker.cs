@@ -58,6 +58,12 @@ internal sealed partial class ClaimChecker(IReadOnlyList<ClusterNode> running, F
 
         // A cluster whose disks take no writes keeps its endpoints.
         var isNeeded = fault is HungDiskFault ? reads : reads & writes;
+        if (fault is NetworkFault && IsStruck(node.Name) && isNeeded == true)
+        {
+            // It serves by a detour, but its other roles may not do their part.
+            routing.Remove("/readyz");
+        }
+
         (string Name, bool Claim, bool? Truth)[] claims =
         [
             ("servesReads", Says(statuses[node], "servesReads"), reads),
