@@ -73,7 +73,7 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
             case "gray":
                 return Goals(await new GrayFailures(arguments, progress).MeasureAsync(SystemsOf(part)));
             case "strain":
-                return Goals(await new Strain(Seconds(20), progress).MeasureAsync(SystemsOf(part)));
+                return Goals(await new Strain(Seconds(20), arguments.Other, progress).MeasureAsync(SystemsOf(part)));
             case "growth":
                 return await MeasureGrowthAsync();
             case "catch-up":

@@ -10,7 +10,8 @@ using Paxos.Processes.Slowness;
 namespace Paxos.Bench.Slowness;
 
 /// <summary>The part <c>strain</c>: a cluster that is slow as a whole keeps its leader and stays ready; one that fails says so.</summary>
-internal sealed class Strain(int seconds, TextWriter progress)
+/// <param name="other">Another build of the node, with which to compare the cost of an idle cluster; null for none.</param>
+internal sealed class Strain(int seconds, string? other, TextWriter progress)
 {
     // About 256 callers that never pause saturate a cluster.
     private const int OverloadCallers = 2_560;
@@ -22,7 +23,7 @@ internal sealed class Strain(int seconds, TextWriter progress)
     {
         var figures = new List<Figure>();
         var program = await PaxosCluster.FindNodeAsync();
-        foreach (var system in systems)
+        foreach (var system in systems.Except([SystemStart.Other]))
         {
             var near = new SlowSetup(IsCombined: system != "apart");
             var far = near with { RoundTrip = TimeSpan.FromMilliseconds(400) };
@@ -30,6 +31,7 @@ internal sealed class Strain(int seconds, TextWriter progress)
             await MeasureAsync(far, slow => WatchAsync(slow, $"400 ms apart, {system}", callers: 4));
             await MeasureAsync(near, slow => WatchAsync(slow, $"ten times the callers that fit, {system}", OverloadCallers));
             await MeasureAsync(near, slow => TimeFailureAsync(slow, $"two acceptors freeze, {system}"));
+            figures.AddRange(other is null ? [] : [await Idle.CompareAsync(system, program, other)]);
         }
 
         return figures;
