@@ -17,6 +17,7 @@ internal sealed class SimulatedRole(World world, BaseNode node, SimulatedDisk? d
     private readonly WorkChecker? work =
         node is Protocol.Roles.Learner own && !world.HasValueFiles ? new(own, world.Options.StepVisitsMax) : null;
 
+    private readonly PauseChecker? pauses = node is Protocol.Roles.Learner paused ? new(paused) : null;
     private bool wasPaused;
 
     /// <summary>The role's address.</summary>
@@ -58,6 +59,7 @@ internal sealed class SimulatedRole(World world, BaseNode node, SimulatedDisk? d
     {
         var effects = node.TakeEffects();
         work?.End();
+        pauses?.Check();
         var mayHaveApplied = wasPaused || effects.Records.Count > 0;
         wasPaused = HasPendingWork;
         if (effects.IsEmpty && !mayHaveApplied)

@@ -30,6 +30,10 @@ internal sealed class BatchApplier(
     private ChainHash? baseHash;
     private Ballot baseBallot;
     private Ballot mismatchedBallot;
+    private Instant batchStartedAt;
+
+    /// <inheritdoc cref="LocalRoles.IsLearnerBusy"/>
+    public bool IsBusy => state.IsApplying && node.Now.Since(batchStartedAt) > 2L * node.Options.HeartbeatMilliseconds;
 
     /// <summary>
     /// Applies all decided batches: first those known to be chosen, then the leader's proposals up to one of its watermarks (commit
@@ -148,6 +152,7 @@ internal sealed class BatchApplier(
         }
 
         node.Persist(new ChosenRecord(slot, batch));
+        batchStartedAt = node.Now;
         return Run(slot, batch);
     }
 

@@ -19,6 +19,12 @@ public sealed class LocalRoles
     /// </summary>
     internal bool LearnerCountsVotes => checkCountingVotes?.Invoke() ?? false;
 
+    /// <summary>
+    /// Whether one batch has occupied the local learner for over two heartbeats. All learners have the same work, so none can acknowledge
+    /// the renewal of a lease meanwhile (rule C4).
+    /// </summary>
+    internal bool IsLearnerBusy { get; set; }
+
     internal void AddAcceptor(Func<Confirmation?> confirm) => readConfirmation = confirm;
 
     internal void AddLearner(Func<Slot, bool> isReadyAt) => checkLearnerReady = isReadyAt;

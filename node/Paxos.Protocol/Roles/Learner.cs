@@ -391,6 +391,7 @@ public sealed partial class Learner : AdoptingNode
             catchUp.RequestMissing();
         }
 
+        Context.LocalRoles.IsLearnerBusy = HasPendingWork && applier.IsBusy;
         values.Flush(isTick: false);
         if (MayServe)
         {

@@ -64,10 +64,13 @@ internal sealed class Stalls(BenchArguments arguments, TextWriter progress)
     // The keys lie between the watched prefixes, so that the range which covers all watches contains them.
     private static async Task<Figure> PutBesideWatchesAsync(ISystem system, StoreProbe probe, int count)
     {
-        var alone = await probe.MeasureCpuAsync(PutAsync);
+        var alone = await MeasureLeastAsync();
         await using var watchers = await Watchers.StartAsync(system.Endpoints, count, number => Watch(number, isPrefix: true));
-        var beside = await probe.MeasureCpuAsync(PutAsync);
+        var beside = await MeasureLeastAsync();
         return new(Table.Text($"CPU time of a put beside {count:N0} watches of other prefixes"), beside / alone, "× none", AtMost: 1.2);
+
+        // The first round also pays for the garbage of what came before it.
+        async Task<double> MeasureLeastAsync() => Math.Min(await probe.MeasureCpuAsync(PutAsync), await probe.MeasureCpuAsync(PutAsync));
 
         async Task PutAsync()
         {

@@ -189,6 +189,34 @@ public sealed class LongWorkTests
         Assert.False(learner.Node.Store.Replica.IsReplica);
     }
 
+    [Fact]
+    public void Many_leases_are_listed_outside_the_event_loop()
+    {
+        for (var id = 1; id < 2 * Budget; id++)
+        {
+            Apply(new GrantLeaseOperation(id, 10 + (id % 7)));
+        }
+
+        Assert.Null(learner.Node.Store.TryReadInOneStep(new LeasesOperation()));
+        Assert.Equal(Line(twin.Read(new LeasesOperation())), Line(Read(new LeasesOperation())));
+    }
+
+    [Fact]
+    [Trait("Rule", "C4")]
+    public void The_process_knows_while_one_batch_takes_long()
+    {
+        Fill();
+        var roles = learner.Node.Context.LocalRoles;
+
+        Run(() => learner.Do(time, Delete("k", "l")));
+        Assert.False(roles.IsLearnerBusy);
+        Run(() => learner.Pass(300));
+        Assert.True(roles.IsLearnerBusy);
+        Finish();
+
+        Assert.False(roles.IsLearnerBusy);
+    }
+
     private static KeyValue[] Created(long revision) =>
         [.. Names.Select((name, index) => new KeyValue(Bytes(name), Bytes("0"), revision, revision, 1) { Lease = index + 1 })];
 

@@ -89,6 +89,19 @@ public class KeyValueStoreModelTests
         Assert.InRange(pauses, 50, int.MaxValue);
     }
 
+    // The number comes from a run on version 0.6.0. Learners of both versions compare their states during an upgrade.
+    [Theory]
+    [Trait("Rule", "M7")]
+    [InlineData(50)]
+    [InlineData(int.MaxValue)]
+    public void Large_operations_and_sweeps_give_the_state_of_the_released_version(int visitsPerStep)
+    {
+        var store = new KeyValueStore();
+        store.Budget.BeginStep(visitsPerStep);
+
+        Assert.Equal(0x6D9FC9CA4460CB21UL, LargeStoreTrace.Run(store));
+    }
+
     private static void AssertKeepsTheSame(KeyValueStore store, NaiveStore model)
     {
         var view = store.Snapshot();

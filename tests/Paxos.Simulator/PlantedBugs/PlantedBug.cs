@@ -148,13 +148,14 @@ internal enum PlantedBug
     TrimmedMeanwhileIsDamaged,
     AcceptsUnloadedUnwritten,
 
-    // Frozen views.
-    ViewNotFrozen,
+    // Long work.
     PauseShowsHalfOperation,
-    SnapshotDuringPause,
     ReadPassesPausedBatch,
     WorkNeverPauses,
     PassSkipsLargeRevision,
+
+    // Frozen views.
+    ViewNotFrozen,
     NewCallReadsHeldView,
     CountForgetsDeletions,
 

@@ -53,11 +53,20 @@ internal sealed class WatchClient(WatchWorld world, string name, ulong connectio
 
     public void Pause(long milliseconds) => pausedUntil = world.Agenda.Now + milliseconds;
 
-    public void CreateWatch()
+    /// <summary>Creates so many watches in the past at once that they share a pass.</summary>
+    public void ResumeMany()
+    {
+        for (var count = 0; count < 6; count++)
+        {
+            CreateWatch(shareFromNow: 0);
+        }
+    }
+
+    public void CreateWatch(double shareFromNow)
     {
         var key = world.Pick(StoreHistory.Keys.AsSpan());
         var end = world.Pick(default, default, StoreHistory.Bytes((char)(key + 2)), KeyRange.Unbounded);
-        var start = world.Random.Chance(0.6) ? 0 : Math.Max(1, world.History.Revision + world.Random.Next(-12, 4));
+        var start = world.Random.Chance(shareFromNow) ? 0 : Math.Max(1, world.History.Revision + world.Random.Next(-12, 4));
         var request = new CreateWatch(new KeyRange(StoreHistory.Bytes(key), end), start, user)
         {
             Id = ++lastId,

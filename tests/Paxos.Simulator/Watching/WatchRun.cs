@@ -63,7 +63,8 @@ internal sealed class WatchRun : ISeededRun
         var history = world.History;
         Action action = world.Random.Next(0, 99) switch
         {
-            < 15 => client.CreateWatch,
+            < 1 => client.ResumeMany,
+            < 15 => () => client.CreateWatch(shareFromNow: 0.6),
             < 23 => client.CancelWatch,
             < 35 => client.RequestProgress,
             < 38 => client.Connect,

@@ -118,21 +118,8 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     }
 
     /// <summary>Stores a version, and returns its key's history, which is not in the index yet.</summary>
-    public KeyHistory Append(KeyHistory? history, ReadOnlyMemory<byte> key, in KeyVersion version)
-    {
-        Budget.MayPause = before is not null;
-        if (version.Version <= 1 && version.IsTombstone != (history is { IsLive: true }))
-        {
-            changes.LastIrregularRevision = Math.Max(changes.LastIrregularRevision, version.ModRevision);
-        }
-
-        keyCount += history is null ? 1 : 0;
-        Bytes += BytesOf(version) + (history is null ? BytesOf(key) : 0);
-        var growth = LiveBytesOf(key, version) - (history is { } older ? LiveBytesOf(key, older.Newest) : 0);
-        LiveBytes += growth;
-        Quotas.Count(key.Span, growth);
-        return KeyHistory.Append(arena, history, key, version);
-    }
+    public KeyHistory Append(KeyHistory? history, ReadOnlyMemory<byte> key, in KeyVersion version) =>
+        Append(history, history?.Newest ?? default, key, version);
 
     /// <summary>Restores one key with all its versions from a snapshot.</summary>
     public void Restore(KeyHistory history)
@@ -200,7 +187,7 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
             Lease = lease,
             Order = subRevision,
         };
-        Write(Append(history, key, version));
+        Write(Append(history, old, key, version));
         if (old.Lease != lease)
         {
             leases.Move(key, old.Lease, lease);
@@ -211,10 +198,11 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     public void Delete(KeyHistory history)
     {
         var subRevision = BeginChange();
-        Write(Append(history, history.Key, KeyVersion.Tombstone(Revision, subRevision)));
-        if (history.Newest.Lease != 0)
+        var old = history.Pages.Read(history.Ids.Newest, out var key);
+        Write(Append(history, old, key, KeyVersion.Tombstone(Revision, subRevision)));
+        if (old.Lease != 0)
         {
-            leases.Move(history.Key, history.Newest.Lease, 0);
+            leases.Move(key, old.Lease, 0);
         }
     }
 
@@ -342,6 +330,22 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
         }
 
         return nextSubRevision++;
+    }
+
+    private KeyHistory Append(KeyHistory? history, in KeyVersion old, ReadOnlyMemory<byte> key, in KeyVersion version)
+    {
+        Budget.MayPause = before is not null;
+        if (version.Version <= 1 && version.IsTombstone == old.IsTombstone)
+        {
+            changes.LastIrregularRevision = Math.Max(changes.LastIrregularRevision, version.ModRevision);
+        }
+
+        keyCount += history is null ? 1 : 0;
+        Bytes += BytesOf(version) + (history is null ? BytesOf(key) : 0);
+        var growth = LiveBytesOf(key, version) - LiveBytesOf(key, old);
+        LiveBytes += growth;
+        Quotas.Count(key.Span, growth);
+        return KeyHistory.Append(arena, history, key, version);
     }
 
     private void Write(KeyHistory history)

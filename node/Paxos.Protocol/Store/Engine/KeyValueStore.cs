@@ -259,11 +259,17 @@ public sealed partial class KeyValueStore
         return readBudget.TakeOrAbandon(reads.Run(read, bytesMax)) is { } result && !reads.IsTruncated ? result : null;
     }
 
-    /// <summary>Like <see cref="Read"/>, but null if a range, a transaction or a read of changes takes more than one step.</summary>
+    /// <summary>Like <see cref="Read"/>, but null if an authorized read of keys, changes or leases takes more than one step.</summary>
     /// <param name="changesUntil">No later changes are returned.</param>
     internal OperationResult? TryReadInOneStep(Operation operation, long changesUntil = long.MaxValue)
     {
-        if (Caller.Unwrap(operation).Inner is HashOperation || !OperationRules.IsReadOnly(operation))
+        var (caller, read) = Caller.Unwrap(operation);
+        if (read is LeasesOperation && leases.Leases.Count > Budget.VisitsPerStep)
+        {
+            return FindRefusal(caller, read);
+        }
+
+        if (read is HashOperation || !OperationRules.IsReadOnly(operation))
         {
             return Read(operation);
         }

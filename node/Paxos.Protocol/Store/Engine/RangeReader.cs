@@ -54,10 +54,11 @@ internal readonly struct RangeReader(KeyTree keys, ChangeLog changes, long curre
     // Returns the key's part of the count.
     private static long Add(RangePage page, RangeOperation range, KeyHistory history, long revision)
     {
-        var exists = history.TryReadAt(revision, out var version);
+        var version = history.Pages.Read(history.Ids.Newest, out var key);
+        var exists = version.ModRevision <= revision ? !version.IsTombstone : history.TryReadAt(revision, out version);
         if (exists && IsWanted(range, version))
         {
-            page.Add(history.Key, version);
+            page.Add(key, version);
         }
 
         return exists ? 1 : 0;

@@ -141,6 +141,26 @@ public sealed class StoreView
         return new HashResult(Revision, until, CompactRevision, hash.Value);
     }
 
+    /// <inheritdoc cref="LeaseTable.Ids"/>
+    internal async Resumable<OperationResult> ListLeases(WorkBudget budget)
+    {
+        var byExpiry = new PriorityQueue<long, (long EndsAt, long Id)>(leases.Count);
+        foreach (var lease in Leases)
+        {
+            await budget.PauseIfSpent(1);
+            byExpiry.Enqueue(lease.Id, (lease.EndsAt, lease.Id));
+        }
+
+        var ids = new List<long>();
+        while (byExpiry.Count > 0 && ids.Count < StoreLimits.LeasesListedMax)
+        {
+            await budget.PauseIfSpent(4);
+            ids.Add(byExpiry.Dequeue());
+        }
+
+        return new LeasesResult(Revision, ids);
+    }
+
     // The order is the sub-revision: the version's index among the changes of its revision.
     internal static KeyValue ToKeyValue(ReadOnlyMemory<byte> key, in KeyVersion version, int order = 0) =>
         new(key, version.Value.Read(), version.CreateRevision, version.ModRevision, version.Version)

@@ -76,9 +76,10 @@ internal sealed class KeyTree(TreeNode root, VersionPages pages)
         var index = found >= 0 ? found : ~found;
         while (true)
         {
+            var isLastLeaf = !range.IsUnbounded && leaf.Count > 0 && !range.EndsAbove(leaf.KeyAt(leaf.Count - 1, pages));
             for (; index < leaf.Count; index++)
             {
-                if (!range.IsUnbounded && !range.EndsAbove(leaf.KeyAt(index, pages)))
+                if (isLastLeaf && !range.EndsAbove(leaf.KeyAt(index, pages)))
                 {
                     yield break;
                 }

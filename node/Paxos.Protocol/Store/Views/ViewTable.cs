@@ -106,7 +106,7 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
         hashInFlight = hashInFlight == done.Query ? null : hashInFlight;
     }
 
-    /// <summary>Serves an authorized range, transaction or read of changes that is too long for the event loop.</summary>
+    /// <summary>Serves an authorized read of keys, changes or leases that is too long for the event loop.</summary>
     /// <returns>Null if the query is dropped as a duplicate or because of overload.</returns>
     internal ViewWork? ServeLong(KeyValueStore store, ViewQuery query, Operation read)
     {
@@ -116,9 +116,12 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
         }
 
         var view = store.Snapshot();
-        return read is ChangesOperation changes
-            ? ReadChanges(store, query, view, changes)
-            : ViewWork.InSteps(query, view, budget => store.ReadFrom(view, read, budget));
+        return read switch
+        {
+            ChangesOperation changes => ReadChanges(store, query, view, changes),
+            LeasesOperation => ViewWork.InSteps(query, view, view.ListLeases),
+            _ => ViewWork.InSteps(query, view, budget => store.ReadFrom(view, read, budget)),
+        };
     }
 
     private static ViewWork ReadChanges(KeyValueStore store, ViewQuery query, StoreView view, ChangesOperation changes)

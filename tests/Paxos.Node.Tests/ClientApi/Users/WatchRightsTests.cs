@@ -1,5 +1,8 @@
 using Grpc.Core;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 using Paxos.Node.Protos.Etcd;
+using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Tests.ClientApi.Etcd;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
@@ -107,6 +110,34 @@ public sealed class WatchRightsTests
             await renewals.RequestStream.WriteAsync(lease);
             Assert.True(await renewals.ResponseStream.MoveNext());
         }
+    }
+
+    [Fact]
+    public async Task Forbidden_keys_between_the_watches_of_a_user_end_no_watch_and_are_not_audited()
+    {
+        using var log = new LogRing(new LogRingOptions(), TimeProvider.System);
+        await using var port = await StartAsync(services =>
+            services.AddLogging(logging => logging.AddProvider(log).AddFilter<LogRing>(null, LogLevel.Information)));
+        port.Reports.Current = port.Reports.Current with { Members = [port.Reports.Current.Members[0] with { Version = "0.4.0" }] };
+        var users = await EnableAsync(port.Channel);
+        await users.Auth.RoleGrantPermissionAsync(new() { Name = "app", Perm = new() { Key = Bytes("z") } }, users.Root);
+        await using var first = users.Watch(users.Alice);
+        await using var last = users.Watch(users.Alice);
+        await Task.WhenAll(first.CreateAsync("a"), last.CreateAsync("z"));
+
+        await users.Auth.RoleAddAsync(new() { Name = "unused" }, users.Root);
+        await users.PutAsync(users.Root, "z");
+        Assert.Equal(["2 z"], await last.EventsAsync(1));
+        Assert.Empty(ListRefusals());
+        await users.Auth.RoleRevokePermissionAsync(new() { Role = "app", Key = Bytes("z") }, users.Root);
+        await users.PutAsync(users.Root, "a");
+
+        Assert.Empty(await UntilEndedAsync(last, Denied));
+        Assert.Equal(["3 a"], await first.EventsAsync(1));
+        Assert.Contains("range=\"z\"", Assert.Single(ListRefusals()), StringComparison.Ordinal);
+
+        IEnumerable<string> ListRefusals() =>
+            log.Read(0, LogLevel.Trace).Lines.Select(line => line.Message).Where(line => line.Contains(Denied, StringComparison.Ordinal));
     }
 
     [Fact]
