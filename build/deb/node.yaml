@@ -280,8 +280,8 @@ autoCompactionRetention: 1h
 # Revoked certificates of nodes: a CRL, PEM or DER. Must be a text that is not empty. Default: none.
 # peerCrlFile:
 
-# The cluster in the URIs of nodes' certificates, paxos://CLUSTER/ROLE/NODE. Must be 1 to 63 lower-case letters,
-# digits and hyphens, without a hyphen at either end.
+# The cluster's name in the web UI, and in the URIs of nodes' certificates, paxos://CLUSTER/ROLE/NODE. Must be 1 to 63
+# lower-case letters, digits and hyphens, without a hyphen at either end.
 # clusterName: paxos
 
 # The minimum TLS version on the client ports and the web port. Must be TLS1.2 or TLS1.3.

@@ -13,6 +13,8 @@ interface Standing {
   tone: Tone;
   works: boolean;
   note: string;
+  /** Only of a node that is away. */
+  address?: string;
 }
 
 interface Overview {
@@ -25,6 +27,8 @@ interface Overview {
   backup_time?: string;
   has_archive?: boolean;
   replica?: ReplicaSummary;
+  replica_lag_milliseconds?: number[];
+  recovery_window?: { from: string; to: string; healthy?: boolean };
   fullest_quota?: number;
   missing?: string[];
 }
@@ -35,6 +39,21 @@ interface KeyGroup {
   keys?: string;
   bytes?: string;
   history_bytes?: string;
+}
+
+interface LeasedKey {
+  name: string;
+  cut?: boolean;
+  value?: string;
+  lease?: string;
+  granted_seconds?: string;
+  remaining_seconds?: string;
+}
+
+interface ListedLock {
+  prefix: string;
+  contenders: string;
+  first?: LeasedKey[];
 }
 
 interface Source {
@@ -58,6 +77,7 @@ interface Answers {
   login: { token: string };
   keys: { rows?: KeyGroup[]; next?: string };
   versions: { versions?: { revision: string; version?: string; value?: string; value_bytes?: string; lease?: string }[]; more?: boolean };
+  leases: { keys?: LeasedKey[]; locks?: ListedLock[]; next?: string };
   usage: { rows?: KeyGroup[]; total: KeyGroup };
   quotas: { quotas?: { prefix: string; limit_bytes: string; used_bytes?: string }[] };
   top: { callers?: Load[]; prefixes?: Load[]; slow?: Delay[]; lagging?: Delay[]; missing?: string[] };

@@ -59,7 +59,7 @@ internal static class SecuritySettings
         "DNS label",
         TlsOptions.DefaultClusterName,
         SettingRule.Name,
-        "The cluster in the URIs of nodes' certificates, paxos://CLUSTER/ROLE/NODE");
+        "The cluster's name in the web UI, and in the URIs of nodes' certificates, paxos://CLUSTER/ROLE/NODE");
 
     public static Setting MinVersion { get; } = new(
         "tls-min-version", "word", Tls12, SettingRule.OneOf(Tls12, Tls13), "The minimum TLS version on the client ports and the web port");

@@ -68,6 +68,9 @@ internal sealed record NodeStatus
     /// <summary>16 hexadecimal digits; zeros while the cluster is unknown.</summary>
     public required string ClusterId { get; init; }
 
+    /// <summary>The setting <c>cluster-name</c>; empty while that has its default, which tells no clusters apart.</summary>
+    public string ClusterName { get; init; } = "";
+
     /// <summary>The newest epoch (version of the acceptor set) that the node knows.</summary>
     public required uint Epoch { get; init; }
 

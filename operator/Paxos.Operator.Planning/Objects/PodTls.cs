@@ -61,13 +61,14 @@ public static class PodTls
 
     internal static IEnumerable<V1EnvVar> Variables(PaxosCluster cluster, PodIdentity identity, TlsStage stage)
     {
+        const string Name = "cluster-name";
         const string Folder = NodeImage.TlsFolder;
         var node = NodeEnvironment.NameOf(identity);
         var isClient = identity.Has(NodeNames.Client);
         var plaintextPorts = isClient && cluster.Spec.Tls.Clients == ClientTls.Optional ? "client" : null;
         (string Name, string? Value)[] settings =
         [
-            ("cluster-name", cluster.Metadata.Name),
+            (Name, cluster.Metadata.Name),
             ("peer-cert-file", $"{Folder}/{node}.crt"),
             ("peer-key-file", $"{Folder}/{node}.key"),
             ("peer-trusted-ca-file", $"{Folder}/{ClusterSecrets.NodesTrustKey}"),
@@ -79,7 +80,10 @@ public static class PodTls
             ("client-cert-optional", isClient ? "true" : null),
             ("allow-plain", stage == TlsStage.Moving ? "client,peer,web" : plaintextPorts),
         ];
-        return settings.Where(setting => stage != TlsStage.None && setting.Value is not null)
+
+        // The web UI shows the name without TLS too. Older nodes do not get it, because that would restart them for nothing.
+        var showsName = NodeVersion.IsAtLeast(cluster, NodeVersion.Modes);
+        return settings.Where(setting => setting.Value is not null && (stage != TlsStage.None || (showsName && setting.Name == Name)))
             .Select(setting => new V1EnvVar { Name = NodeImage.VariableOf(setting.Name), Value = setting.Value });
     }
 }

@@ -37,8 +37,8 @@ public sealed class UserTests
             [
                 "Acceptors.GetAcceptors", "Activity.GetOverview", .. open, "ClientNode.Nodes", "ClientNode.Status", "Cluster.MemberList",
                 "KV.Txn", "Lease.LeaseGrant", "Lease.LeaseKeepAlive", "Lease.LeaseLeases", "Lease.LeaseRevoke", "Lease.LeaseTimeToLive",
-                "Maintenance.Alarm", "Maintenance.Status", "Usage.GetTop", "Usage.GetUsage", "Usage.ListKeys", "Usage.ListQuotas",
-                "Usage.ListVersions",
+                "Maintenance.Alarm", "Maintenance.Status", "Usage.GetTop", "Usage.GetUsage", "Usage.ListKeys", "Usage.ListLeasedKeys",
+                "Usage.ListQuotas", "Usage.ListVersions",
             ],
             allowed);
     }

@@ -90,6 +90,46 @@ public sealed class SurveyTests
         Assert.Single(Run<VersionsResult>(new VersionsOperation(Bytes("k"), IsCut: false, After: 16, 0)).Versions);
     }
 
+    [Fact]
+    public void A_lock_lists_its_oldest_keys_but_not_to_a_user_who_may_read_only_some()
+    {
+        foreach (var lease in Enumerable.Range(10, 8).Reverse())
+        {
+            store.With(new GrantLeaseOperation(lease, 60), Leased($"lock/{lease:x}", lease), Leased($"other/{lease}", lease));
+        }
+
+        store.With(Delete("lock/11"));
+        var all = Run<LeaseSurveyResult>(new LeaseSurveyOperation(default, default, Lease: 10, Limit: 100));
+        store.With(AddUsers).With(Enable, Grant(KeyAccess.Read, "lock/b"));
+        var own = Run<LeaseSurveyResult>(new LeaseSurveyOperation(default, default, Lease: 0, Limit: 100), Ann);
+
+        Assert.Equal(["lock/a", "other/10"], all.Keys.Select(key => Text(key.Name)));
+        Assert.Equal([16L, 15, 14, 13, 12, 11], all.Locks.Single().First.Select(key => key.Lease.Id));
+        Assert.Equal((7, new Lease(10, 60, 60_000)), (all.Locks[0].Count, all.Keys[0].Lease));
+        Assert.Equal(("lock/b", 1, 0), (Text(own.Keys.Single().Name), own.Locks.Single().Count, own.Locks[0].First.Count));
+    }
+
+    [Fact]
+    public void Leased_keys_come_in_bounded_pages_whatever_their_number_and_length()
+    {
+        Fill([.. Enumerable.Range(0, SurveyOperation.VisitsMax).Select(number => $"a/{number:d5}")])
+            .With(new GrantLeaseOperation(1, 60), Leased("a/1", 1), Leased("z", 1))
+            .With(Enumerable.Range(0, 300).Select(number => Leased($"{new string('k', 2_000)}{number}", 1)));
+        var pages = new List<LeaseSurveyResult>();
+
+        do
+        {
+            pages.Add(Run<LeaseSurveyResult>(new LeaseSurveyOperation(default, pages.LastOrDefault()?.Next ?? default, 0, int.MaxValue)));
+        }
+        while (!pages[^1].Next.IsEmpty && pages.Count < 10);
+
+        Assert.Equal([1, 100, 100, 1], pages.Select(page => page.Keys.Count));
+        Assert.Empty(pages[0].Locks.Single().First);
+        Assert.All(pages, page => Assert.InRange(page.Next.Length, 0, SurveyOperation.NameBytesMax));
+    }
+
+    private static PutOperation Leased(string key, long lease) => new(Bytes(key), Bytes("v")) { Lease = lease };
+
     private KeyValueStore Fill(params string[] keys) => store.With(keys.Select(key => Put(key, "v")));
 
     private string List(SurveyKind kind, string prefix, string text = "", Caller? caller = null)

@@ -18,7 +18,7 @@ internal sealed class PageQueries(EtcdStore store, UsageService usage, AuthServi
     public const string LogIn = "login";
 
     /// <summary>The paths below <c>/api/</c>.</summary>
-    public static IReadOnlyList<string> Names { get; } = [LogIn, "keys", "versions", "usage", "top", "quotas"];
+    public static IReadOnlyList<string> Names { get; } = [LogIn, "keys", "versions", "leases", "usage", "top", "quotas"];
 
     /// <returns>The response as JSON.</returns>
     /// <exception cref="RpcException">The query is malformed or refused, or the store does not respond.</exception>
@@ -34,6 +34,7 @@ internal sealed class PageQueries(EtcdStore store, UsageService usage, AuthServi
             LogIn => await auth.Authenticate(Parse<AuthenticateRequest>(), context),
             "keys" => await usage.ListKeys(Parse<ListKeysRequest>(), context),
             "versions" => await usage.ListVersions(Parse<ListVersionsRequest>(), context),
+            "leases" => await usage.ListLeasedKeys(Parse<ListLeasedKeysRequest>(), context),
             "usage" => await usage.GetUsage(Parse<GetUsageRequest>(), context),
             "top" => await usage.GetTop(Parse<GetTopRequest>(), context),
             "quotas" => (IMessage)await usage.ListQuotas(Parse<ListQuotasRequest>(), context),

@@ -17,6 +17,9 @@ internal sealed class StoreBrowser(EtcdStore store) : IDisposable
 {
     private const int DefaultLimit = 100;
 
+    // An open page repeats its request for leases every few seconds, so one request does not scan a large store to its end.
+    private const int LeaseStepsMax = 16;
+
     // Limits browsing, so that an application's range read waits behind at most two steps from this node on a learner's range-read thread.
     private readonly SemaphoreSlim permits = new(2);
 
@@ -61,6 +64,25 @@ internal sealed class StoreBrowser(EtcdStore store) : IDisposable
         return new() { Versions = { versions }, More = result.More };
     }
 
+    public async Task<ListLeasedKeysResponse> ListAsync(
+        ListLeasedKeysRequest request, Credentials caller, CancellationToken cancellationToken)
+    {
+        var response = new ListLeasedKeysResponse();
+        var scan = new LeaseSurveyOperation(request.Prefix.Memory, request.From.Memory, request.Lease, LeaseSurveyOperation.KeysMax);
+        var steps = 0;
+        do
+        {
+            var step = await StepAsync<LeaseSurveyResult>(scan, caller, cancellationToken);
+            response.Keys.Add(step.Keys.Select(ToWire));
+            response.Locks.Add(step.Locks.Select(ToWire).Where(found => response.Locks.All(known => known.Prefix != found.Prefix)));
+            scan = scan with { From = step.Next, Limit = scan.Limit - step.Keys.Count };
+        }
+        while (!scan.From.IsEmpty && scan.Limit > 0 && ++steps < LeaseStepsMax);
+
+        response.Next = ByteString.CopyFrom(scan.From.Span);
+        return response;
+    }
+
     public async Task<GetUsageResponse> MeasureAsync(GetUsageRequest request, Credentials caller, CancellationToken cancellationToken)
     {
         var scan = new SurveyOperation(SurveyKind.Usage, request.Prefix.Memory, request.Limit == 0 ? DefaultLimit : request.Limit)
@@ -96,6 +118,19 @@ internal sealed class StoreBrowser(EtcdStore store) : IDisposable
         HistoryBytes = row.HistoryBytes,
     };
 
+    private static ListedLock ToWire(LockQueue queue) =>
+        new() { Prefix = ByteString.CopyFrom(queue.Prefix.Span), Contenders = queue.Count, First = { queue.First.Select(ToWire) } };
+
+    private static ListedLeasedKey ToWire(LeasedKey key) => new()
+    {
+        Name = ByteString.CopyFrom(key.Name.Span),
+        Cut = key.IsCut,
+        Value = ByteString.CopyFrom(key.Value.Span),
+        Lease = key.Lease.Id,
+        GrantedSeconds = key.Lease.TimeToLiveSeconds,
+        RemainingSeconds = key.Lease.EndsAt / TimeSpan.MillisecondsPerSecond,
+    };
+
     private async Task<TResult> StepAsync<TResult>(ViewOperation operation, Credentials caller, CancellationToken cancellationToken)
         where TResult : OperationResult
     {
@@ -109,6 +144,11 @@ internal sealed class StoreBrowser(EtcdStore store) : IDisposable
         {
             throw new RpcException(new Status(StatusCode.FailedPrecondition,
                 "Browsing the store needs version 0.5.0 on the learners. Upgrade them."));
+        }
+        catch (RpcException failure) when (failure.Status.Detail.Contains("kind of a view's operation", StringComparison.Ordinal))
+        {
+            throw new RpcException(new Status(StatusCode.FailedPrecondition,
+                "Listing leases needs version 0.7.0 on the learners. Upgrade them."));
         }
         finally
         {

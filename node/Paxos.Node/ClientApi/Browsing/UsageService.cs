@@ -24,6 +24,9 @@ internal sealed class UsageService(
     public override Task<ListVersionsResponse> ListVersions(ListVersionsRequest request, ServerCallContext context) =>
         browser.ListAsync(request, Credentials.Of(context), context.CancellationToken);
 
+    public override Task<ListLeasedKeysResponse> ListLeasedKeys(ListLeasedKeysRequest request, ServerCallContext context) =>
+        browser.ListAsync(request, Credentials.Of(context), context.CancellationToken);
+
     public override Task<GetUsageResponse> GetUsage(GetUsageRequest request, ServerCallContext context) =>
         browser.MeasureAsync(request, Credentials.Of(context), context.CancellationToken);
 

@@ -55,7 +55,7 @@ internal static class CallRules
         ("paxos.v1.Replica", CallRule.ByService, "GetStatus Exchange"),
         ("paxos.v1.Replica", CallRule.Root, "Fence Switchover CheckSuccessor Promote Reinitialize Resynchronize Compare"),
         ("paxos.Restoring", CallRule.Root, "Advance"),
-        ("paxos.v1.Usage", CallRule.ByStore, "ListKeys ListVersions GetUsage GetTop ListQuotas"),
+        ("paxos.v1.Usage", CallRule.ByStore, "ListKeys ListVersions ListLeasedKeys GetUsage GetTop ListQuotas"),
         ("paxos.v1.Usage", CallRule.Root, "SetQuota"),
         ("paxos.v1.Activity", CallRule.UserWithoutQuorum, "GetOverview"),
         ("paxos.v1.Activity", CallRule.RootWithoutQuorum, "GetLog"),

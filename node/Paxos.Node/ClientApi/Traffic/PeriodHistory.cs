@@ -57,6 +57,16 @@ internal sealed class PeriodHistory
         }
     }
 
+    /// <summary>Records a replica's lag, of which a period keeps the highest.</summary>
+    public void AddReplicaLag(DateTimeOffset now, long milliseconds)
+    {
+        lock (gate)
+        {
+            var period = GetOrCreatePeriod(now);
+            period.ReplicaLagMilliseconds = Math.Max(period.ReplicaLagMilliseconds, milliseconds);
+        }
+    }
+
     /// <summary>The completed periods, copied because another thread may still add a late request to them.</summary>
     public IReadOnlyList<Period> Read(DateTimeOffset now)
     {

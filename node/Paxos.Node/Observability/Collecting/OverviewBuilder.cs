@@ -22,6 +22,7 @@ internal static class OverviewBuilder
             BackupTime = reports.Select(report => report.BackupTime).DefaultIfEmpty().Max(),
             HasArchive = reports.Any(report => report.HasArchive),
             Replica = reports.Select(report => report.Replica).OfType<ReplicaSummary>().MinBy(replica => replica.LagMilliseconds),
+            RecoveryWindow = reports.Select(report => report.RecoveryWindow).OfType<RecoveryWindow>().MaxBy(window => window.To),
             FullestQuota = reports.Select(report => report.FullestQuota).DefaultIfEmpty().Max(),
         };
         var periods = reports.SelectMany(report => report.Periods).ToLookup(period => period.Number);
@@ -35,6 +36,12 @@ internal static class OverviewBuilder
             overview.ReadsPerSecond.Add(samples.Sum(sample => (float)sample.Reads) / PeriodHistory.PeriodSeconds);
             overview.WriteP99Milliseconds.Add((float)Math.Round(FindP99(samples), 1));
             overview.StoredBytes.Add(storeBytes);
+            if (overview.Replica is not null)
+            {
+                // The node that reads from the source knows best, and the others can only overestimate.
+                var lags = samples.Where(sample => sample.HasReplicaLagMilliseconds).Select(sample => sample.ReplicaLagMilliseconds);
+                overview.ReplicaLagMilliseconds.Add(lags.DefaultIfEmpty(-1).Min());
+            }
         }
 
         return overview;

@@ -57,6 +57,9 @@ internal sealed class OwnReports(
             StoreLimitBytes = current.Client is null ? 0 : current.EffectiveQuota.Bytes,
             BackupTime = current.Archive?.BackupAt?.ToUnixTimeMilliseconds() ?? 0,
             HasArchive = current.Archive is not null,
+            RecoveryWindow = current.Archive is { RestorableFrom: { } from, RestorableTo: { } to } archive
+                ? new() { From = from.ToUnixTimeMilliseconds(), To = to.ToUnixTimeMilliseconds(), Healthy = archive.Healthy }
+                : null,
             FullestQuota = current.Learner?.Quotas.Fullest ?? 0,
             Replica = current.Replica is not { ReadOnly: true } replica ? null : new()
             {

@@ -174,6 +174,11 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
                 requests.Recorder.Traffic.Periods.SetStored(current.ReportedAt, learner.StoreBytes);
                 eventLog.History.FollowQuotas(learner.Quotas.Fullest);
             }
+
+            if (current.Replica is { ReadOnly: true } standby)
+            {
+                requests.Recorder.Traffic.Periods.AddReplicaLag(current.ReportedAt, standby.LagMilliseconds);
+            }
         }
     }
 
@@ -307,6 +312,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
             Roles = [.. options.Roles.Select(NodeOptions.NameOf)],
             Version = ProgramVersion.Text,
             ClusterId = $"{facts.Configuration?.ClusterId ?? 0:x16}",
+            ClusterName = options.Tls.ClusterName == TlsOptions.DefaultClusterName ? "" : options.Tls.ClusterName,
             Epoch = facts.Configuration?.Epoch ?? 0,
             Acceptors = [.. facts.Configuration?.Acceptors.Select(it => new NamedDisk(it.Name, it.Disk.ToString())) ?? []],
 

@@ -70,6 +70,7 @@ internal enum ViewOperationKind : byte
     Survey = 6,
     Versions = 7,
     RetainedChanges = 8,
+    LeaseSurvey = 9,
 }
 
 /// <summary>The byte after <see cref="OperationKind.Replica"/>.</summary>

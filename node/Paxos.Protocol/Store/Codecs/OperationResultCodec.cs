@@ -54,6 +54,7 @@ public static class OperationResultCodec
         QuotasResult it => writer.Kind(ResultKind.Quotas).QuotasResult(it),
         SurveyResult it => writer.Kind(ResultKind.Survey).SurveyResult(it),
         VersionsResult it => writer.Kind(ResultKind.Versions).VersionsResult(it),
+        LeaseSurveyResult it => writer.Kind(ResultKind.LeaseSurvey).LeaseSurveyResult(it),
         ReplicaResult { Summaries: { } page } it => writer.Kind(ResultKind.ReplicaWithSummaries).ReplicaResult(it).Summaries(page),
         ReplicaResult it => writer.Kind(ResultKind.Replica).ReplicaResult(it),
         _ => throw new UnreachableException($"Unknown result type: {result.GetType().Name}."),
@@ -109,9 +110,10 @@ public static class OperationResultCodec
             ResultKind.Quotas => reader.QuotasResult(),
             ResultKind.Survey => reader.SurveyResult(),
             ResultKind.Versions => reader.VersionsResult(),
+            ResultKind.LeaseSurvey => reader.LeaseSurveyResult(),
             ResultKind.Replica => reader.ReplicaResult(),
             ResultKind.ReplicaWithSummaries => reader.ReplicaResult() with { Summaries = reader.Summaries() },
-            _ => throw new EncodingException($"A result's kind must be 1 to 27, and kind 20 cannot be nested. It is {kind:D}."),
+            _ => throw new EncodingException($"A result's kind must be 1 to 28, and kind 20 cannot be nested. It is {kind:D}."),
         };
     }
 

@@ -30,4 +30,5 @@ internal enum ResultKind : byte
     StatisticsWithSeparatedBytes = 25,
     Replica = 26,
     ReplicaWithSummaries = 27,
+    LeaseSurvey = 28,
 }

@@ -39,6 +39,21 @@ internal static class UsageFields
         reader.List(static (ref reader) => new ShownVersion(reader.KeyValue(), reader.SignedVarint())),
         reader.Boolean());
 
+    public static ByteWriter LeaseSurveyResult(this ByteWriter writer, LeaseSurveyResult result) => writer.List(result.Keys, Leased)
+        .List(result.Locks, static (writer, queue) => writer.Bytes(queue.Prefix.Span).SignedVarint(queue.Count).List(queue.First, Leased))
+        .Bytes(result.Next.Span);
+
+    public static LeaseSurveyResult LeaseSurveyResult(this ref ByteReader reader) => new(
+        reader.List(Leased),
+        reader.List(static (ref reader) => new LockQueue(reader.Bytes(), reader.SignedVarint(), reader.List(Leased))),
+        reader.Bytes());
+
+    private static ByteWriter Leased(ByteWriter writer, LeasedKey key) => writer.Bytes(key.Name.Span).Boolean(key.IsCut)
+        .Bytes(key.Value.Span).SignedVarint(key.Lease.Id).SignedVarint(key.Lease.TimeToLiveSeconds).SignedVarint(key.Lease.EndsAt);
+
+    private static LeasedKey Leased(ref ByteReader reader) => new(
+        reader.Bytes(), reader.Boolean(), reader.Bytes(), new Lease(reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint()));
+
     private static ByteWriter Row(this ByteWriter writer, SurveyRow row) =>
         writer.Bytes(row.Name.Span).Byte((byte)row.Kind).SignedVarint(row.Keys).SignedVarint(row.Bytes).SignedVarint(row.HistoryBytes);
 

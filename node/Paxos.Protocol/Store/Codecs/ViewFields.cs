@@ -40,6 +40,8 @@ internal static class ViewFields
         // One key's history between two revisions. IsCut means that the given key is truncated, and is matched as a prefix.
         VersionsOperation it =>
             writer.Kind(ViewOperationKind.Versions).Bytes(it.Key.Span).Boolean(it.IsCut).SignedVarint(it.After).SignedVarint(it.Before),
+        LeaseSurveyOperation it => writer.Kind(ViewOperationKind.LeaseSurvey).Bytes(it.Prefix.Span).Bytes(it.From.Span)
+            .SignedVarint(it.Lease).Varint((ulong)it.Limit),
         // Reads watch events from history that is briefly retained after a compaction.
         RetainedChangesOperation it => OperationCodec.Encode(it.Changes, writer.Kind(ViewOperationKind.RetainedChanges)),
         _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
@@ -67,11 +69,13 @@ internal static class ViewFields
                 return survey with { From = reader.Bytes(), Depth = reader.NonNegativeInt(), Text = reader.Bytes() };
             case ViewOperationKind.Versions:
                 return new VersionsOperation(reader.Bytes(), reader.Boolean(), reader.SignedVarint(), reader.SignedVarint());
+            case ViewOperationKind.LeaseSurvey:
+                return new LeaseSurveyOperation(reader.Bytes(), reader.Bytes(), reader.SignedVarint(), reader.NonNegativeInt());
             case ViewOperationKind.RetainedChanges:
                 return new RetainedChangesOperation(
                     readInner(ref reader) as ChangesOperation ?? throw new EncodingException("Only changes are retained."));
             case var kind:
-                throw new EncodingException($"The kind of a view's operation must be 1 to 8. It is {kind:D}.");
+                throw new EncodingException($"The kind of a view's operation must be 1 to 9. It is {kind:D}.");
         }
     }
 

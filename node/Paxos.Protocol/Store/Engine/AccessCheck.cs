@@ -90,7 +90,7 @@ internal sealed class AccessCheck(AccessTable table, LeaseTable leases)
         GrantLeaseOperation or StatisticsOperation or AuthorizeOperation { Right: Right.AnyUser } => true,
 
         // Quota lists, key listings and version histories are always allowed, because their results omit what the caller may not read.
-        QuotasOperation or SurveyOperation or VersionsOperation => true,
+        QuotasOperation or SurveyOperation or VersionsOperation or LeaseSurveyOperation => true,
         _ => false,
     };
 

@@ -36,6 +36,7 @@ public static class OperationRules
         ReplicaOperation step => ReplicaRules.Check(step),
         SurveyOperation survey => CheckSurvey(survey),
         RetainedChangesOperation retained => Check(retained.Changes, limits),
+        LeaseSurveyOperation survey => CheckLength("prefix", survey.Prefix, SurveyOperation.NameBytesMax),
         VersionsOperation versions => CheckNotEmpty(versions.Key) ?? CheckLength("key", versions.Key, SurveyOperation.NameBytesMax),
         LoadBackupOperation part => BackupLoader.IsWellFormed(part)
             ? CheckBump(part.Revision) ?? BackupLoader.Check(part.Access)

@@ -169,6 +169,9 @@ public sealed class StoreView
             Order = order,
         };
 
+    /// <summary>All zero if there is none.</summary>
+    internal Lease FindLease(long id) => leases.GetValueOrDefault(id);
+
     internal FailedResult? CheckRevision(long revision)
     {
         if (revision > Revision)

@@ -58,7 +58,7 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
             OpenViewOperation open => OpenScans(store, query, caller, open, now),
             RetainedChangesOperation retained => ReadRetained(store, query, caller, retained.Changes),
             ViewStep step => ServeOpenView(query, step, now),
-            SurveyOperation or VersionsOperation => Browse(store, query, caller, operation),
+            SurveyOperation or VersionsOperation or LeaseSurveyOperation => Browse(store, query, caller, operation),
             _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
         };
         if (work is not null)
@@ -146,9 +146,12 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
 
         var view = store.Snapshot();
         var readable = store.ReadableBy(caller);
-        return (null, ViewWork.Of(query, () => operation is SurveyOperation survey
-            ? new KeySurvey(view, readable, survey).Run()
-            : VersionReader.Read(view, readable, (VersionsOperation)operation)));
+        return (null, ViewWork.Of(query, () => operation switch
+        {
+            SurveyOperation survey => new KeySurvey(view, readable, survey).Run(),
+            LeaseSurveyOperation survey => new LeaseSurvey(view, readable, survey).Run(),
+            _ => VersionReader.Read(view, readable, (VersionsOperation)operation),
+        }));
     }
 
     // Reduces each range to one key. That is cheap, and still evaluates the same comparisons and revision checks.

@@ -37,6 +37,7 @@ public sealed class ClusterPageTests(BrowserFixture browser) : IClassFixture<Bro
         await cluster["acceptor2"].KillAsync();
         await page.UntilShownAsync("#events", "acceptor2 is unreachable");
         await page.UntilShownAsync("#way", "2 of 3, 2 needed");
+        await page.UntilShownAsync("#way .address", cluster["acceptor2"].PeerAddress);
         await page.AssertUsableAsync("acceptor-away");
         pace.Dispose();
         await load;
@@ -70,10 +71,49 @@ public sealed class ClusterPageTests(BrowserFixture browser) : IClassFixture<Bro
 
         await page.UntilShownAsync("#notices", "at revision 2.");
         await page.UntilShownAsync("#notices", "Lag: ");
+        await page.UntilShownAsync("title", ", standby: Serving reads");
         await page.AssertUsableAsync("replica");
 
         await source.Nodes[0].KillAsync();
         await page.UntilShownAsync("#notices .notice", "the source is unavailable");
+        await page.UntilShownAsync("title", "SourceUnreachable");
+        await page.UntilShownAsync("#numbers .panel:first-child .figure", " s");
+        await page.Tab.WaitForAsync("new Set([...document.querySelector('.curve polyline').points].map((it) => it.y)).size > 1");
+        await page.AssertUsableAsync("replica-alone");
+    }
+
+    [Fact]
+    public async Task It_names_the_cluster_its_recovery_window_and_who_holds_a_lock_and_says_when_the_archive_fails()
+    {
+        using var scratch = new Disk.ScratchFolder();
+        var archive = Directory.CreateDirectory(Path.Combine(scratch.Path, "archive")).FullName;
+        await using var cluster = await CombinedCluster.StartAsync(
+            1, ShowKeys, "clusterName: orders", $"archive: {archive}", "archiveInterval: 1s");
+        var client = cluster.Clients[0];
+        await PutLeasedAsync(client, 0xb2, "jobs/nightly/b2", "worker-7");
+        await PutLeasedAsync(client, 0xa1, "jobs/nightly/a1", Markup);
+        await Task.WhenAll(Enumerable.Range(1_000, 120).Select(lease => PutLeasedAsync(client, lease, $"pods/{lease}", "10.0.0.7")));
+        await using var page = await ClusterPage.OpenAsync(browser, cluster.Nodes[0]);
+
+        await page.UntilShownAsync("h1", "orders, primary: Serving");
+        await page.UntilShownAsync("#numbers .panel:has(time)", "Recovery window");
+        await page.ClickAsync("#tabs a", "Leases");
+        await page.UntilShownAsync("#locks tr", "holdsjobs/nightly/b2 = worker-7");
+        await page.UntilShownAsync("#locks tr", $"waitsjobs/nightly/a1 = {Markup}");
+        await page.AssertUsableAsync("lock");
+        Assert.Equal((0, 100), (await page.Tab.CountAsync("img"), await page.Tab.CountAsync("#leases .leased")));
+
+        await new Lease.LeaseClient(client.Channel).LeaseRevokeAsync(new() { ID = 0xb2 });
+        await page.UntilShownAsync("#locks tr", "holdsjobs/nightly/a1");
+        await page.ClickAsync("#leases a", "Next keys");
+        await page.ClickAsync("#leases a", $"{1_119:x}");
+        await page.UntilShownAsync("#leases tbody tr:only-child", "pods/1119");
+
+        Directory.Move(archive, $"{archive}-away");
+        await File.WriteAllTextAsync(archive, "no folder");
+        await client.PutAsync("key", "that is not archived");
+        await page.UntilShownAsync("title", "The archive is not healthy");
+        await page.UntilShownAsync("h1", "The archive is not healthy");
     }
 
     [Fact]
@@ -126,7 +166,7 @@ public sealed class ClusterPageTests(BrowserFixture browser) : IClassFixture<Bro
         foreach (var prefix in new[] { "shop/", "hidden/" })
         {
             await SetQuotaAsync(cluster, prefix, 1 << 20);
-            await cluster.Clients[0].PutAsync($"{prefix}colour", "blue");
+            await PutLeasedAsync(cluster.Clients[0], prefix.Length, $"{prefix}{prefix.Length:x}", "blue");
         }
 
         await using var page = await ClusterPage.OpenAsync(browser, cluster["learner1"]);
@@ -141,6 +181,8 @@ public sealed class ClusterPageTests(BrowserFixture browser) : IClassFixture<Bro
         await LogInAsync(page, "right");
         await page.UntilShownAsync("#tree", "shop/");
         await page.AssertUsableAsync("one-prefix");
+        await page.GoAsync("tab=leases");
+        await page.UntilShownAsync("#locks", "shop/5");
         await page.GoAsync("tab=usage");
         await page.UntilShownAsync("#quotas", "shop/");
         await page.GoAsync("tab=log");
@@ -170,6 +212,12 @@ public sealed class ClusterPageTests(BrowserFixture browser) : IClassFixture<Bro
             await client.PutAsync($"app/sessions/{number % 40}", $"{number}");
             await client.ReadRevisionAsync();
         }
+    }
+
+    private static async Task PutLeasedAsync(StoreClient client, long lease, string key, string value)
+    {
+        await new Lease.LeaseClient(client.Channel).LeaseGrantAsync(new() { ID = lease, TTL = 600 });
+        await new KV.KVClient(client.Channel).PutAsync(new() { Key = Bytes(key), Value = Bytes(value), Lease = lease });
     }
 
     private static async Task SetQuotaAsync(ProcessCluster cluster, string prefix, long bytes) =>

@@ -265,7 +265,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "73461687cd3fbc99"
+    paxos.dev/applied-hash: c5e8d186fc4dea05
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: combined
@@ -297,7 +297,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: feb34fcee407888b
+        paxos.dev/template-hash: "9e7eca2019eb6e65"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: combined
@@ -376,6 +376,8 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_CLUSTER_NAME
+          value: combined
         image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         lifecycle:
@@ -462,7 +464,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "0855abf005417da4"
+    paxos.dev/applied-hash: "9e676602c7e296c2"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: combined
@@ -494,7 +496,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "636bb574fcfee2c8"
+        paxos.dev/template-hash: "83242b3da63ea76b"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: combined
@@ -573,6 +575,8 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_CLUSTER_NAME
+          value: combined
         image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         lifecycle:
@@ -659,7 +663,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: c27228ae4e9e0b97
+    paxos.dev/applied-hash: "47dd4a75692529c6"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: combined
@@ -691,7 +695,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: e023d8f9408de1fb
+        paxos.dev/template-hash: "43f80674c38d7e86"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: combined
@@ -770,6 +774,8 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_CLUSTER_NAME
+          value: combined
         image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         lifecycle:

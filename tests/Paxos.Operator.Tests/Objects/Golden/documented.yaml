@@ -388,7 +388,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: e45eefe43e6e951b
+    paxos.dev/applied-hash: cc5d2afebb32cad4
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -420,7 +420,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "44c64b58ef542ba1"
+        paxos.dev/template-hash: fc9818ef29faa6ff
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -494,6 +494,8 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_CLUSTER_NAME
+          value: paxos
         image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
@@ -573,7 +575,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: f658b64e03e34ccc
+    paxos.dev/applied-hash: "2aa95c87e8ecd21c"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -605,7 +607,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "6780048ab4fabbe4"
+        paxos.dev/template-hash: e50ff04222ad35f7
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -679,6 +681,8 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_CLUSTER_NAME
+          value: paxos
         image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
@@ -758,7 +762,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "6d4c9ab655e01858"
+    paxos.dev/applied-hash: c463f8ff4a61470f
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -790,7 +794,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: e30beb0eb21a8af2
+        paxos.dev/template-hash: "6ff76e8c294ead21"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -864,6 +868,8 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_CLUSTER_NAME
+          value: paxos
         image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
@@ -943,7 +949,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "1cb401e539cfbd1c"
+    paxos.dev/applied-hash: fbfed3aeefc89227
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -975,7 +981,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "179a3551791c6528"
+        paxos.dev/template-hash: "57827c2f7ad9e05a"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -1041,6 +1047,8 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_CLUSTER_NAME
+          value: paxos
         image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
@@ -1123,7 +1131,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "204c52596e129fba"
+    paxos.dev/applied-hash: "103773b8c7795084"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -1155,7 +1163,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "0808bf2d2f322819"
+        paxos.dev/template-hash: a6d79117e0384c68
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -1223,6 +1231,8 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_CLUSTER_NAME
+          value: paxos
         image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
@@ -1316,7 +1326,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "370b380362b8811d"
+    paxos.dev/applied-hash: "8a4863b6794333ee"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -1348,7 +1358,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "3a80ccc7d33a46d2"
+        paxos.dev/template-hash: "6eb50df011d8f200"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -1419,6 +1429,8 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_CLUSTER_NAME
+          value: paxos
         image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         lifecycle:

@@ -444,7 +444,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "919a65fcc999faac"
+    paxos.dev/applied-hash: b033cc0d388e7a42
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -478,7 +478,7 @@ spec:
         example.com/duty: votes
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "38e4f7702eff35bf"
+        paxos.dev/template-hash: d2ea2a3ba69c5152
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -576,6 +576,8 @@ spec:
           value: json
         - name: PAXOS_PAGE_SHOW_KEYS
           value: "true"
+        - name: PAXOS_CLUSTER_NAME
+          value: everything
         - name: TZ
           value: UTC
         - name: ROLE
@@ -695,7 +697,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "6d7c905db0ad9706"
+    paxos.dev/applied-hash: "1acd8604565ce6d5"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -729,7 +731,7 @@ spec:
         example.com/duty: votes
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: fd57538d6d8b8caf
+        paxos.dev/template-hash: "92897a844508c94c"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -827,6 +829,8 @@ spec:
           value: json
         - name: PAXOS_PAGE_SHOW_KEYS
           value: "true"
+        - name: PAXOS_CLUSTER_NAME
+          value: everything
         - name: TZ
           value: UTC
         - name: ROLE
@@ -946,7 +950,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "7da5083f193e7107"
+    paxos.dev/applied-hash: "250b2fc132999cdc"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -980,7 +984,7 @@ spec:
         example.com/duty: votes
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: e704282170cd0e13
+        paxos.dev/template-hash: "27e0cfba4db409e3"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -1078,6 +1082,8 @@ spec:
           value: json
         - name: PAXOS_PAGE_SHOW_KEYS
           value: "true"
+        - name: PAXOS_CLUSTER_NAME
+          value: everything
         - name: TZ
           value: UTC
         - name: ROLE
@@ -1197,7 +1203,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "73352249fb3bcc3e"
+    paxos.dev/applied-hash: "78040dbfbd09c5e4"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -1231,7 +1237,7 @@ spec:
         example.com/duty: votes
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "2ebbda04c58d6c23"
+        paxos.dev/template-hash: "01d07ba221feba7d"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -1329,6 +1335,8 @@ spec:
           value: json
         - name: PAXOS_PAGE_SHOW_KEYS
           value: "true"
+        - name: PAXOS_CLUSTER_NAME
+          value: everything
         - name: TZ
           value: UTC
         - name: ROLE
@@ -1448,7 +1456,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "7bc9129d239360b2"
+    paxos.dev/applied-hash: "86d03e7abee1363c"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -1482,7 +1490,7 @@ spec:
         example.com/duty: orders
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp,scratch"
-        paxos.dev/template-hash: b0e30123c7e48a10
+        paxos.dev/template-hash: "2a549291ff312667"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -1577,6 +1585,8 @@ spec:
           value: json
         - name: PAXOS_PAGE_SHOW_KEYS
           value: "true"
+        - name: PAXOS_CLUSTER_NAME
+          value: everything
         - name: TZ
           value: UTC
         - name: ROLE
@@ -1697,7 +1707,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "7d50f2c06eaa079e"
+    paxos.dev/applied-hash: "4a32c222328f6848"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -1732,7 +1742,7 @@ spec:
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
         paxos.dev/account-hash: "59c624a5f248bd1d"
-        paxos.dev/template-hash: "7e34fd878297ea94"
+        paxos.dev/template-hash: "52268bc5b6d5ca14"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -1831,6 +1841,8 @@ spec:
           value: json
         - name: PAXOS_PAGE_SHOW_KEYS
           value: "true"
+        - name: PAXOS_CLUSTER_NAME
+          value: everything
         - name: PAXOS_ARCHIVE
           value: "s3://backups/orders?endpoint=https://s3.example.com:9000&region=eu-west-1&addressing=virtual"
         - name: PAXOS_ARCHIVE_INTERVAL
@@ -2051,7 +2063,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: b853beb81f256c93
+    paxos.dev/applied-hash: "4cb6ea041bcbf8fc"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -2085,7 +2097,7 @@ spec:
         example.com/duty: opens
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "4afbcae4a824036d"
+        paxos.dev/template-hash: a2171d7f6bb172b9
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -2177,6 +2189,8 @@ spec:
           value: json
         - name: PAXOS_PAGE_SHOW_KEYS
           value: "true"
+        - name: PAXOS_CLUSTER_NAME
+          value: everything
         - name: PAXOS_REPLICA_OF
           value: "https://etcd1:2379,https://etcd2:2379"
         - name: PAXOS_REPLICA_USER

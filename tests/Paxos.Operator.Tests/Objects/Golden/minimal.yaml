@@ -388,7 +388,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "08c519f027810fb0"
+    paxos.dev/applied-hash: "3f67511d402cac29"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -420,7 +420,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "424b39d84227c42b"
+        paxos.dev/template-hash: "14aed28f09a76ee3"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -494,6 +494,8 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_CLUSTER_NAME
+          value: minimal
         image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
@@ -571,7 +573,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "6198b7fac837837b"
+    paxos.dev/applied-hash: ee0babe3eb2dce31
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -603,7 +605,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: f0d7d263c30dc2ea
+        paxos.dev/template-hash: cca71281b2c1561c
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -677,6 +679,8 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_CLUSTER_NAME
+          value: minimal
         image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
@@ -754,7 +758,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: e9cfd94476045027
+    paxos.dev/applied-hash: "4402ad679f677d6c"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -786,7 +790,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "103592ba1f1cc62b"
+        paxos.dev/template-hash: "1e0b6af59ff46563"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -860,6 +864,8 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_CLUSTER_NAME
+          value: minimal
         image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
@@ -937,7 +943,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: cd283f25c4437cb6
+    paxos.dev/applied-hash: "094adac70dbd59cc"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -969,7 +975,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: d78553766c7f6ad3
+        paxos.dev/template-hash: cb3075638de9b64f
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -1035,6 +1041,8 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_CLUSTER_NAME
+          value: minimal
         image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
@@ -1115,7 +1123,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "894c6a2ca35242d3"
+    paxos.dev/applied-hash: aea28b6c1d5077fc
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -1147,7 +1155,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "456d588b6b8750e6"
+        paxos.dev/template-hash: "9a2be807aeb6aed3"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -1215,6 +1223,8 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_CLUSTER_NAME
+          value: minimal
         image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
@@ -1306,7 +1316,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: ddac202659fa09a0
+    paxos.dev/applied-hash: "73dafca352856fc0"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -1338,7 +1348,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "4f93389e35bc7e1c"
+        paxos.dev/template-hash: eee99e415a2a3b97
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -1409,6 +1419,8 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_CLUSTER_NAME
+          value: minimal
         image: "paxos-node:0.7.0"
         imagePullPolicy: IfNotPresent
         lifecycle:

@@ -7,7 +7,7 @@ const patienceMs = 1000;
 const unauthenticated = 16;
 
 /** @type {Record<string, Part>} */
-const parts = { keys: loadKeys, usage: loadUsage, log: loadLog };
+const parts = { keys: loadKeys, leases: loadLeases, usage: loadUsage, log: loadLog };
 const phone = matchMedia('(max-width: 47.99rem)');
 const inputs = /** @type {NodeListOf<HTMLInputElement>} */ (document.querySelectorAll('[data-filter]'));
 
@@ -25,7 +25,7 @@ let lastContact = 0;
 let asked = { isOpen: false, isAnswered: false, slot: -1, isRefused: false };
 
 function currentTab() {
-  const tab = ['overview', 'keys', 'usage', 'log', 'nodes'].find((one) => one === filter('tab')) ?? 'overview';
+  const tab = ['overview', 'keys', 'leases', 'usage', 'log', 'nodes'].find((one) => one === filter('tab')) ?? 'overview';
   return tab === 'overview' && !phone.matches ? 'keys' : tab;
 }
 
@@ -42,7 +42,7 @@ function showFailure(failure) {
 function forgetUser() {
   sessionStorage.clear();
   byId('session').hidden = true;
-  for (const id of ['tree', 'versions', 'quotas', 'sizes', 'top']) draw(id);
+  for (const id of ['tree', 'versions', 'locks', 'leases', 'quotas', 'sizes', 'top']) draw(id);
 }
 
 // Keys change only with the log, and a refusal stays until the reader does something.
@@ -82,13 +82,13 @@ function followAddress() {
   const tab = currentTab();
   document.body.dataset.tab = tab;
   for (const one of byId('tabs').querySelectorAll('a')) {
-    one.href = addressWith({ tab: one.dataset.tab ?? '' });
+    one.href = addressWith({ tab: one.dataset.tab ?? '', from: '' });
     one.ariaCurrent = one.dataset.tab === tab ? 'page' : null;
   }
   for (const part of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('[data-part]'))) part.hidden = part.dataset.part !== tab;
   for (const input of inputs) input.value = filter(input.dataset.filter ?? '');
   inputOf('local').checked = filter('time') === 'local';
-  byId('session').hidden = sessionStorage.getItem('user') === null || (tab !== 'keys' && tab !== 'usage');
+  byId('session').hidden = sessionStorage.getItem('user') === null || !['keys', 'leases', 'usage'].includes(tab);
   setText(byId('who'), `Logged in as ${sessionStorage.getItem('user')}`);
   renderOverview();
   refreshPart(true);

@@ -20,7 +20,7 @@ const capital = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 /** @type {(verdict: string, tone: Tone, reason: string, seen: string) => void} */
 function showSummary(verdict, tone, reason, seen) {
   if (byId('verdict').textContent !== verdict) announce(`${verdict} ${reason}`);
-  document.title = `${verdict} Paxos cluster`;
+  document.title = byId('cluster').textContent + verdict;
   setTone(byId('summary'), tone);
   setText(byId('sign'), signs[tone]);
   setText(byId('verdict'), verdict);
@@ -28,12 +28,25 @@ function showSummary(verdict, tone, reason, seen) {
   setText(byId('seen'), seen);
 }
 
+// Nodes that are well may still serve little, because of the cluster's mode.
+/** @type {(service: Status['service'], health: Status['health']) => [string, Tone]} */
+function verdictOf({ state }, { mode, servesReads, servesWrites }) {
+  const [verdict, tone] = verdicts[state];
+  if (tone === 'bad' || servesWrites || (mode ?? 'Primary') === 'Primary') return [verdict, tone];
+  return servesReads ? [verdict.replace('Serving', 'Serving reads'), tone] : ['Serving no current data.', 'bad'];
+}
+
 /** @type {(status: Status) => void} */
-function renderSummary({ service, name, clusterId, version }) {
-  const [verdict, tone] = verdicts[service.state];
+function renderSummary({ service, health, name, clusterName, clusterId, version }) {
+  const [verdict, tone] = verdictOf(service, health);
+  const problems = health.problems.map((problem) => ` ${keepNames(problem)}.`).join('');
   const spare = service.state === 'Serves' ? ` Any ${service.mayFail === 1 ? 'one node' : `${service.mayFail} nodes`} may fail.` : '';
   const reason = service.sentence.match(/[:;] (.*)/)?.[1];
-  showSummary(verdict + spare, tone, reason ? `${reason.split('; ').map(keepNames).join('. ')}.` : '', `seen by ${name}`);
+  const mode = health.mode ? `, ${String(health.mode).toLowerCase()}` : '';
+  setText(byId('cluster'), `${clusterName || `Cluster ${clusterId.slice(0, 8)}`}${mode}: `);
+  showSummary(
+    verdict + (problems || spare), problems && tone === 'good' ? 'warn' : tone,
+    reason ? `${reason.split('; ').map(keepNames).join('. ')}.` : '', `seen by ${name}`);
   setText(byId('facts'), `cluster ${clusterId}, version ${version}`);
 }
 
@@ -43,9 +56,14 @@ const keepNames = (sentence) => (/^[a-z]+ /.test(sentence) ? capital(sentence) :
 
 /** @type {(member: Member, role?: RoleName) => Standing} */
 function standingOf(member, role) {
-  const { name, state } = member;
+  const { name } = member;
+  // Of a node that is not serving, only the client role fails.
+  const state = member.state === 'NotServing' && (role ?? 'client') !== 'client' ? 'Alive' : member.state;
   const tone = stateTones[state] ?? 'warn';
-  if (isAway(member)) return { name, tone, works: false, note: `${state === 'Left' ? 'stopped' : 'away'} ${shortDuration(member.awayMilliseconds)}` };
+  if (isAway(member)) {
+    const note = `${state === 'Left' ? 'stopped' : 'away'} ${shortDuration(member.awayMilliseconds)}`;
+    return { name, tone, works: false, note, address: member.peerAddress };
+  }
   // These are conditions of the cluster, which the node only reports.
   const works = ['Alive', 'NoLeader', 'TrimBlocked', 'StoreFull', 'StoreCorrupt'].includes(state);
   if (tone !== 'good') return { name, tone, works, note: state.replace(/\B[A-Z]/g, ' $&').toLowerCase() };
@@ -72,6 +90,10 @@ function columnOf({ members, acceptors }, role) {
 /** @type {(name: string) => string} */
 const nodePage = (name) => `nodes/${encodeURIComponent(name)}/`;
 
+// Whoever has to look for a node that is away needs its machine.
+/** @type {(address: string | undefined) => Child} */
+const addressLine = (address) => Boolean(address) && build('span', 'address name', address ?? '');
+
 /** @type {(standing: Standing | undefined) => Child} */
 const stateCell = (standing) => (standing ? toned(standing.tone, build('span', '', sign(standing.tone), ` ${standing.note || 'well'}`)) : '–');
 
@@ -79,18 +101,22 @@ const stateCell = (standing) => (standing ? toned(standing.tone, build('span', '
 function renderWay(status) {
   const columns = wayOfWrite.map((role) => ({ title: `${capital(role)}s`, ...columnOf(status, role) }));
   if (status.members.some((member) => member.roles.length > 1)) {
-    const names = new Set(columns.flatMap(({ nodes }) => nodes.map(({ name }) => name)));
-    const rows = [...names].map((name) => [link(nodePage(name), '', name), ...columns.map(({ nodes }) => stateCell(nodes.find((node) => node.name === name)))]);
+    const addresses = new Map(columns.flatMap(({ nodes }) => nodes.map(({ name, address }) => [name, address])));
+    const rows = [...addresses].map(([name, address]) => [
+      build('span', '', link(nodePage(name), '', name), addressLine(address)),
+      ...columns.map(({ nodes }) => stateCell(nodes.find((node) => node.name === name))),
+    ]);
     draw('way', build('div', 'panel', table(['Node', ...columns.map(({ title, count }) => `${title}: ${count}`)], rows)));
   } else {
     draw('way', build('div', 'columns', ...columns.map(({ title, count, nodes }) => build(
       'div', 'panel', build('h2', '', `${title} `, build('span', 'soft', count)),
-      ...nodes.map(({ name, tone, note }) => toned(tone, link(nodePage(name), 'node', sign(tone), name, build('span', 'note', note))))))));
+      ...nodes.map(({ name, tone, note, address }) => toned(
+        tone, link(nodePage(name), 'node', sign(tone), name, build('span', 'note', note), addressLine(address))))))));
   }
 
   draw('roles', build('ul', '', ...columns.map(({ title, count, nodes }) => build(
     'li', '', build('span', '', title), ...nodes.slice(0, 9).map(({ tone }) => sign(tone)),
-    build('span', 'soft', nodes[0]?.note ? `${nodes[0].name} ${nodes[0].note} · ${count.split(',')[0]}` : count)))));
+    build('span', 'soft', nodes[0]?.note ? `${nodes[0].name} ${nodes[0].note} · ${count.split(',')[0]}` : count, addressLine(nodes[0]?.address))))));
 }
 
 /** @type {(milliseconds: number | null) => string} */
@@ -99,7 +125,8 @@ const timing = (milliseconds) => (milliseconds ? `${milliseconds} ms` : '–');
 /** @type {(status: Status) => void} */
 function renderNodes({ members }) {
   draw('nodes', table(['Node', 'Roles .spare', 'State', 'Version', 'Up .number', 'Sync .number spare', 'Round trip .number spare'], members.map((member) => [
-    link(nodePage(member.name), '', member.name), member.roles.join(', '), stateCell(standingOf(member)), member.version,
+    build('span', '', link(nodePage(member.name), '', member.name), addressLine(member.peerAddress)),
+    member.roles.join(', '), stateCell(standingOf(member)), member.version,
     isAway(member) ? '–' : shortDuration(member.ageMilliseconds), timing(member.syncMilliseconds), timing(member.roundTripMilliseconds),
   ])));
 }

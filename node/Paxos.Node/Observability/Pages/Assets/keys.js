@@ -60,7 +60,7 @@ function renderVersions({ versions = [], more }) {
     const { kind, lines, cut } = values[index];
     const whole = build('div', 'value name', lines.join('\n'));
     const changes = versions[index + 1]?.version !== undefined && changesOf(values[index + 1].lines, lines);
-    const about = remark(`${title}: ${kind}, ${bytes(Number(size ?? 0))}${cut}${lease ? `, lease ${BigInt(lease).toString(16)}` : ''}`);
+    const about = build('p', 'soft', `${title}: ${kind}, ${bytes(Number(size ?? 0))}${cut}`, ...(lease ? [', lease ', leaseLink(lease)] : []));
     const isOpen = (index === 0 || !changes) && whole.textContent.length < 4000;
     const folded = Object.assign(build('details', '', build('summary', 'soft', 'Full value'), whole), { open: isOpen });
     return build('li', '', about, folded, changes);

@@ -1,4 +1,4 @@
-// The four numbers and the events, which the node collects from all others.
+// The numbers and the events, which the node collects from all others.
 
 const eventsShown = 12;
 
@@ -8,8 +8,9 @@ const quotaWarnedAt = 0.8;
 /** @type {(points: number[]) => Element} */
 function curve(points) {
   const [svg, line] = ['svg', 'polyline'].map((name) => document.createElementNS('http://www.w3.org/2000/svg', name));
-  const highest = Math.max(...points) || 1;
-  line.setAttribute('points', points.map((value, index) => `${index},${(100 - 100 * value / highest).toFixed(1)}`).join(' '));
+  const highest = Math.max(0, ...points) || 1;
+  // A negative point was not measured.
+  line.setAttribute('points', points.flatMap((value, index) => (value < 0 ? [] : `${index},${(100 - 100 * value / highest).toFixed(1)}`)).join(' '));
   const attributes = { class: 'curve', viewBox: `0 0 ${points.length - 1} 100`, preserveAspectRatio: 'none', 'aria-hidden': 'true' };
   for (const [name, value] of Object.entries(attributes)) svg.setAttribute(name, value);
   svg.append(line);
@@ -24,6 +25,21 @@ const tile = (title, points, format, note) => build(
 /** @type {(value: number) => string} */
 const perSecond = (value) => `${count(value < 10 ? Math.round(value * 10) / 10 : Math.round(value))}/s`;
 
+/** @type {(value: number) => string} */
+const lagText = (value) => (value < 0 ? '–' : value < 1000 ? `${count(value)} ms` : duration(value));
+
+/** @type {(overview: Overview) => HTMLElement} */
+function recoveryTile({ recovery_window: range }) {
+  const title = build('h2', 'soft', 'Recovery window');
+  if (!range) return build('div', 'panel', title, build('p', 'figure', '–'), remark('No node reports a time that can be restored.'));
+  const [from, to] = [Number(range.from), Number(range.to)];
+  /** @type {(word: string, time: number) => HTMLElement} */
+  const end = (word, time) => build('p', 'soft', `${word} ${dateOf(time)}, `, clock(time), zone() ? ' UTC' : '');
+  return build(
+    'div', 'panel', title, build('p', 'figure', duration(Math.max(0, to - from))), end('from', from), end('to', to),
+    !range.healthy && build('p', '', sign('warn'), ' The archive is not healthy.'));
+}
+
 /** @type {(overview: Overview) => void} */
 function renderNumbers(overview) {
   const limit = overview.store_limit_bytes ? `, of ${bytes(Number(overview.store_limit_bytes))}` : '';
@@ -31,10 +47,12 @@ function renderNumbers(overview) {
     : overview.has_archive ? 'no backup yet' : 'no archive of backups';
   draw(
     'numbers',
+    overview.replica !== undefined && tile('Lag', [...overview.replica_lag_milliseconds ?? [], Number(overview.replica.lag_milliseconds ?? 0)], lagText),
     tile('Writes', overview.writes_per_second, perSecond),
     tile('Reads', overview.reads_per_second, perSecond),
     tile('Write p99', overview.write_p99_milliseconds, (value) => (value > 0 ? `${count(value < 10 ? value : Math.round(value))} ms` : '–')),
-    tile(`Stored${limit}`, overview.stored_bytes, bytes, backup));
+    tile(`Stored${limit}`, overview.stored_bytes, bytes, backup),
+    overview.has_archive === true && recoveryTile(overview));
 }
 
 /** @type {(overview: Overview) => void} */

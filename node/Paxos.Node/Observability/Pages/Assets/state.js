@@ -57,7 +57,10 @@ function renderWarnings({ tls, warnings, pageIsOpen }) {
 /** @type {(status: Status) => void} */
 function renderHead(status) {
   const [word, tone] = services[status.service.state];
-  showService(`${word} · ${status.name}`, `The cluster ${status.service.sentence}.`, tone);
+  const { problems } = status.health ?? { problems: [] }; // A relayed node may be older.
+  showService(
+    [word, ...problems, status.name].join(' · '), `The cluster ${[status.service.sentence, ...problems].join('; ')}.`,
+    problems.length > 0 && tone === 'good' ? 'warn' : tone);
   setText(byId('name'), status.name);
   const roles = byId('roles');
   if (roles.dataset.shape !== status.roles.join()) {

@@ -5,7 +5,7 @@ const statusTimeoutMs = 3000;
 /** @type {Record<string, Tone>} */
 const conditionTones = {
   Ready: 'good', Blank: 'bad', Quarantined: 'bad', NoSpace: 'bad', DiskStalled: 'bad', NameConflict: 'bad', Diverged: 'bad',
-  StoreFull: 'bad', StoreCorrupt: 'bad', Stopping: 'quiet', Removed: 'quiet',
+  StoreFull: 'bad', StoreCorrupt: 'bad', NotServing: 'bad', Stopping: 'quiet', Removed: 'quiet',
 };
 
 // What gossip says of a member that reports no condition of its own.
