@@ -157,8 +157,9 @@ internal sealed class Leading : ProposerState
 
     public override void OnFlush()
     {
-        // Rule C4 in protocol.md: cluster time pauses while nothing can be chosen, because no lease can be renewed then.
-        clock.Advance(Proposer.Now, isRunning: Phase2.ChosenTo > Slot.None && acceptors.HasQuorumSpace && !Phase2.IsOverdue);
+        // Rule C4 in protocol.md: cluster time pauses while nothing can be chosen or applied, because no lease can be renewed then.
+        var isCommitting = Phase2.ChosenTo > Slot.None && acceptors.HasQuorumSpace && !Phase2.IsOverdue;
+        clock.Advance(Proposer.Now, isRunning: isCommitting && !Proposer.Context.LocalRoles.IsLearnerBusy);
         pipeline.MeasureCommit();
         if (Queue.Count > 0 && acceptors.HasQuorumSpace)
         {

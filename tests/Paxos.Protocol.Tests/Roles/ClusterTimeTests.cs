@@ -67,6 +67,20 @@ public sealed class ClusterTimeTests : ProposerFixture
 
     [Fact]
     [Trait("Rule", "C4")]
+    public void The_clock_stands_while_a_long_batch_occupies_the_local_learner()
+    {
+        var (proposer, ballot) = Fenced();
+
+        Local.IsLearnerBusy = true;
+        Lead(proposer, ballot, 5_000);
+        Local.IsLearnerBusy = false;
+        Lead(proposer, ballot, 300);
+
+        Assert.InRange(Propose(proposer).Batches[0].ClusterTime, 200, 300);
+    }
+
+    [Fact]
+    [Trait("Rule", "C4")]
     public void The_clock_stands_while_the_oldest_slot_is_overdue()
     {
         var (proposer, ballot) = Fenced();
