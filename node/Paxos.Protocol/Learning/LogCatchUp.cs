@@ -123,7 +123,7 @@ internal sealed class LogCatchUp(
 
         // Messages that are on their way usually bring the slots without a request.
         var isDue = node.Now.Since(missingSince) >= node.Options.MissingSlotDelayMilliseconds && node.Now.HasReached(nextRequestAt);
-        if (isDue && !snapshots.IsFetching && !state.IsApplying && !IsArriving(slots.First))
+        if (isDue && !snapshots.IsFetching && !state.IsApplying && !ShouldWaitFor(slots.First))
         {
             if (isRequestPending)
             {
@@ -145,10 +145,16 @@ internal sealed class LogCatchUp(
         failedRequests = 0;
     }
 
-    // Rule Q8: whether the slot may wait on a link, in the response to the pending request or in the leader's own message.
-    private bool IsArriving(Slot slot)
+    // Rule Q8: the slot may wait on a link, in the response to the pending request or in the leader's own message.
+    private bool ShouldWaitFor(Slot slot)
     {
         if (isRequestPending && !(requestedFrom is { } one ? [one] : AllAcceptors()).All(it => timeouts.HasPassed(it, nextRequestAt)))
+        {
+            return true;
+        }
+
+        // Until a leader is heard, votes count only from a quorum, which sends each batch several times. One is usually heard soon.
+        if (window.Ballot == Ballot.Zero && failedRequests > 0 && node.Now.Since(missingSince) < node.Options.ElectionMinimumMilliseconds)
         {
             return true;
         }

@@ -14,7 +14,9 @@ internal readonly record struct FrameTime(long RoundTrip, long OneWay);
 internal sealed class RouteDelay
 {
     private const int TrainBytes = 6 << 10;
-    private const int TrainsPerRoundTripMin = 20;
+
+    // The added delay must be the time of so many trains: more than the senders of a cluster keep in one queue.
+    private const int TrainsMin = 30;
 
     private FrameTime? fastest;
     private (FrameTime First, Instant ReceivedAt, long Bytes)? train;
@@ -38,7 +40,8 @@ internal sealed class RouteDelay
         }
         else if (train is { } ended)
         {
-            fastest = TrainsPerRoundTripMin * receivedAt.Since(ended.ReceivedAt) < ended.First.RoundTrip ? ended.First : fastest;
+            var trainMilliseconds = receivedAt.Since(ended.ReceivedAt) + 1;
+            fastest = ended.First.RoundTrip - RoundTrip > TrainsMin * trainMilliseconds ? ended.First : fastest;
             train = null;
         }
 

@@ -81,8 +81,12 @@ internal sealed class ThinRun : Simulation
         Phase(work);
         var before = links.CarriedBytes;
         var began = World.Agenda.Now;
+        var snapshots = World.Counters.SnapshotsFetched;
         var needed = begin();
         AwaitResponses();
+
+        // These clusters trim every few slots, so a learner may find that the log after its snapshot is gone, and need a newer one.
+        needed += Math.Max(0, World.Counters.SnapshotsFetched - snapshots - 1) * StoredBytes;
         var carried = links.CarriedBytes - before;
         var took = World.Agenda.Now - began;
         Phase($"{work}: {carried} bytes for {needed} in {took} ms; heartbeats within {links.HeartbeatDelayMax} ms");
