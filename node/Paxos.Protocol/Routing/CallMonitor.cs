@@ -63,6 +63,13 @@ internal sealed class CallMonitor(BaseNode node, ClientRoutes routes, ClientSess
             Writes.OnRouteChanged(node.Now);
         }
 
+        // Every learner has to apply the same long batch, so callers would gain nothing by leaving (rule J2).
+        if (node.Context.LocalRoles.IsLearnerBusy)
+        {
+            Reads.Extend(node.Now);
+            Writes.Extend(node.Now);
+        }
+
         ProbeReads(isNewRoute);
         FollowRoute();
         ProbeCommits(isDue: isNewRoute && !hasPendingWrites);

@@ -35,6 +35,9 @@ internal sealed class ResponseWait(long patienceMillisecondsMin)
 
     public void Begin(Instant now) => waitingSince ??= now;
 
+    /// <summary>Begins a wait anew, unless it is overdue already.</summary>
+    public void Extend(Instant now) => waitingSince = IsWaiting && !IsOverdue(now) ? now : waitingSince;
+
     /// <summary>The wait for an earlier leader or learner tells nothing about usual waits.</summary>
     public void OnRouteChanged(Instant now) => routeChangedAt = now;
 

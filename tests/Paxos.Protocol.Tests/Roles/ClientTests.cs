@@ -85,6 +85,22 @@ public sealed class ClientTests
         Assert.Equal([0, 1], answers[1..].Select(answer => CountResentAfter(client, answer)));
     }
 
+    [Theory]
+    [Trait("Rule", "J2")]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Write_without_a_response_is_a_failure_unless_the_own_learner_applies_a_long_batch(bool isBusy)
+    {
+        var client = Ready();
+        client.Context.LocalRoles.IsLearnerBusy = isBusy;
+        client.ReceiveFromHost(Write(1, "a"));
+
+        Pass(client, 2_000);
+        Pass(client, 1_500);
+
+        Assert.Equal(!isBusy, client.Calls.Writes.IsOverdue(client.Now));
+    }
+
     [Fact]
     public void New_leader_gets_the_unanswered_writes_at_once()
     {

@@ -55,6 +55,9 @@ internal sealed class LearnerLink(Learner learner, Archiver archiver, WallClock 
     {
         var learners = membership.AliveWith(Role.Learner);
         hasSeenOtherLearners |= learners.Any(other => other != learner.Id.Name);
-        return LearnerPosition.Of(learner, learners, hasSeenOtherLearners, clock.ReadDate());
+
+        // The notes of an uploader whose link to the leader is down are lost, so it is replaced as if it were absent.
+        var connected = learners.Where(name => name == learner.Id.Name || membership.Find(name)!.Reaches(learner.Leader)).ToList();
+        return LearnerPosition.Of(learner, connected, hasSeenOtherLearners, clock.ReadDate());
     }
 }
