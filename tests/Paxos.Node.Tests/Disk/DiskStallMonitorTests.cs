@@ -21,11 +21,25 @@ public sealed class DiskStallMonitorTests : IDisposable
 
         using (monitor.Begin("fdatasync"))
         {
-            clock.Advance(TimeSpan.FromSeconds(3));
+            Run(TimeSpan.FromSeconds(3));
             Assert.Equal(TimeSpan.FromSeconds(3), monitor.CallDuration);
         }
 
         Assert.Equal(TimeSpan.Zero, monitor.CallDuration);
+    }
+
+    [Fact]
+    public void A_pause_of_the_whole_process_is_not_blamed_on_the_disk()
+    {
+        using var monitor = NewMonitor();
+        using var call = monitor.Begin("fdatasync");
+
+        clock.Advance(TimeSpan.FromSeconds(3));
+
+        Assert.Equal(TimeSpan.Zero, monitor.CallDuration);
+        Assert.Empty(Lines());
+        Run(TimeSpan.FromSeconds(2));
+        Assert.Equal(TimeSpan.FromSeconds(2), monitor.CallDuration);
     }
 
     [Fact]
@@ -34,14 +48,14 @@ public sealed class DiskStallMonitorTests : IDisposable
         using var monitor = NewMonitor();
         using (monitor.Begin("fdatasync"))
         {
-            clock.Advance(DiskStallMonitor.StallThreshold - TimeSpan.FromMilliseconds(1));
+            Run(DiskStallMonitor.StallThreshold - TimeSpan.FromMilliseconds(1));
             monitor.CheckForStall();
             Assert.Empty(Lines());
-            clock.Advance(TimeSpan.FromMilliseconds(1));
+            Run(TimeSpan.FromMilliseconds(1));
             monitor.CheckForStall();
             monitor.CheckForStall();
             Assert.Contains("The disk of /data has not responded for 1.0 s (fdatasync).", Assert.Single(Lines()), StringComparison.Ordinal);
-            clock.Advance(TimeSpan.FromSeconds(19));
+            Run(TimeSpan.FromSeconds(19));
         }
 
         Assert.Equal("The disk of /data responds again: fdatasync took 20.0 s.", Lines()[^1]);
@@ -56,7 +70,7 @@ public sealed class DiskStallMonitorTests : IDisposable
         {
             using (monitor.Begin("fdatasync"))
             {
-                clock.Advance(DiskStallMonitor.StallThreshold);
+                Run(DiskStallMonitor.StallThreshold);
                 monitor.CheckForStall();
             }
         }
@@ -79,7 +93,7 @@ public sealed class DiskStallMonitorTests : IDisposable
             monitor.Begin("pwrite").Dispose();
             using (monitor.Begin("fdatasync"))
             {
-                clock.Advance(TimeSpan.FromSeconds(seconds));
+                Run(TimeSpan.FromSeconds(seconds));
             }
         }
 
@@ -94,7 +108,7 @@ public sealed class DiskStallMonitorTests : IDisposable
         var underWay = new Dictionary<string, TimeSpan>();
         disk.BeforeChange = (operation, _) =>
         {
-            clock.Advance(TimeSpan.FromSeconds(2));
+            Run(TimeSpan.FromSeconds(2));
             underWay[operation] = monitor.CallDuration;
         };
 
@@ -104,6 +118,15 @@ public sealed class DiskStallMonitorTests : IDisposable
         Assert.All(["create", "allocate", "write", "sync", "rename", "syncfolder"], operation => Assert.Contains(operation, underWay.Keys));
         Assert.All(underWay.Values, waited => Assert.Equal(TimeSpan.FromSeconds(2), waited));
         Assert.Equal(TimeSpan.Zero, monitor.CallDuration);
+    }
+
+    // The monitor's timer fires on time while the process runs.
+    private void Run(TimeSpan time)
+    {
+        for (var left = time.TotalMilliseconds; left > 0; left -= 100)
+        {
+            clock.Advance(TimeSpan.FromMilliseconds(Math.Min(left, 100)));
+        }
     }
 
     private DiskStallMonitor NewMonitor() => new("/data", clock, new LogThrottle(clock), ring.CreateLogger("disk"));

@@ -31,6 +31,7 @@ internal sealed partial class DiskStallMonitor : IDisposable
     private readonly Lock gate = new();
     private string? operation;
     private long startedAt;
+    private long checkedAt;
     private bool isReported;
 
     /// <summary>A monitor that checks by itself until it is disposed.</summary>
@@ -43,6 +44,7 @@ internal sealed partial class DiskStallMonitor : IDisposable
         this.timeProvider = timeProvider;
         this.throttle = throttle;
         this.logger = logger;
+        checkedAt = timeProvider.GetTimestamp();
         timer = timeProvider.CreateTimer(_ => CheckForStall(), null, CheckInterval, CheckInterval);
     }
 
@@ -53,13 +55,16 @@ internal sealed partial class DiskStallMonitor : IDisposable
         {
             lock (gate)
             {
-                return operation is null ? TimeSpan.Zero : timeProvider.GetElapsedTime(startedAt);
+                return operation is null || HasProcessStalled ? TimeSpan.Zero : timeProvider.GetElapsedTime(startedAt);
             }
         }
     }
 
     /// <summary>How long a call may take before the disk counts as stalled. The limit grows for a disk that is always slow.</summary>
     public TimeSpan StalledAfter => new(Math.Clamp(StallFactor * syncTime.Value.Ticks, StallThreshold.Ticks, StallThresholdMax.Ticks));
+
+    // The timer needs no disk. If it is late too, the whole process has stood still, which is not the disk's fault.
+    private bool HasProcessStalled => timeProvider.GetElapsedTime(checkedAt) > StallThreshold;
 
     /// <summary>Starts a call, which ends when the result is disposed.</summary>
     /// <param name="call">Its name, such as <c>fdatasync</c>.</param>
@@ -82,6 +87,8 @@ internal sealed partial class DiskStallMonitor : IDisposable
         TimeSpan elapsed;
         lock (gate)
         {
+            startedAt = HasProcessStalled ? timeProvider.GetTimestamp() : startedAt;
+            checkedAt = timeProvider.GetTimestamp();
             if (operation is null || isReported)
             {
                 return;
