@@ -69,7 +69,7 @@ public sealed partial record ProtocolOptions
     public int MissingSlotDelayMilliseconds { get; init; } = 20;
 
     /// <summary>A client node renews its subscription at a learner at this interval. Default 200.</summary>
-    public int SubscribeMilliseconds { get; init; } = 200;
+    public int SubscribeMilliseconds { get; init; } = 250;
 
     /// <summary>A client node leaves a learner that was silent for this time. Default 1,000.</summary>
     public int LearnerSwitchMilliseconds { get; init; } = 1_000;

@@ -20,7 +20,7 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
     // Further client nodes are not registered until a subscription expires.
     private const int ClientsMax = 1_024;
 
-    // A client node repeats its subscription every 200 ms. After a silence as long as this it is gone, or uses another learner.
+    // A client node repeats its subscription every 250 ms. After a silence as long as this it is gone, or uses another learner.
     private const long TimeoutMilliseconds = 10_000;
 
     private readonly SortedDictionary<NodeId, (SubscribeRequest Request, Instant ReceivedAt)> clients = [];
