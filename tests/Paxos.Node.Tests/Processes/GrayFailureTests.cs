@@ -5,7 +5,7 @@ using Paxos.Processes.Load;
 
 namespace Paxos.Node.Tests.Processes;
 
-/// <summary>Real nodes with TLS and users, while one link is cut or the leader stutters.</summary>
+/// <summary>Real nodes with TLS, users and an archive, while one link is cut or the leader stutters.</summary>
 [Collection(ProcessCollection.Name)]
 [Trait("Area", "node")]
 public sealed class GrayFailureTests
@@ -26,9 +26,35 @@ public sealed class GrayFailureTests
         await cluster.Nodes!.UntilAsync("another member leads", async () => await cluster.FindLeaderAsync(except: leader) is not null);
     });
 
-    private static async Task CutAsync(IsolatedCluster cluster, IsolatedMember leader)
+    [RootFact]
+    public Task An_uploader_that_is_cut_off_from_the_leader_is_replaced() => RunAsync(isCombined: false, async (cluster, leader) =>
     {
-        var other = cluster.Serving.First(member => member != leader);
+        var nodes = cluster.Nodes!;
+        var uploader = await UntilUploaderAsync(nodes, except: null);
+        await CutBetweenAsync(leader, cluster.Members.Single(member => member.Name == uploader.Name));
+        await UntilUploaderAsync(nodes, except: uploader);
+    });
+
+    private static async Task<ClusterNode> UntilUploaderAsync(ProcessCluster nodes, ClusterNode? except)
+    {
+        ClusterNode? uploader = null;
+        await nodes.UntilAsync("a learner uploads", async () =>
+        {
+            foreach (var learner in nodes.Of("learner").Where(learner => learner != except))
+            {
+                uploader = (bool?)(await nodes.LookAsync(learner)).Document["archive"]?["uploads"] == true ? learner : uploader;
+            }
+
+            return uploader is not null;
+        });
+        return uploader!;
+    }
+
+    private static Task CutAsync(IsolatedCluster cluster, IsolatedMember leader) =>
+        CutBetweenAsync(leader, cluster.Serving.First(member => member != leader));
+
+    private static async Task CutBetweenAsync(IsolatedMember leader, IsolatedMember other)
+    {
         await other.Network.DropFromAsync([leader.Network.Address]);
         await leader.Network.DropFromAsync([other.Network.Address]);
     }
@@ -36,7 +62,7 @@ public sealed class GrayFailureTests
     private static async Task RunAsync(bool isCombined, Func<IsolatedCluster, IsolatedMember, Task> fault)
     {
         await using var cluster = new IsolatedCluster();
-        await cluster.StartAsync(NodeUnderTest.Path, isCombined, hasTls: true);
+        await cluster.StartAsync(NodeUnderTest.Path, isCombined, hasTls: true, hasArchive: true);
         var nodes = cluster.Nodes!;
         await nodes.EnableUsersAsync();
         await using var load = ClientLoad.Start("gray", nodes.Clients, writers: 3, readers: 3, TimeSpan.FromMilliseconds(20));

@@ -28,7 +28,7 @@ internal sealed class IsolatedCluster : IAsyncDisposable
     /// <summary>Our nodes; null for etcd.</summary>
     public ProcessCluster? Nodes { get; private set; }
 
-    public async Task StartAsync(string program, bool isCombined, bool hasTls = false)
+    public async Task StartAsync(string program, bool isCombined, bool hasTls = false, bool hasArchive = false)
     {
         var layout = isCombined ? ClusterShape.PlaceCombined(3) : new ClusterShape().Place();
         var networks = await Networks.MakeAsync(layout.Count, undo);
@@ -39,7 +39,8 @@ internal sealed class IsolatedCluster : IAsyncDisposable
             places.Add(new NodePlace(node, network.Address, script));
         }
 
-        var cluster = Nodes = new ProcessCluster(Directory.CreateDirectory(Path.Combine(folder, "cluster")).FullName, places, hasTls);
+        string[] settings = hasArchive ? [$"archive: {MakeFolder("archive")}"] : [];
+        var cluster = Nodes = new ProcessCluster(MakeFolder("cluster"), places, hasTls, settings);
         undo.Add("the nodes", () => cluster.DisposeAsync().AsTask());
         cluster.StartMissing();
         await cluster.UntilReadyAsync();
@@ -126,6 +127,8 @@ internal sealed class IsolatedCluster : IAsyncDisposable
         await process.WaitForExitAsync();
         process.Dispose();
     }
+
+    private string MakeFolder(string name) => Directory.CreateDirectory(Path.Combine(folder, name)).FullName;
 
     private async Task<string> WriteLauncherAsync(NodeNetwork network, string program, string arguments)
     {

@@ -158,7 +158,7 @@ public sealed partial class KeyValueStore
         return result;
     }
 
-    /// <inheritdoc cref="PassTime"/>
+    /// <inheritdoc cref="PassTime(long)"/>
     internal Resumable<int> PassTimeInSteps(long to, long untilRevision)
     {
         ClusterTime = Math.Max(ClusterTime, to);
