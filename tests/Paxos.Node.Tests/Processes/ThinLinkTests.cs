@@ -89,7 +89,7 @@ public sealed partial class ThinLinkTests(ITestOutputHelper output)
         var carried = (await Task.WhenAll(ports.Select(ReadCarriedAsync))).Sum();
         output.WriteLine($"{name}, {cluster.Members.Count} nodes: {carried / 1e6:f1} MB carried, {needed / 1e6:f1} MB needed "
             + $"({(double)carried / needed:f2} times), {took.TotalSeconds:f1} s; slowest renewal {slowest.TotalSeconds:f1} s");
-        Assert.InRange((double)carried / needed, 0.9, 1.5);
+        Assert.InRange((double)carried / needed, 1, 1.5);
         Assert.Equal(ballot, (await cluster.Nodes.LookAsync(leader)).Ballot);
     }
 
@@ -103,9 +103,15 @@ public sealed partial class ThinLinkTests(ITestOutputHelper output)
 
     private static async Task UntilAppliedAsync(ProcessCluster nodes)
     {
-        Task<ulong[]> ReadAsync() => Task.WhenAll(nodes.Of("learner").Select(async node => (await node.LookAsync())?.AppliedTo ?? 0));
-        var newest = (await ReadAsync()).Max();
-        await nodes.UntilAsync("all learners have the values", async () => (await ReadAsync()).Min() >= newest);
+        var began = DateTimeOffset.UtcNow;
+        ulong? newest = null;
+        await nodes.UntilAsync("all learners have the values", async () =>
+        {
+            // A status from before the last put does not have its slot.
+            var all = await Task.WhenAll(nodes.Of("learner").Select(node => node.LookAsync()));
+            newest ??= all.All(facts => facts?.ReportedAt > began) ? all.Max(facts => facts!.AppliedTo) : null;
+            return all.All(facts => facts?.AppliedTo >= newest);
+        });
     }
 
     /// <returns>The time of the slowest renewal.</returns>
