@@ -31,6 +31,7 @@ public sealed class ClusterPageTests(BrowserFixture browser) : IClassFixture<Bro
         await page.ClickAsync("#tree a", "settings");
         await page.UntilShownAsync("#versions del", "\"colour\": \"green\"");
         await page.UntilShownAsync("#verdict", "Any one node may fail");
+        await page.UntilShownAsync("title", ", primary: Serving.");
         await page.Tab.WaitForAsync("parseFloat(document.querySelector('.figure')?.textContent) > 0");
         await page.AssertUsableAsync("well");
 

@@ -42,7 +42,8 @@ function renderSummary({ service, health, name, clusterName, clusterId, version 
   const problems = health.problems.map((problem) => ` ${keepNames(problem)}.`).join('');
   const spare = service.state === 'Serves' ? ` Any ${service.mayFail === 1 ? 'one node' : `${service.mayFail} nodes`} may fail.` : '';
   const reason = service.sentence.match(/[:;] (.*)/)?.[1];
-  const mode = health.mode ? `, ${String(health.mode).toLowerCase()}` : '';
+  // Acceptors and proposers hear of a mode only where there is replication.
+  const mode = health.mode || health.servesWrites ? `, ${String(health.mode ?? 'Primary').toLowerCase()}` : '';
   setText(byId('cluster'), `${clusterName || `Cluster ${clusterId.slice(0, 8)}`}${mode}: `);
   showSummary(
     verdict + (problems || spare), problems && tone === 'good' ? 'warn' : tone,
