@@ -116,8 +116,9 @@ public sealed class LivenessScenarios
         cluster.Lose(envelope => (envelope.From.Name == leader && envelope.To.Name == deaf)
             || (envelope.From.Name == deaf && envelope.To.Name == leader));
 
-        var write = cluster.Write("second");
-        cluster.RunUntil(() => cluster.IsDone(write), "the other learner answers");
+        // A write would not show it, because this learner fetches it from the other one.
+        var read = cluster.ReadAll();
+        cluster.RunUntil(() => cluster.IsDone(read), "the other learner answers");
 
         Assert.NotEqual(deaf, cluster.Node<Client>("client1").LearnerName);
         Assert.Contains(leader, cluster.Leaders());
