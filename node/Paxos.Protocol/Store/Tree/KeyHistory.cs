@@ -29,7 +29,12 @@ internal readonly record struct KeyHistory(VersionPages Pages, VersionIds Ids)
         var newest = history?.Newest.ModRevision ?? 0;
         Invariant.Check(next.ModRevision > newest, $"M1: a key's version at revision {next.ModRevision} would follow the one at {newest}");
         var id = arena.Add(key, next, history?.Ids.Newest);
-        return new KeyHistory(arena.Pages, history?.Ids.Append(id) ?? new VersionIds(id));
+        return new KeyHistory(arena.Pages, history?.Ids switch
+        {
+            null => new VersionIds(id),
+            { Count: 1 } only when id.IsTombstone => VersionIds.OfPair(arena.Deletions.Add(only.Newest, id)),
+            { } ids => ids.Append(id),
+        });
     }
 
     /// <summary>Finds the version at <paramref name="revision"/>; false if the key did not exist then.</summary>
@@ -104,7 +109,7 @@ internal readonly record struct VersionIds
 {
     private readonly VersionId[]? sharedIds;
 
-    // The bits of the only id, or the number of ids in the array.
+    // The bits of the only id, the number of ids in the array, or the complement of a pair's offset in it.
     private readonly long singleIdOrCount;
 
     public VersionIds(VersionId only)
@@ -118,15 +123,24 @@ internal readonly record struct VersionIds
         singleIdOrCount = count;
     }
 
-    public int Count => sharedIds is null ? 1 : (int)singleIdOrCount;
+    public int Count => sharedIds is null ? 1 : CountInArray;
 
     public VersionId Newest => this[Count - 1];
 
-    public VersionId this[int index] => sharedIds is null ? new VersionId(singleIdOrCount) : sharedIds[index];
+    private bool IsPair => sharedIds is not null && singleIdOrCount < 0;
+
+    private int CountInArray => IsPair ? 2 : (int)singleIdOrCount;
+
+    private int Offset => IsPair ? ~(int)singleIdOrCount : 0;
+
+    public VersionId this[int index] => sharedIds is null ? new VersionId(singleIdOrCount) : sharedIds[Offset + index];
+
+    /// <summary>Two ids in an array that other keys use too.</summary>
+    public static VersionIds OfPair(ArraySegment<VersionId> pair) => new(pair.Array!, ~pair.Offset);
 
     public VersionIds Append(VersionId next)
     {
-        var grown = sharedIds ?? [Newest, default];
+        var grown = IsPair ? [this[0], this[1], default, default] : sharedIds ?? [Newest, default];
         if (grown.Length == Count)
         {
             Array.Resize(ref grown, 2 * Count);
@@ -139,5 +153,5 @@ internal readonly record struct VersionIds
 
     /// <summary>The list without its oldest ids. At least one must remain.</summary>
     public VersionIds Skip(int count) =>
-        count == Count - 1 ? new VersionIds(Newest) : new VersionIds(sharedIds![count..Count], Count - count);
+        count == Count - 1 ? new VersionIds(Newest) : new VersionIds(sharedIds![(Offset + count)..(Offset + Count)], Count - count);
 }

@@ -45,6 +45,8 @@ internal sealed class VersionArena
     /// <summary>The current versions, for the writer's own reads.</summary>
     public VersionPages Pages { get; }
 
+    public DeletionPairs Deletions { get; } = new();
+
     /// <summary>Reads large values for <see cref="Pages"/>.</summary>
     public ValueReader OwnReader { get; } = new();
 
