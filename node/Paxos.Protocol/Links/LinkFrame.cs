@@ -27,7 +27,7 @@ internal sealed class LinkFrame(ulong clusterId, uint epoch)
     /// <summary>The age of the oldest message that stays behind in the sender's queue, at least 1; 0 if there is none.</summary>
     public long BacklogMilliseconds { get; set; }
 
-    public bool HasRoomFor(int bytes) => Bytes + bytes <= BytesTarget && Fragments.Count < FragmentsMax;
+    public bool Fits(int bytes) => Bytes + bytes <= BytesTarget && Fragments.Count < FragmentsMax;
 
     public void Add(Fragment fragment)
     {

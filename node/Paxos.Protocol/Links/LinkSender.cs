@@ -145,7 +145,7 @@ internal sealed class LinkSender
         while (queue.Items.TryPeek(out var item) && Grant(queue, cargo.Bytes) is { Bytes: > 0 } grant)
         {
             // A frame has one cluster id and epoch, and the roles of a process may learn theirs at different moments.
-            if (frame is not null && (!frame.HasRoomFor(grant.Bytes) || frame.ClusterId != item.ClusterId || frame.Epoch != item.Epoch))
+            if (frame is not null && (!frame.Fits(grant.Bytes) || frame.ClusterId != item.ClusterId || frame.Epoch != item.Epoch))
             {
                 return;
             }

@@ -22,8 +22,12 @@ internal sealed class CatchUp(WatchHub hub)
             ? order
             : KeyRanges.Order.Compare(one.Keys, other.Keys));
 
+    // A scan of so few revisions costs less than waiting for other watches would.
+    private const long ShortLagMax = 64;
+    private const int LongScansMax = 3;
+
     // Each pass takes the watches that lag by up to this many revisions, so that a short way does not wait for a long one.
-    private static readonly long[] PassLags = [256, 4_096, 65_536, long.MaxValue];
+    private static readonly long[] PassLags = [ShortLagMax, 4_096, 65_536, long.MaxValue];
 
     private readonly SortedDictionary<GroupKey, (LinkedList<Watch> Watches, FairQueue<GroupKey>.Place Place)> groups = new(Order);
 
@@ -31,7 +35,8 @@ internal sealed class CatchUp(WatchHub hub)
     // is low, because their events may fit into each stream's guaranteed memory.
     private readonly FairQueue<GroupKey> untried = new();
     private readonly FairQueue<GroupKey> awaitingMemory = new();
-    private readonly SharedPass[] passes = [.. PassLags.Select(_ => new SharedPass(hub))];
+    private readonly SharedPass[] passes = [.. PassLags.Select(lag => new SharedPass(hub, gathers: lag > ShortLagMax))];
+    private int recentLongScans;
     private int readsInFlight;
     private bool lastReadAwaitedMemory;
 
@@ -46,7 +51,7 @@ internal sealed class CatchUp(WatchHub hub)
     {
         var pass = passes[Array.FindIndex(PassLags, lag => revision - watch.Position <= lag)];
         var isCrowded = pass.IsBusy || untried.Count >= hub.Limits.CatchUpReadsMax;
-        if (watch.Request.Keys.IsSingle || !isCrowded)
+        if (watch.Request.Keys.IsSingle || !(isCrowded || (revision - watch.Position > ShortLagMax && !TryBeginLongScan())))
         {
             Add(watch);
             return;
@@ -141,6 +146,17 @@ internal sealed class CatchUp(WatchHub hub)
     }
 
     private static GroupKey KeyOf(Watch watch) => new(watch.Request.Keys, watch.Request.Options, watch.Position, watch.NeedsMemory);
+
+    // Watches that arrive one by one never queue up, so their rate counts too.
+    private bool TryBeginLongScan()
+    {
+        if (recentLongScans == 0)
+        {
+            hub.Timers.After(SharedPass.GatherMilliseconds, () => recentLongScans = 0);
+        }
+
+        return ++recentLongScans <= LongScansMax;
+    }
 
     private FairQueue<GroupKey> QueueOf(GroupKey key) => key.NeedsMemory ? awaitingMemory : untried;
 

@@ -5,13 +5,18 @@ namespace Paxos.Protocol.Watching;
 
 /// <summary>
 /// Reads the history once for many watches of different ranges that start in the past, as after a restart. Watches that arrive during a
-/// pass wait for the next. A pass waits for nobody: a watch that meets any obstacle leaves it, and <see cref="CatchUp"/> reads for it.
+/// pass wait for the next. Once begun, it waits for nobody: a watch that meets any obstacle leaves it, for <see cref="CatchUp"/>.
 /// </summary>
-internal sealed class SharedPass(WatchHub hub)
+/// <param name="gathers">Whether a pass begins with a delay, in which further watches can join it.</param>
+internal sealed class SharedPass(WatchHub hub, bool gathers)
 {
+    /// <summary>As long as the period in which etcd serves its lagging watches.</summary>
+    public const int GatherMilliseconds = 100;
+
     private readonly LinkedList<Watch> waiting = [];
     private readonly WatchSet watches = new();
     private bool isReading;
+    private bool isGathering;
 
     // Every watch of the pass has received all its events below this revision.
     private long position;
@@ -21,7 +26,16 @@ internal sealed class SharedPass(WatchHub hub)
 
     public bool IsBusy => watches.Count > 0 || waiting.Count > 0;
 
-    public void Add(Watch watch) => watch.MoveTo(waiting);
+    public void Add(Watch watch)
+    {
+        if (gathers && waiting.Count == 0 && !isGathering)
+        {
+            isGathering = true;
+            hub.Timers.After(GatherMilliseconds, () => isGathering = false);
+        }
+
+        watch.MoveTo(waiting);
+    }
 
     public void Remove(Watch watch)
     {
@@ -33,7 +47,7 @@ internal sealed class SharedPass(WatchHub hub)
     /// <summary>Starts the next read, if one is due.</summary>
     public void Advance()
     {
-        if (!isReading && IsBusy)
+        if (!isReading && (watches.Count > 0 || (waiting.Count > 0 && !isGathering)))
         {
             Read();
         }

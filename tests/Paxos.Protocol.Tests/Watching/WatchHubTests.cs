@@ -157,7 +157,8 @@ public sealed class WatchHubTests : IWatchHost
     [Trait("Rule", "M6")]
     [InlineData(false)]
     [InlineData(true)]
-    public void Resuming_watches_do_not_each_scan_the_history(bool arePrefixes)
+    [InlineData(true, true)]
+    public void Resuming_watches_do_not_each_scan_the_history(bool arePrefixes, bool arriveOneByOne = false)
     {
         const int Changes = 5_000;
         var keys = Enumerable.Range(1_000, 500).Select(number => $"{number}/").ToList();
@@ -165,15 +166,20 @@ public sealed class WatchHubTests : IWatchHost
         keys.ForEach(key => Put(key));
         var session = hub.Open(this, connection: 1);
         var visitsBefore = store.Budget.Meter.Visits;
+        var replies = new List<string>();
 
         foreach (var (index, key) in keys.Select(Key).Index())
         {
             hub.Submit(session, new CreateWatch(arePrefixes ? KeyRange.OfPrefix(key.From) : key, 2 + index, this), now);
+            replies.AddRange(arriveOneByOne ? Take(session) : []);
         }
 
-        var events = Take(session).Where(reply => reply.StartsWith('E')).Select(reply => reply.Split(": ")[1]);
+        replies.AddRange(Take(session));
+        now = now.Plus(SharedPass.GatherMilliseconds);
+        hub.Tick(now);
+        var events = replies.Concat(Take(session)).Where(reply => reply.StartsWith('E')).Select(reply => reply.Split(": ")[1]);
         Assert.Equal(Enumerable.Range(Changes + 2, keys.Count).Select(revision => $"{revision}"), events.Order());
-        Assert.InRange(store.Budget.Meter.Visits - visitsBefore, 0, (arePrefixes ? 100 : 20) * Changes);
+        Assert.InRange(store.Budget.Meter.Visits - visitsBefore, 0, (arePrefixes ? 40 : 20) * Changes);
         Assert.Equal(0, session.LaggingCount);
     }
 
