@@ -22,11 +22,11 @@ internal static class UnreachedPeers
         // Every version shows the first entry as the member's state.
         var head = condition is "" or "Ready" ? nameof(MemberState.Alive) : condition;
         var tail = Entry + string.Join(' ', names.Take(CountMax).Select(Hash));
-        var room = GossipLimits.ConditionMax - tail.Length;
-        while (head.Length > room)
+        var lengthMax = GossipLimits.ConditionMax - tail.Length;
+        while (head.Length > lengthMax)
         {
             var end = head.LastIndexOf(Separator, StringComparison.Ordinal);
-            head = head[..(end > 0 ? end : room)];
+            head = head[..(end > 0 ? end : lengthMax)];
         }
 
         return head + tail;

@@ -15,7 +15,7 @@ internal sealed class LinkSender
 
     private readonly LaneQueue[] lanes = [.. Enumerable.Range(0, Lanes.Count).Select(lane => new LaneQueue((Lane)lane))];
     private readonly HashSet<object> keysUnderWay = [];
-    private readonly Queue<Cargo> awaited = new();
+    private readonly Queue<Load> awaited = new();
     private RecentMaximum recentDelay = new(DelayMemoryMilliseconds);
     private SendWindow? window;
     private int reserve = ReserveBytes;
@@ -42,9 +42,9 @@ internal sealed class LinkSender
         window = hasReceipts ? new SendWindow() : null;
         recentDelay = new(DelayMemoryMilliseconds);
         Array.ForEach(lanes, lane => lane.Offset = 0);
-        while (awaited.TryDequeue(out var cargo))
+        while (awaited.TryDequeue(out var load))
         {
-            Release(cargo);
+            Release(load);
         }
     }
 
@@ -71,20 +71,20 @@ internal sealed class LinkSender
     {
         window?.Age(now);
         LinkFrame? frame = null;
-        var cargo = new Cargo(now, Bytes: 0, Keys: null);
-        Fill(ref frame, ref cargo, lanes[(int)Lane.Control]);
+        var load = new Load(now, Bytes: 0, Keys: null);
+        Fill(ref frame, ref load, lanes[(int)Lane.Control]);
         var first = turn;
         for (var step = 0; step < Lanes.Count - 1 && Count > 0; step++)
         {
-            var wasEmpty = cargo.Bytes == 0;
+            var wasEmpty = load.Bytes == 0;
             var lane = 1 + ((first + step) % (Lanes.Count - 1));
-            Fill(ref frame, ref cargo, lanes[lane]);
-            turn = wasEmpty && cargo.Bytes > 0 ? lane : turn;
+            Fill(ref frame, ref load, lanes[lane]);
+            turn = wasEmpty && load.Bytes > 0 ? lane : turn;
         }
 
         if (frame is not null)
         {
-            Seal(frame, cargo, now);
+            Seal(frame, load, now);
         }
 
         return frame;
@@ -93,12 +93,12 @@ internal sealed class LinkSender
     /// <inheritdoc cref="SendWindow.OnReceipt"/>
     public void OnReceipt(Instant receivedAt, Instant now)
     {
-        if (awaited.TryDequeue(out var cargo))
+        if (awaited.TryDequeue(out var load))
         {
             window!.OnReceipt(receivedAt, now);
-            recentDelay.Add(now.Since(cargo.QueuedAt) - window.RoundTrip, now);
+            recentDelay.Add(now.Since(load.QueuedAt) - window.RoundTrip, now);
             reserve = ReserveBytes;
-            Release(cargo);
+            Release(load);
         }
     }
 
@@ -106,9 +106,9 @@ internal sealed class LinkSender
     public long ReadDelay(Instant now)
     {
         var delay = Math.Max(FindBacklog(now), recentDelay.Read(now));
-        foreach (var cargo in awaited)
+        foreach (var load in awaited)
         {
-            delay = Math.Max(delay, now.Since(cargo.QueuedAt) - window!.RoundTrip);
+            delay = Math.Max(delay, now.Since(load.QueuedAt) - window!.RoundTrip);
         }
 
         return delay;
@@ -140,9 +140,9 @@ internal sealed class LinkSender
         return granted == 0 && queue.Offset == 0 && remaining <= reserve ? (remaining, true) : (granted, false);
     }
 
-    private void Fill(ref LinkFrame? frame, ref Cargo cargo, LaneQueue queue)
+    private void Fill(ref LinkFrame? frame, ref Load load, LaneQueue queue)
     {
-        while (queue.Items.TryPeek(out var item) && Grant(queue, cargo.Bytes) is { Bytes: > 0 } grant)
+        while (queue.Items.TryPeek(out var item) && Grant(queue, load.Bytes) is { Bytes: > 0 } grant)
         {
             // A frame has one cluster id and epoch, and the roles of a process may learn theirs at different moments.
             if (frame is not null && (!frame.Fits(grant.Bytes) || frame.ClusterId != item.ClusterId || frame.Epoch != item.Epoch))
@@ -156,29 +156,29 @@ internal sealed class LinkSender
             frame ??= new LinkFrame(item.ClusterId, item.Epoch);
             frame.Add(new Fragment(item.From, item.To, bytes, bytes.Length == item.Bytes.Length ? Lane.Control : queue.Lane, hasMore));
             reserve -= grant.IsReserve ? bytes.Length : 0;
-            cargo.Bytes += grant.IsReserve || queue.Lane == Lane.Control ? 0 : bytes.Length;
-            cargo.QueuedAt = cargo.QueuedAt.HasReached(item.QueuedAt) ? item.QueuedAt : cargo.QueuedAt;
+            load.Bytes += grant.IsReserve || queue.Lane == Lane.Control ? 0 : bytes.Length;
+            load.QueuedAt = load.QueuedAt.HasReached(item.QueuedAt) ? item.QueuedAt : load.QueuedAt;
             if (!hasMore && Remove(queue).Key is { } key)
             {
-                (cargo.Keys ??= []).Add(key);
+                (load.Keys ??= []).Add(key);
             }
         }
     }
 
-    private void Seal(LinkFrame frame, Cargo cargo, Instant now)
+    private void Seal(LinkFrame frame, Load load, Instant now)
     {
         frame.BacklogMilliseconds = FindBacklog(now);
-        var waited = now.Since(cargo.QueuedAt);
-        var hasBacklog = Count > 0 || (cargo.Keys is not null && frame.Fragments.Exists(fragment => fragment.Lane != Lane.Control));
-        frame.WantsReceipt = cargo.Bytes > 0 && window is not null && window.OnSent(cargo.Bytes, hasBacklog, now);
+        var waited = now.Since(load.QueuedAt);
+        var hasBacklog = Count > 0 || (load.Keys is not null && frame.Fragments.Exists(fragment => fragment.Lane != Lane.Control));
+        frame.WantsReceipt = load.Bytes > 0 && window is not null && window.OnSent(load.Bytes, hasBacklog, now);
         if (frame.WantsReceipt)
         {
-            awaited.Enqueue(cargo);
+            awaited.Enqueue(load);
         }
         else
         {
             recentDelay.Add(waited, now);
-            Release(cargo);
+            Release(load);
         }
     }
 
@@ -203,11 +203,11 @@ internal sealed class LinkSender
         return item;
     }
 
-    private void Release(Cargo cargo)
+    private void Release(Load load)
     {
-        if (cargo.Keys is not null)
+        if (load.Keys is not null)
         {
-            keysUnderWay.ExceptWith(cargo.Keys);
+            keysUnderWay.ExceptWith(load.Keys);
         }
     }
 
@@ -215,7 +215,7 @@ internal sealed class LinkSender
         Role From, Role To, ulong ClusterId, uint Epoch, ReadOnlyMemory<byte> Bytes, Instant QueuedAt, object? Key);
 
     /// <summary>What a frame carries: when its oldest message was queued, its bytes of the window, and the long messages it ends.</summary>
-    private record struct Cargo(Instant QueuedAt, int Bytes, List<object>? Keys);
+    private record struct Load(Instant QueuedAt, int Bytes, List<object>? Keys);
 
     private sealed class LaneQueue(Lane lane)
     {
