@@ -129,6 +129,8 @@ public sealed class Proposer : AdoptingNode
 
     internal void Become(ProposerState next) => state = next;
 
+    internal void SkipRound() => HighestRound++;
+
     internal void RecordBallot(Ballot ballot)
     {
         HighestBallot = Ballot.Max(HighestBallot, ballot);

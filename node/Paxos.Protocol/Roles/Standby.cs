@@ -253,6 +253,8 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
         {
             if (IsChallenging)
             {
+                // The late leader may have stepped down and campaign too. Its ballot must lose, however late it arrives.
+                Proposer.SkipRound();
                 Proposer.Challenges.OnChallenge();
                 Proposer.Report(new LateLeaderFound(Proposer.Leader, leaderLateness.Milliseconds));
             }
