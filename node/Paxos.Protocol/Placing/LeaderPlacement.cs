@@ -49,8 +49,9 @@ internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool i
         FindCandidate(proposer)?.Add(response.Milliseconds, node.Now);
     }
 
+    /// <param name="isBlocked">Whether the acceptors that this leader reaches commit nothing.</param>
     /// <returns>The proposer that should take over now; null if this leader stays.</returns>
-    public string? Tick()
+    public string? Tick(bool isBlocked)
     {
         if (!node.Now.HasReached(nextPoll))
         {
@@ -58,6 +59,12 @@ internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool i
         }
 
         nextPoll = node.Now.Plus(PollMilliseconds);
+        if (isBlocked && damping.MayTransfer && FindBetterConnected() is { } connected)
+        {
+            damping.OnTransfer(roundTrip: 0);
+            return connected;
+        }
+
         candidates.RemoveAll(candidate => !candidate.IsCurrent(node.Membership.Find(candidate.Name)?.IncarnationId, node.Now));
         var latest = Heartbeats.Summarize(periodsAgo: 0);
         var isSlow = damping.MayTransfer && (BeatsShortest(Baseline, latest) || BeatsMedian(Baseline, latest));
@@ -82,6 +89,14 @@ internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool i
     // A preferred leader transfers only to another preferred proposer, because any other would hand the leadership back.
     private bool IsEligible(string name) => IsSupportedBy(node, name) && (!IsPreferred || preferred.Contains(name))
         && CountUnreached(node, name) <= CountUnreached(node, node.Id.Name);
+
+    // Beside a full or stalled disk, the acceptor behind a cut link is needed for a quorum (rule Q6).
+    private string? FindBetterConnected()
+    {
+        var cutOff = node.Membership.Unreached.Where(name => node.Configuration!.Find(name) is not null).ToList();
+        return node.Context.OthersWith(Role.Proposer).Select(other => other.Name).Except(node.Membership.Unreached).FirstOrDefault(
+            name => cutOff.Exists(node.Membership.Find(name)!.Reaches) && CountUnreached(node, name) < node.Membership.Unreached.Count);
+    }
 
     private string? ChoosePreferred(List<Candidate> eligible)
     {

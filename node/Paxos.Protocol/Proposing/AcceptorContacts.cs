@@ -24,6 +24,10 @@ internal sealed class AcceptorContacts(BaseNode node, Configuration configuratio
     /// <summary>Whether an acceptor's votes are far behind another's. Heartbeats do not show that, because they wait for no disk.</summary>
     public bool HasStalledDisk => awaitedVote is { } vote && node.Now.Since(vote.Since) > 2 * node.Options.OverdueMilliseconds;
 
+    /// <summary>Whether a quorum has disk space only by counting acceptors that do not respond.</summary>
+    public bool NeedsSilentAcceptor => !AllHaveSpace && HasQuorumSpace
+        && Enumerable.Range(0, lastContacts.Length).Count(CanVote) < configuration.Phase2Quorum;
+
     /// <summary>Whether fewer than a quorum have responded within the timeout.</summary>
     public bool HaveTimedOut => Enumerable.Range(0, lastContacts.Length).Count(IsInContact) < configuration.Phase2Quorum;
 
@@ -65,6 +69,8 @@ internal sealed class AcceptorContacts(BaseNode node, Configuration configuratio
             awaitedVote = lowest < highest ? (highest, node.Now) : null;
         }
     }
+
+    private bool CanVote(int index) => IsInContact(index) && !fullDisks.Contains(index);
 
     private bool IsInContact(int index) => node.Now.Since(lastContacts[index]) < timeout.Milliseconds + (2 * RoundTripTo(index));
 

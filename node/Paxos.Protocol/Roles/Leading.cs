@@ -207,7 +207,7 @@ internal sealed class Leading : ProposerState
             return;
         }
 
-        if (placement.Tick() is { } successor)
+        if (placement.Tick(isBlocked: acceptors.NeedsSilentAcceptor || Phase2.IsOverdue) is { } successor)
         {
             transfer.Start(successor);
         }
@@ -254,7 +254,7 @@ internal sealed class Leading : ProposerState
             case CommandsInquiry inquiry when Queue.FindAbsent(inquiry.Commands) is [_, ..] absent:
                 Proposer.SendAtOnce(from, new CommandsAbsent(inquiry.Client, absent, Phase2.ChosenTo));
                 break;
-            case RouteProbe probe:
+            case RouteProbe probe when !acceptors.NeedsSilentAcceptor:
                 Proposer.SendAtOnce(from, new RouteProbeResponse(probe.Client, probe.SentAt));
                 break;
             case Stopping:

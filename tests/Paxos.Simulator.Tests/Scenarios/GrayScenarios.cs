@@ -153,6 +153,22 @@ public sealed class GrayScenarios : IDisposable
         Assert.Equal(["proposer2"], apart.Leaders());
     }
 
+    [Theory]
+    [Trait("Rule", "Q6")]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_leader_gives_way_if_only_another_reaches_two_disks_that_work(bool isFull)
+    {
+        Cut(leader, follower);
+        var process = cluster.World.Find(third)!;
+        process.DiskOf(Role.Acceptor).IsHung = !isFull;
+        process.Tell(Role.Acceptor, new DiskSpaceChanged(HasSpace: !isFull));
+
+        Write(leader);
+
+        Assert.Equal([third], cluster.Leaders());
+    }
+
     [Fact]
     [Trait("Rule", "Q7")]
     public void Reads_go_on_when_a_second_acceptor_stops_voting()
