@@ -40,6 +40,7 @@ internal sealed class IsolatedCluster : IAsyncDisposable
         }
 
         string[] settings = hasArchive ? [$"archive: {MakeFolder("archive")}"] : [];
+        settings = hasTls ? [.. settings, "clientCertAuth: true"] : settings;
         var cluster = Nodes = new ProcessCluster(MakeFolder("cluster"), places, hasTls, settings);
         undo.Add("the nodes", () => cluster.DisposeAsync().AsTask());
         cluster.StartMissing();
