@@ -15,6 +15,10 @@ internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool i
     private const long PollMilliseconds = 1_000;
     private const int RoundTripsMin = 4;
 
+    // By then gossip has said which disks stall.
+    private const int BlockedPollsMin = 6;
+    private const string StalledDisk = "DiskStalled";
+
     // A preferred proposer must have been healthy for so long, so that one that flaps causes no further elections.
     private const long HealthyMilliseconds = 60_000;
 
@@ -26,6 +30,7 @@ internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool i
     private readonly IReadOnlyList<string> preferred = node.Options.PreferredLeaders;
     private readonly List<Candidate> candidates = [];
     private Instant nextPoll;
+    private int blockedPolls;
 
     public HeartbeatTimes Heartbeats { get; } = new(node);
 
@@ -59,7 +64,8 @@ internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool i
         }
 
         nextPoll = node.Now.Plus(PollMilliseconds);
-        if (isBlocked && damping.MayTransfer && FindBetterConnected() is { } connected)
+        blockedPolls = isBlocked ? Math.Min(blockedPolls + 1, BlockedPollsMin) : 0;
+        if (blockedPolls == BlockedPollsMin && damping.MayTransfer && FindBetterConnected() is { } connected)
         {
             damping.OnTransfer(roundTrip: 0);
             return connected;
@@ -93,7 +99,15 @@ internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool i
     // Beside a full or stalled disk, the acceptor behind a cut link is needed for a quorum (rule Q6).
     private string? FindBetterConnected()
     {
-        var cutOff = node.Membership.Unreached.Where(name => node.Configuration!.Find(name) is not null).ToList();
+        // An election that too many stalled disks keep from finishing would stop reads as well.
+        var acceptors = node.Configuration!.Acceptors.Select(acceptor => node.Membership.Find(acceptor.Name));
+        if (acceptors.Count(member => member?.Hints.Condition.StartsWith(StalledDisk, StringComparison.Ordinal) == false)
+            < node.Configuration.Phase1Quorum)
+        {
+            return null;
+        }
+
+        var cutOff = node.Membership.Unreached.Where(name => node.Configuration.Find(name) is not null).ToList();
         return node.Context.OthersWith(Role.Proposer).Select(other => other.Name).Except(node.Membership.Unreached).FirstOrDefault(
             name => cutOff.Exists(node.Membership.Find(name)!.Reaches) && CountUnreached(node, name) < node.Membership.Unreached.Count);
     }

@@ -77,10 +77,14 @@ internal sealed class HealthRun : Simulation
         World.Agenda.Run(DetectionMilliseconds);
         var early = checker.ReadClaims();
 
+        // After a transfer of the leadership, the calls no longer show whether these claims were true when they were made.
+        var hasTransferred = false;
+        World.Sending += envelope => hasTransferred |= envelope.Message is NominateSuccessor;
+
         // Some faults outlast the sessions.
         World.Agenda.Run(SettleMilliseconds - DetectionMilliseconds + (World.Random.Chance(0.2) ? 30_000 : 0));
         checker.CheckBlame();
-        checker.CheckService(early);
+        checker.CheckService(hasTransferred ? null : early);
         checker.CheckTolerance();
 
         Phase("healing");
