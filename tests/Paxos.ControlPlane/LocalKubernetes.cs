@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using System.Text.Json.Nodes;
 using Paxos.ControlPlane.Client;
 using Paxos.ControlPlane.Starting;
 
@@ -86,24 +85,10 @@ internal sealed class LocalKubernetes : IAsyncDisposable
     }
 
     /// <summary>Issues a token of a service account.</summary>
-    public async Task<string> TokenAsync(string @namespace, string account)
-    {
-        var request = new JsonObject { ["spec"] = new JsonObject { ["expirationSeconds"] = 24 * 60 * 60 } };
-        var path = $"{Kind.ServiceAccount.PathOf(@namespace, account)}/token";
-        return (string)(await Api.SendAsync(HttpMethod.Post, path, request.ToJsonString(), "application/json"))["status"]!["token"]!;
-    }
+    public Task<string> TokenAsync(string @namespace, string account) => Api.In(@namespace).TokenAsync(account);
 
-    /// <summary>Creates a client that trusts this server alone, and has no timeout, because watches last.</summary>
-    public HttpClient Connect(string token) => new(new SocketsHttpHandler
-    {
-        UseProxy = false,
-        SslOptions = { RemoteCertificateValidationCallback = (_, shown, _, _) => Credentials.Certificate.Equals(shown) },
-    })
-    {
-        BaseAddress = Address,
-        Timeout = Timeout.InfiniteTimeSpan,
-        DefaultRequestHeaders = { Authorization = new("Bearer", token) },
-    };
+    /// <summary>Creates a client for the user of a token.</summary>
+    public HttpClient Connect(string token) => ApiClient.Connect(Address, Credentials.Certificate, token);
 
     /// <summary>Writes the administrator's kubeconfig.</summary>
     public Task WriteKubeconfigAsync(string path) => Kubeconfig.WriteAsync(path, Address, Credentials.Token, Credentials.AuthorityData);

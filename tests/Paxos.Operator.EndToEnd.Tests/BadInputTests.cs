@@ -4,7 +4,7 @@ using Paxos.Operator.EndToEnd.Tests.Testbeds;
 namespace Paxos.Operator.EndToEnd.Tests;
 
 /// <summary>Users' mistakes and failures below a cluster. A condition and an event report each of them with the next step.</summary>
-public sealed class BadInputTests : TestbedTests
+public sealed class BadInputTests : RealHostsTests
 {
     private const string Name = "orders";
 

@@ -72,7 +72,7 @@ public sealed class PodTests
     {
         await using var testbed = await LocalTestbed.StartAsync(isIpv6: true);
         var cluster = new TestCluster(testbed, Name);
-        await cluster.ApplyAsync(Manifests.Small(Name, testbed.Versions, LocalTestbed.OldVersion));
+        await cluster.ApplyAsync(Manifests.Small(Name, testbed.Versions, OperatorTestbed.OldVersion));
         var pod = await testbed.Api.UntilAsync(Kind.Pod, $"{Name}-acceptor1-0", pod => (string?)pod["status"]!["phase"] == "Running");
         await cluster.EventuallyAsync("it listens", () => Task.FromResult(
             testbed.LogOf(pod.Name).Contains($"//0.0.0.0:{NodeImage.WebPort}", StringComparison.Ordinal)));

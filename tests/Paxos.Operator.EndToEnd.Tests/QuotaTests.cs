@@ -7,7 +7,7 @@ using Paxos.Processes;
 
 namespace Paxos.Operator.EndToEnd.Tests;
 
-public sealed class QuotaTests : TestbedTests
+public sealed class QuotaTests : RealHostsTests
 {
     [LocalFact]
     public async Task Listed_quotas_are_kept_and_removed_and_one_that_was_set_by_hand_stays()

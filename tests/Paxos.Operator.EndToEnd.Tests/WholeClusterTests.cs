@@ -8,7 +8,7 @@ using Xunit.Abstractions;
 namespace Paxos.Operator.EndToEnd.Tests;
 
 /// <summary>What a newcomer does, from the first <c>kubectl apply</c> to a second one that finds the data of the first.</summary>
-public sealed class WholeClusterTests(ITestOutputHelper output) : TestbedTests
+public sealed class WholeClusterTests(ITestOutputHelper output) : RealHostsTests
 {
     private const string ClientPort = "6001";
 

@@ -23,8 +23,13 @@ needs_of() {
       done
       ;;
     kubernetes)
-      printf '%s\n' "$linker" 'ip iproute2' 'iptables iptables' \
-        {kube-apiserver,kube-controller-manager,kubeadm,kubectl,helm,etcd,promtool}' artifacts'
+      printf '%s\n' "$linker" {kubeadm,etcd,promtool}' artifacts'
+      needs_of hosts
+      ;;
+    hosts)
+      printf '%s\n' 'ip iproute2' 'iptables iptables' 'containerd containerd' 'runc runc' '/usr/lib/cni/ptp containernetworking-plugins' \
+        'jq jq' 'curl curl' 'openssl openssl' 'readelf binutils' 'mkfs.ext4 e2fsprogs' \
+        {kube-apiserver,kube-controller-manager,kubelet,kube-proxy,kubectl,helm,coredns}' artifacts'
       ;;
     swarm)
       printf '%s\n' "$linker" "${engine[@]}"
@@ -32,6 +37,7 @@ needs_of() {
       ;;
     packages)
       printf '%s\n' "$linker" "${engine[@]}" 'xxhsum xxhash' {docker-registry,kube-apiserver,kubectl,helm}' artifacts'
+      needs_of hosts
       echo 'libdeflate-gzip libdeflate-tools'
       for name in python3 unzip zip mmdebstrap skopeo mandoc zsh fish; do
         echo "$name $name"
@@ -57,7 +63,7 @@ missing_needs() {
   local tier line programs
   local folders=${KUBEBUILDER_ASSETS:+$KUBEBUILDER_ASSETS:}$PATH:artifacts/kubernetes/bin:artifacts/seaweedfs/bin:artifacts/actionlint/bin
   folders+=:artifacts/etcd/usr/bin:artifacts/docker-registry/usr/bin:artifacts/promtool/usr/bin:artifacts/postgresql/bin:artifacts/minio/bin
-  folders+=:artifacts/haproxy/usr/sbin
+  folders+=:artifacts/haproxy/usr/sbin:artifacts/coredns/bin
   for tier in "$@"; do
     needs_of "$tier"
   done | sort -u | while read -r line; do
@@ -111,7 +117,7 @@ install_needs() {
   local missing
   missing=$(missing_needs "$@")
   install_missing_packages "$@"
-  if grep -qE '^(kube|helm)' <<< "$missing"; then
+  if grep -qE '^(kube|helm|coredns)' <<< "$missing"; then
     say "Fetching Kubernetes"
     bounded 900 build/install-kubernetes.sh
   fi

@@ -250,9 +250,18 @@ test_etcd_and_kubernetes() {
   fi
 }
 
+# The hosts have no route out, so the operator is built before.
+test_end_to_end() {
+  build_program "$PWD" paxos-operator > /dev/null || fail_suite "the operator's build"
+  run_tests kubernetes Paxos.Operator.EndToEnd.Tests 'Suite!=hosts'
+  priority=(tests/hosts/hosts.sh run)
+  run_tests hosts Paxos.Operator.EndToEnd.Tests Suite=hosts
+  priority=()
+}
+
 # One after the other: the pods of several clusters take both cores, and the packages' checks expect a status that is current.
 test_pods_and_packages() {
-  ! has_tier kubernetes || run_tests kubernetes Paxos.Operator.EndToEnd.Tests
+  ! has_tier kubernetes || test_end_to_end
   if has_tier packages && goes_on; then
     run packages tests/packages/packages.sh
     ! is_long || run operator-image tests/operator/image.sh

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Runtime.CompilerServices;
+using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Nodes;
 
 namespace Paxos.ControlPlane.Client;
@@ -16,6 +17,26 @@ internal sealed class ApiClient(HttpClient http, string? @namespace)
     public string? Scope => @namespace;
 
     public string Namespace => @namespace ?? throw new InvalidOperationException("This client is for all namespaces.");
+
+    /// <summary>Creates a client that trusts this server alone, and has no timeout, because watches last.</summary>
+    public static HttpClient Connect(Uri address, X509Certificate2 certificate, string token) => new(new SocketsHttpHandler
+    {
+        UseProxy = false,
+        SslOptions = { RemoteCertificateValidationCallback = (_, shown, _, _) => certificate.Equals(shown) },
+    })
+    {
+        BaseAddress = address,
+        Timeout = Timeout.InfiniteTimeSpan,
+        DefaultRequestHeaders = { Authorization = new("Bearer", token) },
+    };
+
+    /// <summary>Issues a token of a service account.</summary>
+    public async Task<string> TokenAsync(string account)
+    {
+        var request = new JsonObject { ["spec"] = new JsonObject { ["expirationSeconds"] = 24 * 60 * 60 } };
+        var path = $"{Kind.ServiceAccount.PathOf(@namespace, account)}/token";
+        return (string)(await SendAsync(HttpMethod.Post, path, request.ToJsonString(), "application/json"))["status"]!["token"]!;
+    }
 
     public ApiClient In(string other) => new(http, other);
 

@@ -57,9 +57,13 @@ internal sealed class FaultProxy : IAsyncDisposable
     /// <summary>Starts one.</summary>
     /// <param name="kubernetes">The server.</param>
     /// <param name="token">Who its client is for the server; null for the administrator.</param>
-    public static async Task<FaultProxy> StartAsync(LocalKubernetes kubernetes, string? token = null)
+    public static Task<FaultProxy> StartAsync(LocalKubernetes kubernetes, string? token = null) =>
+        StartAsync(kubernetes.Connect(token ?? kubernetes.Credentials.Token));
+
+    /// <summary>Starts one that forwards on a connection, which it then owns.</summary>
+    public static async Task<FaultProxy> StartAsync(HttpClient server)
     {
-        var proxy = new FaultProxy(kubernetes.Connect(token ?? kubernetes.Credentials.Token));
+        var proxy = new FaultProxy(server);
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.WebHost.UseKestrelCore().ConfigureKestrel(options => options.Listen(IPAddress.Loopback, 0));
         proxy.application = builder.Build();

@@ -4,7 +4,7 @@ using Paxos.Processes.Load;
 namespace Paxos.Operator.EndToEnd.Tests.Clusters;
 
 /// <summary>The recorded workload on etcd's API, as an application beside the cluster.</summary>
-internal sealed class Workload(ClientLoad load, ServiceRoute route) : IAsyncDisposable
+internal sealed class Workload(ClientLoad load, IRoute route) : IAsyncDisposable
 {
     // The loss of a leader takes a tenth of it.
     private static readonly TimeSpan GapMax = TimeSpan.FromSeconds(15);
@@ -12,22 +12,22 @@ internal sealed class Workload(ClientLoad load, ServiceRoute route) : IAsyncDisp
 
     /// <summary>Returns when it writes.</summary>
     /// <param name="tls">Null for plaintext.</param>
-    public static async Task<Workload> StartAsync(TestCluster cluster, string prefix, ClientTls? tls = null, Sharing sharing = default)
+    public static Task<Workload> StartAsync(TestCluster cluster, string prefix, ClientTls? tls = null, Sharing sharing = default) =>
+        StartAsync(new ServiceRoute(cluster, tls), prefix, sharing);
+
+    /// <summary>The same with nothing but a user's Secret, on real hosts.</summary>
+    /// <param name="user">A listed user with a password and the role root.</param>
+    /// <param name="key">The Secret's key with the addresses.</param>
+    public static async Task<Workload> StartAsUserAsync(
+        TestCluster cluster, string prefix, string user, string key = "endpoints", Sharing sharing = default)
     {
-        var route = new ServiceRoute(cluster, tls);
-        var workload = new Workload(ClientLoad.Start(prefix, [route], writers: 2, readers: 1, Pause, sharing: sharing), route);
-        try
-        {
-            await workload.UntilWritingAsync();
-            return workload;
-        }
-        catch
-        {
-            // The load would otherwise go on beside all later tests.
-            await workload.DisposeAsync();
-            throw;
-        }
+        var route = new SecretRoute(await cluster.SecretAsync($"{cluster.Name}-user-{user}"), key);
+        await route.LogInAsync();
+        return await StartAsync(route, prefix, sharing);
     }
+
+    /// <summary>The longest time so far without an acknowledged write.</summary>
+    public TimeSpan LongestGap => Audit.LongestGap(load, TimeSpan.Zero, load.Now);
 
     /// <summary>The calls that got an error or no response.</summary>
     public IEnumerable<string> Failures => load.Recorder.Failures.Select(failure => $"{failure}");
@@ -39,7 +39,7 @@ internal sealed class Workload(ClientLoad load, ServiceRoute route) : IAsyncDisp
     public async Task<string> FinishAsync()
     {
         await load.UntilReadAsync(1, load.Now);
-        var gap = Audit.LongestGap(load, TimeSpan.Zero, load.Now);
+        var gap = LongestGap;
         await AuditAsync();
         TestRun.AssertTookAtMost(GapMax, gap, $"the longest gap between writes. Failures: {string.Join(", ", load.Recorder.Failures)}");
         return $"{Audit.Describe(load)}; writes stopped for {gap.TotalMilliseconds:0} ms at most.";
@@ -55,6 +55,22 @@ internal sealed class Workload(ClientLoad load, ServiceRoute route) : IAsyncDisp
     public async ValueTask DisposeAsync()
     {
         await load.DisposeAsync();
-        route.Dispose();
+        (route as IDisposable)?.Dispose();
+    }
+
+    private static async Task<Workload> StartAsync(IRoute route, string prefix, Sharing sharing)
+    {
+        var workload = new Workload(ClientLoad.Start(prefix, [route], writers: 2, readers: 1, Pause, sharing: sharing), route);
+        try
+        {
+            await workload.UntilWritingAsync();
+            return workload;
+        }
+        catch
+        {
+            // The load would otherwise go on beside all later tests.
+            await workload.DisposeAsync();
+            throw;
+        }
     }
 }

@@ -22,10 +22,9 @@ internal abstract class Testbed : IAsyncDisposable
     /// <summary>Whether the tests were given a Kubernetes, and make none.</summary>
     public static bool IsGiven => Environment.GetEnvironmentVariable(KubeconfigVariable) is { Length: > 0 };
 
-    /// <summary>Starts one, on the Kubernetes that is given if there is one.</summary>
-    public static async Task<Testbed> StartAsync() => IsGiven
-        ? await GivenTestbed.StartAsync(Environment.GetEnvironmentVariable(KubeconfigVariable)!)
-        : await LocalTestbed.StartAsync();
+    /// <summary>Starts one on the Kubernetes that is given.</summary>
+    public static async Task<Testbed> StartGivenAsync() =>
+        await GivenTestbed.StartAsync(Environment.GetEnvironmentVariable(KubeconfigVariable)!);
 
     /// <summary>What else may explain a failure: the ends of the logs of the operator and of the pods.</summary>
     public abstract Task<string> LogAsync();

@@ -11,7 +11,7 @@ public abstract class TestbedTests : IAsyncLifetime
     private protected NodeVersions Versions => Testbed.Versions;
 
     /// <inheritdoc/>
-    public async Task InitializeAsync() => Testbed = await Testbed.StartAsync();
+    public async Task InitializeAsync() => Testbed = await (Testbed.IsGiven ? Testbed.StartGivenAsync() : StartOwnAsync());
 
     /// <inheritdoc/>
     public async Task DisposeAsync()
@@ -19,4 +19,6 @@ public abstract class TestbedTests : IAsyncLifetime
         // Also called when the start has failed.
         await using var testbed = Testbed;
     }
+
+    private protected virtual async Task<Testbed> StartOwnAsync() => await LocalTestbed.StartAsync();
 }
