@@ -41,6 +41,10 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
 
     private bool MayLead => Proposer.Now.HasReached(campaignFrom) && !Proposer.IsStopping;
 
+    // The only acceptor has just started in this process, so there is no leader to wait for.
+    private bool StartsAlone =>
+        Proposer.HighestRound == 0 && Proposer.Configurations!.Acceptors.All(acceptor => acceptor.Name == Proposer.Id.Name);
+
     private bool IsChallenging => challenge?.JustifiedSince is not null;
 
     public override void OnMessage(NodeId from, Message message)
@@ -91,7 +95,7 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
         tickedAt = Proposer.Now;
         relay.Tick();
         WatchLateness();
-        electionDeadline ??= Proposer.Now.Plus(NextElectionDelay());
+        electionDeadline ??= Proposer.Now.Plus(StartsAlone ? 0 : NextElectionDelay());
         if (!Proposer.Now.HasReached(electionDeadline.Value))
         {
             return;

@@ -1,5 +1,6 @@
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
+using Paxos.Protocol.Nodes;
 using Paxos.Protocol.Roles;
 using static Paxos.Testing.Roles.RoleFixture;
 
@@ -20,6 +21,22 @@ public sealed class ProposerTests : ProposerFixture
 
         Assert.Equal(ProposerActivity.Preparing, proposer.Activity);
         Assert.Equal(3, proposer.Sent<Prepare>().Count);
+    }
+
+    [Theory]
+    [InlineData("acceptor1", 1)]
+    [InlineData("proposer1", 0)]
+    public void Only_the_process_of_the_sole_acceptor_campaigns_at_its_start(string name, int requests)
+    {
+        var one = Configuration.Form([Three.Acceptors[0]]);
+        var context = new NodeContext(name, 1, Disks[0], ["acceptor1"], 0, Context(name, Role.Proposer).Membership, new ProtocolOptions());
+        var proposer = new Proposer(context, new Prng(4), carriesGossip: false);
+        Pass(proposer, 0);
+        proposer.Receive(new Envelope(AcceptorNode(0), proposer.Id, 0, 0, new IdentityResponse(1, DiskState.Active, Disks[0], one)));
+
+        Pass(proposer, 10);
+
+        Assert.Equal(requests, proposer.Sent<PreElectionRequest>().Count);
     }
 
     // Schedule Live3.
