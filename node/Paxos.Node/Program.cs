@@ -39,6 +39,11 @@ if (args.Contains("--version"))
     return NodeExitCode.Done;
 }
 
+if (args is [StdioTunnel.Option, .. var address])
+{
+    return await StdioTunnel.RunAsync(string.Join(' ', address));
+}
+
 if (HealthCheck.PathFor(args) is { } path)
 {
     HealthCheck.SkipSystemTrustStore();

@@ -26,14 +26,16 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
     /// <summary>Enough for several attempts, so that one of them succeeds on a busy machine.</summary>
     private static readonly TimeSpan TransferTimeout = TimeSpan.FromSeconds(10);
 
-    private readonly StoreConnection? connection = Connect(context.Endpoints, services, hosts, access);
+    private readonly StoreConnection? connection = StackTunnel.IsNeeded(services)
+        ? ConnectByTunnel(DockerCli.FromEnvironment(context.Environment), services, access)
+        : Connect(context.Endpoints, services, hosts, access);
 
     /// <summary>Why the latest request for a node's status failed; null if it did not.</summary>
     public string? Failure { get; private set; }
 
     /// <summary>Connects only through the stack's own ports: any other endpoint may belong to another cluster.</summary>
     /// <exception cref="CommandFailure">The stack has no such port.</exception>
-    public StoreConnection OwnConnection => services.Any(IsPublished)
+    public StoreConnection OwnConnection => services.Any(IsPublished) || StackTunnel.IsNeeded(services)
         ? Connection
         : throw CommandFailure.Rejected("No client node has a published port. Set spec.publish.clientFrom and deploy first.");
 
@@ -49,7 +51,7 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
         Acceptors.ReadAsync(ConnectionTimeout, cancellationToken);
 
     /// <summary>
-    /// Whether a node is ready, and whether it leads. Where no client port is published, Swarm's health check decides, and a leader
+    /// Whether a node is ready, and whether it leads. Where no client port can be reached, Swarm's health check decides, and a leader
     /// transfers its leadership only while it shuts down.
     /// </summary>
     public async Task<(bool IsReady, bool IsLeader)> ReadStateAsync(StackService service, CancellationToken cancellationToken)
@@ -59,8 +61,8 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
             return ((bool)status["ready"]!, IsLeading(status));
         }
 
-        var isPublished = services.Any(other => other.Ports.ContainsKey(NodeImage.ClientPort));
-        return (!isPublished && service.Task.Runs, false);
+        var isReachable = StackTunnel.IsNeeded(services) || services.Any(other => other.Ports.ContainsKey(NodeImage.ClientPort));
+        return (!isReachable && service.Task.Runs, false);
     }
 
     /// <summary>
@@ -181,6 +183,16 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
             : from client in services.Where(service => service.Roles.Contains(NodeNames.Client)).TakeLast(1)
               from endpoint in fallbackEndpoints
               select endpoint with { Settings = access.SettingsFor(client) };
+        return endpoints.ToArray() is [_, ..] all ? new(all, ConnectionTimeout) : null;
+    }
+
+    private static StoreConnection? ConnectByTunnel(DockerCli docker, IReadOnlyList<StackService> services, StackAccess access)
+    {
+        var endpoints = services.Where(service => service.Roles.Contains(NodeNames.Client)).Select(client =>
+            new Endpoint(client.Node, NodeImage.ClientPort)
+            {
+                Settings = access.SettingsFor(client) with { Tunnel = token => StackTunnel.OpenAsync(docker, client, token) },
+            });
         return endpoints.ToArray() is [_, ..] all ? new(all, ConnectionTimeout) : null;
     }
 

@@ -126,18 +126,17 @@ internal sealed class SwarmRules(PaxosCluster cluster)
                     + "applications use in spec.tls.serverNames.");
         }
 
-        if (spec.Auth.Enabled && spec.Publish.ClientFrom is null)
+        // Later nodes carry paxosctl's connection to an unpublished port.
+        var isUnreachable = spec.Publish.ClientFrom is null && !VersionSettings.HasModes(spec.Version);
+        var rule = $"needs spec.publish.clientFrom in Swarm with version {spec.Version}. Set it, or use version 0.7.0 or later.";
+        if (spec.Auth.Enabled && isUnreachable)
         {
-            findings.AddError("swarm-auth", "spec.auth.enabled",
-                "spec.auth.enabled needs spec.publish.clientFrom in Swarm, because paxosctl creates the users through that port. It is not "
-                    + "set; set it, to 6001 for instance.");
+            findings.AddError("swarm-auth", "spec.auth.enabled", $"spec.auth.enabled {rule}");
         }
 
-        if (spec.Quotas.Count > 0 && spec.Publish.ClientFrom is null)
+        if (spec.Quotas.Count > 0 && isUnreachable)
         {
-            findings.AddError("swarm-quotas", "spec.quotas",
-                "spec.quotas needs spec.publish.clientFrom in Swarm, because paxosctl sets the quotas through that port. It is not set; "
-                    + "set it, to 6001 for instance.");
+            findings.AddError("swarm-quotas", "spec.quotas", $"spec.quotas {rule}");
         }
     }
 

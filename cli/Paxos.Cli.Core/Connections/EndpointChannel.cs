@@ -167,10 +167,9 @@ internal sealed class EndpointChannel : IDisposable
         handshakeError = null;
         try
         {
-            var addresses = await HostResolver.Default.ResolveAsync(Endpoint.Host, timeoutSource.Token);
-            var attempts = addresses.Take(AddressesMax).Select(address => new Hedging.Attempt<Stream>(
-                token => AttemptAsync(address, token), token => Task.Delay(ConnectionAttemptDelay, token)));
-            var stream = await Hedging.FirstResultAsync([.. attempts], timeoutSource.Token);
+            var stream = Endpoint.Settings.Tunnel is { } tunnel
+                ? await ShakeHandsAsync(await tunnel(timeoutSource.Token), timeoutSource.Token)
+                : await DialAsync(timeoutSource.Token);
             handshake.TrySetResult();
             return stream;
         }
@@ -179,6 +178,14 @@ internal sealed class EndpointChannel : IDisposable
             connectError = exception is OperationCanceledException ? null : DescribeError(exception.GetBaseException());
             throw;
         }
+    }
+
+    private async Task<Stream> DialAsync(CancellationToken cancellationToken)
+    {
+        var addresses = await HostResolver.Default.ResolveAsync(Endpoint.Host, cancellationToken);
+        var attempts = addresses.Take(AddressesMax).Select(address => new Hedging.Attempt<Stream>(
+            token => AttemptAsync(address, token), token => Task.Delay(ConnectionAttemptDelay, token)));
+        return await Hedging.FirstResultAsync([.. attempts], cancellationToken);
 
         // Remember a handshake error: it is more informative than "connection refused" from another address of the same host.
         async Task<Stream> AttemptAsync(IPAddress address, CancellationToken token)
@@ -208,14 +215,26 @@ internal sealed class EndpointChannel : IDisposable
         try
         {
             await socket.ConnectAsync(address, Endpoint.Port, cancellationToken);
-            var connection = new NetworkStream(socket, ownsSocket: true);
+            return await ShakeHandsAsync(new NetworkStream(socket, ownsSocket: true), cancellationToken);
+        }
+        catch
+        {
+            socket.Dispose();
+            throw;
+        }
+    }
+
+    private async Task<Stream> ShakeHandsAsync(Stream connection, CancellationToken cancellationToken)
+    {
+        try
+        {
             return tls is not null ? await OpenTlsAsync(connection, tls, cancellationToken)
                 : await Http2HandshakeStream.OpenAsync(connection, cancellationToken)
                     ?? throw new IOException("it closed the connection at once; perhaps it wants TLS: https://, or --cacert");
         }
         catch
         {
-            socket.Dispose();
+            await connection.DisposeAsync();
             throw;
         }
     }

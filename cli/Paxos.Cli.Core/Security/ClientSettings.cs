@@ -8,6 +8,9 @@ internal sealed record ClientSettings(ClientTls? Tls = null, Credentials? Creden
     /// <summary>These settings as command-line options, without the password. Used in the commands that messages suggest.</summary>
     public string Options { get; init; } = "";
 
+    /// <summary>Opens a connection to an endpoint that this machine cannot dial.</summary>
+    public Func<CancellationToken, Task<Stream>>? Tunnel { get; init; }
+
     public TimeSpan? DialTimeout { get; init; }
 
     public TimeSpan? KeepAliveTime { get; init; }

@@ -24,6 +24,7 @@ internal static class HelpText
         text.WriteLine("  --check-ready   The same with /readyz: whether it can do its role's work.");
         text.WriteLine(
             "  --verify-archive  Verifies the archive of these settings, as 'paxosctl backup verify' does, and exits: 0 if intact.");
+        text.WriteLine("  --dial-stdio    With HOST:PORT, joins standard input and output to that port. For 'paxosctl swarm'.");
         text.WriteLine("  --help          Prints this text.");
         text.WriteLine("  --version       Prints the version.");
         text.WriteLine();

@@ -86,8 +86,8 @@ internal sealed class DockerCli(string program)
             .Min();
     }
 
-    private async Task<(int ExitCode, string Output, string Error)> RunOnceAsync(
-        IReadOnlyList<string> arguments, string? input, TimeSpan timeLimit, CancellationToken cancellationToken)
+    /// <summary>Starts a command whose streams the caller reads and writes.</summary>
+    public Process Start(IReadOnlyList<string> arguments)
     {
         var startInfo = new ProcessStartInfo(program, arguments)
         {
@@ -96,7 +96,22 @@ internal sealed class DockerCli(string program)
             RedirectStandardError = true,
             StandardInputEncoding = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false),
         };
-        using var process = Start(startInfo);
+        try
+        {
+            return Process.Start(startInfo)!;
+        }
+        catch (Win32Exception exception)
+        {
+            throw CommandFailure.Rejected(
+                $"The program '{program}' is needed and cannot be started: {exception.Message}. Get it from your distribution (Debian, "
+                + "Ubuntu: apt-get install docker.io) or from https://docs.docker.com/engine/install/.");
+        }
+    }
+
+    private async Task<(int ExitCode, string Output, string Error)> RunOnceAsync(
+        IReadOnlyList<string> arguments, string? input, TimeSpan timeLimit, CancellationToken cancellationToken)
+    {
+        using var process = Start(arguments);
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         deadline.CancelAfter(timeLimit);
         try
@@ -112,20 +127,6 @@ internal sealed class DockerCli(string program)
             process.Kill();
             throw CommandFailure.Unreachable(
                 $"'docker {string.Join(' ', arguments)}' did not finish within {timeLimit.TotalSeconds:0} s.");
-        }
-    }
-
-    private Process Start(ProcessStartInfo startInfo)
-    {
-        try
-        {
-            return Process.Start(startInfo)!;
-        }
-        catch (Win32Exception exception)
-        {
-            throw CommandFailure.Rejected(
-                $"The program '{program}' is needed and cannot be started: {exception.Message}. Get it from your distribution (Debian, "
-                + "Ubuntu: apt-get install docker.io) or from https://docs.docker.com/engine/install/.");
         }
     }
 

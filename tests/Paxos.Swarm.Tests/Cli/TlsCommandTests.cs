@@ -61,7 +61,8 @@ public sealed class TlsCommandTests : IAsyncLifetime, IDisposable
         await AssertRefusedAsync("is CertManager.", "deploy", new() { Source = TlsSource.CertManager, IssuerRef = new() { Name = "c" } });
         await AssertRefusedAsync("It is Secrets.", "generate", new() { Source = TlsSource.Secrets, NodesSecret = "nodes" });
         await AssertRefusedAsync("spec.tls.serverSecret must not be set", "deploy", Required with { ServerSecret = "public" });
-        await AssertRefusedAsync("needs spec.publish.clientFrom", "deploy", Required, spec => WithUsers(spec) with { Publish = new() });
+        await AssertRefusedAsync(
+            "needs spec.publish.clientFrom", "deploy", Required, spec => WithUsers(spec) with { Publish = new(), Version = "0.6.0" });
         await AssertRefusedAsync("no certificates to renew", "renew", new());
         await AssertRefusedAsync("There is no stack 'paxos'", "renew", Required);
         Assert.False(Folder.Exists);
