@@ -14,6 +14,7 @@ using Paxos.Cli.Etcdctl.Mirroring;
 using Paxos.Cli.Etcdctl.Snapshots;
 using Paxos.Cli.Etcdctl.Users;
 using Paxos.Cli.Etcdctl.Watching;
+using Paxos.Cli.Etcdutl;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Inspecting;
 using Paxos.Cli.Local;
@@ -70,6 +71,14 @@ internal sealed class Paxosctl
         }
 
         var binder = new CommandBinder(environment, globals, new EndpointResolver(environment, globals, new LocalDiscovery(environment)));
+        if (invocation.IsEtcdutl)
+        {
+            root.Description = EtcdutlCommands.Description;
+            offlineCommands = [.. EtcdutlCommands.Create(binder.Offline), CreateVersionCommand(), CreateHelpCommand()];
+            Array.ForEach(offlineCommands, root.Add);
+            return;
+        }
+
         Command[] commands =
         [
             WriteCommand.Create(binder),
@@ -170,13 +179,13 @@ internal sealed class Paxosctl
         var command = new Command("version", "Prints the version of paxosctl.");
         command.SetAction(async (_, cancellationToken) =>
         {
-            if (!invocation.IsEtcdctl)
+            if (!invocation.IsEtcdctl && !invocation.IsEtcdutl)
             {
                 return await RunParsedAsync(["--version"], cancellationToken);
             }
 
             // Scripts that were written for etcdctl choose their options by these lines.
-            await environment.Output.WriteLineAsync("etcdctl version: 3.7.1\nAPI version: 3.7");
+            await environment.Output.WriteLineAsync($"{invocation.FileName} version: 3.7.1\nAPI version: 3.7");
             return PaxosctlExitCode.Done;
         });
         return command;
@@ -258,9 +267,15 @@ internal sealed class Paxosctl
             option.Hidden |= offlineCommands.Any(child => parsed.GetResult(child) is not null);
         }
 
+        foreach (var option in globals.All)
+        {
+            option.Hidden |= invocation.IsEtcdutl && option != globals.Output;
+        }
+
         using var help = new StringWriter { NewLine = "\n" };
         var exitCode = await parsed.InvokeAsync(Configuration(help), cancellationToken);
-        var text = parsed.CommandResult.Command == root ? RootHelp.GroupCommands(help.ToString(), root) : help.ToString();
+        var hasGroups = parsed.CommandResult.Command == root && !invocation.IsEtcdutl;
+        var text = hasGroups ? RootHelp.GroupCommands(help.ToString(), root) : help.ToString();
         await environment.Output.WriteAsync(invocation.AdaptCommands(text, RootCommand.ExecutableName));
         return exitCode;
     }

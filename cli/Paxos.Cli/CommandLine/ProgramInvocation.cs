@@ -22,15 +22,24 @@ internal sealed record ProgramInvocation(string FileName)
     /// <summary>Whether the program was invoked as <c>etcdctl</c>, through a link.</summary>
     public bool IsEtcdctl => FileName == "etcdctl";
 
+    /// <summary>Whether the program was invoked as <c>etcdutl</c>, which has commands of its own.</summary>
+    public bool IsEtcdutl => FileName == "etcdutl";
+
     /// <summary>The command as a user types it.</summary>
-    public string CommandName => IsPlugin ? "kubectl paxos" : ProgramName;
+    public string CommandName => this switch
+    {
+        { IsPlugin: true } => "kubectl paxos",
+        { IsEtcdutl: true } => FileName,
+        _ => ProgramName,
+    };
 
     public static ProgramInvocation FromPath(string path) => new(Path.GetFileName(path));
 
-    /// <summary>When run as a plugin, replaces <c>paxosctl operator</c> in a text with <c>kubectl paxos</c>.</summary>
+    /// <summary>Makes the commands in a text begin with <c>kubectl paxos</c> or <c>etcdutl</c>, when run as one of them.</summary>
     /// <param name="program">The name of paxosctl in the text.</param>
-    public string AdaptCommands(string text, string program = ProgramName) =>
-        IsPlugin ? text.Replace($"{program} {OperatorCommand}", CommandName, StringComparison.Ordinal) : text;
+    public string AdaptCommands(string text, string program = ProgramName) => IsPlugin || IsEtcdutl
+        ? text.Replace(IsPlugin ? $"{program} {OperatorCommand}" : program, CommandName, StringComparison.Ordinal)
+        : text;
 
     /// <summary>Converts a plugin's command line to one of paxosctl.</summary>
     public IReadOnlyList<string> ToPaxosctlArguments(IReadOnlyList<string> arguments) => !IsPlugin ? arguments : arguments switch

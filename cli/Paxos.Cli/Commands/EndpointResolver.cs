@@ -11,6 +11,9 @@ internal interface ILocalDiscovery
 {
     public bool IsRunning { get; }
 
+    /// <summary>Whether any process of this machine listens on a TCP port.</summary>
+    public bool IsListening(int port);
+
     /// <summary>The cluster's certificates, if it runs with TLS and these endpoints are its own.</summary>
     public ConnectionFiles? FindFiles(IReadOnlyList<Endpoint> endpoints);
 }
@@ -18,11 +21,16 @@ internal interface ILocalDiscovery
 /// <summary>Decides which cluster a command line means, and how to connect to it.</summary>
 /// <remarks>
 /// Endpoints from the command line or the environment come first. Next is the connection saved by <c>kubectl paxos connect</c>, unless a
-/// local cluster (<c>paxosctl local up</c>) is running. Last are a local cluster's ports on localhost.
+/// local cluster (<c>paxosctl local up</c>) is running. Last are a local cluster's ports on localhost, or etcd's port for
+/// <c>etcdctl</c> while no local cluster runs.
 /// </remarks>
 internal sealed class EndpointResolver(CommandEnvironment environment, GlobalOptions globals, ILocalDiscovery local)
 {
     private const string EtcdctlVariable = "ETCDCTL_ENDPOINTS";
+
+    private static readonly Endpoint EtcdDefault = new("127.0.0.1", 2379);
+
+    private bool IsEtcdctl => ProgramInvocation.FromPath(environment.ProgramPath).IsEtcdctl;
 
     private string? EtcdctlEndpoints => environment.ReadVariable(EtcdctlVariable) is { Length: > 0 } value ? value : null;
 
@@ -34,7 +42,7 @@ internal sealed class EndpointResolver(CommandEnvironment environment, GlobalOpt
     {
         var saved = userEndpoints is null && SavedConnection.FindDefault(SavedConnection.FindRoot(environment.ReadVariable)) is { } found
             && !local.IsRunning ? found : null;
-        var endpoints = userEndpoints ?? (saved is null ? Endpoint.Defaults : Parse($"The endpoint in '{saved.Folder}'", saved.Endpoints!));
+        var endpoints = userEndpoints ?? (saved is null ? FindDefaults() : Parse($"The endpoint in '{saved.Folder}'", saved.Endpoints!));
 
         // If ETCDCTL_ENDPOINTS names another store, the other ETCDCTL_ variables, including the password, belong to that store.
         var isOtherStore = EtcdctlEndpoints is { } list && !endpoints.Any(endpoint => ListContains(list, endpoint));
@@ -58,7 +66,7 @@ internal sealed class EndpointResolver(CommandEnvironment environment, GlobalOpt
             return (endpoints, null);
         }
 
-        return (endpoints, saved is null ? AdviseDefault() : AdviseSaved(saved));
+        return (endpoints, saved is null ? AdviseDefault(endpoints) : AdviseSaved(saved));
     }
 
     /// <summary>The endpoints of the command line or the environment; null if there are none.</summary>
@@ -75,7 +83,7 @@ internal sealed class EndpointResolver(CommandEnvironment environment, GlobalOpt
             return Parse(GlobalOptions.EndpointsVariable, paxosList);
         }
 
-        if (ProgramInvocation.FromPath(environment.ProgramPath).IsEtcdctl && EtcdctlEndpoints is { } list)
+        if (IsEtcdctl && EtcdctlEndpoints is { } list)
         {
             return Parse(EtcdctlVariable, list);
         }
@@ -113,13 +121,19 @@ internal sealed class EndpointResolver(CommandEnvironment environment, GlobalOpt
         + (saved.ForwardCommand is { } forward ? $"It needs '{forward}' to run. " : "")
         + $"'kubectl paxos disconnect {saved.Name}' deletes the saved connection.";
 
-    private string AdviseDefault()
+    // One or the other: 'endpoint health' asks every endpoint. A node with its own default port is still found through the link.
+    private IReadOnlyList<Endpoint> FindDefaults() =>
+        IsEtcdctl && !local.IsRunning && !Endpoint.Defaults.Any(own => local.IsListening(own.Port) && !local.IsListening(EtcdDefault.Port))
+            ? [EtcdDefault]
+            : Endpoint.Defaults;
+
+    private string AdviseDefault(IReadOnlyList<Endpoint> defaults)
     {
         var start = File.Exists("run.sh") ? "./run.sh" : "'paxosctl local up'";
         var variableHint = EtcdctlEndpoints is { } value
             ? $"; {EtcdctlVariable} is ignored by paxosctl; to use its value, pass --endpoints {value}"
             : $" or {GlobalOptions.EndpointsVariable}";
-        return $"No node responds at {string.Join(" or ", Endpoint.Defaults)}. Start a cluster on this machine with {start}, or name the "
+        return $"No node responds at {string.Join(" or ", defaults)}. Start a cluster on this machine with {start}, or name the "
             + $"client nodes of another one with --endpoints HOST:PORT,…{variableHint}.";
     }
 }

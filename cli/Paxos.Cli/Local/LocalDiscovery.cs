@@ -1,3 +1,4 @@
+using System.Net.NetworkInformation;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Security;
@@ -12,6 +13,19 @@ namespace Paxos.Cli.Local;
 internal sealed class LocalDiscovery(CommandEnvironment environment) : ILocalDiscovery
 {
     public bool IsRunning => NodeProcessFinder.IsAnyRunning();
+
+    public bool IsListening(int port)
+    {
+        try
+        {
+            return IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners().Any(listener => listener.Port == port);
+        }
+        catch (NetworkInformationException)
+        {
+            // A sandbox may hide /proc/net.
+            return false;
+        }
+    }
 
     public ConnectionFiles? FindFiles(IReadOnlyList<Endpoint> endpoints)
     {

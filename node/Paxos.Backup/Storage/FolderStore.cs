@@ -104,7 +104,7 @@ public sealed partial class FolderStore(string root) : IObjectStore
 
     private static bool IsAbandoned(FileInfo temporaryFile) => temporaryFile.LastWriteTimeUtc < DateTime.UtcNow.AddDays(-1);
 
-    private static string CreateFolder(string path)
+    internal static string CreateFolder(string path)
     {
         if (!Directory.Exists(path))
         {
@@ -117,7 +117,7 @@ public sealed partial class FolderStore(string root) : IObjectStore
     }
 
     // .NET cannot open a directory. Some network file systems cannot sync one, but make names durable on their own.
-    private static void SyncFolder(string path)
+    internal static void SyncFolder(string path)
     {
         const int CloseOnExec = 0x80000;
         if (OperatingSystem.IsLinux() && Open(path, CloseOnExec) is >= 0 and var descriptor)

@@ -1,6 +1,7 @@
 using Paxos.Node.EventLoop;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
+using Paxos.Node.Telemetry.Logging;
 using Paxos.Protocol.Roles;
 
 namespace Paxos.Node.Hosting;
@@ -45,6 +46,6 @@ internal sealed partial class ReadyAnnouncer(
     private static bool IsFullyReady(NodeStatus current) => current.Ready
         && current.Acceptors.All(acceptor => current.Members.Any(member => member.Name == acceptor.Name && member.PeerAddress.Length > 0));
 
-    [LoggerMessage(3211, LogLevel.Information, "{Name} is ready to serve client requests on {Addresses}.")]
+    [LoggerMessage(ZapFormatter.ServingEvent, LogLevel.Information, "{Name} is ready to serve client requests on {Addresses}.")]
     private partial void LogReady(string name, string addresses);
 }

@@ -5,6 +5,7 @@ using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Replication;
+using Paxos.Node.Settings;
 using Paxos.Protocol.Lifecycle;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
@@ -14,6 +15,7 @@ namespace Paxos.Node.Lifecycle;
 /// <summary>Carries out the steps of <see cref="InitialRoot"/> once after each start, while callers wait.</summary>
 internal sealed partial class InitialRootService(
     InitialRootPassword password,
+    NodeOptions options,
     EtcdStore store,
     PasswordHasher hasher,
     SharedFeeder feeder,
@@ -59,7 +61,7 @@ internal sealed partial class InitialRootService(
             await store.RunAsync<OperationResult>(Credentials.Node, step, RequestKind.Write, cancellationToken);
             if (step is EnableAuthOperation or CopyUsers)
             {
-                LogCreated();
+                LogCreated(password.Source);
             }
         }
         catch (RpcException)
@@ -81,21 +83,37 @@ internal sealed partial class InitialRootService(
         plan ??= new(await hasher.HashAsync(password.Text, hashed: ""), RandomNumberGenerator.GetBytes(AccessTable.TokenKeyBytes));
         var mode = feeder.Use(it => it.Mode);
         var step = plan.Plan(mode, known.State, access.State, root, hasPassword);
-        if (step is null && root is not null && !access.State.IsEnabled)
+        if (step is null && mode != ClusterMode.Waiting)
         {
-            LogIgnored();
+            await WarnIfUnusedAsync(access.State, root);
         }
 
         return (step, mode);
     }
 
-    [LoggerMessage(3810, LogLevel.Information, "Authentication is enabled, and root has the password of initial-root-password-file.")]
-    private partial void LogCreated();
+    // Unlike our own setting, Bitnami's variables do not say in their names that they are only the first password.
+    private async Task WarnIfUnusedAsync(AccessState access, User? root)
+    {
+        if (!access.IsEnabled && (root is not null || options.IsEtcd))
+        {
+            LogOpen(password.Source, root is null ? "takes its users from its source" : "has a user root");
+        }
+        else if (options.IsEtcd && root is not null && !await hasher.VerifyAsync(password.Text, root.PasswordHash))
+        {
+            LogOtherPassword(password.Source);
+        }
+    }
+
+    [LoggerMessage(3810, LogLevel.Information, "Authentication is enabled, and root has the password of {Source}.")]
+    private partial void LogCreated(string source);
 
     [LoggerMessage(
         3811,
         LogLevel.Warning,
-        "initial-root-password-file is ignored, because the store has a user root. Authentication is disabled: "
+        "{Source} does not lock the store, which {Reason}. Authentication is disabled: "
         + "run 'paxosctl auth enable', or remove the setting.")]
-    private partial void LogIgnored();
+    private partial void LogOpen(string source, string reason);
+
+    [LoggerMessage(3819, LogLevel.Warning, "Root keeps its password, which differs from {Source}. To change it: etcdctl user passwd root")]
+    private partial void LogOtherPassword(string source);
 }

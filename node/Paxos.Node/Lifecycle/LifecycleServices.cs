@@ -18,9 +18,9 @@ internal static class LifecycleServices
         services.AddHook<ITickObserver, ModeMonitor>();
         services.AddHook<IStatusContributor, ModeMonitor>();
         services.AddHook<ITickObserver, WatchGateFeed>();
-        if (options.InitialRootPasswordFile is { } path)
+        if (options.HasInitialRootPassword)
         {
-            services.AddSingleton(_ => new InitialRootPassword(path));
+            services.AddSingleton(_ => new InitialRootPassword(options));
             services.AddHostedService<InitialRootService>();
         }
 

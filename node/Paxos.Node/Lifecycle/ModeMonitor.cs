@@ -30,7 +30,7 @@ internal sealed class ModeMonitor : ITickObserver, IStatusContributor
         this.gate = gate;
         this.callers = callers;
         hasSourceLogin = options.Replica.PasswordFile is not null;
-        isRootPending = options.InitialRootPasswordFile is not null;
+        isRootPending = options.HasInitialRootPassword;
 
         // The ports open before the first tick.
         AfterTick(roles, now: default);

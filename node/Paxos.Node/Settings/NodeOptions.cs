@@ -126,6 +126,11 @@ internal sealed record NodeOptions
 
     public string? InitialRootPasswordFile { get; init; }
 
+    /// <summary>Takes the place of <see cref="InitialRootPasswordFile"/>.</summary>
+    public SecretVariable? RootPasswordVariable { get; init; }
+
+    public bool HasInitialRootPassword => InitialRootPasswordFile is not null || RootPasswordVariable is not null;
+
     /// <summary>The cost of new password hashes.</summary>
     public int BcryptCost { get; init; } = DefaultBcryptCost;
 

@@ -32,6 +32,29 @@ public sealed class EndpointResolverTests : IDisposable
             ["ETCDCTL_USER"] = "carol",
             ["ETCDCTL_PASSWORD"] = "exported",
         };
+
+        var endpoints = await ResolveAsync(program, line, variables, new PlainLocalCluster(isLocalRunning, []));
+
+        var credentials = endpoints[0].Settings.Credentials;
+        Assert.Equal(expected, $"{endpoints[0]} {credentials?.User}:{credentials?.Password}");
+    }
+
+    [Theory]
+    [InlineData("etcdctl", false, "127.0.0.1:2379")]
+    [InlineData("etcdctl", false, "127.0.0.1:2379", 2379, 6001)]
+    [InlineData("etcdctl", false, "localhost:6001,localhost:6002", 6001)]
+    [InlineData("etcdctl", true, "localhost:6001,localhost:6002", 2379, 6001)]
+    [InlineData("paxosctl", false, "localhost:6001,localhost:6002", 2379)]
+    public async Task Only_etcdctl_finds_etcds_port(string program, bool isLocalRunning, string expected, params int[] ports)
+    {
+        var endpoints = await ResolveAsync(program, "", new() { ["XDG_CONFIG_HOME"] = home }, new PlainLocalCluster(isLocalRunning, ports));
+
+        Assert.Equal(expected, string.Join(',', endpoints));
+    }
+
+    private static async Task<IReadOnlyList<Endpoint>> ResolveAsync(
+        string program, string line, Dictionary<string, string> variables, PlainLocalCluster local)
+    {
         var environment = new CommandEnvironment
         {
             Input = Stream.Null,
@@ -43,17 +66,16 @@ public sealed class EndpointResolverTests : IDisposable
         var globals = new GlobalOptions();
         var root = new RootCommand();
         globals.All.ToList().ForEach(root.Add);
-        var resolver = new EndpointResolver(environment, globals, new PlainLocalCluster(isLocalRunning));
+        var resolver = new EndpointResolver(environment, globals, local);
         var parsed = root.Parse(line);
-
         var (endpoints, _) = await resolver.ResolveAsync(parsed, resolver.FindNamed(parsed), CancellationToken.None);
-
-        var credentials = endpoints[0].Settings.Credentials;
-        Assert.Equal(expected, $"{endpoints[0]} {credentials?.User}:{credentials?.Password}");
+        return endpoints;
     }
 
-    private sealed record PlainLocalCluster(bool IsRunning) : ILocalDiscovery
+    private sealed record PlainLocalCluster(bool IsRunning, int[] Ports) : ILocalDiscovery
     {
+        public bool IsListening(int port) => Ports.Contains(port);
+
         public ConnectionFiles? FindFiles(IReadOnlyList<Endpoint> endpoints) => null;
     }
 }

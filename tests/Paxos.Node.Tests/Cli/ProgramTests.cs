@@ -8,7 +8,7 @@ public sealed class ProgramTests
 {
     // The copy beside the tests lacks the libraries that the tests take from ASP.NET; the one where it was built is
     // whole.
-    private static readonly string Paxosctl = Path.Combine(
+    internal static readonly string Paxosctl = Path.Combine(
         AppContext.BaseDirectory.Replace(
             Path.Combine("tests", "Paxos.Node.Tests"), Path.Combine("cli", "Paxos.Cli"), StringComparison.Ordinal),
         "paxosctl");

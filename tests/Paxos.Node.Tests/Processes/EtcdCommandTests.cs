@@ -104,6 +104,34 @@ public sealed class EtcdCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task Members_start_on_the_folders_of_our_etcdutl_which_refuses_wrong_arguments()
+    {
+        var snapshot = $"{folder}/saved.db";
+        var etcdutl = File.CreateSymbolicLink($"{folder}/etcdutl", Cli.ProgramTests.Paxosctl).FullName;
+        await StartAsync(2);
+        await PostAsync(2, "kv/put", Pair);
+        await NodeRun.ToEndAsync(Cli.ProgramTests.Paxosctl, "127.0.0.1", $"{places[2].ClientPort}", "snapshot", "save", snapshot);
+
+        Assert.Equal(128, await RestoreAsync(0, 0, "--mark-compacted=false"));
+        Assert.Equal(1, await RestoreAsync(0, 1));
+        Assert.Equal((0, 0), (await RestoreAsync(0, 0), await RestoreAsync(1, 1)));
+        Assert.Equal(1, await RestoreAsync(0, 0));
+        await Task.WhenAll(StartAsync(0), StartAsync(1));
+
+        var range = await PostAsync(1, "kv/range", Key);
+        Assert.Equal(("Yg==", "102"), ((string?)range["kvs"]![0]!["value"], (string?)range["header"]!["revision"]));
+        Assert.Equal(2, (await PostAsync(0, "cluster/member/list", "{}"))["members"]!.AsArray().Count);
+
+        async Task<int> RestoreAsync(int index, int advertised, string mark = "--mark-compacted") => (await NodeRun.ToEndAsync(
+            etcdutl,
+            [
+                "snapshot", "restore", snapshot, $"--name=Member.{index}", $"--data-dir={folder}/Member.{index}.etcd",
+                $"--initial-cluster=Member.0={PeerUrl(0)},Member.1={PeerUrl(1)}", $"--initial-advertise-peer-urls={PeerUrl(advertised)}",
+                "--bump-revision=100", mark,
+            ])).ExitCode;
+    }
+
+    [Fact]
     public async Task It_never_starts_empty_beside_etcds_data()
     {
         Directory.CreateDirectory($"{folder}/data/member/snap");
@@ -207,7 +235,14 @@ public sealed class EtcdCommandTests : IDisposable
         processes.Add(process);
         await WaitForLineAsync(process, "ready to serve client requests");
         var message = new byte[64];
-        Assert.Equal("READY=1", Encoding.ASCII.GetString(message, 0, await notify.ReceiveAsync(message, limit.Token)));
+        string text;
+        do
+        {
+            text = Encoding.ASCII.GetString(message, 0, await notify.ReceiveAsync(message, limit.Token));
+        }
+        while (text.StartsWith("EXTEND_TIMEOUT_USEC=", StringComparison.Ordinal));
+
+        Assert.Equal("READY=1", text);
         return process;
     }
 

@@ -90,7 +90,7 @@ internal static class SnapshotRestore
         index.RequiresLogin = false;
     }
 
-    private static BackupIndex Read(FileStream snapshot, bool checksHash, CommandContext context, CancellationToken cancellationToken)
+    public static BackupIndex Read(FileStream snapshot, bool checksHash, CommandContext context, CancellationToken cancellationToken)
     {
         var index = SavedSnapshot.Read(snapshot, checksHash, context, cancellationToken);
         return !checksHash || SnapshotTrailer.IsPresent(snapshot)

@@ -27,11 +27,13 @@ internal sealed class RestoredFolder
 
     private readonly NodeOptions options;
     private readonly long authRevision;
+    private readonly long bump;
     private OriginLoaded? preloaded;
 
-    private RestoredFolder(NodeOptions options, BackupIndex index)
+    private RestoredFolder(NodeOptions options, BackupIndex index, long bump)
     {
         this.options = options;
+        this.bump = bump;
         authRevision = index.HasUsers ? index.AuthRevision : 0;
         Revision = index.Head.Revision;
         KeyCount = index.Keys.Values.Count(key => !index.IsExpired(key));
@@ -56,14 +58,18 @@ internal sealed class RestoredFolder
     /// <returns>Null if there is none, or etcd has run on it: its WAL may then have newer writes, and its members may differ.</returns>
     /// <exception cref="DataFolderException">It cannot be loaded as it is.</exception>
     public static RestoredFolder? Open(NodeOptions options, WorkProgress progress) => !options.IsEtcd ? null : WrapErrors(options, () =>
-        EtcdFolder.FindRestoreMark(options.Data!) is not { } raftSnapshot ? null : Read(options, progress, index =>
+    {
+        var manifest = RestoreManifest.Read($"{options.Data}/{EtcdFolder.Name}");
+        var raftSnapshot = EtcdFolder.FindRestoreMark(options.Data!);
+        return manifest is null && raftSnapshot is null ? null : Read(options, progress, index =>
         {
-            // etcdutl writes a .snap file named after the database's consistent index. The two match until etcd applies an entry.
-            var isUntouched = raftSnapshot.EndsWith($"-{index.ConsistentIndex}.snap", StringComparison.Ordinal);
-            var folder = isUntouched ? new RestoredFolder(options, index) : null;
+            // etcd's etcdutl writes a .snap file named after the database's consistent index. The two match until etcd applies an entry.
+            var isUntouched = raftSnapshot is null || raftSnapshot.EndsWith($"-{index.ConsistentIndex}.snap", StringComparison.Ordinal);
+            var folder = isUntouched ? new RestoredFolder(options, index, manifest?.Bump ?? 0) : null;
             folder?.preloaded = folder.IsImportStarted ? null : folder.TrialImport(index, progress);
             return folder;
-        }));
+        });
+    });
 
     /// <summary>Records on disk that the import has started.</summary>
     public void Claim() => MarkerFiles.Write(Data, ImportMarkerName, "paxos-node loads this folder into the data beside it.");
@@ -136,12 +142,12 @@ internal sealed class RestoredFolder
         return discarded.AppendedBytes == 0 ? imported : null;
     }
 
-    // The revision is kept as it is: etcdutl has already applied any --bump-revision.
+    // etcd's etcdutl has already applied any --bump-revision. Ours leaves that to the node.
     private OriginLoaded Import(BackupIndex index, WorkProgress progress, ValueSpill? spill)
     {
         var (store, hash, largest) = EtcdImport.Load(index, progress, spill);
         return largest <= Math.Max(options.MaxRequestBytes, NodeOptions.DefaultMaxRequestBytes)
-            ? OriginSource.Offer(store, new Origin(0, Slot.None, Revision, hash, Revision))
+            ? OriginSource.Offer(store, new Origin(0, Slot.None, Revision, hash, Revision + bump))
             : throw new DataFolderException(
                 $"The store in {Data}/member has a key-value pair of {largest} bytes, "
                 + $"and --max-request-bytes is {options.MaxRequestBytes}. Raise that on all members, "

@@ -146,6 +146,7 @@ internal static class EtcdFlagTable
             Of(Text, "log-rotation-config-json"),
             Of(Text, "discovery-fallback discovery-proxy discovery-srv-name"),
             Of(Number, "proxy-failure-wait proxy-refresh-interval proxy-dial-timeout proxy-write-timeout proxy-read-timeout")),
+        .. NoEffect("There is no v2 API. Move its clients to v3", Of(Switch, "enable-v2", "false"), Of(Text, "enable-v2v3")),
     ];
 
     private static EtcdFlag[] Unsupported() =>
@@ -154,7 +155,6 @@ internal static class EtcdFlagTable
         .. Refused(
             "There is no discovery by DNS or the v2 API. Use --discovery-token, or name the members in --initial-cluster",
             Of(Text, "discovery discovery-srv")),
-        .. Refused("There is no v2 API. Move its clients to v3", Of(Switch, "enable-v2", "false"), Of(Text, "enable-v2v3")),
         .. Refused("For a proxy run 'paxos-node --role client'", Of(Text, "proxy", "off")),
         .. Refused("After the loss of most members run 'paxosctl rescue plan'", Of(Switch, "force-new-cluster", "false")),
         .. Refused("Rotate the file with logrotate; the node needs no signal", Of(Switch, "enable-log-rotation", "false")),

@@ -1,9 +1,10 @@
 using System.Text.Json;
+using Paxos.Backup.Etcd;
 
 namespace Paxos.Node.Settings.Etcd;
 
 /// <summary>
-/// Recognizes a data folder that etcd's <c>snapshot restore</c> has written, by its subfolder <c>member</c>. A node that starts on such a
+/// Recognizes a data folder that <c>etcdutl snapshot restore</c> wrote, by its subfolder <c>member</c>. A node that starts on such a
 /// folder takes its initial members from there.
 /// </summary>
 internal static class EtcdFolder
@@ -20,10 +21,15 @@ internal static class EtcdFolder
     {
         try
         {
+            if (RestoreManifest.Read($"{data}/{Name}") is { } manifest)
+            {
+                return [.. manifest.Members];
+            }
+
             return FindRestoreMark(data) is null ? null : RestoreWal.ReadMembers($"{data}/{Name}/wal/{0:x16}-{0:x16}.wal");
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or JsonException or KeyNotFoundException
-            or InvalidOperationException or IndexOutOfRangeException)
+            or InvalidOperationException or IndexOutOfRangeException or InvalidDataException)
         {
             return [];
         }

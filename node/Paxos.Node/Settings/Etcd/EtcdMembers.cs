@@ -33,7 +33,9 @@ internal sealed class EtcdMembers
             IsJoining = false;
         }
 
-        var advertised = EtcdUrl.ReadAll(flags, AdvertiseUrls).ConvertAll(url => ToNode(name, url));
+        var advertisedUrls = EtcdUrl.ReadAll(flags, AdvertiseUrls);
+        AdvertisesNoAddress = advertisedUrls is [var only] && SettingRule.IsUnspecified(only.Host);
+        var advertised = advertisedUrls.ConvertAll(url => ToNode(name, url));
         if (advertised.Count > 1)
         {
             flags.Warnings.Add($"Only the first URL of --{AdvertiseUrls} is used, {advertised[0].Address}: a member has one address.");
@@ -63,6 +65,9 @@ internal sealed class EtcdMembers
 
     /// <summary>Whether this member may only join a cluster. One with a restored folder always forms a new one.</summary>
     public bool IsJoining { get; }
+
+    /// <summary>Whether this member advertises 0.0.0.0, as test containers do, so that no other host can ever have joined it.</summary>
+    public bool AdvertisesNoAddress { get; }
 
     public ClusterToken? Token { get; }
 

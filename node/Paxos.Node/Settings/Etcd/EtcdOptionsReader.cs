@@ -45,6 +45,7 @@ internal sealed class EtcdOptionsReader
         TranslateServing();
         TranslateSecurity();
         TranslateTokens();
+        TranslateRootPassword();
         if (flags.Errors.Messages.Count > 0 || ReadNode(members, data) is not { } options)
         {
             return null;
@@ -65,7 +66,8 @@ internal sealed class EtcdOptionsReader
                 ? options.Protocol
                 : options.Protocol with { TrimCopies = 2, LimitsTrimCopiesToAcceptors = true },
             LocalAddress = FindLocalAddress(host),
-            ExpectsPeers = flags.Has("listen-peer-urls"),
+            ExpectsPeers = flags.Has("listen-peer-urls") && !members.AdvertisesNoAddress,
+            RootPasswordVariable = flags.Bitnami.Password is { } password ? new(BitnamiVariables.RootPassword, password) : null,
             Token = members.Token,
             MemberNames = members.Names,
             Listeners = [.. ports, .. webPort],
@@ -183,6 +185,20 @@ internal sealed class EtcdOptionsReader
         else
         {
             flags.Warnings.Add($"--{cost.Name} is not used: it must be {cost.Rule.Requirement}, and is {flags.Text(cost.Name)}.");
+        }
+    }
+
+    private void TranslateRootPassword()
+    {
+        var setting = SecuritySettings.InitialRootPasswordFile;
+        if (new[] { flags.Bitnami.Password, flags.Bitnami.PasswordFile, settings.Optional(setting) }.Count(given => given is not null) > 1)
+        {
+            flags.Errors.Add("Root's password is given more than once. Keep one of "
+                + $"{BitnamiVariables.RootPassword}, {BitnamiVariables.RootPasswordFile} and {setting.Name}.");
+        }
+        else if (flags.Bitnami.PasswordFile is { } path)
+        {
+            settings.Override(SettingValue.Parse(setting, [path], BitnamiVariables.RootPasswordFile), flags.Errors);
         }
     }
 

@@ -17,8 +17,9 @@ internal sealed class GivenFlags
 
     public GivenFlags(IReadOnlyList<string> arguments, IReadOnlyDictionary<string, string> environment)
     {
+        Bitnami = new BitnamiVariables(environment);
         ReadArguments(arguments);
-        var path = Has(ConfigFile) ? Text(ConfigFile) : environment.GetValueOrDefault(EtcdFlag.VariableOf(ConfigFile), "");
+        var path = Has(ConfigFile) ? Text(ConfigFile) : environment.GetValueOrDefault(EtcdFlag.VariableOf(ConfigFile), Bitnami.ConfigFile);
         if (WantsHelp || IsOn("version"))
         {
             return;
@@ -34,7 +35,10 @@ internal sealed class GivenFlags
         }
 
         CheckSupport();
+        Bitnami.Check(Errors);
     }
+
+    public BitnamiVariables Bitnami { get; }
 
     public bool WantsHelp { get; private set; }
 
@@ -72,6 +76,7 @@ internal sealed class GivenFlags
         environment
             .Where(variable => variable.Key.StartsWith(EtcdFlag.EnvironmentPrefix, StringComparison.Ordinal) && variable.Value.Length > 0)
             .Where(variable => !SelfCheckVariables.Contains(variable.Key) && !ServiceLinks.Contains(variable.Key, variable.Value))
+            .Where(variable => !BitnamiVariables.Contains(variable.Key))
             .OrderBy(variable => variable.Key, StringComparer.Ordinal)
             .Select(variable => (variable.Key, variable.Value,
                 EtcdFlagTable.Find(variable.Key[EtcdFlag.EnvironmentPrefix.Length..].ToLowerInvariant().Replace('_', '-'))));
@@ -139,6 +144,11 @@ internal sealed class GivenFlags
             {
                 Set(flag, text, $"environment variable {name}");
             }
+        }
+
+        foreach (var (name, text) in Bitnami.FindDefaults())
+        {
+            values.TryAdd(Flag(name), (text, "the default of Bitnami's image"));
         }
     }
 

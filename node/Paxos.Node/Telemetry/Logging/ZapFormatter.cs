@@ -11,6 +11,9 @@ internal sealed class ZapFormatter(TimeProvider timeProvider) : ConsoleFormatter
 {
     public const string FormatterName = "zap";
 
+    /// <summary>The event whose line has etcd's field <c>"status":"SERVING"</c>, which Testcontainers waits for.</summary>
+    public const int ServingEvent = 3211;
+
     public override void Write<TState>(in LogEntry<TState> logEntry, IExternalScopeProvider? scopeProvider, TextWriter textWriter)
     {
         var level = logEntry.LogLevel switch
@@ -24,8 +27,9 @@ internal sealed class ZapFormatter(TimeProvider timeProvider) : ConsoleFormatter
         var time = timeProvider.GetUtcNow().ToString("yyyy-MM-ddTHH:mm:ss.ffffffZ", CultureInfo.InvariantCulture);
         var message = Quote(logEntry.Formatter(logEntry.State, logEntry.Exception));
         var error = logEntry.Exception is { } thrown ? $",\"error\":{Quote(thrown.ToString())}" : "";
+        var status = logEntry.EventId.Id == ServingEvent ? ",\"status\":\"SERVING\"" : "";
         textWriter.WriteLine(
-            $$"""{"level":"{{level}}","ts":"{{time}}","caller":{{Quote(logEntry.Category)}},"msg":{{message}}{{error}}}""");
+            $$"""{"level":"{{level}}","ts":"{{time}}","caller":{{Quote(logEntry.Category)}},"msg":{{message}}{{status}}{{error}}}""");
     }
 
     // Converting to UTF-8 first replaces unpaired surrogates, on which the JSON encoder would throw.

@@ -226,6 +226,55 @@ public sealed class EtcdOptionsReaderTests : IDisposable
         Assert.All(labels, label => Assert.True(SettingRule.Name.IsValid(label), label));
     }
 
+    [Theory]
+    [InlineData("ETCD_VOLUME_DIR=/no/volume ALLOW_NONE_AUTHENTICATION=yes", false)]
+    [InlineData("ETCD_VOLUME_DIR=/no/volume ETCD_ROOT_PASSWORD=secret", false)]
+    [InlineData("ETCD_VOLUME_DIR=/no/volume ETCD_ROOT_PASSWORD=secret --listen-client-urls=http://localhost:1", true)]
+    [InlineData("ETCD_VOLUME_DIR=/no/volume ALLOW_NONE_AUTHENTICATION=no", true)]
+    [InlineData("ALLOW_NONE_AUTHENTICATION=yes", true)]
+    public void Only_a_set_up_for_Bitnamis_image_listens_on_all_addresses(string start, bool isLoopback)
+    {
+        var options = Read(start);
+
+        Assert.Equal(isLoopback, IPAddress.IsLoopback(((IPEndPoint)options.Listeners[1].EndPoint).Address));
+        Assert.Equal("default.etcd", options.Data);
+        Assert.Empty(options.Warnings);
+    }
+
+    [Fact]
+    public void A_volume_at_Bitnamis_path_gets_the_data_unless_a_flag_names_a_folder()
+    {
+        Assert.Equal($"{folder}/etcd/data", Read($"ETCD_VOLUME_DIR={folder}/etcd").Data);
+        Assert.Equal("own", Read($"ETCD_VOLUME_DIR={folder}/etcd --data-dir=own").Data);
+    }
+
+    [Fact]
+    public void Roots_password_counts_beside_a_configuration_file()
+    {
+        File.WriteAllText($"{folder}/etcd.yaml", "name: a");
+
+        Assert.Equal("secret", Read($"ETCD_ROOT_PASSWORD=secret --config-file={folder}/etcd.yaml").RootPasswordVariable?.Value);
+        Assert.Equal("/secret", Read($"ETCD_ROOT_PASSWORD_FILE=/secret --config-file={folder}/etcd.yaml").InitialRootPasswordFile);
+    }
+
+    [Theory]
+    [InlineData("ETCD_ROOT_PASSWORD=a ETCD_ROOT_PASSWORD_FILE=b")]
+    [InlineData("ETCD_ROOT_PASSWORD=a PAXOS_INITIAL_ROOT_PASSWORD_FILE=b")]
+    [InlineData("ETCD_ROOT_PASSWORD= ETCD_VOLUME_DIR=/no/volume")]
+    [InlineData("ETCD_START_FROM_SNAPSHOT=yes ETCD_VOLUME_DIR=/no/volume")]
+    public void A_variable_of_Bitnami_that_cannot_be_followed_stops_the_start(string start) =>
+        Assert.Contains(start.Split('=')[0], Mistake(start), StringComparison.Ordinal);
+
+    [Fact]
+    public void The_switch_for_the_v2_API_gets_a_warning() =>
+        Assert.Contains("ETCD_ENABLE_V2", Assert.Single(Read("ETCD_ENABLE_V2=true").Warnings), StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("0.0.0.0", false)]
+    [InlineData("10.0.0.1", true)]
+    public void A_first_member_waits_for_former_ones_only_if_they_can_have_its_address(string host, bool waits) =>
+        Assert.Equal(waits, Read($"--listen-peer-urls=http://0.0.0.0:1 --initial-advertise-peer-urls=http://{host}:1").ExpectsPeers);
+
     private static IEnumerable<string> Listeners(NodeOptions options) => options.Listeners.Select(one => $"{one.EndPoint} {one.Services}");
 
     private static IEnumerable<string> Members(NodeOptions options) => options.Acceptors.Select(one => $"{one.Name}={one.Address}");
