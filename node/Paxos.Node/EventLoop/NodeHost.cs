@@ -52,9 +52,9 @@ internal sealed class NodeHost(
     // In milliseconds of the monotonic clock, which any thread may read to check whether a tick is due.
     private long nextTickAt;
     private int isLoopOwned;
-    private volatile bool hasPausedBatch;
+    private volatile bool hasPendingWork;
 
-    private bool HasWork => inbox.Count > 0 || hasPausedBatch || Now().Milliseconds >= Volatile.Read(ref nextTickAt);
+    private bool HasWork => inbox.Count > 0 || hasPendingWork || Now().Milliseconds >= Volatile.Read(ref nextTickAt);
 
     /// <summary>
     /// Runs the loop until <paramref name="cancellationToken"/> is cancelled; to be called on a thread of its own. It keeps the ownership
@@ -78,7 +78,7 @@ internal sealed class NodeHost(
     /// <summary>Processes pending messages on the calling thread, unless another thread owns the loop.</summary>
     public void RunPending()
     {
-        if (RunRepeatedly(PendingRunsMax, continuesBatch: false) == PendingRunsMax || hasPausedBatch)
+        if (RunRepeatedly(PendingRunsMax, continuesBatch: false) == PendingRunsMax || hasPendingWork)
         {
             inbox.Wake();
         }
@@ -114,9 +114,9 @@ internal sealed class NodeHost(
             }
         }
 
-        timer?.Begin(learner?.HasPendingWork == true ? "applying a batch" : "waiting reads and the roles' output");
+        timer?.Begin(learner?.HasPausedBatch == true ? "applying a batch" : "waiting reads and the roles' output");
         HandleEffects();
-        hasPausedBatch = learner?.HasPendingWork == true;
+        hasPendingWork = learner?.HasPendingWork == true;
         if (isTick)
         {
             timer?.Begin("status reports");
@@ -157,7 +157,7 @@ internal sealed class NodeHost(
     {
         // A message that arrives while another thread owns the loop is seen by that thread: it looks again after it has given up ownership.
         var runs = 0;
-        while (runs < runsMax && (continuesBatch || !hasPausedBatch) && HasWork && TryTakeOwnership())
+        while (runs < runsMax && (continuesBatch || !hasPendingWork) && HasWork && TryTakeOwnership())
         {
             runs++;
             RunOnce();

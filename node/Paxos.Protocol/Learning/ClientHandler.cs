@@ -16,6 +16,7 @@ internal sealed class ClientHandler
     public ClientHandler(
         BaseNode node,
         AppliedState state,
+        LearnWindow window,
         ValueStorage values,
         CurrentLeader leader,
         RestoreCoordinator restore,
@@ -29,7 +30,7 @@ internal sealed class ClientHandler
         var readGate = new ReadGate(state, values, mayServe);
         Subscriptions = new Subscriptions(node, state);
         Responder = new QueryResponder(node, state, values, readGate);
-        reads = new ReadQueue(node, state, Responder);
+        reads = new ReadQueue(node, state, new RightsHorizon(state, window), Responder);
         Watches = new WaitingWatches(node, state, readGate, Responder);
     }
 

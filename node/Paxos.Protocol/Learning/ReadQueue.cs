@@ -15,11 +15,12 @@ namespace Paxos.Protocol.Learning;
 /// Reads are numbered in order of arrival. A read index releases the reads up to the last one that had arrived when it was requested. Later
 /// reads wait for the next read index.
 /// </remarks>
-internal sealed class ReadQueue(BaseNode node, AppliedState state, QueryResponder responder)
+internal sealed class ReadQueue(BaseNode node, AppliedState state, RightsHorizon horizon, QueryResponder responder)
 {
     private readonly ReadIndexAttempts attempts = new(node);
     private readonly Queue<(NodeId Client, Query Query)> awaitingReadIndex = new();
     private readonly List<(Slot Slot, List<(NodeId Client, Query Query)> Reads)> awaitingApply = [];
+    private readonly Queue<(Slot Slot, NodeId Client, Query Query)> awaitingRights = new();
     private long lastRead;
     private int queuedCount;
 
@@ -61,7 +62,15 @@ internal sealed class ReadQueue(BaseNode node, AppliedState state, QueryResponde
         var reads = new List<(NodeId Client, Query Query)>();
         while (awaitingReadIndex.Count > later)
         {
-            reads.Add(awaitingReadIndex.Dequeue());
+            var (client, query) = awaitingReadIndex.Dequeue();
+            if (response.Slot > state.ReadableTo && NeedsOnlyRights(query))
+            {
+                awaitingRights.Enqueue((response.Slot, client, query));
+            }
+            else
+            {
+                reads.Add((client, query));
+            }
         }
 
         if (reads.Count > 0)
@@ -82,6 +91,11 @@ internal sealed class ReadQueue(BaseNode node, AppliedState state, QueryResponde
             node.SendAtOnce(leaderId, new ReadIndexRequest(nonce) { Confirmation = node.Context.LocalRoles.Confirm() });
         }
 
+        if (awaitingRights.Count > 0)
+        {
+            ServeWithRightsOf(horizon.Advance());
+        }
+
         if (awaitingApply.Count > 0)
         {
             var ready = awaitingApply.Where(entry => entry.Slot <= state.ReadableTo).SelectMany(entry => entry.Reads).ToArray();
@@ -91,6 +105,20 @@ internal sealed class ReadQueue(BaseNode node, AppliedState state, QueryResponde
             {
                 responder.Respond(client, query);
             }
+        }
+    }
+
+    private static bool NeedsOnlyRights(Query query) => query.Kind == RequestKind.SerializableRead
+        && StateMachine.Decode(query.Operation).Operation
+            is CalledOperation { Inner: RangeOperation or TransactionOperation or BoundedReadOperation };
+
+    private void ServeWithRightsOf(Slot slot)
+    {
+        while (awaitingRights.TryPeek(out var read) && read.Slot <= slot)
+        {
+            awaitingRights.Dequeue();
+            queuedCount--;
+            responder.Respond(read.Client, read.Query);
         }
     }
 

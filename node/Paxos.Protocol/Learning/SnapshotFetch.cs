@@ -34,6 +34,8 @@ internal sealed class SnapshotFetch(BaseNode node, SnapshotManifest manifest, Sn
     /// <summary>Chunks received without gaps from the first one on.</summary>
     public int ReceivedCount => decoder.NextIndex;
 
+    public bool IsReceived => decoder.IsComplete;
+
     private int WindowEnd => Math.Min(manifest.Chunks.Count, decoder.NextIndex + node.Options.ChunksInFlightMax);
 
     public void AddSource(NodeId source) => sources.Add(source);
@@ -106,7 +108,7 @@ internal sealed class SnapshotFetch(BaseNode node, SnapshotManifest manifest, Sn
     }
 
     /// <summary>Decodes the chunks that follow without a gap.</summary>
-    /// <returns>The whole state, once every chunk is here.</returns>
+    /// <returns>The whole state, once every chunk is here and further calls have ordered its history.</returns>
     /// <exception cref="EncodingException">
     /// The chunks match the manifest but their content is invalid, so fetching from another source would not help.
     /// </exception>
@@ -117,6 +119,6 @@ internal sealed class SnapshotFetch(BaseNode node, SnapshotManifest manifest, Sn
             decoder.Add(chunk);
         }
 
-        return decoder.IsComplete ? decoder.Finish() : null;
+        return IsReceived && decoder.PrepareFinish(node.Options.StepVisitsMax) ? decoder.Finish() : null;
     }
 }

@@ -44,6 +44,9 @@ internal sealed class SnapshotTransfer(
     /// <summary>Whether the log cannot be applied further: slots were trimmed, or the restore source or a value is unavailable.</summary>
     public bool NeedsSnapshot => (IsTrimmed || restore.NeedsSnapshot || gate.IsStuck) && !restore.IsLoading;
 
+    /// <summary>Whether a snapshot is here, and needs more calls of <see cref="Continue"/>.</summary>
+    public bool HasPendingWork => fetch is { IsReceived: true };
+
     private bool IsTrimmed => state.AppliedTo < window.KnownTrimmedTo;
 
     /// <summary>Looks for a snapshot while one is needed, and requests its chunks.</summary>
@@ -136,7 +139,7 @@ internal sealed class SnapshotTransfer(
         node.SendAtOnce(read.Requester, new ChunkResponse(read.Snapshot, read.Index, read.Chunk));
     }
 
-    /// <summary>Handles a chunk of the snapshot that is being fetched; the last one returns the state to continue from.</summary>
+    /// <summary>Handles a chunk of the snapshot that is being fetched; the last one may return the state to continue from.</summary>
     public RestoredState? OnChunkResponse(NodeId from, ChunkResponse response)
     {
         CancelObsoleteFetch();
@@ -155,6 +158,13 @@ internal sealed class SnapshotTransfer(
         var restored = Decode(fetch);
         RequestChunks();
         return restored;
+    }
+
+    /// <summary>Spends a step on a snapshot whose chunks are all here. The last one returns the state to continue from.</summary>
+    public RestoredState? Continue()
+    {
+        CancelObsoleteFetch();
+        return HasPendingWork ? Decode(fetch!) : null;
     }
 
     // Returns what is wrong with the chunk; empty if nothing is.

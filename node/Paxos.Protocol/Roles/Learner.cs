@@ -56,7 +56,7 @@ public sealed partial class Learner : AdoptingNode
         separation = new ValueSeparationPolicy(this, state, values, snapshots);
         restore = new RestoreCoordinator(this, state, snapshots, values);
         transfer = new SnapshotTransfer(this, state, window, snapshots, restore, gate);
-        clients = new ClientHandler(this, state, values, leader, restore, gate, () => MayServe);
+        clients = new ClientHandler(this, state, window, values, leader, restore, gate, () => MayServe);
         passTime = new PassTimeTimer(this, state, snapshots);
         applier = new BatchApplier(this, state, window, snapshots, restore, values, gate, clients.Subscriptions, clients.Watches);
         catchUp = new LogCatchUp(this, state, window, applier, snapshots, leader);
@@ -187,8 +187,10 @@ public sealed partial class Learner : AdoptingNode
     /// <summary>The cluster's mode by this learner's state. Only client nodes know whether a blank cluster waits for a source.</summary>
     internal Store.ClusterMode Mode => restore.Mode;
 
-    /// <summary>Whether a batch is paused. Each call of <see cref="BaseNode.TakeEffects"/> continues it for one step.</summary>
-    internal bool HasPendingWork => state.IsApplying && !divergence.HasDiverged;
+    /// <summary>Whether work is paused. Each call of <see cref="BaseNode.TakeEffects"/> continues it for one step.</summary>
+    internal bool HasPendingWork => HasPausedBatch || IsInstalling;
+
+    internal bool HasPausedBatch => state.IsApplying && !divergence.HasDiverged;
 
     /// <inheritdoc cref="AppliedState.Replica"/>
     internal Store.ReplicaState AppliedReplica => state.Replica;
@@ -201,6 +203,8 @@ public sealed partial class Learner : AdoptingNode
 
     private bool MayServe => !divergence.HasDiverged && !state.IsPartlyApplied;
 
+    private bool IsInstalling => transfer.HasPendingWork && !divergence.HasDiverged;
+
     private bool IsFarBehind => AppliedTo.Plus((ulong)Options.LearnWindowSlotsMax) < KnownChosenTo;
 
     /// <summary>How far it has applied; null before the first tick.</summary>
@@ -209,7 +213,7 @@ public sealed partial class Learner : AdoptingNode
     /// <summary>A copy of its state for disaster recovery; null if the state cannot be used to restore a new cluster.</summary>
     public SalvagedState? Salvage()
     {
-        while (HasPendingWork)
+        while (HasPausedBatch)
         {
             applier.Continue();
         }
@@ -391,7 +395,12 @@ public sealed partial class Learner : AdoptingNode
             catchUp.RequestMissing();
         }
 
-        Context.LocalRoles.IsLearnerBusy = HasPendingWork && applier.IsBusy;
+        if (IsInstalling && transfer.Continue() is { } restored)
+        {
+            Install(restored);
+        }
+
+        Context.LocalRoles.IsLearnerBusy = HasPausedBatch && applier.IsBusy;
         values.Flush(isTick: false);
         if (MayServe)
         {

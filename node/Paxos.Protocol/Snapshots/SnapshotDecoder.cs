@@ -74,6 +74,9 @@ internal sealed class SnapshotDecoder
         }
     }
 
+    /// <inheritdoc cref="StoreImporter.PrepareFinish"/>
+    internal bool PrepareFinish(long visitsMax) => !hasEndMarker || importer!.PrepareFinish(visitsMax);
+
     /// <summary>Returns the state, after every chunk was added.</summary>
     /// <exception cref="EncodingException">The snapshot is incomplete.</exception>
     public RestoredState Finish()

@@ -41,7 +41,7 @@ internal sealed class LearnerHarness
     public void Run(long clusterTime, params Command[] commands)
     {
         var batch = Batch.Of(clusterTime, commands);
-        var slot = Node.AppliedTo.Next;
+        var slot = (Node.HasPausedBatch ? Node.KnownChosenTo : Node.AppliedTo).Next;
         hash = hash.With(slot, batch);
         Node.Receive(Leader, new Learn(Round(1), slot, [batch], Slot.None, slot, hash));
     }

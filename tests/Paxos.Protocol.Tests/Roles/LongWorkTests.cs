@@ -96,6 +96,52 @@ public sealed class LongWorkTests
     }
 
     [Theory]
+    [InlineData(RequestKind.SerializableRead, false, true)]
+    [InlineData(RequestKind.SerializableRead, true, false)]
+    [InlineData(RequestKind.LinearizableRead, false, false)]
+    public void A_user_reads_during_a_long_write_unless_rights_change_behind_it(RequestKind kind, bool revokes, bool isEarly)
+    {
+        Fill();
+        foreach (var name in new[] { "root", "reader" })
+        {
+            Run(() => learner.Do(time, new AddUserOperation(name, default), new GrantRoleOperation(name, "root")));
+        }
+
+        Run(() => learner.Do(time, new EnableAuthOperation(new byte[AccessTable.TokenKeyBytes])));
+        Run(() => learner.Do(time, As("root", Delete("k", "l"))));
+        Run(() => learner.Do(time, As("root", revokes ? new RevokeRoleOperation("reader", "root") : Put("a", "1"))));
+        var query = ToQuery(As("reader", Count), kind);
+        learner.Node.Receive(RoleFixture.ClientNode, query);
+        var request = Assert.Single(learner.Node.Sent<ReadIndexRequest>());
+        Run(() => learner.Node.Receive(RoleFixture.Leader, new ReadIndexResponse(request.Nonce, learner.Node.KnownChosenTo)));
+        Read(Range("a"));
+
+        Assert.Equal(isEarly, results.ContainsKey(query.RequestId));
+        Finish();
+        Assert.Equal(revokes, results[query.RequestId] is FailedResult { Error: StoreError.PermissionDenied });
+        Assert.Equal(isEarly, results[query.RequestId] is RangeResult { Count: Keys });
+
+        static CalledOperation As(string user, Operation operation) => new(new(CallerKind.Name, user), operation);
+    }
+
+    [Fact]
+    public void The_history_of_a_snapshot_is_ordered_in_steps()
+    {
+        foreach (var name in Names.Concat(Names.Reverse()))
+        {
+            twin.Apply(Put(name, "0"));
+        }
+
+        var importer = new StoreImporter(twin.Current().Metadata);
+        twin.Current().ExportAll().ToList().ForEach(importer.Add);
+
+        var steps = Enumerable.Range(1, Keys).First(_ => importer.PrepareFinish(Budget));
+
+        Assert.Equal(2 * Keys / Budget, steps);
+        Assert.Equal(Line(twin.Read(Changes("k", "l", Keys))), Line(importer.Finish().Read(Changes("k", "l", Keys))));
+    }
+
+    [Theory]
     [MemberData(nameof(ReadNames))]
     public void A_long_read_leaves_the_event_loop(string name)
     {

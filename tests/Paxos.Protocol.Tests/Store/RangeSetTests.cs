@@ -26,7 +26,7 @@ public sealed class RangeSetTests
 
             var union = new RangeSet(given);
 
-            Assert.Equal(!some.Overlaps(outside), union.Contains(some));
+            Assert.Equal(!some.Overlaps(outside), union.Contains([.. some]));
             Assert.DoesNotContain(Ranges, range => union.Contains(range.From, range.RangeEnd)
                 == outside.Any(key => range.Contains(key) || range.From.Span.SequenceEqual(key)));
         }

@@ -30,7 +30,7 @@ internal sealed class PauseChecker(Learner learner)
             }
         }
 
-        pause = learner.HasPendingWork
+        pause = learner.HasPausedBatch
             ? (learner.AppliedTo, learner.Store.Revision, CountChanges(learner.Store.Revision), learner.SnapshotState)
             : null;
     }

@@ -30,21 +30,6 @@ internal sealed class ImportRules
             $"A store has at most {AlarmTable.CountMax} alarms. It has {metadata.Alarms.Count}.");
     }
 
-    /// <summary>Checks that the sub-revisions (Order) of each revision count up from 0, without gaps or duplicates.</summary>
-    /// <param name="changes">All changes from the compacted revision on, in their order.</param>
-    /// <exception cref="EncodingException">A change is missing or repeated.</exception>
-    public static void Check(IReadOnlyList<(long Revision, int Order, long Id)> changes)
-    {
-        for (var index = 0; index < changes.Count; index++)
-        {
-            var (modRevision, subRevision, _) = changes[index];
-            var expected = index > 0 && changes[index - 1].Revision == modRevision ? changes[index - 1].Order + 1 : 0;
-            Require(
-                subRevision == expected,
-                $"Change {expected} of revision {modRevision} is missing or duplicated: the next one is {subRevision}.");
-        }
-    }
-
     /// <summary>Checks a lease.</summary>
     /// <exception cref="EncodingException">It is invalid or repeated.</exception>
     public void Check(Lease lease)

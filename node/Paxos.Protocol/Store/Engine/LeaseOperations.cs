@@ -59,7 +59,7 @@ internal sealed class LeaseOperations(KeyValueStore store, KeySpace keys, LeaseT
                 break;
             }
 
-            attachedKeys.Add(key);
+            attachedKeys.Add(key.ToArray());
         }
 
         return new TimeToLiveResult(store.Revision, lease.Id, secondsLeft, lease.TimeToLiveSeconds, attachedKeys);
@@ -75,7 +75,7 @@ internal sealed class LeaseOperations(KeyValueStore store, KeySpace keys, LeaseT
             await keys.Budget.PauseIfSpent(VisitsPerKey);
 
             // The deletion detaches the key.
-            keys.Delete(keys.Keys.Find(attached.Min)!.Value);
+            keys.Delete(keys.Keys.Find(attached.Min.Span)!.Value);
         }
 
         leases.Remove(lease);

@@ -9,7 +9,7 @@ namespace Paxos.Protocol.Store.Engine;
 internal sealed class LeaseTable
 {
     private readonly SortedSet<(long EndsAt, long Id)> byExpiry = [];
-    private readonly SortedDictionary<long, SortedSet<byte[]>> keysByLease = [];
+    private readonly SortedDictionary<long, PackedKeySet> keysByLease = [];
 
     /// <summary>The current leases by id, as an immutable collection.</summary>
     public ImmutableSortedDictionary<long, Lease> Leases { get; private set; } = ImmutableSortedDictionary<long, Lease>.Empty;
@@ -49,18 +49,20 @@ internal sealed class LeaseTable
     }
 
     /// <summary>The keys attached to a lease, in the order of their bytes.</summary>
-    public SortedSet<byte[]> KeysOf(long id) => keysByLease.TryGetValue(id, out var attached) ? attached : [];
+    public PackedKeySet KeysOf(long id) => keysByLease.TryGetValue(id, out var attached) ? attached : [];
 
     /// <summary>Moves a key from one lease to another.</summary>
-    /// <param name="keyBytes">The key. It is copied, because a slice would keep its whole page in memory.</param>
     /// <param name="oldLease">The previous lease; 0 for none.</param>
     /// <param name="newLease">The new lease; 0 for none.</param>
-    public void Move(ReadOnlyMemory<byte> keyBytes, long oldLease, long newLease)
+    public void Move(ReadOnlyMemory<byte> key, long oldLease, long newLease)
     {
-        var key = keyBytes.ToArray();
-        if (oldLease != 0 && keysByLease.TryGetValue(oldLease, out var oldKeys) && oldKeys.Remove(key) && oldKeys.Count == 0)
+        if (oldLease != 0 && keysByLease.TryGetValue(oldLease, out var oldKeys))
         {
-            keysByLease.Remove(oldLease);
+            oldKeys.Remove(key);
+            if (oldKeys.Count == 0)
+            {
+                keysByLease.Remove(oldLease);
+            }
         }
 
         if (newLease == 0)
@@ -70,7 +72,7 @@ internal sealed class LeaseTable
 
         if (!keysByLease.TryGetValue(newLease, out var newKeys))
         {
-            keysByLease.Add(newLease, newKeys = new SortedSet<byte[]>(KeyComparer.Instance));
+            keysByLease.Add(newLease, newKeys = []);
         }
 
         newKeys.Add(key);

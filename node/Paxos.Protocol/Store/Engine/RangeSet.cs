@@ -34,15 +34,15 @@ internal sealed class RangeSet
             && (new KeyRange(key, rangeEnd).IsUnbounded ? stored.IsUnbounded : EndsAtOrAfter(stored, rangeEnd));
 
     /// <summary>Whether the set contains all the keys. It looks at one key for each of its ranges, however many a lease has.</summary>
-    public bool Contains(SortedSet<byte[]> keys)
+    public bool Contains(PackedKeySet keys)
     {
         var key = keys.Min;
-        while (key is not null && FindContaining(key) is { } range)
+        while (!key.IsEmpty && FindContaining(key.Span) is { } range)
         {
-            key = range.EndsAbove(keys.Max) ? null : keys.GetViewBetween(range.RangeEnd.ToArray(), keys.Max).Min;
+            key = range.IsUnbounded ? default : keys.Ceiling(range.RangeEnd);
         }
 
-        return key is null;
+        return key.IsEmpty;
     }
 
     /// <summary>The intersection of the set with a range, in key order. The range must have an end (not be a single key).</summary>

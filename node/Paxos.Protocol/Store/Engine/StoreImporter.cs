@@ -12,9 +12,7 @@ public sealed class StoreImporter
 {
     private readonly ImportRules rules;
     private readonly KeyValueStore store = new();
-
-    // The entries of the watch change log. Order is the sub-revision: the index among the changes of one revision.
-    private readonly List<(long Revision, int Order, long Id)> changes = [];
+    private readonly ChangeSorter changes;
     private readonly ValueSpill? spill;
     private KeyHistory? currentHistory;
 
@@ -25,6 +23,7 @@ public sealed class StoreImporter
     {
         this.spill = spill;
         rules = new ImportRules(metadata);
+        changes = new ChangeSorter(store.KeySpace.Changes);
         store.Restore(metadata);
     }
 
@@ -136,7 +135,7 @@ public sealed class StoreImporter
         currentHistory = store.KeySpace.Append(currentHistory, entry.Key, version);
         if (version.ModRevision >= store.CompactRevision)
         {
-            changes.Add((version.ModRevision, version.Order, currentHistory.Value.Ids.Newest.Bits));
+            changes.Add(version, currentHistory.Value.Ids.Newest);
         }
     }
 
@@ -145,11 +144,13 @@ public sealed class StoreImporter
     public KeyValueStore Finish()
     {
         FinishCurrentKey();
-        changes.Sort();
-        ImportRules.Check(changes);
-        changes.ForEach(change => store.KeySpace.Changes.Add(new VersionId(change.Id)));
+        changes.Merge(long.MaxValue);
         return store;
     }
+
+    /// <summary>Does a part of the work of <see cref="Finish"/>, and returns whether the rest is short.</summary>
+    /// <exception cref="Encoding.EncodingException">A change is missing or repeated.</exception>
+    internal bool PrepareFinish(long visitsMax) => changes.Merge(visitsMax);
 
     private void FinishCurrentKey()
     {
