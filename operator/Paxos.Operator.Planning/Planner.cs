@@ -2,6 +2,7 @@ using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Planning.Rules;
+using Paxos.Operator.Planning.Switching;
 
 namespace Paxos.Operator.Planning;
 
@@ -47,6 +48,7 @@ public static class Planner
         NodeWaitRule.Apply(view, plan);
         AccessRule.Apply(view, plan);
         QuotaRule.Apply(view, plan);
+        Inheritance.Apply(view, plan);
         CertificateRule.AddMigrationWait(view, plan);
         CapacityRule.Apply(view, plan);
         ServiceRule.Apply(view, plan);

@@ -40,6 +40,7 @@ internal sealed class SwarmRules(PaxosCluster cluster)
         CheckSecurity(spec);
         CheckArchives(spec);
         CheckSource(spec);
+        SwitchoverRules.Check(spec, findings);
         CheckImage(spec.Image);
         CheckStorage("spec.acceptors.storage", spec.Acceptors.Storage, spec.Acceptors.Storage.Size);
         if (!spec.IsCombined)

@@ -1,98 +1,99 @@
-using Grpc.Core;
-using Paxos.Node.Protos;
+using Paxos.Operator.Api.Certificates;
 using Paxos.Operator.EndToEnd.Tests.Clusters;
 using Paxos.Operator.EndToEnd.Tests.Testbeds;
 using Paxos.Processes;
-using Paxos.Processes.Isolation;
+using Paxos.Processes.Load;
+using Xunit.Abstractions;
 
 namespace Paxos.Operator.EndToEnd.Tests;
 
-public sealed class EtcdMigrationTests : TestbedTests
+public sealed class EtcdMigrationTests(ITestOutputHelper output) : RealHostsTests
 {
-    private const string Healthy = "ReplicaHealthy";
-
-    [LocalFact(isLong: true)]
-    public async Task A_resource_without_users_replaces_an_etcd_that_has_some()
-    {
-        var cluster = new TestCluster(Testbed, "orders");
-        var etcd = await StartEtcdAsync(cluster);
-        foreach (var command in new[] { "put colour red", "put colour blue", "user add root:secret", "auth enable" })
-        {
-            await EtcdctlAsync(etcd, command);
-        }
-
-        var before = await ReadAsync(etcd);
-        await cluster.GiveSecretAsync("etcd-root", ("password", "secret"));
-        await cluster.ApplyAsync($$"""
-            apiVersion: paxos.dev/v1alpha1
-            kind: PaxosCluster
-            metadata: {name: orders}
+    private const string Manifest = """
+        apiVersion: v1
+        kind: Service
+        metadata: {name: etcd}
+        spec: {selector: {app: etcd}, ports: [{port: 2379}]}
+        ---
+        apiVersion: v1
+        kind: Service
+        metadata: {name: etcd-headless}
+        spec: {selector: {app: etcd}, clusterIP: None, publishNotReadyAddresses: true}
+        ---
+        apiVersion: apps/v1
+        kind: StatefulSet
+        metadata: {name: etcd}
+        spec:
+          replicas: 3
+          serviceName: etcd-headless
+          podManagementPolicy: Parallel
+          selector: {matchLabels: {app: etcd}}
+          template:
+            metadata: {labels: {app: etcd}}
             spec:
-              version: "{{Versions.First}}"
-              image: {repository: "{{Versions.Repository}}"}
-              layout: Combined
-              acceptors: {replicas: 3, storage: {size: 1Gi} }
-              replicaOf: {endpoints: ["http://etcd:2379"], passwordSecret: {name: etcd-root} }
-            """);
-        await cluster.UntilReadyAsync();
-        await cluster.UntilConditionAsync(Healthy, "True", "Streaming");
-
-        var address = (await cluster.ClientsAsync())[0];
-        using var client = new StoreClient(address, 6001, StoreClient.LongTimeout, null);
-        var auth = new Node.Protos.Etcd.Auth.AuthClient(client.Channel);
-        var login = await auth.AuthenticateAsync(new() { Name = "root", Password = "secret" });
-        Metadata root = [new("token", login.Token)];
-        var replica = new Replica.ReplicaClient(client.Channel);
-        await replica.FenceAsync(new(), root);
-        await cluster.UntilConditionAsync(Healthy, "True", "Fenced");
-        var refusal = await Assert.ThrowsAsync<RpcException>(async () => await replica.PromoteAsync(new(), root));
-        Assert.Contains("http://etcd:2379", refusal.Status.Detail, StringComparison.Ordinal);
-        await cluster.KubectlAsync("delete", "pod", "etcd");
-        await replica.PromoteAsync(new(), root);
-
-        await cluster.UntilAsync("it is promoted", resource => (string?)resource["status"]!["phase"] == "Ready");
-        Assert.Equal(before, await ReadAsync($"{address}:6001"));
-        Assert.Equal("OK", await cluster.PutAsync(tls: null, "after", "root", "secret"));
-        Assert.Contains("user name is empty", await cluster.PutAsync(tls: null, "anonymous"), StringComparison.Ordinal);
-    }
-
-    // The dial timeout includes the login, which takes seconds beside other tests' clusters.
-    private static async Task<string> EtcdctlAsync(string endpoint, string command)
-    {
-        var (code, output) = await Shell.TryAsync(
-            EtcdPrograms.Client, [$"--endpoints={endpoint}", "--dial-timeout=1m", "--command-timeout=1m", .. command.Split(' ')]);
-        Assert.True(code == 0, output);
-        return output;
-    }
-
-    // The fields before the key name the cluster.
-    private static async Task<string> ReadAsync(string endpoint)
-    {
-        var fields = await EtcdctlAsync(endpoint, "get colour --write-out=fields --user=root:secret");
-        return fields[fields.IndexOf("\"Key\"", StringComparison.Ordinal)..];
-    }
-
-    private async Task<string> StartEtcdAsync(TestCluster cluster)
-    {
-        await Local.AddImageAsync("etcd", EtcdPrograms.Server, "etcd");
-        await cluster.ApplyAsync("""
-            apiVersion: v1
-            kind: Pod
-            metadata: {name: etcd}
-            spec:
-              automountServiceAccountToken: false
-              terminationGracePeriodSeconds: 1
               securityContext: {runAsNonRoot: true, runAsUser: 1000, seccompProfile: {type: RuntimeDefault}}
-              volumes: [{name: data, emptyDir: {}}]
+              volumes: [{name: data, emptyDir: {}}, {name: tls, secret: {secretName: etcd-tls}}]
               containers:
               - name: etcd
-                image: etcd
-                args: [--data-dir=/tmp/etcd, "--listen-client-urls=http://0.0.0.0:2379", "--advertise-client-urls=http://etcd:2379"]
+                image: etcd:3
+                env:
+                - {name: ETCD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+                - {name: PEERS, value: "etcd-headless:2380"}
+                args:
+                - --data-dir=/data/etcd
+                - --cert-file=/tls/tls.crt
+                - --key-file=/tls/tls.key
+                - --listen-client-urls=https://0.0.0.0:2379
+                - --listen-peer-urls=http://0.0.0.0:2380
+                - --advertise-client-urls=https://$(ETCD_NAME).etcd-headless:2379
+                - --initial-advertise-peer-urls=http://$(ETCD_NAME).$(PEERS)
+                - --initial-cluster=etcd-0=http://etcd-0.$(PEERS),etcd-1=http://etcd-1.$(PEERS),etcd-2=http://etcd-2.$(PEERS)
                 securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
-                volumeMounts: [{name: data, mountPath: /tmp}]
-                readinessProbe: {httpGet: {path: /health, port: 2379}, periodSeconds: 1}
-            """);
-        await cluster.EventuallyAsync("etcd is ready", async () => await cluster.PodsAsync() is [{ IsReady: true }]);
-        return $"{(await cluster.PodsAsync())[0].Address}:2379";
+                volumeMounts: [{name: data, mountPath: /data}, {name: tls, mountPath: /tls}]
+                readinessProbe: {httpGet: {path: /health, port: 2379, scheme: HTTPS}, periodSeconds: 2, timeoutSeconds: 5}
+        """;
+
+    [LocalFact(isLong: true)]
+    public async Task The_steps_of_the_manual_replace_an_etcd_with_TLS_and_users_under_its_application()
+    {
+        var etcd = new TestCluster(Testbed, "etcd");
+        var cluster = new TestCluster(Testbed, "orders");
+        await StartEtcdAsync(etcd);
+        await using var workload = await Workload.StartAsUserAsync(etcd, "move", "root", sharing: Sharing.Replica);
+        await cluster.ApplyAsync(Versions, "layout: Combined", SwitchoverManual.Block("statefulSet"));
+        await cluster.UntilReadyAsync();
+        await cluster.UntilConditionAsync("ReplicaHealthy", "True", "Streaming");
+
+        var prelude = $$"""kubectl() { command kubectl -n {{cluster.Namespace}} "$@"; }""";
+        output.WriteLine(await Command.RunAsync(Repository.Root, "bash", ["-c", $"{prelude}\n{SwitchoverManual.Block("kubectl")}"]));
+
+        await workload.UntilWritingAsync();
+        await cluster.UntilAsync("its users are reconciled", resource => (string?)resource["status"]!["phase"] == "Ready");
+        Assert.Equal("secret", (await cluster.SecretAsync("orders-root"))["password"]);
+        TestRun.AssertTookAtMost(TimeSpan.FromSeconds(10), workload.LongestGap, "the pause of writes");
+        output.WriteLine(await workload.FinishAsync());
+    }
+
+    private static async Task StartEtcdAsync(TestCluster etcd)
+    {
+        var host = $"etcd.{etcd.Namespace}.svc";
+        var validity = Validity.From(DateTimeOffset.UtcNow, TimeSpan.FromDays(90));
+        var authority = CertificateAuthority.Create("etcd CA", validity);
+        var members = Enumerable.Range(0, 3).Select(number => $"etcd-{number}.etcd-headless");
+        var server = authority.Issue(CertificateProfile.Server("etcd", [host, .. members]), validity);
+        (string, string)[] login = [("ca.crt", authority.Pair.Certificate), ("username", "root"), ("password", "secret")];
+        await etcd.GiveSecretAsync("etcd-tls", login[0], ("tls.crt", server.Certificate), ("tls.key", server.Key));
+        await etcd.GiveSecretAsync("etcd-root", login);
+        await etcd.GiveSecretAsync("etcd-user-root", [("endpoints", $"https://{host}:2379"), .. login]);
+        await RealHosts.AddImageAsync("etcd:3", EtcdPrograms.Server, "etcd");
+        await etcd.ApplyAsync(Manifest);
+        await etcd.KubectlAsync("rollout", "status", "statefulset/etcd");
+
+        // The timeouts allow for a Service that has no endpoints yet.
+        var options = $"--endpoints=https://{host}:2379 --insecure-skip-tls-verify --dial-timeout=1m --command-timeout=1m";
+        foreach (var command in new[] { "user add root:secret", "auth enable" })
+        {
+            await Command.RunAsync(Repository.Root, EtcdPrograms.Client, $"{options} {command}".Split(' '));
+        }
     }
 }

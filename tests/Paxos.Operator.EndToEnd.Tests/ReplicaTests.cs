@@ -5,7 +5,7 @@ using Paxos.Processes;
 
 namespace Paxos.Operator.EndToEnd.Tests;
 
-public sealed class ReplicaTests : TestbedTests
+public sealed class ReplicaTests : RealHostsTests
 {
     private const string Healthy = "ReplicaHealthy";
     private const string ReadOnly = "read-only replica";

@@ -4541,6 +4541,10 @@ spec:
                     description: "A Secret with tls.crt and tls.key for the client and web ports, for example from a public CA. Works with any source. It must be a name of lower-case letters, digits, hyphens and dots."
                     type: string
                     pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
+                  clientCaSecret:
+                    description: "A Secret with ca.crt: more CAs of applications' certificates, such as an etcd's. They can issue a login for any user, root too. It must be a name of lower-case letters, digits, hyphens and dots."
+                    type: string
+                    pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                   serverNames:
                     description: "Additional DNS names and IP addresses (SANs) for the client port's certificate. It must be a DNS name or an IP address in lower case and without a port, such as orders.example.com."
                     type: array
@@ -4860,7 +4864,7 @@ spec:
                         pattern: "^[0-9]{8}-[0-9]{6}-[0-9]{1,20}$"
                         maxLength: 36
               replicaOf:
-                description: "Makes a new cluster a read-only replica of an etcd or of another cluster, until paxosctl replica promote. Ignored if the store has data of its own. Removing it does not promote. Requires version 0.6.0 or later."
+                description: "Makes a new cluster a read-only replica of an etcd or of another cluster, until it is promoted. Ignored if the store has data of its own. Removing it does not promote. Requires version 0.6.0 or later."
                 type: object
                 required:
                 - endpoints
@@ -4901,6 +4905,27 @@ spec:
                         type: string
                         pattern: "^[-._A-Za-z0-9]{1,253}$"
                         default: password
+                  promote:
+                    description: "Changing it to true starts one switchover to this cluster, which is never forced. The condition Promoted has the outcome. Requires version 0.7.0 or later, and Kubernetes."
+                    type: boolean
+                  timeoutSeconds:
+                    description: "For how long writes may pause before that switchover is undone. Defaults to 30. In seconds."
+                    type: integer
+                    format: int32
+                    minimum: 1
+                    maximum: 3600
+                  statefulSet:
+                    description: "The StatefulSet of an etcd in this namespace. The switchover completes when you have scaled it to 0, and its pods are gone. It must be a name of lower-case letters, digits, hyphens and dots."
+                    type: string
+                    pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
+              inheritFrom:
+                description: "PaxosClusters of this namespace whose applications this cluster takes over, the newest first. It copies the client CA and the passwords of the first. spec.replicaOf.promote points their Services NAME-client here. Once they are deleted, it keeps those Services and their users' Secrets. It must be lower-case letters, digits and hyphens that begin with a letter and do not end with a hyphen (a DNS label)."
+                type: array
+                maxItems: 4
+                items:
+                  type: string
+                  pattern: "^[a-z]([-a-z0-9]*[a-z0-9])?$"
+                  maxLength: 40
               consensus:
                 description: "Node settings for consensus and storage."
                 type: object
@@ -6877,7 +6902,7 @@ spec:
                     type: string
                     default: ""
               conditions:
-                description: "The cluster's conditions. Ready, QuorumAvailable and Degraded are always present. TLS adds CertificatesValid, and a backup archive adds BackupHealthy and BackupVerified. BackupNotRestored, BootstrapIgnored, Reconciling, Stalled, Paused and Advice (a warning) appear only while true. A replica has ReplicaHealthy."
+                description: "The cluster's conditions. Ready, QuorumAvailable and Degraded are always present. TLS adds CertificatesValid, and a backup archive adds BackupHealthy and BackupVerified. BackupNotRestored, BootstrapIgnored, Reconciling, Stalled, Paused and Advice (a warning) appear only while true. A replica has ReplicaHealthy, and spec.replicaOf.promote adds Promoted."
                 type: array
                 maxItems: 16
                 x-kubernetes-list-type: map
@@ -6949,6 +6974,10 @@ spec:
           message: "spec.replicaOf.endpoints must name another cluster: a cluster cannot replicate itself. (rule replica-self)"
           messageExpression: "'spec.replicaOf.endpoints must name another cluster: a cluster cannot replicate itself. Given: %s (rule replica-self).'.format([self.spec.replicaOf.endpoints])"
           fieldPath: ".spec.replicaOf.endpoints"
+        - rule: "!has(self.spec.inheritFrom) || !(self.metadata.name in self.spec.inheritFrom)"
+          message: "spec.inheritFrom must name other clusters. (rule inherit-self)"
+          messageExpression: "'spec.inheritFrom must name other clusters. Given: %s (rule inherit-self).'.format([self.spec.inheritFrom])"
+          fieldPath: ".spec.inheritFrom"
 ---
 # Generated from operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 regenerates it.
 apiVersion: apiextensions.k8s.io/v1

@@ -281,6 +281,9 @@ public static class CelRules
             $"!has(self.spec.replicaOf) || !((self.metadata.name + '-client:{NodeImage.ClientPort}') in "
                 + $"{Endpoints}.map(endpoint, endpoint.find('[^/]+:[0-9]+')))",
             ReplicaRules.SelfRule, Endpoints);
+        yield return new("inherit-self", "", "spec.inheritFrom",
+            "!has(self.spec.inheritFrom) || !(self.metadata.name in self.spec.inheritFrom)",
+            ReplicaRules.InheritanceRule, "self.spec.inheritFrom");
     }
 
     private static IEnumerable<CelRule> ReservedKeys(string template)

@@ -46,6 +46,9 @@ public static partial class NodeVersion
     /// <summary>Replica clusters.</summary>
     public static readonly string Replicas = FeatureVersions.Replicas.ToString();
 
+    /// <summary>A switchover that the replica completes or undoes by itself.</summary>
+    internal static readonly string Switchover = FeatureVersions.Switchover.ToString();
+
     /// <summary>Root's first password from a file, and learners that prefer a source to a restore.</summary>
     internal static readonly string Modes = FeatureVersions.Modes.ToString();
 

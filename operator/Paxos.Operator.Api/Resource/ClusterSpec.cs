@@ -57,9 +57,19 @@ public sealed record ClusterSpec
     [Field("Restores a new cluster from an archive. Ignored if the store already has data. Requires version 0.5.0 or later.")]
     public BootstrapSpec? Bootstrap { get; init; }
 
-    [Field("Makes a new cluster a read-only replica of an etcd or of another cluster, until paxosctl replica promote. Ignored if the store "
+    [Field("Makes a new cluster a read-only replica of an etcd or of another cluster, until it is promoted. Ignored if the store "
         + "has data of its own. Removing it does not promote. Requires version 0.6.0 or later.")]
     public ReplicaSpec? ReplicaOf { get; init; }
+
+    [Field(
+        "PaxosClusters of this namespace whose applications this cluster takes over, the newest first. It copies the client CA and the "
+            + "passwords of the first. spec.replicaOf.promote points their Services NAME-client here. Once they are deleted, it keeps "
+            + "those Services and their users' Secrets.",
+        Pattern = TextPatterns.LabelPattern,
+        PatternText = TextPatterns.LabelText,
+        LengthMax = ClusterMetadata.NameLengthMax,
+        ItemsMax = 4)]
+    public IReadOnlyList<string> InheritFrom { get; init; } = [];
 
     [Field("Node settings for consensus and storage.")]
     public ConsensusSpec Consensus { get; init; } = new();

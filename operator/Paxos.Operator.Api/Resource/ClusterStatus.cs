@@ -75,7 +75,7 @@ public sealed record ClusterStatus
     [Field(
         "The cluster's conditions. Ready, QuorumAvailable and Degraded are always present. TLS adds CertificatesValid, and a backup "
         + "archive adds BackupHealthy and BackupVerified. BackupNotRestored, BootstrapIgnored, Reconciling, Stalled, Paused and Advice (a "
-        + "warning) appear only while true. A replica has ReplicaHealthy.",
+        + "warning) appear only while true. A replica has ReplicaHealthy, and spec.replicaOf.promote adds Promoted.",
         Key = "type", ItemsMax = 16)]
     public IReadOnlyList<StatusCondition> Conditions { get; init; } = [];
 }

@@ -41,6 +41,20 @@ public sealed record ReplicaSpec
 
     [Field("The Secret with that user's password. On Swarm the whole secret is the password.")]
     public SecretKeyReference? PasswordSecret { get; init; }
+
+    [Field("Changing it to true starts one switchover to this cluster, which is never forced. The condition Promoted has the outcome. "
+        + "Requires version 0.7.0 or later, and Kubernetes.")]
+    public bool? Promote { get; init; }
+
+    [Field(
+        "For how long writes may pause before that switchover is undone. Defaults to 30.", Unit = "seconds", Minimum = 1, Maximum = 3_600)]
+    public int? TimeoutSeconds { get; init; }
+
+    [Field(
+        "The StatefulSet of an etcd in this namespace. The switchover completes when you have scaled it to 0, and its pods are gone.",
+        Pattern = TextPatterns.ObjectPattern,
+        PatternText = TextPatterns.ObjectText)]
+    public string? StatefulSet { get; init; }
 }
 
 /// <summary>The state of replication. While no client node responds, it keeps its last reported values.</summary>

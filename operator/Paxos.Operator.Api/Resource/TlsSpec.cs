@@ -28,6 +28,12 @@ public sealed record TlsSpec
     public string? ServerSecret { get; init; }
 
     [Field(
+        "A Secret with ca.crt: more CAs of applications' certificates, such as an etcd's. They can issue a login for any user, root too.",
+        Pattern = TextPatterns.ObjectPattern,
+        PatternText = TextPatterns.ObjectText)]
+    public string? ClientCaSecret { get; init; }
+
+    [Field(
         "Additional DNS names and IP addresses (SANs) for the client port's certificate.",
         Pattern = "^((\\*\\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?|[0-9a-f]*:[0-9a-f:.]+)$",
         PatternText = "a DNS name or an IP address in lower case and without a port, such as orders.example.com",

@@ -14,11 +14,18 @@ public static class ReplicaRules
     internal const string UserRule =
         "spec.replicaOf.user needs spec.replicaOf.passwordSecret. To log in by certificate, omit the user.";
 
+    internal const string InheritanceRule = "spec.inheritFrom must name other clusters.";
+
     internal static readonly string VersionRule =
         $"spec.version must be {NodeVersion.Replicas} or later with spec.replicaOf: older nodes cannot replicate a cluster.";
 
     internal static void Check(PaxosCluster cluster, FindingList findings)
     {
+        if (cluster.Spec.InheritFrom.Contains(cluster.Metadata.Name))
+        {
+            findings.AddError("inherit-self", "spec.inheritFrom", $"{InheritanceRule} It has '{cluster.Metadata.Name}'.");
+        }
+
         if (cluster.Spec.ReplicaOf is not { } source)
         {
             return;

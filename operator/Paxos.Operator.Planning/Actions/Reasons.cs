@@ -208,6 +208,15 @@ public static class Reasons
     /// <summary>A replica's users will be changed after its promotion.</summary>
     public const string UsersDiffer = "UsersDiffer";
 
+    /// <summary>The client CA, or a user's Secret, is copied for the applications of a cluster in <c>spec.inheritFrom</c>.</summary>
+    internal const string CredentialsInherited = nameof(CredentialsInherited);
+
+    /// <summary>A cluster or a CA whose applications this cluster should take over does not exist.</summary>
+    internal const string InheritanceIncomplete = nameof(InheritanceIncomplete);
+
+    /// <summary>The client Service of a cluster that accepts writes points to another cluster.</summary>
+    internal const string ServiceHandedOver = nameof(ServiceHandedOver);
+
     /// <summary>A replica has not followed its source for some time.</summary>
     public const string ReplicationFailing = "ReplicationFailing";
 

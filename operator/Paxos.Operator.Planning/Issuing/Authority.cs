@@ -54,6 +54,10 @@ internal sealed class Authority
 
     public StoredPair? Next { get; }
 
+    /// <summary>Whether a certificate is from a CA that an inherited one has replaced, without a rotation or its grace period.</summary>
+    public bool HasReplacedIssuerOf(StoredPair pair) =>
+        !isForNodes && InheritedSecrets.Find(view, name) is not null && !pair.Issuers.Any(Certificates.Has);
+
     /// <summary>
     /// The CA certificates that nodes must trust. If the CA's Secret was lost, its certificate is still in the trust bundle.
     /// </summary>
@@ -94,6 +98,24 @@ internal sealed class Authority
     /// <summary>Plans the next write of the CA's Secret: creating the next CA, switching to it, or removing the previous one.</summary>
     /// <returns>A description of the rotation's progress; null if there is no rotation.</returns>
     public CertificateState? Plan(SecretWrites writes)
+    {
+        if (!isForNodes && InheritedSecrets.Find(view, name) is { } inherited && inherited.Pair() is { Facts.IsAuthority: true })
+        {
+            writes.Ensure(name, Reasons.CredentialsInherited,
+            [
+                .. KnownText.Of(StoredSecret.MainPair, inherited.Pair()!.Pair),
+                .. KnownText.Of(NextPairName, inherited.Pair(NextPairName)?.Pair),
+                new KnownText(RequestKey, secret is null ? request.For(Audience) : secret.Text(RequestKey) ?? ""),
+                new KnownText(PreviousKey, inherited.Text(PreviousKey) ?? ""),
+                new KnownText(PreviousUntilKey, inherited.Text(PreviousUntilKey) ?? ""),
+            ]);
+            return null;
+        }
+
+        return PlanRotation(writes);
+    }
+
+    private CertificateState? PlanRotation(SecretWrites writes)
     {
         // Users request a rotation by annotation. The Secret records the last request, so that it runs once; a malformed one is ignored.
         var lastHandled = secret?.Text(RequestKey) ?? "";

@@ -4,6 +4,7 @@ using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
+using Paxos.Operator.Planning.Switching;
 
 namespace Paxos.Operator.Planning.Issuing;
 
@@ -72,10 +73,10 @@ internal sealed record DesiredPair(string Name, CertificateProfile Profile, stri
     {
         var tls = cluster.Spec.Tls;
         var peers = ObjectNames.PeerService(cluster);
-        var service = ObjectNames.ClientService(cluster);
         var namespaceName = cluster.Metadata.Namespace ?? "default";
         string[] domains = [$".{namespaceName}", $".{namespaceName}.svc", $".{namespaceName}.svc.cluster.local"];
-        string[] forApplications = isClient ? [service, .. domains.Select(domain => service + domain), .. tls.ServerNames] : [];
+        var services = Inheritance.ServiceNames(cluster).SelectMany(service => domains.Prepend("").Select(domain => service + domain));
+        string[] forApplications = isClient ? [.. services, .. tls.ServerNames] : [];
         string[] hosts = [.. forApplications, peers, .. domains.Select(domain => $"*.{peers}{domain}"), "localhost", "127.0.0.1", "::1"];
         var profile = CertificateProfile.Server(hosts[0], hosts.Select(CertificateHosts.Normalize).Distinct());
         return tls is { Source: TlsSource.CertManager, ServerSecret: null }

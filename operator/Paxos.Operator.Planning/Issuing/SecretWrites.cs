@@ -33,9 +33,13 @@ internal sealed class SecretWrites(ClusterView view, PlanBuilder plan)
     public void EnsurePassword(string name, string user) =>
         Ensure(name, Reasons.PasswordCreated, [new KnownText(ClusterSecrets.UserNameKey, user), KeepOrCreatePassword(name)]);
 
-    /// <summary>Keeps the password that the Secret has, whoever has set it.</summary>
-    public SecretPart KeepOrCreatePassword(string name) =>
-        view.Observed.Secrets.Own(name) is { } existing && existing.Password() is not null
-            ? new KnownText(ClusterSecrets.PasswordKey, existing.Text(ClusterSecrets.PasswordKey)!)
+    /// <summary>Keeps the password that the Secret has, whoever has set it, unless one is inherited.</summary>
+    public SecretPart KeepOrCreatePassword(string name)
+    {
+        var existing = view.Observed.Secrets.Own(name);
+        var kept = existing?.Password() is null ? null : existing.Text(ClusterSecrets.PasswordKey);
+        return (InheritedSecrets.FindPassword(view, name) ?? kept) is { } password
+            ? new KnownText(ClusterSecrets.PasswordKey, password)
             : new NewPassword(ClusterSecrets.PasswordKey);
+    }
 }

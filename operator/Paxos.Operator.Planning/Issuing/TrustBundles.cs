@@ -16,8 +16,9 @@ internal static class TrustBundles
     /// certificates, the CAs by which applications verify the server, and the external server certificates that the operator pins.
     /// </summary>
     public static IReadOnlyList<KnownText> Build(
-        ObservedSecrets secrets, Authority nodes, Authority clients, IReadOnlyList<WorkloadSecret> workloads)
+        ClusterView view, Authority nodes, Authority clients, IReadOnlyList<WorkloadSecret> workloads)
     {
+        var secrets = view.Observed.Secrets;
         List<CertificateFacts> peerCas = [.. nodes.Certificates], clientCas = [.. clients.Certificates];
         var providedServers = new List<StoredPair>();
         foreach (var (workload, desired) in workloads.SelectMany(workload => workload.Desired.Select(desired => (workload, desired))))
@@ -36,11 +37,13 @@ internal static class TrustBundles
             clientCas.AddRange(workload.HasProvidedServer ? [] : current?.Issuers ?? []);
         }
 
+        // While that Secret is missing, its applications stay trusted.
+        var givenCas = FindGivenClientCas(view) ?? secrets.Trusted(ClusterSecrets.ClientsTrustKey);
         var mayRemove = workloads.All(workload => workload.LaggingNode is null);
         return
         [
             Bundle(ClusterSecrets.NodesTrustKey, peerCas),
-            Bundle(ClusterSecrets.ClientsTrustKey, clientCas),
+            Bundle(ClusterSecrets.ClientsTrustKey, [.. clientCas, .. givenCas]),
             Bundle(ClusterSecrets.AuthorityKey, clientCas.Concat(providedServers.SelectMany(pair => pair.Issuers))),
             Bundle(ClusterSecrets.ServersKey, providedServers.Select(pair => pair.Facts)),
         ];
@@ -48,4 +51,11 @@ internal static class TrustBundles
         KnownText Bundle(string key, IEnumerable<CertificateFacts> needed) =>
             new(key, needed.Concat(mayRemove ? [] : secrets.Trusted(key)).ToBundle());
     }
+
+    /// <summary>Returns the CAs of <c>spec.tls.clientCaSecret</c>; null if it is set and has none.</summary>
+    public static IReadOnlyList<CertificateFacts>? FindGivenClientCas(ClusterView view) => view.Cluster.Spec.Tls.ClientCaSecret switch
+    {
+        null => [],
+        var name => view.Observed.Secrets.Given(name)?.Bundle(ClusterSecrets.AuthorityKey) is [_, ..] found ? found : null,
+    };
 }

@@ -140,7 +140,7 @@ internal sealed class WorkloadSecret
         // are then reissued only because of their age.
         var pair = Current(desired)!;
         return view.Now >= pair.Facts.Validity.At(CertificateTimes.Renewal) || (view.Cluster.Spec.Tls.IsEnabled
-            && (!pair.Facts.Profile.Hosts.SequenceEqual(desired.Profile.Hosts)
+            && (!pair.Facts.Profile.Hosts.SequenceEqual(desired.Profile.Hosts) || authority.HasReplacedIssuerOf(pair)
                 || (!pair.Issuers.Has(signer.Facts) && (HasProvidedServer || authority.GracePeriodEnd(signer) is null))));
     }
 }

@@ -41,6 +41,9 @@ public sealed record ObservedState
     /// <summary>The operator's recent drift corrections.</summary>
     public IReadOnlyList<Repair> Repairs { get; init; } = [];
 
+    /// <summary>The Services of the clusters in <c>spec.inheritFrom</c>.</summary>
+    internal IReadOnlyList<V1Service> PredecessorServices { get; init; } = [];
+
     /// <summary>Whether the cluster waits for its data, restores it or copies it. No node with a disk is removed meanwhile.</summary>
     internal bool AwaitsData => Reports.Any(report => report.Mode is "Waiting" or "Restoring" or "Copying");
 

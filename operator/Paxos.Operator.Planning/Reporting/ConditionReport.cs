@@ -4,6 +4,7 @@ using Paxos.Operator.Api.Validation;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Planning.Rules;
+using Paxos.Operator.Planning.Switching;
 
 namespace Paxos.Operator.Planning.Reporting;
 
@@ -49,14 +50,16 @@ public static class ConditionReport
     public static bool IsAsExpected(StatusCondition condition) => condition.Type switch
     {
         Advice => true,
+        PromotedCondition.Type => !PromotedCondition.IsOpen(condition) && condition.Reason != PromotedCondition.Failed,
         ArchiveConditions.Healthy or ArchiveConditions.Verified or ReplicaConditions.Healthy => condition.Status != "False",
         Ready or QuorumAvailable or CertificatesValid => condition.Status == "True",
         _ => condition.Status == "False",
     };
 
     /// <summary>Whether a condition needs a person. A change in progress does not.</summary>
-    public static bool NeedsAction(StatusCondition condition) =>
-        !IsAsExpected(condition) && condition is not { Type: CertificatesValid, Reason: Reasons.CertificatesPending }
+    public static bool NeedsAction(StatusCondition condition) => condition.Type == PromotedCondition.Type
+        ? condition.Reason is PromotedCondition.Failed or PromotedCondition.StopEtcd
+        : !IsAsExpected(condition) && condition is not { Type: CertificatesValid, Reason: Reasons.CertificatesPending }
         && condition.Type is Stalled or Degraded or QuorumAvailable or Paused or CertificatesValid
             or ArchiveConditions.Healthy or ArchiveConditions.Verified or ArchiveConditions.BootstrapIgnored or ReplicaConditions.Healthy;
 
@@ -122,7 +125,9 @@ public static class ConditionReport
         }
 
         conditions.Add(Stalled, true, Reasons.SpecRefused, $"Nothing is changed until the spec is corrected: {text}");
-        return conditions.All;
+
+        // Without the record of the last switchover, correcting the spec would start another.
+        return [.. conditions.All, .. cluster.Status.Conditions.Where(condition => condition.Type == PromotedCondition.Type)];
     }
 
     private static void AddReady(ConditionList conditions, ClusterView view, Plan plan, Availability availability)

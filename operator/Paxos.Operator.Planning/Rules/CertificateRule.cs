@@ -28,7 +28,7 @@ internal static class CertificateRule
         writes.EnsurePassword(secrets.Names.Web, ClusterSecrets.WebUser);
         if ((nodeCa.Current ?? nodeCa.Next) is not null && (clientCa.Current ?? clientCa.Next) is not null)
         {
-            writes.Ensure(secrets.Names.Trust, Reasons.TrustChanged, TrustBundles.Build(secrets, nodeCa, clientCa, workloads));
+            writes.Ensure(secrets.Names.Trust, Reasons.TrustChanged, TrustBundles.Build(view, nodeCa, clientCa, workloads));
         }
 
         // A lagging node has not confirmed that it loaded the current certificates of its StatefulSet (workload).
@@ -54,6 +54,7 @@ internal static class CertificateRule
         plan.Certificates = CertificateHealth.Evaluate(view, workloads, steps);
         PlanCertManagerRequests(view, workloads, plan);
         HoldWorkloads(view, workloads, plan);
+        AdviseOnClientCas(view, plan);
         AdviseOnRenewalRequest(new RenewalRequest(view.Cluster), plan);
     }
 
@@ -105,6 +106,16 @@ internal static class CertificateRule
                 fault is null ? Reasons.CertificatesPending : Reasons.SecretUnusable,
                 fault ?? $"{workload.Workload} waits for Secret/{missingSecret ?? workload.Name}.",
                 view.UnreadySince + PlannedWait.ProgressDeadline));
+        }
+    }
+
+    private static void AdviseOnClientCas(ClusterView view, PlanBuilder plan)
+    {
+        if (TrustBundles.FindGivenClientCas(view) is null)
+        {
+            plan.Advice.Add(new(Reasons.InheritanceIncomplete,
+                $"spec.tls.clientCaSecret needs PEM certificates in ca.crt of Secret/{view.Cluster.Spec.Tls.ClientCaSecret}. Add them, or "
+                    + "remove the field: until then, no client CA loses its trust."));
         }
     }
 

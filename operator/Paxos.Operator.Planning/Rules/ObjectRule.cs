@@ -2,6 +2,7 @@ using k8s.Models;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
+using Paxos.Operator.Planning.Switching;
 
 namespace Paxos.Operator.Planning.Rules;
 
@@ -38,7 +39,7 @@ internal static class ObjectRule
                 plan.AddWait(new PlannedWait(
                     name, Reasons.ObjectTerminating, $"{name} is being deleted and will be created again.", deletedAt + DeletionTimeout));
             }
-            else
+            else if (!Inheritance.IsHandedOver(current))
             {
                 DriftCorrection.Plan(view, desired, current, Reasons.ObjectChanged, plan);
             }

@@ -160,6 +160,20 @@ internal sealed class KubernetesClient(KubernetesApi api, OperatorSettings setti
         return await api.SendUnlessMissingAsync(request, cancellationToken) is not null;
     }
 
+    /// <summary>Changes only the fields that <paramref name="patch"/> has, by a JSON merge patch.</summary>
+    internal Task MergeAsync(IKubernetesObject<V1ObjectMeta> entity, object patch, CancellationToken cancellationToken)
+    {
+        var type = EntityType.Of(entity.GetType());
+        var request = new ApiRequest(HttpMethod.Patch, type, type.ObjectPath(entity))
+        {
+            Query = [("fieldManager", settings.Name)],
+            Body = JsonNode.Parse(KubernetesJson.Serialize(patch))!.AsObject(),
+            ContentType = KubernetesApi.MergePatch,
+        };
+        leadership.ThrowIfNotLeading();
+        return api.SendAsync(request, cancellationToken);
+    }
+
     private Task<JsonObject> ApplyAsync(
         IKubernetesObject<V1ObjectMeta> entity, JsonObject body, string subresource, CancellationToken cancellationToken)
     {

@@ -111,12 +111,13 @@ internal sealed class ActionRunner(
     {
         var type = EntityType.Of(target.GetType());
         var metadata = target.Metadata;
+        var owner = target.GetLabel(ClusterLabels.Cluster) ?? cluster.Metadata.Name;
         var existing = await client.GetAsync(type, metadata.Name, metadata.NamespaceProperty, cancellationToken);
-        if (existing is not null && (string?)existing["metadata"]?["labels"]?[ClusterLabels.Cluster] != cluster.Metadata.Name)
+        if (existing is not null && (string?)existing["metadata"]?["labels"]?[ClusterLabels.Cluster] != owner)
         {
             throw new ActionFailedException(
                 $"{Repair.SubjectOf(target)} exists but does not belong to this cluster: it has no label "
-                + $"{ClusterLabels.Cluster}={cluster.Metadata.Name}. Give the cluster another name, or delete that object.");
+                + $"{ClusterLabels.Cluster}={owner}. Give the cluster another name, or delete that object.");
         }
 
         await client.ApplyAsync(target, cancellationToken);

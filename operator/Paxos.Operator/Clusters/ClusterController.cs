@@ -6,6 +6,7 @@ using Paxos.Operator.Planning;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Planning.Reporting;
+using Paxos.Operator.Planning.Switching;
 using Paxos.Operator.Runtime;
 using Paxos.Operator.Runtime.Client;
 using Paxos.Operator.Runtime.Controllers;
@@ -21,6 +22,7 @@ internal sealed partial class ClusterController(
     ClusterObserver observer,
     ActionRunner actions,
     BackupReconciler backups,
+    SwitchoverReconciler switchovers,
     TransitionEvents events,
     ClusterHistory history,
     SummaryPoller healthPoller,
@@ -42,6 +44,7 @@ internal sealed partial class ClusterController(
 
     public async Task<ReconciliationResult> ReconcileAsync(ClusterResource entity, CancellationToken cancellationToken)
     {
+        entity = await switchovers.RefreshAsync(entity, cancellationToken);
         var (cluster, result) = entity.Read();
         healthPoller.Forget(ObjectKey.Of(entity));
         if (!await DecideManagementAsync(entity, cluster, cancellationToken))
@@ -77,7 +80,10 @@ internal sealed partial class ClusterController(
                 failures = [.. failures, $"The PaxosBackups or the verification CronJob cannot be updated: {failure.Message}"];
             }
 
-            await UpdateStatusAsync(entity, cluster, StatusReport.Build(view, plan.WithFailures(failures, view)), cancellationToken);
+            if (await SwitchAndReportAsync(entity, view, plan.WithFailures(failures, view), cancellationToken) is { } interval)
+            {
+                return ReconciliationResult.Success(interval);
+            }
         }
 
         if (failures.Count == 0 && !plan.IsChanging)
@@ -147,7 +153,24 @@ internal sealed partial class ClusterController(
         return ReconciliationResult.Failure(text, requeueAfter: retryAfter);
     }
 
-    private async Task UpdateStatusAsync(
+    // Returns the requeue interval while a switchover is open.
+    private Task<TimeSpan?> SwitchAndReportAsync(ClusterResource entity, ClusterView view, Plan plan, CancellationToken cancellationToken)
+    {
+        var cluster = view.Cluster;
+        var status = StatusReport.Build(view, plan);
+        return switchovers.ReconcileAsync(view, plan, StoreAsync, cancellationToken);
+
+        async Task<bool> StoreAsync(StatusCondition? promoted)
+        {
+            var next = status.WithPromoted(promoted);
+            var isStored = await UpdateStatusAsync(entity, cluster, next, cancellationToken);
+            entity = new() { Metadata = entity.Metadata, Status = StatusJson.Write(next with { KeptBy = history.OperatorName }) };
+            cluster = cluster with { Status = next };
+            return isStored;
+        }
+    }
+
+    private async Task<bool> UpdateStatusAsync(
         ClusterResource entity, PaxosCluster cluster, ClusterStatus status, CancellationToken cancellationToken)
     {
         try
@@ -159,10 +182,13 @@ internal sealed partial class ClusterController(
             {
                 await events.PublishChangesAsync(entity, cluster.Status, status, cancellationToken);
             }
+
+            return true;
         }
         catch (ApiServerException failure) when (failure.IsNotFound || failure.IsConflict)
         {
             // The resource was deleted, or also created again, since it was read. If it exists, the next call updates its status.
+            return false;
         }
     }
 

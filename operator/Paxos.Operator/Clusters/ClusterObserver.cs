@@ -38,7 +38,12 @@ internal sealed class ClusterObserver(
             [.. pods.All.Where(pod => ClusterKinds.BelongsTo(pod, cluster))],
             withUsers: true,
             cancellationToken);
-        observed = observed with { SourceSecrets = await secrets.ReadForSourceAsync(cluster, resource.Spec, cancellationToken) };
+        observed = observed with
+        {
+            SourceSecrets = await secrets.ReadForSourceAsync(cluster, resource.Spec, cancellationToken),
+            PredecessorServices = [.. resource.Spec.InheritFrom.SelectMany(name =>
+                services.All.Where(service => ClusterKinds.BelongsTo(service, new(cluster.Namespace, name))))],
+        };
 
         // Read key-prefix quotas only if the spec or the store has managed ones, because building a ClusterView is expensive.
         return !observed.HasQuotasToKeep(resource) ? observed : observed with

@@ -25,6 +25,7 @@ internal static class ClusterServices
         services.AddSingleton<ClusterObserver>();
         services.AddSingleton<ActionRunner>();
         services.AddSingleton<BackupReconciler>();
+        services.AddSingleton<SwitchoverReconciler>();
         services.AddSingleton<TransitionEvents>();
         services.AddKubernetesOperator(connection, settings);
         services.AddController<ClusterController, ClusterResource>();

@@ -1,6 +1,7 @@
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Reporting;
+using Paxos.Operator.Planning.Switching;
 using Paxos.Operator.Runtime.Client;
 
 namespace Paxos.Operator.Clusters;
@@ -68,6 +69,7 @@ internal sealed class TransitionEvents(EventRecorder events)
     private static EventType TypeOf(StatusCondition condition) => (condition.Type, condition.Status) switch
     {
         (ConditionReport.Degraded or ConditionReport.Stalled or ArchiveConditions.NotRestored, "True") => EventType.Warning,
+        (PromotedCondition.Type, _) when ConditionReport.NeedsAction(condition) => EventType.Warning,
         (ArchiveConditions.BootstrapIgnored, _) => EventType.Warning,
         (ConditionReport.Advice, _) when condition.Reason is Reasons.StorageNotExpandable or Reasons.StorageAtMaximum => EventType.Warning,
         (ConditionReport.QuorumAvailable, not "True") when condition.Reason != Reasons.NotFormed => EventType.Warning,

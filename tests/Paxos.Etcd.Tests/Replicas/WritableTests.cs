@@ -1,4 +1,8 @@
 using System.Net;
+using System.Net.Sockets;
+using Google.Protobuf;
+using Grpc.Core;
+using Grpc.Net.Client;
 using Paxos.Etcd.Tests.Transcripts;
 using Paxos.Processes;
 using Wire = Paxos.Node.Protos.Etcd;
@@ -35,6 +39,38 @@ public sealed class WritableTests
         await west.RunAsync("replica fence --yes", "replica promote --yes");
         await AssertPassesAsync(west);
         await AssertFailsAsync(east, "Switching|Standby");
+    }
+
+    [Fact]
+    public async Task A_writer_follows_an_address_that_moves_without_closing_connections()
+    {
+        await using PaxosSite east = new(), west = new();
+        await east.StartAsync();
+        await west.ReplicateAsync(east);
+        var target = east;
+        using var handler = new SocketsHttpHandler { UseProxy = false, ConnectCallback = (_, _) => new(Connect()) };
+        using var channel = GrpcChannel.ForAddress("http://store", new() { HttpHandler = handler });
+        Assert.True(await TryPutAsync());
+
+        await west.RunAsync("replica switchover --yes");
+        target = west;
+
+        await Wait.UntilAsync("the writer reaches the new primary", TryPutAsync);
+
+        Stream Connect() => new TcpClient("127.0.0.1", target.Ports[0]).GetStream();
+
+        async Task<bool> TryPutAsync()
+        {
+            try
+            {
+                await new Wire.KV.KVClient(channel).PutAsync(new() { Key = ByteString.CopyFromUtf8("colour") });
+                return true;
+            }
+            catch (RpcException refusal) when (refusal.StatusCode == StatusCode.FailedPrecondition)
+            {
+                return false;
+            }
+        }
     }
 
     [Theory]

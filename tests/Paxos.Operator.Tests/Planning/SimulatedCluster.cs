@@ -74,6 +74,8 @@ internal sealed class SimulatedCluster
 
     public Dictionary<string, NodeReport.ReplicaReport> Replicas { get; } = [];
 
+    public IReadOnlyList<V1Service> PredecessorServices { get; set; } = [];
+
     /// <summary>The store's revision; 1 while it is blank.</summary>
     public long Revision { get; set; } = 1;
 
@@ -100,6 +102,7 @@ internal sealed class SimulatedCluster
         Reports = [.. Pods.Values.Where(pod => pod.IsResponding && Secrets.IsVerified(pod)).Select(Report)],
         Secrets = new(Secrets.Names, Secrets.All),
         SourceSecrets = new(Secrets.Names, Secrets.All),
+        PredecessorServices = PredecessorServices,
         Access = Access is null ? null : new("paxos-client-1", Access),
         Acceptors = Pods.Values.Any(pod => pod.Node == Leader && pod.IsResponding && NodeVersion.CanReconfigure(pod.Version))
             ? Acceptors.Report(ClusterId)

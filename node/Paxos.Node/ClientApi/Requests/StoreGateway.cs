@@ -242,6 +242,11 @@ internal class StoreGateway(RequestStages stages, INodeStatusSource status, Time
             ? OperationResultCodec.Decode(response.Result)
             : throw ((stages.Node.IsOpen ? null : FindModeRefusal(isAccessCheck: true))
                 ?? conventions.ToException(response, status.Last.Service));
+        if (result is FailedResult { Error: StoreError.ReadOnlyReplica })
+        {
+            credentials.Connection?.AskToReconnect();
+        }
+
         stages.Caller.OnResult(credentials, withCaller, result);
         OnResult(result);
         return stages.Credit.OnResult(response, result);

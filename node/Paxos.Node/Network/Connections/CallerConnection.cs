@@ -1,11 +1,19 @@
+using System.Diagnostics;
 using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Connections.Features;
 
 namespace Paxos.Node.Network.Connections;
 
-/// <summary>The flow-control counters of one client connection, stored as a connection feature.</summary>
+/// <summary>One client connection with its flow-control counters, stored as a connection feature.</summary>
 internal sealed class CallerConnection
 {
+    // A client whose address leads to the same replica again pays for two handshakes a second at most.
+    private static readonly TimeSpan AgeBeforeReconnect = TimeSpan.FromMilliseconds(500);
+
     private static ulong lastNumber;
+
+    private readonly long openedAt = Stopwatch.GetTimestamp();
+    private IConnectionLifetimeNotificationFeature? lifetime;
 
     public ulong Number { get; } = Interlocked.Increment(ref lastNumber);
 
@@ -27,10 +35,19 @@ internal sealed class CallerConnection
     /// <summary>Connection middleware that attaches an instance to each connection.</summary>
     public static ConnectionDelegate Wrap(ConnectionDelegate next) => connection =>
     {
-        connection.Features.Set(new CallerConnection());
+        connection.Features.Set(new CallerConnection { lifetime = connection.Features.Get<IConnectionLifetimeNotificationFeature>() });
         return next(connection);
     };
 
     /// <summary>The counters of the request's connection; a new instance if the server lacks the middleware.</summary>
     public static CallerConnection Of(HttpContext http) => http.Features.Get<CallerConnection>() ?? new();
+
+    /// <summary>Sends GOAWAY, so that the next call follows an address that has moved to the primary. Open streams go on.</summary>
+    public void AskToReconnect()
+    {
+        if (Stopwatch.GetElapsedTime(openedAt) >= AgeBeforeReconnect)
+        {
+            Interlocked.Exchange(ref lifetime, null)?.RequestClose();
+        }
+    }
 }

@@ -1,0 +1,38 @@
+using Paxos.Operator.Api;
+using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Planning.Observing;
+
+namespace Paxos.Operator.Planning.Issuing;
+
+/// <summary>
+/// Finds the client CA and the passwords that a cluster copies, so that an application's Secret works before and after a switchover. A
+/// replica follows their changes. Any other cluster copies only what it lacks, so two clusters may inherit from each other.
+/// </summary>
+internal static class InheritedSecrets
+{
+    public static IEnumerable<string> Names(ClusterSpec spec) => spec.InheritFrom.Select(name => new ClusterSecrets(name))
+        .SelectMany(names => spec.Auth.Users.Select(user => names.OfUser(user.Name)).Append(names.ClientsAuthority).Append(names.Root));
+
+    /// <summary>Returns the predecessor's counterpart of one of this cluster's Secrets; null if none is to be copied.</summary>
+    public static StoredSecret? Find(ClusterView view, string name) =>
+        view.Cluster.Spec.InheritFrom is [var first, ..] && Copies(view, name)
+            ? (view.Observed.Secrets with { Names = new(first) }).Own(first + name[view.Cluster.Metadata.Name.Length..])
+            : null;
+
+    /// <summary>Without a predecessor, a new replica that logs in as root keeps that password.</summary>
+    public static string? FindPassword(ClusterView view, string name)
+    {
+        var secrets = view.Observed.Secrets;
+        var password = Find(view, name)?.Password();
+        if (name == secrets.Names.Root && secrets.Own(name) is null
+            && view.Cluster.Spec.ReplicaOf is { User: null or AuthSpec.Root, PasswordSecret: { } login })
+        {
+            password ??= view.Observed.SourceSecrets?.Given(login.Name)?.Password(login.Key);
+        }
+
+        return password is not null && UserPasswords.IsValid(password) && !password.Contains('\n') ? password : null;
+    }
+
+    private static bool Copies(ClusterView view, string name) =>
+        view.Observed.Secrets.Own(name) is null || view.Replica.Report is { ReadOnly: true, State: not "AwaitingPromotion" };
+}

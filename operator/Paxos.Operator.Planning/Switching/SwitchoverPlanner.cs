@@ -1,0 +1,170 @@
+using k8s.Models;
+using Paxos.Node.Protos;
+using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Planning.Actions;
+using Paxos.Operator.Planning.Observing;
+using static Paxos.Operator.Planning.Switching.PromotedCondition;
+using Stage = Paxos.Node.Protos.ReplicaInfo.Types.Stage;
+
+namespace Paxos.Operator.Planning.Switching;
+
+internal enum SwitchoverCall
+{
+    None,
+
+    /// <summary>Made only after the step's condition is stored, so that a restarted operator does not fence the source again.</summary>
+    Start,
+
+    /// <summary>Tells the replica that etcd has stopped, which it cannot see: a deleted pod refuses no connection.</summary>
+    Promote,
+    Undo,
+
+    /// <summary>Made before the step's condition is stored, so that a restarted operator completes it.</summary>
+    MoveServices,
+}
+
+/// <param name="Condition">Null while no switchover is asked for.</param>
+internal sealed record SwitchoverStep(StatusCondition? Condition, SwitchoverCall Call = SwitchoverCall.None);
+
+/// <param name="Replica">A linearizable status; null if it was not read.</param>
+/// <param name="Etcd">The StatefulSet that the spec names; null if there is none.</param>
+/// <param name="Failure">Why the status was not read.</param>
+internal sealed record SwitchoverEvidence(ReplicaInfo? Replica, V1StatefulSet? Etcd = null, string Failure = "no client node is ready");
+
+/// <summary>Decides the next step of <c>spec.replicaOf.promote</c>. The replica itself fences, promotes and undoes.</summary>
+/// <param name="previous">The stored condition.</param>
+internal sealed class SwitchoverPlanner(ClusterView view, Plan plan, StatusCondition? previous, DateTimeOffset now)
+{
+    private const string Field = "spec.replicaOf.promote";
+    private const string Again = $"To switch, set {Field} to false, and then to true.";
+
+    // A request whose response was lost may still take effect for as long as a node works on it.
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(30);
+
+    // Nodes advise in the terms of paxosctl.
+    private static readonly (string Option, string Field)[] Translations =
+    [
+        ("replica-of, replica-ca-file and a login for this cluster, or name other --client-urls", "a spec.replicaOf for this cluster"),
+        ("the --timeout of switchover, or the --deadline of fence", "spec.replicaOf.timeoutSeconds"),
+        ("its URL to replica-of", "its URL to spec.replicaOf.endpoints"),
+        (". To switch anyway, add --allow-unreachable", ""),
+    ];
+
+    private ReplicaSpec? Spec => view.Cluster.Spec.ReplicaOf;
+
+    private bool IsRequested => Spec?.Promote == true;
+
+    // The last status was written while the field was not set, for a store with all its data.
+    private bool WasChanged => view.Cluster.Status.Replica is { State: "Primary" } or { ReadOnly: true, State: not NodeReplica.Copying };
+
+    public SwitchoverStep Next(SwitchoverEvidence evidence) => previous switch
+    {
+        { Status: "Unknown" } => Follow(evidence),
+        _ when !IsRequested => new(Condition: null),
+        null when !WasChanged => Say(NotAttempted, $"{Field} was set before this cluster had its copy, so nothing is switched. {Again}"),
+        null or { Reason: Pending } => Begin(evidence),
+
+        // The nodes' reports lag behind the promotion.
+        { Reason: Complete } when view.Replica.Report is { ReadOnly: true } && now >= previous.LastTransitionTime + StartTimeout =>
+            Say(Demoted, $"This cluster was promoted, and is a replica again. {Again}"),
+        _ => Say(previous.Reason, previous.Message),
+    };
+
+    public SwitchoverStep Accepted() => Say(Running, "The stores are compared. The source still accepts writes.");
+
+    public SwitchoverStep Fail(string cause)
+    {
+        cause = Translations.Aggregate(cause, (text, it) => text.Replace(it.Option, it.Field, StringComparison.Ordinal));
+        return Say(Failed, $"This cluster was not promoted: {cause.TrimEnd('.')}. {Again}");
+    }
+
+    private SwitchoverStep Begin(SwitchoverEvidence evidence)
+    {
+        // Nobody expects a switch long after the commit, also if the operator was away meanwhile.
+        var obstacle = FindObstacle(evidence);
+        if (now >= previous?.LastTransitionTime + PlannedWait.ProgressDeadline)
+        {
+            return Fail($"it could not start within {PlannedWait.ProgressDeadline.TotalMinutes} minutes{obstacle?.Insert(0, ", as ")}");
+        }
+
+        if (obstacle is not null)
+        {
+            return Say(Pending, $"The switchover waits, because {obstacle}.");
+        }
+
+        return evidence.Replica!.Stage switch
+        {
+            Stage.Primary => Finish(),
+            _ when !NodeVersion.IsAtLeast(view.Cluster, NodeVersion.Switchover) =>
+                Fail($"spec.version must be {NodeVersion.Switchover} or later, and is {view.Cluster.Spec.Version}"),
+            Stage.Streaming when Spec!.StatefulSet is { } name && evidence.Etcd is not { Spec.Replicas: > 0 } =>
+                Fail($"spec.replicaOf.statefulSet must name the running etcd in this namespace, and StatefulSet/{name} has no replicas"),
+            Stage.Streaming => Say(Starting, "The switchover is requested.", SwitchoverCall.Start),
+            _ => Fail($"it must follow its source first. {NodeReplica.ToSentence(evidence.Replica.Sentence)}"),
+        };
+    }
+
+    // The same commit may have changed the pods, or the names in the certificates.
+    private string? FindObstacle(SwitchoverEvidence evidence) => evidence.Replica?.Stage switch
+    {
+        _ when view.Cluster.Spec.Paused => "spec.paused is true",
+        null => evidence.Failure.TrimEnd('.'),
+        not Stage.Streaming => null,
+        _ when view.Nodes.Any(node => node.IsOutdated) => "pods are being replaced",
+        _ when plan.Certificates?.WaitsForNodes == true || plan.Actions.Any(it => it is WriteSecret) => "certificates are being renewed",
+        _ => plan.Advice.FirstOrDefault(advice => advice.Reason == Reasons.InheritanceIncomplete)?.Message.TrimEnd('.'),
+    };
+
+    // An attempt is finished even under spec.paused, because applications cannot write until it is.
+    private SwitchoverStep Follow(SwitchoverEvidence evidence) => evidence.Replica switch
+    {
+        null => Say(previous!.Reason == Starting ? Starting : Running, $"The switchover cannot be observed: {evidence.Failure}"),
+        { Stage: Stage.Primary } => Finish(),
+        { Stage: <= Stage.Streaming } when previous!.Reason == Starting =>
+            now < previous.LastTransitionTime + StartTimeout ? new(previous) : Fail("the request got no response, and is not repeated"),
+        { Stage: <= Stage.Streaming } it => Fail(it.FenceFailure.Length > 0 ? it.FenceFailure : "the switchover was undone"),
+        { Stage: Stage.Unfencing } it => Say(Running, NodeReplica.ToSentence(it.Sentence)),
+        _ when !IsRequested => Say(Running, $"{Field} was taken back, so the switchover is undone.", SwitchoverCall.Undo),
+        { Stage: Stage.Checking } => Accepted(),
+        { Stage: Stage.Fenced, SourceIsEtcd: true } it => AwaitStop(it, evidence.Etcd),
+        _ => Say(Running, "The source is fenced, so writes pause."),
+    };
+
+    private SwitchoverStep AwaitStop(ReplicaInfo replica, V1StatefulSet? etcd)
+    {
+        if (etcd is { Spec.Replicas: 0, Status.Replicas: 0 } && etcd.Status.ObservedGeneration == etcd.Metadata.Generation)
+        {
+            return replica.PromotionBlocker.Length > 0
+                ? Say(Running, $"etcd has stopped, but {replica.PromotionBlocker}.")
+                : Say(Running, $"StatefulSet/{etcd.Name()} has stopped. Promotion follows unless etcd responds.", SwitchoverCall.Promote);
+        }
+
+        var how = etcd is null
+            ? $"stop {string.Join(", ", replica.EtcdMembers)}. For pods, set spec.replicaOf.statefulSet"
+            : $"kubectl scale statefulset {etcd.Name()} -n {etcd.Namespace()} --replicas 0";
+        return replica.FenceMillisecondsLeft > 0
+            ? Say(StopEtcd, $"etcd is fenced, and writes pause until every member has stopped: {how}.")
+            : Say(Running, "etcd was not seen to stop in time. Start it to go back, or run 'paxosctl replica promote' if it has stopped.");
+    }
+
+    private SwitchoverStep Finish()
+    {
+        var services = string.Join(", ", Inheritance.ServiceNames(view.Cluster).Select(name => $"Service/{name}"));
+        return Say(Complete, $"This cluster accepts writes at {services}.", SwitchoverCall.MoveServices);
+    }
+
+    private SwitchoverStep Say(string reason, string message, SwitchoverCall call = SwitchoverCall.None)
+    {
+        var condition = new StatusCondition
+        {
+            Type = PromotedCondition.Type,
+            Status = StatusOf(reason),
+            Reason = reason,
+            Message = message,
+            ObservedGeneration = view.Cluster.Metadata.Generation,
+            LastTransitionTime = previous?.Status == StatusOf(reason) ? previous.LastTransitionTime : now,
+        };
+        return new(condition, call);
+    }
+}
