@@ -7231,6 +7231,11 @@ rules:
 - apiGroups: [paxos.dev]
   resources: [paxosclusters/status]
   verbs: [get]
+# The operator's lease shows whether a status is current.
+- apiGroups: [coordination.k8s.io]
+  resources: [leases]
+  resourceNames: [paxos-operator]
+  verbs: [get]
 - apiGroups: [paxos.dev]
   resources: [paxosclusters/scale]
   verbs: [get, update, patch]
@@ -7253,6 +7258,11 @@ rules:
   verbs: [get, list, watch]
 - apiGroups: [paxos.dev]
   resources: [paxosclusters/status]
+  verbs: [get]
+# The operator's lease shows whether a status is current.
+- apiGroups: [coordination.k8s.io]
+  resources: [leases]
+  resourceNames: [paxos-operator]
   verbs: [get]
 ---
 # Source: paxos-operator/templates/rbac.yaml
@@ -7354,8 +7364,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: paxos-operator-0.7.0
 spec:
-  replicas: 1
-  # The old pod stops before the new one starts: two versions must not manage the same clusters.
+  replicas: 2
+  # An upgrade needs no room for another pod. The lease keeps two versions from acting at once.
   strategy:
     type: RollingUpdate
     rollingUpdate:
@@ -7442,6 +7452,20 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 64Mi
+      # Only a preference, so that one host is enough.
+      topologySpreadConstraints:
+      - topologyKey: kubernetes.io/hostname
+        maxSkew: 1
+        whenUnsatisfiable: ScheduleAnyway
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/name: paxos-operator
+            app.kubernetes.io/instance: paxos-operator
+        matchLabelKeys: [pod-template-hash]
+      tolerations:
+      # By default a pod stays on a failed host for five minutes. The first toleration that matches counts.
+      - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 15}
+      - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 15}
 ---
 # Source: paxos-operator/templates/roles-for-people.yaml
 # Extends the default roles of Kubernetes: admins and editors may change PaxosClusters and PaxosBackups, viewers may read them.

@@ -11,8 +11,8 @@ image:
   # Names of Secrets for the registry.
   pullSecrets: []
 
-# 0 to 3. One operator is active. A second one stands by, and takes over within seconds when the first one exits.
-replicas: 1
+# 0 to 3. One operator is active. The others stand by, on other hosts if there are any, and take over within 20 seconds.
+replicas: 2
 
 # The namespaces whose PaxosClusters are managed, as one name or a list. The operator has rights in these only. Empty means all namespaces.
 watchNamespace: ""
@@ -52,7 +52,7 @@ logging:
 
 # Labels of the hosts on which the operator may run.
 nodeSelector: {}
-# Tolerations of the operator's pod.
+# Tolerations of the operator's pod. Unless one says otherwise, it leaves a failed host after 15 seconds.
 tolerations: []
 # The affinity of the operator's pod.
 affinity: {}

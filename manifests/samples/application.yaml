@@ -42,14 +42,14 @@ spec:
       automountServiceAccountToken: false
       containers:
       - name: checkout
-        # Name any image that has etcdctl.
-        image: registry.example.com/etcdctl
+        image: paxos-etcd:0.7.0
         command: [etcdctl, elect, /checkout/leader, $(POD_NAME)]
         env:
         - name: POD_NAME
           valueFrom: {fieldRef: {fieldPath: metadata.name}}
+        # With an address for each node, a dead host costs one timeout. Only the key endpoints follows a switch to another cluster.
         - name: ETCDCTL_ENDPOINTS
-          valueFrom: {secretKeyRef: {name: shop-user-checkout, key: endpoints}}
+          valueFrom: {secretKeyRef: {name: shop-user-checkout, key: node-endpoints}}
         - name: ETCDCTL_USER
           valueFrom: {secretKeyRef: {name: shop-user-checkout, key: username}}
         - name: ETCDCTL_PASSWORD

@@ -20,7 +20,7 @@ public sealed class CombinedLayoutTests(ITestOutputHelper output) : TestbedTests
     public async Task The_sample_application_reads_and_writes_with_its_Secret_until_its_user_is_absent()
     {
         var shop = new TestCluster(Testbed, "shop");
-        await Local.AddImageAsync("registry.example.com/etcdctl", await Programs.PaxosctlAsync(), "etcdctl");
+        await Local.AddImageAsync("paxos-etcd:0.7.0", await Programs.PaxosctlAsync(), "etcdctl");
 
         await shop.ApplyAsync(Manifests.Sample("application.yaml", Versions));
         await shop.PatchAsync("""{"quotas": [{"prefix": "/checkout/small/", "size": "1Ki"}]}""");

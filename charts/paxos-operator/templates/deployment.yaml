@@ -6,7 +6,7 @@ metadata:
   labels: {{- include "paxos-operator.labels" . | nindent 4 }}
 spec:
   replicas: {{ .Values.replicas }}
-  # The old pod stops before the new one starts: two versions must not manage the same clusters.
+  # An upgrade needs no room for another pod. The lease keeps two versions from acting at once.
   strategy:
     type: RollingUpdate
     rollingUpdate:
@@ -86,8 +86,21 @@ spec:
       {{- with .Values.nodeSelector }}
       nodeSelector: {{- toYaml . | nindent 8 }}
       {{- end }}
+      # Only a preference, so that one host is enough.
+      topologySpreadConstraints:
+      - topologyKey: kubernetes.io/hostname
+        maxSkew: 1
+        whenUnsatisfiable: ScheduleAnyway
+        labelSelector:
+          matchLabels: {{- include "paxos-operator.selector" . | nindent 12 }}
+        matchLabelKeys: [pod-template-hash]
+      tolerations:
       {{- with .Values.tolerations }}
-      tolerations: {{- toYaml . | nindent 8 }}
+      {{- toYaml . | nindent 6 }}
+      {{- end }}
+      # By default a pod stays on a failed host for five minutes. The first toleration that matches counts.
+      {{- range list "unreachable" "not-ready" }}
+      - {key: node.kubernetes.io/{{ . }}, operator: Exists, effect: NoExecute, tolerationSeconds: 15}
       {{- end }}
       {{- with .Values.affinity }}
       affinity: {{- toYaml . | nindent 8 }}

@@ -19,6 +19,11 @@ rules:
 - apiGroups: [paxos.dev]
   resources: [paxosclusters/status]
   verbs: [get]
+# The operator's lease shows whether a status is current.
+- apiGroups: [coordination.k8s.io]
+  resources: [leases]
+  resourceNames: [{{ include "paxos-operator.name" $ }}]
+  verbs: [get]
 {{- if eq $role "edit" }}
 - apiGroups: [paxos.dev]
   resources: [paxosclusters/scale]

@@ -14,8 +14,13 @@ internal sealed record OperatorPresence(IReadOnlyList<JsonObject>? Deployments, 
     public const string Selector = $"app.kubernetes.io/name={ObjectMetadata.FieldManager}";
     private const string WatchVariable = "WATCH_NAMESPACE";
 
+    /// <summary>Whether the cluster's own operator renews its lease; null if that is unknown.</summary>
+    public bool? IsLeaseRenewed { get; init; }
+
     /// <summary>Whether an operator runs; null if that is unknown.</summary>
-    public bool? Runs => Deployments?.Any(item => ReadyOf(item) > 0);
+    public bool? Runs => IsLeaseRenewed ?? HasReadyPod;
+
+    public bool? HasReadyPod => Deployments?.Any(item => ReadyOf(item) > 0);
 
     /// <summary>The number of ready replicas.</summary>
     public static int ReadyOf(JsonObject deployment) => (int?)deployment["status"]?["readyReplicas"] ?? 0;

@@ -1,4 +1,5 @@
 using Paxos.Cli.Kubernetes;
+using Paxos.Operator.Planning;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Reporting;
 
@@ -33,13 +34,18 @@ internal static class ClusterAdvice
 
     private static void AddOperatorStep(List<NextStep> steps, ClusterFindings findings)
     {
-        var (isBehind, staleNote) = !findings.HasStatus
-            ? (true, "No operator has reconciled this cluster yet.")
-            : (findings.IsOutdated, findings.IsOutdated ? "The operator has not seen the latest spec yet, so this status describes an "
-                + "older one." : "");
+        var staleNote = DescribeLag(findings);
         var isOperatorRunning = findings.Operator.Runs;
         var deployments = findings.Operator.Deployments;
-        if (isOperatorRunning == false && deployments is [var stopped, ..])
+        if (findings.Operator is { IsLeaseRenewed: false, HasReadyPod: not false })
+        {
+            var lease = ManagingOperator.FromStatus(findings.Status.KeptBy)!;
+            steps.Add(new NextStep("OperatorSilent", Join(
+                staleNote,
+                $"No operator renews the lease {lease}, so this status may be stale. Check its pods and their hosts: kubectl get pods "
+                    + $"-n {lease.Split('/')[0]} -l {OperatorPresence.Selector} -o wide.")));
+        }
+        else if (isOperatorRunning == false && deployments is [var stopped, ..])
         {
             steps.Add(new NextStep("OperatorNotReady", Join(
                 staleNote,
@@ -53,16 +59,24 @@ internal static class ClusterAdvice
                 $"No Deployment labelled {OperatorPresence.Selector} manages this namespace: install the operator, for example with helm "
                     + "install paxos-operator charts/paxos-operator.")));
         }
-        else if (isBehind)
+        else if (staleNote.Length > 0)
         {
             steps.Add(new NextStep("OperatorBehind", Join(
                 staleNote,
                 deployments is [var running, ..]
                     ? $"If this persists, read the operator's log: kubectl logs -n {running["metadata"]?["namespace"]} "
-                        + $"deploy/{running["metadata"]?["name"]} --tail=50."
+                        + $"-l {OperatorPresence.Selector} --tail=50."
                     : "Check that the operator is running.")));
         }
     }
+
+    private static string DescribeLag(ClusterFindings findings) => findings switch
+    {
+        { HasStatus: false } => "No operator has reconciled this cluster yet.",
+        { IsOutdated: true } => "The operator has not seen the latest spec yet, so this status describes an older one.",
+        { UnreportedPod: { } pod } => $"The pod {pod} is not ready, and the operator has not reported that.",
+        _ => "",
+    };
 
     // The operator emits an event whenever Kubernetes rejects one of its requests. Events from before the cluster became unready are
     // ignored as resolved.

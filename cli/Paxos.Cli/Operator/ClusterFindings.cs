@@ -32,6 +32,12 @@ internal sealed record ClusterFindings(
     /// <summary>Whether the status is about an older spec.</summary>
     public bool IsOutdated => HasStatus && Status.ObservedGeneration < Cluster.Metadata.Generation;
 
+    /// <summary>A failed pod that the status still calls ready; null if there is none.</summary>
+    public string? UnreportedPod { get; init; }
+
+    /// <summary>Whether the cluster may have changed without the status.</summary>
+    public bool IsStale => IsOutdated || Operator.Runs == false || UnreportedPod is not null;
+
     /// <summary>Conditions that are not as expected; those that need an action come first.</summary>
     public IReadOnlyList<StatusCondition> Problems =>
     [
@@ -50,9 +56,13 @@ internal sealed record ClusterFindings(
     {
         var resource = await ClusterFinder.FindAsync(api, name, cancellationToken);
         var cluster = Read(resource, api.Target);
-        var presence = await OperatorPresence.FindAsync(api, cancellationToken);
+        var presence = await OperatorPresence.FindAsync(api, cancellationToken) with
+        {
+            IsLeaseRenewed = await StatusFreshness.IsLeaseRenewedAsync(api, cluster, time, cancellationToken),
+        };
+        var unreported = await StatusFreshness.FindUnreportedPodAsync(api, cluster, time, cancellationToken);
         var events = await EventsAsync(api, cluster.Metadata.Uid, cancellationToken);
-        return new ClusterFindings(resource, cluster, api.Target, presence, events, time.GetUtcNow());
+        return new ClusterFindings(resource, cluster, api.Target, presence, events, time.GetUtcNow()) { UnreportedPod = unreported };
     }
 
     private static PaxosCluster Read(JsonObject resource, ApiTarget target)

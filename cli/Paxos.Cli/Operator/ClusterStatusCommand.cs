@@ -9,7 +9,7 @@ namespace Paxos.Cli.Operator;
 /// <summary><c>operator status NAME</c> prints or watches a cluster's status.</summary>
 internal static class ClusterStatusCommand
 {
-    /// <summary>Changes should show soon, and each poll costs the server three small requests.</summary>
+    /// <summary>Changes should show soon, and each poll costs the server five small requests.</summary>
     private static readonly TimeSpan WatchInterval = TimeSpan.FromSeconds(2);
 
     public static Command Create(CommandBinder binder)
@@ -55,7 +55,7 @@ internal static class ClusterStatusCommand
 
     private static void ThrowIfUnhealthy(ClusterFindings findings)
     {
-        if (!findings.HasStatus || findings.IsOutdated || findings.Operator.Runs == false)
+        if (!findings.HasStatus || findings.IsStale)
         {
             throw CommandFailure.Rejected("The PaxosCluster's status is missing or may be stale. Check that the operator runs.");
         }

@@ -61,6 +61,7 @@ internal static class StatusText
         _ when findings.Find(ConditionReport.Ready)?.Reason == Reasons.SpecRefused =>
             "The cluster's availability is unknown: the operator does not query the nodes until the spec is corrected.",
         { Operator.Runs: false } => $"No operator is running. Last known state: {DescribeService(findings)}",
+        { UnreportedPod: not null } => $"The status is stale. Last known state: {DescribeService(findings)}",
         _ => DescribeService(findings),
     };
 

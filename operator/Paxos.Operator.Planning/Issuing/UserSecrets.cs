@@ -17,6 +17,8 @@ namespace Paxos.Operator.Planning.Issuing;
 /// </remarks>
 internal sealed class UserSecrets(ClusterView view, Authority clients, PlanBuilder plan)
 {
+    private const string NodeEndpointsKey = "node-endpoints";
+
     private readonly ObservedSecrets secrets = view.Observed.Secrets;
     private readonly SecretWrites writes = new(view, plan);
 
@@ -48,8 +50,9 @@ internal sealed class UserSecrets(ClusterView view, Authority clients, PlanBuild
             return;
         }
 
-        writes.Ensure(name, user.Certificate ? Reasons.CertificateIssued : Reasons.PasswordCreated,
+        IReadOnlyList<SecretPart> parts =
         [
+            new KnownText(NodeEndpointsKey, ListNodeEndpoints()),
             new KnownText(ClusterSecrets.EndpointsKey, $"https://{ObjectNames.ClientEndpoint(view.Cluster)}"),
             new KnownText(ClusterSecrets.HostKey, ObjectNames.ClientHost(view.Cluster)),
             new KnownText(ClusterSecrets.PortKey, $"{NodeImage.ClientPort}"),
@@ -57,7 +60,22 @@ internal sealed class UserSecrets(ClusterView view, Authority clients, PlanBuild
             new KnownText(ClusterSecrets.UserNameKey, user.Name),
             .. user.Certificate ? CertificateOf(user, name, signer) : [],
             .. user.HasPassword ? PasswordOf(user, name) : [],
-        ]);
+        ];
+        var keepsCredentials = secrets.Own(name) is not null && parts.All(part => part is KnownText);
+        var creation = user.Certificate ? Reasons.CertificateIssued : Reasons.PasswordCreated;
+        writes.Ensure(name, keepsCredentials ? Reasons.ObjectChanged : creation, parts);
+    }
+
+    // A Service routes to a dead host for most of a minute, so a client needs a connection to each node to go on at once. The Service
+    // stays in the list for an application that outlives all these pods. A user-provided certificate need not have the pods' names.
+    private string ListNodeEndpoints()
+    {
+        var cluster = view.Cluster;
+        var domain = $"{ObjectNames.PeerService(cluster)}.{cluster.Metadata.Namespace ?? "default"}.svc";
+        var pods = view.OfRole(NodeNames.Client)
+            .Where(node => node.IsWanted && cluster.Spec.Tls.ServerSecret is null)
+            .Select(node => $"{node.Identity.Pod}.{domain}:{NodeImage.ClientPort}");
+        return string.Join(',', pods.Append(ObjectNames.ClientEndpoint(cluster)).Select(address => $"https://{address}"));
     }
 
     private IReadOnlyList<SecretPart> CertificateOf(AuthUser user, string name, StoredPair signer) => secrets.Own(name)?.Pair() is { } pair

@@ -184,7 +184,7 @@ public sealed class StatusCommandTests
         var document = JsonNode.Parse((await CommandLine.RunAsync(staged, [.. Verb(staged), "-o", "json"])).Output)!;
 
         Assert.Matches("READY +unknown: the operator has seen generation 1 of 2", text);
-        Assert.Contains("kubectl logs -n prod deploy/paxos-operator", text, StringComparison.Ordinal);
+        Assert.Contains("kubectl logs -n prod -l app.kubernetes.io/name=paxos-operator", text, StringComparison.Ordinal);
         Assert.False((bool)document["ready"]!);
     }
 

@@ -36,7 +36,7 @@ public sealed partial class InstallationTests(WholeKubernetes whole) : IAsyncLif
 
         Assert.Equal(6, Command().Count(notes));
         await installation.Helm.RunAsync("uninstall", "px", "--namespace", "apart", "--wait");
-        Assert.Contains("minimal", await installation.Kubectl.RunAsync("get", "pxc"), StringComparison.Ordinal);
+        Assert.Contains("combined", await installation.Kubectl.RunAsync("get", "pxc"), StringComparison.Ordinal);
     }
 
     [Fact]

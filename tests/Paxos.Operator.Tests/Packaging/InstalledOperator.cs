@@ -112,7 +112,7 @@ internal sealed class InstalledOperator : IAsyncDisposable
     private async Task<Uri> BehindAsync(Uri address, ApiClient api)
     {
         var service = (await api.GetAsync(Kind.Service, address.Host))["spec"]!;
-        var pod = (await api.ListAsync(Kind.Pod)).Single(candidate => service["selector"]!.AsObject()
+        var pod = (await api.ListAsync(Kind.Pod)).First(candidate => service["selector"]!.AsObject()
             .All(label => (string?)candidate["metadata"]!["labels"]![label.Key] == (string?)label.Value));
         var port = service["ports"]!.AsArray().Single(one => (int)one!["port"]! == address.Port)!;
         Assert.Contains(

@@ -48,12 +48,12 @@ public sealed class RoleTests(WholeKubernetes whole) : IAsyncLifetime
 
         string[] asked =
         [
-            "list paxosclusters", "create paxosclusters", "delete paxosclusters", "patch paxosclusters --subresource=scale",
-            "patch paxosclusters --subresource=status",
+            "list paxosclusters", "get leases/px-paxos-operator", "create paxosclusters", "delete paxosclusters",
+            "patch paxosclusters --subresource=scale", "patch paxosclusters --subresource=status",
         ];
 
-        Assert.Equal(asked[..1], await AllowedAsync("view", api, asked));
-        Assert.Equal(asked[..4], await AllowedAsync("edit", api, asked));
+        Assert.Equal(asked[..2], await AllowedAsync("view", api, asked));
+        Assert.Equal(asked[..5], await AllowedAsync("edit", api, asked));
     }
 
     // Not by 'kubectl auth can-i': it needs the kind in the server's discovery, which lags behind an installation.

@@ -147,6 +147,24 @@ public sealed class AccessTests
     }
 
     [Fact]
+    public void A_users_Secret_follows_the_client_nodes_and_keeps_its_password()
+    {
+        FillAsListed();
+        var simulation = WithUsers(isEnabled: true);
+        simulation.Edit(spec => spec with { Auth = Listed with { Users = [new() { Name = "checkout" }] } });
+        simulation.Run(passes: 4);
+        var before = simulation.Secrets.All["paxos-user-checkout"];
+
+        simulation.Edit(spec => spec with { Clients = spec.Clients with { Replicas = 3 } });
+        simulation.Run(passes: 4);
+
+        var after = simulation.Secrets.All["paxos-user-checkout"];
+        var pods = Enumerable.Range(1, 3).Select(number => $"https://paxos-client-{number}.paxos-peers.prod.svc:6001");
+        Assert.Equal([.. pods, before.Text("endpoints")!], after.Text("node-endpoints")!.Split(','));
+        Assert.Equal(before.Password(), after.Password());
+    }
+
+    [Fact]
     public void A_given_password_is_copied_unless_somebody_else_has_the_name_of_the_users_Secret()
     {
         FillAsListed();
