@@ -193,9 +193,22 @@ spec:
                         minimum: 0
                         pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                       storageClassName:
-                        description: "The Kubernetes storage class. Defaults to the cluster's default class. It must be the name of a storage class."
+                        description: "The Kubernetes storage class. Defaults to the cluster's default class. A change moves the nodes to new volumes one by one. It must be the name of a storage class."
                         type: string
                         pattern: "^[A-Za-z0-9]([-._A-Za-z0-9]{0,251}[A-Za-z0-9])?$"
+                      labels:
+                        description: "Labels of the PersistentVolumeClaims. It must be a label's value: at most 63 letters, digits, '-', '_' and '.'."
+                        type: object
+                        maxProperties: 32
+                        additionalProperties:
+                          type: string
+                          pattern: "^([A-Za-z0-9]([-._A-Za-z0-9]{0,61}[A-Za-z0-9])?)?$"
+                      annotations:
+                        description: "Annotations of the PersistentVolumeClaims."
+                        type: object
+                        maxProperties: 32
+                        additionalProperties:
+                          type: string
                       maxSize:
                         description: "The size up to which the operator expands a volume that is filling up. The storage class must allow expansion. Volumes keep their size if unset. Requires version 0.6.0 or later. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                         x-kubernetes-int-or-string: true
@@ -2340,9 +2353,22 @@ spec:
                         pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                         default: "10Gi"
                       storageClassName:
-                        description: "The Kubernetes storage class. Defaults to the cluster's default class. It must be the name of a storage class."
+                        description: "The Kubernetes storage class. Defaults to the cluster's default class. A change moves the nodes to new volumes one by one. It must be the name of a storage class."
                         type: string
                         pattern: "^[A-Za-z0-9]([-._A-Za-z0-9]{0,251}[A-Za-z0-9])?$"
+                      labels:
+                        description: "Labels of the PersistentVolumeClaims. It must be a label's value: at most 63 letters, digits, '-', '_' and '.'."
+                        type: object
+                        maxProperties: 32
+                        additionalProperties:
+                          type: string
+                          pattern: "^([A-Za-z0-9]([-._A-Za-z0-9]{0,61}[A-Za-z0-9])?)?$"
+                      annotations:
+                        description: "Annotations of the PersistentVolumeClaims."
+                        type: object
+                        maxProperties: 32
+                        additionalProperties:
+                          type: string
                       maxSize:
                         description: "The size up to which the operator expands a volume that is filling up. The storage class must allow expansion. Volumes keep their size if unset. Requires version 0.6.0 or later. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                         x-kubernetes-int-or-string: true
@@ -3442,6 +3468,12 @@ spec:
                         - NodePort
                         - LoadBalancer
                         default: ClusterIP
+                      port:
+                        description: "The Service's port, such as etcd's 2379; 6001 if unset. The pods keep listening on 6001."
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 65535
                       annotations:
                         description: "Annotations of the Service, for example to configure a cloud load balancer."
                         type: object
@@ -3467,7 +3499,7 @@ spec:
                         - Cluster
                         - Local
                       trafficDistribution:
-                        description: "The Service's trafficDistribution, which routes connections to nearby client nodes. PreferClose (the same zone) requires Kubernetes 1.31 or later, and the other values 1.34."
+                        description: "The Service's trafficDistribution, which routes connections to nearby client nodes. PreferSameZone and PreferSameNode require Kubernetes 1.34. PreferClose is the deprecated name of PreferSameZone, for 1.31 to 1.33."
                         type: string
                         enum:
                         - PreferClose
@@ -4560,6 +4592,10 @@ spec:
                     description: "A Secret with tls.crt and tls.key for the client and web ports, for example from a public CA. Works with any source. It must be a name of lower-case letters, digits, hyphens and dots."
                     type: string
                     pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
+                  clientCaSecret:
+                    description: "A Secret with ca.crt: more CAs of applications' certificates, such as an etcd's. They can issue a login for any user, root too. It must be a name of lower-case letters, digits, hyphens and dots."
+                    type: string
+                    pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                   serverNames:
                     description: "Additional DNS names and IP addresses (SANs) for the client port's certificate. It must be a DNS name or an IP address in lower case and without a port, such as orders.example.com."
                     type: array
@@ -4879,7 +4915,7 @@ spec:
                         pattern: "^[0-9]{8}-[0-9]{6}-[0-9]{1,20}$"
                         maxLength: 36
               replicaOf:
-                description: "Makes a new cluster a read-only replica of an etcd or of another cluster, until paxosctl replica promote. Ignored if the store has data of its own. Removing it does not promote. Requires version 0.6.0 or later."
+                description: "Makes a new cluster a read-only replica of an etcd or of another cluster, until it is promoted. Ignored if the store has data of its own. Removing it does not promote. Requires version 0.6.0 or later."
                 type: object
                 required:
                 - endpoints
@@ -4920,6 +4956,27 @@ spec:
                         type: string
                         pattern: "^[-._A-Za-z0-9]{1,253}$"
                         default: password
+                  promote:
+                    description: "Changing it to true starts one switchover to this cluster, which is never forced. The condition Promoted has the outcome. Requires version 0.7.0 or later, and Kubernetes."
+                    type: boolean
+                  timeoutSeconds:
+                    description: "For how long writes may pause before that switchover is undone. Defaults to 30. In seconds."
+                    type: integer
+                    format: int32
+                    minimum: 1
+                    maximum: 3600
+                  statefulSet:
+                    description: "The StatefulSet of an etcd in this namespace. The switchover completes when you have scaled it to 0, and its pods are gone. It must be a name of lower-case letters, digits, hyphens and dots."
+                    type: string
+                    pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
+              inheritFrom:
+                description: "PaxosClusters of this namespace whose applications this cluster takes over, the newest first. It copies the client CA and the passwords of the first. spec.replicaOf.promote points their Services NAME-client here. Once they are deleted, it keeps those Services and their users' Secrets. It must be lower-case letters, digits and hyphens that begin with a letter and do not end with a hyphen (a DNS label)."
+                type: array
+                maxItems: 4
+                items:
+                  type: string
+                  pattern: "^[a-z]([-a-z0-9]*[a-z0-9])?$"
+                  maxLength: 40
               consensus:
                 description: "Node settings for consensus and storage."
                 type: object
@@ -5124,7 +5181,7 @@ spec:
                       maxLength: 253
                 default: {}
               preferredLeaders:
-                description: "The nodes that should be the leader, such as proposer1, or acceptor1 in the Combined layout. Leadership returns to a listed node after it has been healthy for a minute. Requires version 0.6.0 or later. It must be a node name such as proposer1, or acceptor1 in the Combined layout."
+                description: "The nodes that should be the leader, such as proposer1, or acceptor1 in the Combined layout. Leadership returns to a listed node after it has been healthy for a minute. A name includes its successors (acceptor11). Requires version 0.6.0 or later. It must be a node name such as proposer1, or acceptor1 in the Combined layout."
                 type: array
                 maxItems: 9
                 items:
@@ -5185,6 +5242,85 @@ spec:
                     description: "Creates NetworkPolicies that let nodes, the operator and applications reach only the ports that each needs."
                     type: boolean
                     default: true
+                  clientsFrom:
+                    type: array
+                    maxItems: 64
+                    items:
+                      type: object
+                      properties:
+                        podSelector:
+                          type: object
+                          properties:
+                            matchLabels:
+                              type: object
+                              additionalProperties:
+                                type: string
+                            matchExpressions:
+                              type: array
+                              maxItems: 64
+                              items:
+                                type: object
+                                required:
+                                - key
+                                - operator
+                                properties:
+                                  key:
+                                    type: string
+                                  operator:
+                                    type: string
+                                    enum:
+                                    - In
+                                    - NotIn
+                                    - Exists
+                                    - DoesNotExist
+                                  values:
+                                    type: array
+                                    maxItems: 64
+                                    items:
+                                      type: string
+                        namespaceSelector:
+                          type: object
+                          properties:
+                            matchLabels:
+                              type: object
+                              additionalProperties:
+                                type: string
+                            matchExpressions:
+                              type: array
+                              maxItems: 64
+                              items:
+                                type: object
+                                required:
+                                - key
+                                - operator
+                                properties:
+                                  key:
+                                    type: string
+                                  operator:
+                                    type: string
+                                    enum:
+                                    - In
+                                    - NotIn
+                                    - Exists
+                                    - DoesNotExist
+                                  values:
+                                    type: array
+                                    maxItems: 64
+                                    items:
+                                      type: string
+                        ipBlock:
+                          type: object
+                          required:
+                          - cidr
+                          properties:
+                            cidr:
+                              type: string
+                            except:
+                              type: array
+                              maxItems: 64
+                              items:
+                                type: string
+                    description: "Who may connect to the client port, as in a NetworkPolicy's ingress.from; everybody if unset. The operator and the nodes always may, so an empty list leaves the choice to your own policies."
                 default: {}
               network:
                 description: "The IP families of the Services. Kubernetes only."
@@ -6245,7 +6381,7 @@ spec:
               message: "spec.clients.podTemplate must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.podTemplate. (rule layout-fields)"
               messageExpression: "'spec.clients.podTemplate must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.podTemplate. Given: %s (rule layout-fields).'.format([self.layout])"
               fieldPath: ".clients.podTemplate"
-            - rule: "!(has(self.layout) && self.layout == 'Combined') || (self.learners.storage.size == '10Gi' && !has(self.learners.storage.storageClassName) && !has(self.learners.storage.maxSize) && self.learners.storage.reclaimPolicy == 'Retain')"
+            - rule: "!(has(self.layout) && self.layout == 'Combined') || (self.learners.storage.size == '10Gi' && !has(self.learners.storage.storageClassName) && (!has(self.learners.storage.labels) || size(self.learners.storage.labels) == 0) && (!has(self.learners.storage.annotations) || size(self.learners.storage.annotations) == 0) && !has(self.learners.storage.maxSize) && self.learners.storage.reclaimPolicy == 'Retain')"
               message: "spec.learners.storage must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.storage. (rule layout-fields)"
               messageExpression: "'spec.learners.storage must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.storage. Given: %s (rule layout-fields).'.format([self.layout])"
               fieldPath: ".learners.storage"
@@ -6253,7 +6389,7 @@ spec:
               message: "spec.placement.learnerNodes must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.placement.acceptorNodes. (rule layout-fields)"
               messageExpression: "'spec.placement.learnerNodes must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.placement.acceptorNodes. Given: %s (rule layout-fields).'.format([self.layout])"
               fieldPath: ".placement.learnerNodes"
-            - rule: "!has(self.preferredLeaders) || self.preferredLeaders.all(name, name.startsWith((has(self.layout) && self.layout == 'Combined') ? 'acceptor' : 'proposer') && int(name.substring(8)) <= ((has(self.layout) && self.layout == 'Combined') ? self.acceptors.replicas : self.proposers.replicas))"
+            - rule: "!has(self.preferredLeaders) || self.preferredLeaders.all(name, name.startsWith((has(self.layout) && self.layout == 'Combined') ? 'acceptor' : 'proposer') && int(name.substring(8)) % 10 > 0 && int(name.substring(8)) % ((has(self.layout) && self.layout == 'Combined') ? 10 : 100) <= ((has(self.layout) && self.layout == 'Combined') ? self.acceptors.replicas : self.proposers.replicas))"
               message: "spec.preferredLeaders must list only existing nodes with the proposer role: proposers, or acceptors in the Combined layout. (rule preferred-leaders)"
               messageExpression: "'spec.preferredLeaders must list only existing nodes with the proposer role: proposers, or acceptors in the Combined layout. Given: %s (rule preferred-leaders).'.format([self.preferredLeaders])"
               fieldPath: ".preferredLeaders"
@@ -6381,6 +6517,10 @@ spec:
               message: "spec.clients.service.externalTrafficPolicy must be omitted unless spec.clients.service.type is LoadBalancer or NodePort. (rule service-type)"
               messageExpression: "'spec.clients.service.externalTrafficPolicy must be omitted unless spec.clients.service.type is LoadBalancer or NodePort. Given: %s (rule service-type).'.format([self.clients.service.type])"
               fieldPath: ".clients.service.externalTrafficPolicy"
+            - rule: "self.networkPolicy.enabled || !has(self.networkPolicy.clientsFrom)"
+              message: "spec.networkPolicy.clientsFrom needs spec.networkPolicy.enabled, or it would keep nobody out. (rule policy-clients)"
+              messageExpression: "'spec.networkPolicy.clientsFrom needs spec.networkPolicy.enabled, or it would keep nobody out. Given: %s (rule policy-clients).'.format([self.networkPolicy.enabled])"
+              fieldPath: ".networkPolicy.clientsFrom"
             - rule: "!has(self.network.ipFamilies) || size(self.network.ipFamilies) < 2 || (self.network.ipFamilies[0] != self.network.ipFamilies[1] && has(self.network.ipFamilyPolicy) && self.network.ipFamilyPolicy != 'SingleStack')"
               message: "spec.network.ipFamilies may have two entries only if they differ and spec.network.ipFamilyPolicy is PreferDualStack or RequireDualStack. (rule ip-families)"
               messageExpression: "'spec.network.ipFamilies may have two entries only if they differ and spec.network.ipFamilyPolicy is PreferDualStack or RequireDualStack. Given: %s (rule ip-families).'.format([self.network.ipFamilies.join(', ')])"
@@ -6453,6 +6593,22 @@ spec:
               message: "A key of spec.podTemplate.annotations must not begin with paxos.dev/ or com.docker.: those are reserved. (rule reserved-keys)"
               messageExpression: "'A key of spec.podTemplate.annotations must not begin with paxos.dev/ or com.docker.: those are reserved. Given: %s (rule reserved-keys).'.format([self.podTemplate.annotations.map(key, key)])"
               fieldPath: ".podTemplate.annotations"
+            - rule: "!has(self.acceptors.storage.labels) || self.acceptors.storage.labels.all(key, !key.startsWith('paxos.dev/') && !key.startsWith('com.docker.'))"
+              message: "A key of spec.acceptors.storage.labels must not begin with paxos.dev/ or com.docker.: those are reserved. (rule reserved-keys)"
+              messageExpression: "'A key of spec.acceptors.storage.labels must not begin with paxos.dev/ or com.docker.: those are reserved. Given: %s (rule reserved-keys).'.format([self.acceptors.storage.labels.map(key, key)])"
+              fieldPath: ".acceptors.storage.labels"
+            - rule: "!has(self.acceptors.storage.annotations) || self.acceptors.storage.annotations.all(key, !key.startsWith('paxos.dev/') && !key.startsWith('com.docker.'))"
+              message: "A key of spec.acceptors.storage.annotations must not begin with paxos.dev/ or com.docker.: those are reserved. (rule reserved-keys)"
+              messageExpression: "'A key of spec.acceptors.storage.annotations must not begin with paxos.dev/ or com.docker.: those are reserved. Given: %s (rule reserved-keys).'.format([self.acceptors.storage.annotations.map(key, key)])"
+              fieldPath: ".acceptors.storage.annotations"
+            - rule: "!has(self.learners.storage.labels) || self.learners.storage.labels.all(key, !key.startsWith('paxos.dev/') && !key.startsWith('com.docker.'))"
+              message: "A key of spec.learners.storage.labels must not begin with paxos.dev/ or com.docker.: those are reserved. (rule reserved-keys)"
+              messageExpression: "'A key of spec.learners.storage.labels must not begin with paxos.dev/ or com.docker.: those are reserved. Given: %s (rule reserved-keys).'.format([self.learners.storage.labels.map(key, key)])"
+              fieldPath: ".learners.storage.labels"
+            - rule: "!has(self.learners.storage.annotations) || self.learners.storage.annotations.all(key, !key.startsWith('paxos.dev/') && !key.startsWith('com.docker.'))"
+              message: "A key of spec.learners.storage.annotations must not begin with paxos.dev/ or com.docker.: those are reserved. (rule reserved-keys)"
+              messageExpression: "'A key of spec.learners.storage.annotations must not begin with paxos.dev/ or com.docker.: those are reserved. Given: %s (rule reserved-keys).'.format([self.learners.storage.annotations.map(key, key)])"
+              fieldPath: ".learners.storage.annotations"
             - rule: "!has(self.proposers.podTemplate.labels) || self.proposers.podTemplate.labels.all(key, !key.startsWith('paxos.dev/') && !key.startsWith('com.docker.'))"
               message: "A key of spec.proposers.podTemplate.labels must not begin with paxos.dev/ or com.docker.: those are reserved. (rule reserved-keys)"
               messageExpression: "'A key of spec.proposers.podTemplate.labels must not begin with paxos.dev/ or com.docker.: those are reserved. Given: %s (rule reserved-keys).'.format([self.proposers.podTemplate.labels.map(key, key)])"
@@ -6558,6 +6714,57 @@ spec:
                     description: "When the operator saw the restore end, as Restored, Empty or Ignored."
                     type: string
                     format: date-time
+              recovery:
+                description: "The ways back from a lost majority of the acceptors, or the progress of kubectl paxos recover."
+                type: object
+                properties:
+                  phase:
+                    description: "Possible while the majority is missing. After a request: Saving (or Failed), Stopping, Restoring and Recovered."
+                    type: string
+                    default: ""
+                  message:
+                    description: "What the recovery does or waits for."
+                    type: string
+                    default: ""
+                  outage:
+                    description: "Identifies the cluster and its outage. A request counts only for the outage that it names."
+                    type: string
+                    default: ""
+                  request:
+                    description: "The value of the annotation paxos.dev/recover that the operator has seen."
+                    type: string
+                  source:
+                    description: "The source that is in use, or else the one that loses least; absent if a person has to choose."
+                    type: string
+                  sources:
+                    description: "The sources of data."
+                    type: array
+                    maxItems: 4
+                    x-kubernetes-list-type: map
+                    x-kubernetes-list-map-keys:
+                    - name
+                    items:
+                      description: "An item of the list."
+                      type: object
+                      required:
+                      - name
+                      properties:
+                        name:
+                          description: "survivors, archive, or a replica's primary."
+                          type: string
+                        has:
+                          description: "The data that it has."
+                          type: string
+                        loses:
+                          description: "What a recovery from it loses."
+                          type: string
+                        obstacle:
+                          description: "Why it cannot be used; absent if it can."
+                          type: string
+                  archivedUntil:
+                    description: "The latest time that the archive is known to reach."
+                    type: string
+                    format: date-time
               replica:
                 description: "The state of replication from another cluster. Present with spec.replicaOf, and on a fenced source."
                 type: object
@@ -6638,7 +6845,11 @@ spec:
                     format: int32
                     default: 0
                   claimed:
-                    description: "The size of the acceptors' largest PersistentVolumeClaim. If spec.acceptors.storage.size is higher, as after a refused expansion, it can be lowered to this value."
+                    description: "The size that the acceptors' largest PersistentVolumeClaim requests."
+                    type: string
+                    maxLength: 32
+                  granted:
+                    description: "The size that all volumes of the acceptors have reached. spec.acceptors.storage.size can be lowered to it."
                     type: string
                     maxLength: 32
                   faultTolerance:
@@ -6730,7 +6941,11 @@ spec:
                     type: integer
                     format: int64
                   claimed:
-                    description: "The size of the learners' largest PersistentVolumeClaim. If spec.learners.storage.size is higher, as after a refused expansion, it can be lowered to this value."
+                    description: "The size that the learners' largest PersistentVolumeClaim requests."
+                    type: string
+                    maxLength: 32
+                  granted:
+                    description: "The size that all volumes of the learners have reached. spec.learners.storage.size can be lowered to it."
                     type: string
                     maxLength: 32
                   retiredClaims:
@@ -6861,6 +7076,9 @@ spec:
                       description: "When the node became unready or stopped responding to the operator, although its pod is Ready."
                       type: string
                       format: date-time
+                    restarting:
+                      description: "True from when a rolling update stops the node until it is ready again. The update does not continue meanwhile."
+                      type: boolean
               rollout:
                 description: "The progress and reasons of a rolling update. Absent when all nodes are up to date."
                 type: object
@@ -6896,7 +7114,7 @@ spec:
                     type: string
                     default: ""
               conditions:
-                description: "The cluster's conditions. Ready, QuorumAvailable and Degraded are always present. TLS adds CertificatesValid, and a backup archive adds BackupHealthy and BackupVerified. BackupNotRestored, BootstrapIgnored, Reconciling, Stalled, Paused and Advice (a warning) appear only while true. A replica has ReplicaHealthy."
+                description: "The cluster's conditions. Ready, QuorumAvailable and Degraded are always present. TLS adds CertificatesValid, and a backup archive adds BackupHealthy and BackupVerified. BackupNotRestored, BootstrapIgnored, Reconciling, Stalled, Paused and Advice (a warning) appear only while true. A replica has ReplicaHealthy, and spec.replicaOf.promote adds Promoted."
                 type: array
                 maxItems: 16
                 x-kubernetes-list-type: map
@@ -6944,22 +7162,14 @@ spec:
         - rule: "self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')"
           message: "metadata.name must be lower-case letters, digits and hyphens that begin with a letter and do not end with a hyphen (a DNS label). (rule name-form)"
           messageExpression: "'metadata.name must be lower-case letters, digits and hyphens that begin with a letter and do not end with a hyphen (a DNS label). Given: %s (rule name-form).'.format([self.metadata.name])"
-        - rule: "quantity(string(self.spec.acceptors.storage.size)).compareTo(quantity(string(oldSelf.spec.acceptors.storage.size))) >= 0 || (has(self.status) && has(self.status.acceptors) && has(self.status.acceptors.claimed) && quantity(string(self.spec.acceptors.storage.size)).compareTo(quantity(self.status.acceptors.claimed)) >= 0)"
-          message: "spec.acceptors.storage.size cannot be less than the size of the existing claims, because volumes cannot shrink. (rule storage-grows)"
-          messageExpression: "'spec.acceptors.storage.size cannot be less than the size of the existing claims, because volumes cannot shrink. Given: %s before, now %s (rule storage-grows).'.format([oldSelf.spec.acceptors.storage.size, self.spec.acceptors.storage.size])"
+        - rule: "quantity(string(self.spec.acceptors.storage.size)).compareTo(quantity(string(oldSelf.spec.acceptors.storage.size))) >= 0 || (has(self.status) && has(self.status.acceptors) && ((has(self.status.acceptors.granted) && quantity(string(self.spec.acceptors.storage.size)).compareTo(quantity(self.status.acceptors.granted)) >= 0) || (has(self.status.acceptors.claimed) && quantity(string(self.spec.acceptors.storage.size)).compareTo(quantity(self.status.acceptors.claimed)) >= 0)))"
+          message: "spec.acceptors.storage.size cannot be less than status.acceptors.granted, because volumes cannot shrink. (rule storage-grows)"
+          messageExpression: "'spec.acceptors.storage.size cannot be less than status.acceptors.granted, because volumes cannot shrink. Given: %s before, now %s (rule storage-grows).'.format([oldSelf.spec.acceptors.storage.size, self.spec.acceptors.storage.size])"
           fieldPath: ".spec.acceptors.storage.size"
-        - rule: "!has(self.status) || !has(self.status.initialized) || !self.status.initialized || (has(self.spec.acceptors.storage.storageClassName) == has(oldSelf.spec.acceptors.storage.storageClassName) && (!has(self.spec.acceptors.storage.storageClassName) || self.spec.acceptors.storage.storageClassName == oldSelf.spec.acceptors.storage.storageClassName))"
-          message: "spec.acceptors.storage.storageClassName cannot be changed once the cluster is formed: a volume cannot change its storage class. (rule storage-class-fixed)"
-          messageExpression: "'spec.acceptors.storage.storageClassName cannot be changed once the cluster is formed: a volume cannot change its storage class. Given: %s (rule storage-class-fixed).'.format([(has(self.spec.acceptors.storage.storageClassName) ? self.spec.acceptors.storage.storageClassName : 'none')])"
-          fieldPath: ".spec.acceptors.storage.storageClassName"
-        - rule: "quantity(string(self.spec.learners.storage.size)).compareTo(quantity(string(oldSelf.spec.learners.storage.size))) >= 0 || (has(self.status) && has(self.status.learners) && has(self.status.learners.claimed) && quantity(string(self.spec.learners.storage.size)).compareTo(quantity(self.status.learners.claimed)) >= 0)"
-          message: "spec.learners.storage.size cannot be less than the size of the existing claims, because volumes cannot shrink. (rule storage-grows)"
-          messageExpression: "'spec.learners.storage.size cannot be less than the size of the existing claims, because volumes cannot shrink. Given: %s before, now %s (rule storage-grows).'.format([oldSelf.spec.learners.storage.size, self.spec.learners.storage.size])"
+        - rule: "quantity(string(self.spec.learners.storage.size)).compareTo(quantity(string(oldSelf.spec.learners.storage.size))) >= 0 || (has(self.status) && has(self.status.learners) && ((has(self.status.learners.granted) && quantity(string(self.spec.learners.storage.size)).compareTo(quantity(self.status.learners.granted)) >= 0) || (has(self.status.learners.claimed) && quantity(string(self.spec.learners.storage.size)).compareTo(quantity(self.status.learners.claimed)) >= 0)))"
+          message: "spec.learners.storage.size cannot be less than status.learners.granted, because volumes cannot shrink. (rule storage-grows)"
+          messageExpression: "'spec.learners.storage.size cannot be less than status.learners.granted, because volumes cannot shrink. Given: %s before, now %s (rule storage-grows).'.format([oldSelf.spec.learners.storage.size, self.spec.learners.storage.size])"
           fieldPath: ".spec.learners.storage.size"
-        - rule: "!has(self.status) || !has(self.status.initialized) || !self.status.initialized || (has(self.spec.learners.storage.storageClassName) == has(oldSelf.spec.learners.storage.storageClassName) && (!has(self.spec.learners.storage.storageClassName) || self.spec.learners.storage.storageClassName == oldSelf.spec.learners.storage.storageClassName))"
-          message: "spec.learners.storage.storageClassName cannot be changed once the cluster is formed: a volume cannot change its storage class. (rule storage-class-fixed)"
-          messageExpression: "'spec.learners.storage.storageClassName cannot be changed once the cluster is formed: a volume cannot change its storage class. Given: %s (rule storage-class-fixed).'.format([(has(self.spec.learners.storage.storageClassName) ? self.spec.learners.storage.storageClassName : 'none')])"
-          fieldPath: ".spec.learners.storage.storageClassName"
         - rule: "!has(self.status) || !has(self.status.initialized) || !self.status.initialized || (self.spec.tls.source == 'None') == (oldSelf.spec.tls.source == 'None') || (self.spec.tls.source == 'None' ? oldSelf.spec.tls.clients : self.spec.tls.clients) == 'Optional'"
           message: "spec.tls.clients must be Optional when TLS is enabled on a running cluster, and before it is disabled, so that applications have time to switch. (rule tls-step)"
           messageExpression: "'spec.tls.clients must be Optional when TLS is enabled on a running cluster, and before it is disabled, so that applications have time to switch. Given: %s before, now %s (rule tls-step).'.format([oldSelf.spec.tls.source, self.spec.tls.source])"
@@ -6968,6 +7178,10 @@ spec:
           message: "spec.replicaOf.endpoints must name another cluster: a cluster cannot replicate itself. (rule replica-self)"
           messageExpression: "'spec.replicaOf.endpoints must name another cluster: a cluster cannot replicate itself. Given: %s (rule replica-self).'.format([self.spec.replicaOf.endpoints])"
           fieldPath: ".spec.replicaOf.endpoints"
+        - rule: "!has(self.spec.inheritFrom) || !(self.metadata.name in self.spec.inheritFrom)"
+          message: "spec.inheritFrom must name other clusters. (rule inherit-self)"
+          messageExpression: "'spec.inheritFrom must name other clusters. Given: %s (rule inherit-self).'.format([self.spec.inheritFrom])"
+          fieldPath: ".spec.inheritFrom"
 ---
 # Source: paxos-operator/templates/crd.yaml
 # Generated from operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 regenerates it.

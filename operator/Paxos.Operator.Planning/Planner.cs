@@ -1,6 +1,7 @@
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
+using Paxos.Operator.Planning.Recovering;
 using Paxos.Operator.Planning.Rules;
 using Paxos.Operator.Planning.Switching;
 
@@ -31,11 +32,18 @@ public static class Planner
             return new Plan([], [obstacle]);
         }
 
+        // A recovery replaces the cluster, so no other rule may repair the former one.
+        if (RecoveryRule.Replace(view) is { } replacement)
+        {
+            return view.Cluster.Spec.Paused ? new Plan([], replacement.Waits) { Withheld = replacement.Actions } : replacement;
+        }
+
         // Repairs come before changes. Each rule sees the view and what earlier ones added; one that has to wait does not stop the others.
         var plan = new PlanBuilder();
         ClaimRule.Apply(view, plan);
         CertificateRule.Apply(view, plan);
         AccessRule.HoldWorkloads(view, plan);
+        RecoveryRule.Apply(view, plan);
         ObjectRule.Apply(view, plan);
         LeftoverRule.Apply(view, plan);
         LostDiskRule.Apply(view, plan);
@@ -46,12 +54,14 @@ public static class Planner
         StuckPodRule.Apply(view, plan);
         RollingUpdateRule.Apply(view, plan);
         NodeWaitRule.Apply(view, plan);
+        StorageClassRule.Apply(view, plan);
         AccessRule.Apply(view, plan);
         QuotaRule.Apply(view, plan);
         Inheritance.Apply(view, plan);
         CertificateRule.AddMigrationWait(view, plan);
         CapacityRule.Apply(view, plan);
         ServiceRule.Apply(view, plan);
+        StuckStepRule.Apply(view, plan);
 
         // A paused cluster only reports its actions as withheld, except repairs of fields that another controller keeps reverting.
         return view.Cluster.Spec.Paused

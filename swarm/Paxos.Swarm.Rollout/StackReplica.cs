@@ -78,7 +78,8 @@ internal static class StackReplica
 
     public static string Describe(JsonNode replica)
     {
-        var state = PrintableText.FromText($"Replica: {replica["state"]}. {NodeReplica.ToSentence((string?)replica["sentence"])}");
+        var sentence = NodeReplica.ToSentence(SettingFields.Translate((string?)replica["sentence"] ?? "", new()));
+        var state = PrintableText.FromText($"Replica: {replica["state"]}. {sentence}");
         var compared = (DateTimeOffset?)replica["comparedAt"] is { } time ? $"{time:u}" : "never";
         return (bool?)replica["readOnly"] != true ? state : $"{state}\nLag: {(long?)replica["lagMilliseconds"]} ms, at revision "
             + $"{(long?)replica["revision"]} of {(long?)replica["sourceRevision"]}. Last compared: {compared}.";

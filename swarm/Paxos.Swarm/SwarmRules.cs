@@ -51,6 +51,7 @@ internal sealed class SwarmRules(PaxosCluster cluster)
         CheckMetadata(cluster.Metadata);
         CheckTemplate("spec.podTemplate", spec.PodTemplate);
         CheckKubernetesOnly(spec);
+        CheckAccess(spec);
         return findings.All;
     }
 
@@ -97,6 +98,23 @@ internal sealed class SwarmRules(PaxosCluster cluster)
                     $"On Swarm, a label in {path} must have a value, and a key of at least two characters without a slash. It is '{key}: "
                         + $"{value}'.");
             }
+        }
+    }
+
+    private void CheckAccess(ClusterSpec spec)
+    {
+        RefuseIfSet("spec.clients.service.port", spec.Clients.Service.Port, "there is no Service; spec.publish.clientFrom sets the port");
+        RefuseIfSet("spec.networkPolicy.clientsFrom", spec.NetworkPolicy.ClientsFrom,
+            "there are no network policies; omit spec.publish.clientFrom, and attach applications to the stack's network");
+        RefuseIfSet("spec.preferredLeaders", spec.PreferredLeaders.FirstOrDefault(name => char.IsAsciiDigit(name[^2])),
+            "a replaced node keeps its name, so there are no successors");
+    }
+
+    private void RefuseIfSet(string path, object? value, string reason)
+    {
+        if (value is not null)
+        {
+            findings.AddError("swarm-unsupported", path, $"{path} ({value}) is not supported in Swarm: {reason}.");
         }
     }
 
@@ -183,6 +201,8 @@ internal sealed class SwarmRules(PaxosCluster cluster)
     private void CheckStorage(string path, StorageSpec storage, Quantity? size)
     {
         WarnIfSet($"{path}.size", size, "local volumes have no size limit and reserve no space");
+        RefuseIfSet($"{path}.labels", Keys(storage.Labels), "Docker cannot change a volume's labels; select volumes by paxos.dev/cluster");
+        RefuseIfSet($"{path}.annotations", Keys(storage.Annotations), "volumes have no annotations");
         WarnIfSet($"{path}.maxSize", storage.MaxSize, "local volumes have no size limit");
         WarnIfSet($"{path}.storageClassName", storage.StorageClassName, "all volumes are local");
         WarnIfSet($"{path}.reclaimPolicy", NonDefault(ReclaimPolicy.Retain, storage.ReclaimPolicy),

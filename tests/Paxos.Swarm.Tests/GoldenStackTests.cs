@@ -5,6 +5,9 @@ namespace Paxos.Swarm.Tests;
 
 public sealed class GoldenStackTests
 {
+    // Swarm refuses these.
+    private static readonly string[] Unsupported = [".storage.labels", ".storage.annotations", ".service.port", ".clientsFrom"];
+
     // Each stands in place of a field that the case has.
     private static readonly string[] Excluded = [".volume.claimName", ".fromBackup.revision", ".fromBackup.name", ".serviceAccount.name"];
 
@@ -49,7 +52,7 @@ public sealed class GoldenStackTests
         // A stack with TLS has random keys, so TlsCommandTests has those fields. The other layout has a case of its own.
         var forgotten = PaxosCluster.Schema.Leaves().Where(leaf => leaf.Path.Contains('.', StringComparison.Ordinal))
             .Where(leaf => leaf.Path.Split('.')[1] is not ("tls" or "auth" or "layout"))
-            .Where(leaf => !Excluded.Any(path => leaf.Path.EndsWith(path, StringComparison.Ordinal)))
+            .Where(leaf => !Excluded.Concat(Unsupported).Any(path => leaf.Path.EndsWith(path, StringComparison.Ordinal)))
             .Where(leaf => IsDefault(leaf.Field, ValueAt(cluster, leaf.Path)))
             .Select(leaf => leaf.Path);
 

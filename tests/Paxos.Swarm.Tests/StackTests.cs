@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Paxos.Node.Hosting;
 using Paxos.Node.Settings;
 using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Api.Validation;
 
@@ -243,6 +244,28 @@ public sealed class StackTests
         Assert.Empty(stack.Services);
         var error = Assert.Single(stack.Findings, finding => finding.Severity == Severity.Error);
         Assert.Equal("swarm-spread", error.Rule);
+    }
+
+    [Fact]
+    public void What_only_Kubernetes_can_do_is_refused()
+    {
+        var cluster = ClusterReader.Read("""
+            apiVersion: paxos.dev/v1alpha1
+            kind: PaxosCluster
+            metadata: {name: orders}
+            spec:
+              version: "0.7.0"
+              image: {repository: paxos-node}
+              layout: Combined
+              acceptors: {storage: {size: 1Gi, labels: {team: shop}, annotations: {team: shop}}}
+              clients: {service: {port: 2379}}
+              networkPolicy: {clientsFrom: []}
+              preferredLeaders: [acceptor1, acceptor12]
+            """).Cluster!;
+
+        var errors = StackGenerator.Generate(cluster).Findings.Where(finding => finding.Severity == Severity.Error);
+
+        Assert.Equal(["labels", "annotations", "port", "clientsFrom", "preferredLeaders"], errors.Select(it => it.Path.Split('.')[^1]));
     }
 
     [Theory]

@@ -174,9 +174,22 @@ spec:
                         minimum: 0
                         pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                       storageClassName:
-                        description: "The Kubernetes storage class. Defaults to the cluster's default class. It must be the name of a storage class."
+                        description: "The Kubernetes storage class. Defaults to the cluster's default class. A change moves the nodes to new volumes one by one. It must be the name of a storage class."
                         type: string
                         pattern: "^[A-Za-z0-9]([-._A-Za-z0-9]{0,251}[A-Za-z0-9])?$"
+                      labels:
+                        description: "Labels of the PersistentVolumeClaims. It must be a label's value: at most 63 letters, digits, '-', '_' and '.'."
+                        type: object
+                        maxProperties: 32
+                        additionalProperties:
+                          type: string
+                          pattern: "^([A-Za-z0-9]([-._A-Za-z0-9]{0,61}[A-Za-z0-9])?)?$"
+                      annotations:
+                        description: "Annotations of the PersistentVolumeClaims."
+                        type: object
+                        maxProperties: 32
+                        additionalProperties:
+                          type: string
                       maxSize:
                         description: "The size up to which the operator expands a volume that is filling up. The storage class must allow expansion. Volumes keep their size if unset. Requires version 0.6.0 or later. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                         x-kubernetes-int-or-string: true
@@ -2321,9 +2334,22 @@ spec:
                         pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                         default: "10Gi"
                       storageClassName:
-                        description: "The Kubernetes storage class. Defaults to the cluster's default class. It must be the name of a storage class."
+                        description: "The Kubernetes storage class. Defaults to the cluster's default class. A change moves the nodes to new volumes one by one. It must be the name of a storage class."
                         type: string
                         pattern: "^[A-Za-z0-9]([-._A-Za-z0-9]{0,251}[A-Za-z0-9])?$"
+                      labels:
+                        description: "Labels of the PersistentVolumeClaims. It must be a label's value: at most 63 letters, digits, '-', '_' and '.'."
+                        type: object
+                        maxProperties: 32
+                        additionalProperties:
+                          type: string
+                          pattern: "^([A-Za-z0-9]([-._A-Za-z0-9]{0,61}[A-Za-z0-9])?)?$"
+                      annotations:
+                        description: "Annotations of the PersistentVolumeClaims."
+                        type: object
+                        maxProperties: 32
+                        additionalProperties:
+                          type: string
                       maxSize:
                         description: "The size up to which the operator expands a volume that is filling up. The storage class must allow expansion. Volumes keep their size if unset. Requires version 0.6.0 or later. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                         x-kubernetes-int-or-string: true
@@ -3423,6 +3449,12 @@ spec:
                         - NodePort
                         - LoadBalancer
                         default: ClusterIP
+                      port:
+                        description: "The Service's port, such as etcd's 2379; 6001 if unset. The pods keep listening on 6001."
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 65535
                       annotations:
                         description: "Annotations of the Service, for example to configure a cloud load balancer."
                         type: object
@@ -3448,7 +3480,7 @@ spec:
                         - Cluster
                         - Local
                       trafficDistribution:
-                        description: "The Service's trafficDistribution, which routes connections to nearby client nodes. PreferClose (the same zone) requires Kubernetes 1.31 or later, and the other values 1.34."
+                        description: "The Service's trafficDistribution, which routes connections to nearby client nodes. PreferSameZone and PreferSameNode require Kubernetes 1.34. PreferClose is the deprecated name of PreferSameZone, for 1.31 to 1.33."
                         type: string
                         enum:
                         - PreferClose
@@ -5130,7 +5162,7 @@ spec:
                       maxLength: 253
                 default: {}
               preferredLeaders:
-                description: "The nodes that should be the leader, such as proposer1, or acceptor1 in the Combined layout. Leadership returns to a listed node after it has been healthy for a minute. Requires version 0.6.0 or later. It must be a node name such as proposer1, or acceptor1 in the Combined layout."
+                description: "The nodes that should be the leader, such as proposer1, or acceptor1 in the Combined layout. Leadership returns to a listed node after it has been healthy for a minute. A name includes its successors (acceptor11). Requires version 0.6.0 or later. It must be a node name such as proposer1, or acceptor1 in the Combined layout."
                 type: array
                 maxItems: 9
                 items:
@@ -5191,6 +5223,85 @@ spec:
                     description: "Creates NetworkPolicies that let nodes, the operator and applications reach only the ports that each needs."
                     type: boolean
                     default: true
+                  clientsFrom:
+                    type: array
+                    maxItems: 64
+                    items:
+                      type: object
+                      properties:
+                        podSelector:
+                          type: object
+                          properties:
+                            matchLabels:
+                              type: object
+                              additionalProperties:
+                                type: string
+                            matchExpressions:
+                              type: array
+                              maxItems: 64
+                              items:
+                                type: object
+                                required:
+                                - key
+                                - operator
+                                properties:
+                                  key:
+                                    type: string
+                                  operator:
+                                    type: string
+                                    enum:
+                                    - In
+                                    - NotIn
+                                    - Exists
+                                    - DoesNotExist
+                                  values:
+                                    type: array
+                                    maxItems: 64
+                                    items:
+                                      type: string
+                        namespaceSelector:
+                          type: object
+                          properties:
+                            matchLabels:
+                              type: object
+                              additionalProperties:
+                                type: string
+                            matchExpressions:
+                              type: array
+                              maxItems: 64
+                              items:
+                                type: object
+                                required:
+                                - key
+                                - operator
+                                properties:
+                                  key:
+                                    type: string
+                                  operator:
+                                    type: string
+                                    enum:
+                                    - In
+                                    - NotIn
+                                    - Exists
+                                    - DoesNotExist
+                                  values:
+                                    type: array
+                                    maxItems: 64
+                                    items:
+                                      type: string
+                        ipBlock:
+                          type: object
+                          required:
+                          - cidr
+                          properties:
+                            cidr:
+                              type: string
+                            except:
+                              type: array
+                              maxItems: 64
+                              items:
+                                type: string
+                    description: "Who may connect to the client port, as in a NetworkPolicy's ingress.from; everybody if unset. The operator and the nodes always may, so an empty list leaves the choice to your own policies."
                 default: {}
               network:
                 description: "The IP families of the Services. Kubernetes only."
@@ -6251,7 +6362,7 @@ spec:
               message: "spec.clients.podTemplate must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.podTemplate. (rule layout-fields)"
               messageExpression: "'spec.clients.podTemplate must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.podTemplate. Given: %s (rule layout-fields).'.format([self.layout])"
               fieldPath: ".clients.podTemplate"
-            - rule: "!(has(self.layout) && self.layout == 'Combined') || (self.learners.storage.size == '10Gi' && !has(self.learners.storage.storageClassName) && !has(self.learners.storage.maxSize) && self.learners.storage.reclaimPolicy == 'Retain')"
+            - rule: "!(has(self.layout) && self.layout == 'Combined') || (self.learners.storage.size == '10Gi' && !has(self.learners.storage.storageClassName) && (!has(self.learners.storage.labels) || size(self.learners.storage.labels) == 0) && (!has(self.learners.storage.annotations) || size(self.learners.storage.annotations) == 0) && !has(self.learners.storage.maxSize) && self.learners.storage.reclaimPolicy == 'Retain')"
               message: "spec.learners.storage must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.storage. (rule layout-fields)"
               messageExpression: "'spec.learners.storage must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.storage. Given: %s (rule layout-fields).'.format([self.layout])"
               fieldPath: ".learners.storage"
@@ -6259,7 +6370,7 @@ spec:
               message: "spec.placement.learnerNodes must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.placement.acceptorNodes. (rule layout-fields)"
               messageExpression: "'spec.placement.learnerNodes must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.placement.acceptorNodes. Given: %s (rule layout-fields).'.format([self.layout])"
               fieldPath: ".placement.learnerNodes"
-            - rule: "!has(self.preferredLeaders) || self.preferredLeaders.all(name, name.startsWith((has(self.layout) && self.layout == 'Combined') ? 'acceptor' : 'proposer') && int(name.substring(8)) <= ((has(self.layout) && self.layout == 'Combined') ? self.acceptors.replicas : self.proposers.replicas))"
+            - rule: "!has(self.preferredLeaders) || self.preferredLeaders.all(name, name.startsWith((has(self.layout) && self.layout == 'Combined') ? 'acceptor' : 'proposer') && int(name.substring(8)) % 10 > 0 && int(name.substring(8)) % ((has(self.layout) && self.layout == 'Combined') ? 10 : 100) <= ((has(self.layout) && self.layout == 'Combined') ? self.acceptors.replicas : self.proposers.replicas))"
               message: "spec.preferredLeaders must list only existing nodes with the proposer role: proposers, or acceptors in the Combined layout. (rule preferred-leaders)"
               messageExpression: "'spec.preferredLeaders must list only existing nodes with the proposer role: proposers, or acceptors in the Combined layout. Given: %s (rule preferred-leaders).'.format([self.preferredLeaders])"
               fieldPath: ".preferredLeaders"
@@ -6387,6 +6498,10 @@ spec:
               message: "spec.clients.service.externalTrafficPolicy must be omitted unless spec.clients.service.type is LoadBalancer or NodePort. (rule service-type)"
               messageExpression: "'spec.clients.service.externalTrafficPolicy must be omitted unless spec.clients.service.type is LoadBalancer or NodePort. Given: %s (rule service-type).'.format([self.clients.service.type])"
               fieldPath: ".clients.service.externalTrafficPolicy"
+            - rule: "self.networkPolicy.enabled || !has(self.networkPolicy.clientsFrom)"
+              message: "spec.networkPolicy.clientsFrom needs spec.networkPolicy.enabled, or it would keep nobody out. (rule policy-clients)"
+              messageExpression: "'spec.networkPolicy.clientsFrom needs spec.networkPolicy.enabled, or it would keep nobody out. Given: %s (rule policy-clients).'.format([self.networkPolicy.enabled])"
+              fieldPath: ".networkPolicy.clientsFrom"
             - rule: "!has(self.network.ipFamilies) || size(self.network.ipFamilies) < 2 || (self.network.ipFamilies[0] != self.network.ipFamilies[1] && has(self.network.ipFamilyPolicy) && self.network.ipFamilyPolicy != 'SingleStack')"
               message: "spec.network.ipFamilies may have two entries only if they differ and spec.network.ipFamilyPolicy is PreferDualStack or RequireDualStack. (rule ip-families)"
               messageExpression: "'spec.network.ipFamilies may have two entries only if they differ and spec.network.ipFamilyPolicy is PreferDualStack or RequireDualStack. Given: %s (rule ip-families).'.format([self.network.ipFamilies.join(', ')])"
@@ -6459,6 +6574,22 @@ spec:
               message: "A key of spec.podTemplate.annotations must not begin with paxos.dev/ or com.docker.: those are reserved. (rule reserved-keys)"
               messageExpression: "'A key of spec.podTemplate.annotations must not begin with paxos.dev/ or com.docker.: those are reserved. Given: %s (rule reserved-keys).'.format([self.podTemplate.annotations.map(key, key)])"
               fieldPath: ".podTemplate.annotations"
+            - rule: "!has(self.acceptors.storage.labels) || self.acceptors.storage.labels.all(key, !key.startsWith('paxos.dev/') && !key.startsWith('com.docker.'))"
+              message: "A key of spec.acceptors.storage.labels must not begin with paxos.dev/ or com.docker.: those are reserved. (rule reserved-keys)"
+              messageExpression: "'A key of spec.acceptors.storage.labels must not begin with paxos.dev/ or com.docker.: those are reserved. Given: %s (rule reserved-keys).'.format([self.acceptors.storage.labels.map(key, key)])"
+              fieldPath: ".acceptors.storage.labels"
+            - rule: "!has(self.acceptors.storage.annotations) || self.acceptors.storage.annotations.all(key, !key.startsWith('paxos.dev/') && !key.startsWith('com.docker.'))"
+              message: "A key of spec.acceptors.storage.annotations must not begin with paxos.dev/ or com.docker.: those are reserved. (rule reserved-keys)"
+              messageExpression: "'A key of spec.acceptors.storage.annotations must not begin with paxos.dev/ or com.docker.: those are reserved. Given: %s (rule reserved-keys).'.format([self.acceptors.storage.annotations.map(key, key)])"
+              fieldPath: ".acceptors.storage.annotations"
+            - rule: "!has(self.learners.storage.labels) || self.learners.storage.labels.all(key, !key.startsWith('paxos.dev/') && !key.startsWith('com.docker.'))"
+              message: "A key of spec.learners.storage.labels must not begin with paxos.dev/ or com.docker.: those are reserved. (rule reserved-keys)"
+              messageExpression: "'A key of spec.learners.storage.labels must not begin with paxos.dev/ or com.docker.: those are reserved. Given: %s (rule reserved-keys).'.format([self.learners.storage.labels.map(key, key)])"
+              fieldPath: ".learners.storage.labels"
+            - rule: "!has(self.learners.storage.annotations) || self.learners.storage.annotations.all(key, !key.startsWith('paxos.dev/') && !key.startsWith('com.docker.'))"
+              message: "A key of spec.learners.storage.annotations must not begin with paxos.dev/ or com.docker.: those are reserved. (rule reserved-keys)"
+              messageExpression: "'A key of spec.learners.storage.annotations must not begin with paxos.dev/ or com.docker.: those are reserved. Given: %s (rule reserved-keys).'.format([self.learners.storage.annotations.map(key, key)])"
+              fieldPath: ".learners.storage.annotations"
             - rule: "!has(self.proposers.podTemplate.labels) || self.proposers.podTemplate.labels.all(key, !key.startsWith('paxos.dev/') && !key.startsWith('com.docker.'))"
               message: "A key of spec.proposers.podTemplate.labels must not begin with paxos.dev/ or com.docker.: those are reserved. (rule reserved-keys)"
               messageExpression: "'A key of spec.proposers.podTemplate.labels must not begin with paxos.dev/ or com.docker.: those are reserved. Given: %s (rule reserved-keys).'.format([self.proposers.podTemplate.labels.map(key, key)])"
@@ -6564,6 +6695,57 @@ spec:
                     description: "When the operator saw the restore end, as Restored, Empty or Ignored."
                     type: string
                     format: date-time
+              recovery:
+                description: "The ways back from a lost majority of the acceptors, or the progress of kubectl paxos recover."
+                type: object
+                properties:
+                  phase:
+                    description: "Possible while the majority is missing. After a request: Saving (or Failed), Stopping, Restoring and Recovered."
+                    type: string
+                    default: ""
+                  message:
+                    description: "What the recovery does or waits for."
+                    type: string
+                    default: ""
+                  outage:
+                    description: "Identifies the cluster and its outage. A request counts only for the outage that it names."
+                    type: string
+                    default: ""
+                  request:
+                    description: "The value of the annotation paxos.dev/recover that the operator has seen."
+                    type: string
+                  source:
+                    description: "The source that is in use, or else the one that loses least; absent if a person has to choose."
+                    type: string
+                  sources:
+                    description: "The sources of data."
+                    type: array
+                    maxItems: 4
+                    x-kubernetes-list-type: map
+                    x-kubernetes-list-map-keys:
+                    - name
+                    items:
+                      description: "An item of the list."
+                      type: object
+                      required:
+                      - name
+                      properties:
+                        name:
+                          description: "survivors, archive, or a replica's primary."
+                          type: string
+                        has:
+                          description: "The data that it has."
+                          type: string
+                        loses:
+                          description: "What a recovery from it loses."
+                          type: string
+                        obstacle:
+                          description: "Why it cannot be used; absent if it can."
+                          type: string
+                  archivedUntil:
+                    description: "The latest time that the archive is known to reach."
+                    type: string
+                    format: date-time
               replica:
                 description: "The state of replication from another cluster. Present with spec.replicaOf, and on a fenced source."
                 type: object
@@ -6644,7 +6826,11 @@ spec:
                     format: int32
                     default: 0
                   claimed:
-                    description: "The size of the acceptors' largest PersistentVolumeClaim. If spec.acceptors.storage.size is higher, as after a refused expansion, it can be lowered to this value."
+                    description: "The size that the acceptors' largest PersistentVolumeClaim requests."
+                    type: string
+                    maxLength: 32
+                  granted:
+                    description: "The size that all volumes of the acceptors have reached. spec.acceptors.storage.size can be lowered to it."
                     type: string
                     maxLength: 32
                   faultTolerance:
@@ -6736,7 +6922,11 @@ spec:
                     type: integer
                     format: int64
                   claimed:
-                    description: "The size of the learners' largest PersistentVolumeClaim. If spec.learners.storage.size is higher, as after a refused expansion, it can be lowered to this value."
+                    description: "The size that the learners' largest PersistentVolumeClaim requests."
+                    type: string
+                    maxLength: 32
+                  granted:
+                    description: "The size that all volumes of the learners have reached. spec.learners.storage.size can be lowered to it."
                     type: string
                     maxLength: 32
                   retiredClaims:
@@ -6867,6 +7057,9 @@ spec:
                       description: "When the node became unready or stopped responding to the operator, although its pod is Ready."
                       type: string
                       format: date-time
+                    restarting:
+                      description: "True from when a rolling update stops the node until it is ready again. The update does not continue meanwhile."
+                      type: boolean
               rollout:
                 description: "The progress and reasons of a rolling update. Absent when all nodes are up to date."
                 type: object
@@ -6950,22 +7143,14 @@ spec:
         - rule: "self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')"
           message: "metadata.name must be lower-case letters, digits and hyphens that begin with a letter and do not end with a hyphen (a DNS label). (rule name-form)"
           messageExpression: "'metadata.name must be lower-case letters, digits and hyphens that begin with a letter and do not end with a hyphen (a DNS label). Given: %s (rule name-form).'.format([self.metadata.name])"
-        - rule: "quantity(string(self.spec.acceptors.storage.size)).compareTo(quantity(string(oldSelf.spec.acceptors.storage.size))) >= 0 || (has(self.status) && has(self.status.acceptors) && has(self.status.acceptors.claimed) && quantity(string(self.spec.acceptors.storage.size)).compareTo(quantity(self.status.acceptors.claimed)) >= 0)"
-          message: "spec.acceptors.storage.size cannot be less than the size of the existing claims, because volumes cannot shrink. (rule storage-grows)"
-          messageExpression: "'spec.acceptors.storage.size cannot be less than the size of the existing claims, because volumes cannot shrink. Given: %s before, now %s (rule storage-grows).'.format([oldSelf.spec.acceptors.storage.size, self.spec.acceptors.storage.size])"
+        - rule: "quantity(string(self.spec.acceptors.storage.size)).compareTo(quantity(string(oldSelf.spec.acceptors.storage.size))) >= 0 || (has(self.status) && has(self.status.acceptors) && ((has(self.status.acceptors.granted) && quantity(string(self.spec.acceptors.storage.size)).compareTo(quantity(self.status.acceptors.granted)) >= 0) || (has(self.status.acceptors.claimed) && quantity(string(self.spec.acceptors.storage.size)).compareTo(quantity(self.status.acceptors.claimed)) >= 0)))"
+          message: "spec.acceptors.storage.size cannot be less than status.acceptors.granted, because volumes cannot shrink. (rule storage-grows)"
+          messageExpression: "'spec.acceptors.storage.size cannot be less than status.acceptors.granted, because volumes cannot shrink. Given: %s before, now %s (rule storage-grows).'.format([oldSelf.spec.acceptors.storage.size, self.spec.acceptors.storage.size])"
           fieldPath: ".spec.acceptors.storage.size"
-        - rule: "!has(self.status) || !has(self.status.initialized) || !self.status.initialized || (has(self.spec.acceptors.storage.storageClassName) == has(oldSelf.spec.acceptors.storage.storageClassName) && (!has(self.spec.acceptors.storage.storageClassName) || self.spec.acceptors.storage.storageClassName == oldSelf.spec.acceptors.storage.storageClassName))"
-          message: "spec.acceptors.storage.storageClassName cannot be changed once the cluster is formed: a volume cannot change its storage class. (rule storage-class-fixed)"
-          messageExpression: "'spec.acceptors.storage.storageClassName cannot be changed once the cluster is formed: a volume cannot change its storage class. Given: %s (rule storage-class-fixed).'.format([(has(self.spec.acceptors.storage.storageClassName) ? self.spec.acceptors.storage.storageClassName : 'none')])"
-          fieldPath: ".spec.acceptors.storage.storageClassName"
-        - rule: "quantity(string(self.spec.learners.storage.size)).compareTo(quantity(string(oldSelf.spec.learners.storage.size))) >= 0 || (has(self.status) && has(self.status.learners) && has(self.status.learners.claimed) && quantity(string(self.spec.learners.storage.size)).compareTo(quantity(self.status.learners.claimed)) >= 0)"
-          message: "spec.learners.storage.size cannot be less than the size of the existing claims, because volumes cannot shrink. (rule storage-grows)"
-          messageExpression: "'spec.learners.storage.size cannot be less than the size of the existing claims, because volumes cannot shrink. Given: %s before, now %s (rule storage-grows).'.format([oldSelf.spec.learners.storage.size, self.spec.learners.storage.size])"
+        - rule: "quantity(string(self.spec.learners.storage.size)).compareTo(quantity(string(oldSelf.spec.learners.storage.size))) >= 0 || (has(self.status) && has(self.status.learners) && ((has(self.status.learners.granted) && quantity(string(self.spec.learners.storage.size)).compareTo(quantity(self.status.learners.granted)) >= 0) || (has(self.status.learners.claimed) && quantity(string(self.spec.learners.storage.size)).compareTo(quantity(self.status.learners.claimed)) >= 0)))"
+          message: "spec.learners.storage.size cannot be less than status.learners.granted, because volumes cannot shrink. (rule storage-grows)"
+          messageExpression: "'spec.learners.storage.size cannot be less than status.learners.granted, because volumes cannot shrink. Given: %s before, now %s (rule storage-grows).'.format([oldSelf.spec.learners.storage.size, self.spec.learners.storage.size])"
           fieldPath: ".spec.learners.storage.size"
-        - rule: "!has(self.status) || !has(self.status.initialized) || !self.status.initialized || (has(self.spec.learners.storage.storageClassName) == has(oldSelf.spec.learners.storage.storageClassName) && (!has(self.spec.learners.storage.storageClassName) || self.spec.learners.storage.storageClassName == oldSelf.spec.learners.storage.storageClassName))"
-          message: "spec.learners.storage.storageClassName cannot be changed once the cluster is formed: a volume cannot change its storage class. (rule storage-class-fixed)"
-          messageExpression: "'spec.learners.storage.storageClassName cannot be changed once the cluster is formed: a volume cannot change its storage class. Given: %s (rule storage-class-fixed).'.format([(has(self.spec.learners.storage.storageClassName) ? self.spec.learners.storage.storageClassName : 'none')])"
-          fieldPath: ".spec.learners.storage.storageClassName"
         - rule: "!has(self.status) || !has(self.status.initialized) || !self.status.initialized || (self.spec.tls.source == 'None') == (oldSelf.spec.tls.source == 'None') || (self.spec.tls.source == 'None' ? oldSelf.spec.tls.clients : self.spec.tls.clients) == 'Optional'"
           message: "spec.tls.clients must be Optional when TLS is enabled on a running cluster, and before it is disabled, so that applications have time to switch. (rule tls-step)"
           messageExpression: "'spec.tls.clients must be Optional when TLS is enabled on a running cluster, and before it is disabled, so that applications have time to switch. Given: %s before, now %s (rule tls-step).'.format([oldSelf.spec.tls.source, self.spec.tls.source])"

@@ -15,6 +15,7 @@ internal static class OperatorCommands
     public static Command Create(CommandBinder binder) => new("operator", "Runs a cluster on Kubernetes.")
     {
         ClusterStatusCommand.Create(binder), DashboardCommand.Create(binder), ReportCommand.Create(binder), RestartCommand.Create(binder),
+        RecoverCommand.Create(binder),
         ConnectCommand.Create(binder), ConnectCommand.CreateDisconnect(binder), Render(binder), Definition(binder),
     };
 

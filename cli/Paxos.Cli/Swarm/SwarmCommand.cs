@@ -17,6 +17,11 @@ internal static class SwarmCommand
     public static Command Create(CommandBinder binder) => new("swarm", "Runs a cluster on Docker Swarm.")
     {
         Generate(binder), Deploy(binder, renews: false), Status(binder), Upgrade(binder), Scale(binder), Deploy(binder, renews: true),
+        binder.Bind(
+            new Command("recover", "Not supported.") { Hidden = true, TreatUnmatchedTokensAsErrors = false },
+            (_, _, _) => throw CommandFailure.Rejected(
+                "Swarm has no operator to carry out a recovery. Deploy a stack under another name, with spec.bootstrap.fromBackup for the "
+                + "archive. For the survivors' state, leave that out and follow 'paxosctl rescue plan'.")),
     };
 
     private static Option<string> StackOption() => new("--stack")

@@ -137,7 +137,10 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
                 SnapshotTrailer.IsPresent(file) ? [] : [$"{path} has no hash at its end, so corrupted values cannot be detected."];
             warnings.Concat(index.DescribeOmissions()).ToList().ForEach(warn);
             var (store, hash, _) = EtcdImport.Load(index, progress, spill);
-            return (store, new Origin(0, Slot.None, store.Revision, hash, store.Revision + Bump));
+
+            // A rescue continues its cluster's history, so the archive does not end up with two current ones.
+            var clusterId = index.Head.RescuedSlot > 0 ? index.Head.ClusterId : 0;
+            return (store, new Origin(clusterId, new Slot(index.Head.RescuedSlot), store.Revision, hash, store.Revision + Bump));
         }
         catch (Exception failure) when (failure is InvalidDataException or InvalidProtocolBufferException or IOException
             or UnauthorizedAccessException)

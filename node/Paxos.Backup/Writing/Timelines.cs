@@ -97,9 +97,16 @@ internal sealed class Timelines(ArchiveContext context)
     }
 
     private HistoryMarker CreateFirstMarker() =>
-        Record.RestoredFrom is { } origin && new HistoryCatalog(context.Archive).Match(RestorePoint.Of(origin)) is [var parent]
+        Record.RestoredFrom is { } origin && FindParents(origin) is [var parent]
             ? CreateMarker(parent.Id, origin.Slot, parent.End)
             : CreateMarker(parent: null, Slot.None, Slot.None);
+
+    // The hash of a rescue is that of its file, which matches no timeline.
+    private List<History> FindParents(Origin origin)
+    {
+        var catalog = new HistoryCatalog(context.Archive);
+        return catalog.Match(RestorePoint.Of(origin)) is [_, ..] exact ? exact : catalog.Match(new() { ClusterId = origin.ClusterId });
+    }
 
     private HistoryMarker CreateMarker(HistoryId? parent, Slot sharedTo, Slot parentEnd) =>
         new(parent, sharedTo, parentEnd, NameFields.ToDate(NameFields.Of(context.Time.GetUtcNow()))!.Value, context.Position.ClusterTime);

@@ -1,6 +1,8 @@
 using Paxos.Node.Clustering.Rescuing;
+using Paxos.Node.EventLoop;
 using Paxos.Node.Network.Connections;
 using Paxos.Node.Settings;
+using Paxos.Node.Telemetry;
 
 namespace Paxos.Node.Clustering;
 
@@ -12,6 +14,8 @@ internal static class ClusteringServices
         services.AddSingleton<FormerClusterGuard>();
         services.AddSingleton<MembersRecorder>();
         services.AddSingleton<RemovalMonitor>();
+
+        services.AddHook<IStatusContributor, RescueFile>();
         services.AddSingleton<RescueService>();
         services.AddSingleton<RescueSourceService>();
         return services;

@@ -181,6 +181,9 @@ internal sealed record NodeStatus
     /// <summary>Why a learner neither restores nor starts blank, such as <c>WaitBesideBackups</c>; otherwise null.</summary>
     public string? Start { get; init; }
 
+    /// <summary>The last export that the operator has requested of this process; null if there was none.</summary>
+    public RescueStatus? Rescue { get; init; }
+
     /// <summary>Whether this node is what etcd calls a learner: a member that votes only after its promotion.</summary>
     [JsonIgnore]
     public bool AwaitsPromotion =>

@@ -39,6 +39,8 @@ public static class CelRules
         .. Backups(),
         .. Replication(),
         .. ReservedKeys("podTemplate"),
+        .. ReservedKeys("acceptors.storage"),
+        .. ReservedKeys("learners.storage"),
         .. NodeNames.AllRoles.SelectMany(role => ReservedKeys($"{role}s.podTemplate")),
     ];
 
@@ -93,19 +95,16 @@ public static class CelRules
             // The server also checks the rules when the operator writes the status, so an unchanged size must always be valid.
             var newSize = $"self.spec.{storage}.size";
             var oldSize = $"oldSelf.spec.{storage}.size";
-            var pvcSize = $"self.status.{role}.claimed";
+            string IsAtLeast(string field) =>
+                $"(has(self.status.{role}.{field}) && quantity(string({newSize})).compareTo(quantity(self.status.{role}.{field})) >= 0)";
+
+            // Operators before 0.7.0 report only what is claimed.
             yield return new("storage-grows", "", $"spec.{storage}.size",
                 $"quantity(string({newSize})).compareTo(quantity(string({oldSize}))) >= 0 || (has(self.status) && "
-                    + $"has(self.status.{role}) && has({pvcSize}) && quantity(string({newSize})).compareTo(quantity({pvcSize})) >= 0)",
-                $"spec.{storage}.size cannot be less than the size of the existing claims, because volumes cannot shrink.",
+                + $"has(self.status.{role}) && ({IsAtLeast("granted")} || {IsAtLeast("claimed")}))",
+                $"spec.{storage}.size cannot be less than status.{role}.granted, because volumes cannot shrink.",
                 oldSize, newSize)
             { Separator = BeforeNowSeparator };
-            var path = $"spec.{storage}.storageClassName";
-            yield return new("storage-class-fixed", "", path,
-                "!has(self.status) || !has(self.status.initialized) || !self.status.initialized || "
-                    + $"(has(self.{path}) == has(oldSelf.{path}) && (!has(self.{path}) || self.{path} == oldSelf.{path}))",
-                $"{path} cannot be changed once the cluster is formed: a volume cannot change its storage class.",
-                $"(has(self.{path}) ? self.{path} : 'none')");
         }
     }
 
@@ -180,6 +179,9 @@ public static class CelRules
             yield return new("service-type", Spec, $"spec.clients.service.{field}", $"{isAllowed} || !has({Service}.{field})",
                 $"spec.clients.service.{field} must be omitted unless spec.clients.service.type is {types}.", $"{Service}.type");
         }
+
+        yield return new("policy-clients", Spec, "spec.networkPolicy.clientsFrom",
+            "self.networkPolicy.enabled || !has(self.networkPolicy.clientsFrom)", ServiceRules.ClientsRule, "self.networkPolicy.enabled");
 
         const string Families = "self.network.ipFamilies";
         yield return new("ip-families", Spec, "spec.network.ipFamilies",

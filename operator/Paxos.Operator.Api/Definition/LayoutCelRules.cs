@@ -32,10 +32,10 @@ internal static class LayoutCelRules
             LayoutRules.DescribeUnused(unused.Path, unused.Instead),
             "self.layout")),
 
-        // substring(8) is the node's number, because "acceptor" and "proposer" both have eight letters.
+        // substring(8) is the node's number, because "acceptor" and "proposer" both have eight letters. A successor keeps the last digit.
         new("preferred-leaders", "spec", "spec.preferredLeaders",
             $"!has(self.preferredLeaders) || self.preferredLeaders.all(name, name.startsWith({IsCombined} ? 'acceptor' : 'proposer') "
-                + $"&& int(name.substring(8)) <= {CountOf("proposer")})",
+                + $"&& int(name.substring(8)) % 10 > 0 && int(name.substring(8)) % ({IsCombined} ? 10 : 100) <= {CountOf("proposer")})",
             PlacementRules.LeadersRule, "self.preferredLeaders"),
         new("preferred-leaders-version", "spec", "spec.version",
             "!has(self.preferredLeaders) || size(self.preferredLeaders) == 0 || !self.version.matches('^0+[.]0*[0-5][.]')",

@@ -57,6 +57,15 @@ public static class NodeSettings
     public static int TrimCopiesOf(ClusterSpec spec) =>
         spec.Consensus.TrimCopies ?? Math.Min(TrimCopiesDefault, NodeNames.CountOf(spec, NodeNames.Learner));
 
+    /// <summary>
+    /// Returns the names that these proposers may have after moves. In the Combined layout a node's successor has another name with the
+    /// same last digit.
+    /// </summary>
+    internal static IReadOnlyList<string> WithSuccessors(ClusterSpec spec, IReadOnlyList<string> proposers) => !spec.IsCombined
+        ? proposers
+        : [.. proposers.Select(name => name[^1] - '0').Distinct().SelectMany(position => Enumerable.Sequence(position, 99, 10))
+            .Select(number => NodeNames.NameOf(NodeNames.Acceptor, number))];
+
     private static string TextOf(object value) => value switch
     {
         true => "true",

@@ -88,7 +88,7 @@ public sealed record ClusterSpec
 
     [Field(
         "The nodes that should be the leader, such as proposer1, or acceptor1 in the Combined layout. Leadership returns to a listed node "
-            + "after it has been healthy for a minute. Requires version 0.6.0 or later.",
+            + "after it has been healthy for a minute. A name includes its successors (acceptor11). Requires version 0.6.0 or later.",
         Pattern = "^(proposer|acceptor)[1-9][0-9]?$",
         PatternText = "a node name such as proposer1, or acceptor1 in the Combined layout",
         LengthMax = 10,
@@ -252,4 +252,8 @@ public sealed record NetworkPolicySpec
 {
     [Field("Creates NetworkPolicies that let nodes, the operator and applications reach only the ports that each needs.")]
     public bool Enabled { get; init; } = true;
+
+    [Field("Who may connect to the client port, as in a NetworkPolicy's ingress.from; everybody if unset. The operator and the nodes "
+        + "always may, so an empty list leaves the choice to your own policies.")]
+    public PodPart? ClientsFrom { get; init; }
 }

@@ -32,6 +32,9 @@ public sealed record ClusterStatus
     [Field("What this cluster was restored from, or that spec.bootstrap was ignored. Absent if it never had spec.bootstrap.")]
     public RestoreStatus? Restore { get; init; }
 
+    [Field("The ways back from a lost majority of the acceptors, or the progress of kubectl paxos recover.")]
+    public RecoveryStatus? Recovery { get; init; }
+
     [Field("The state of replication from another cluster. Present with spec.replicaOf, and on a fenced source.")]
     public ReplicationStatus? Replica { get; init; }
 
@@ -123,11 +126,11 @@ public sealed record AcceptorsStatus : RoleStatus
     [Field("The number of voting acceptors: their pod is running and their disk belongs to this cluster.")]
     public int Voting { get; init; }
 
-    [Field(
-        "The size of the acceptors' largest PersistentVolumeClaim. If spec.acceptors.storage.size is higher, as after a refused "
-        + "expansion, it can be lowered to this value.",
-        LengthMax = 32)]
+    [Field("The size that the acceptors' largest PersistentVolumeClaim requests.", LengthMax = 32)]
     public string? Claimed { get; init; }
+
+    [Field("The size that all volumes of the acceptors have reached. spec.acceptors.storage.size can be lowered to it.", LengthMax = 32)]
+    public string? Granted { get; init; }
 
     [Field("How many hosts can fail without losing the quorum.")]
     public int FaultTolerance { get; init; }
@@ -162,11 +165,11 @@ public sealed record LearnersStatus : RoleStatus
     [Field("How many log entries the slowest ready learner lags behind; absent while unknown.")]
     public long? LagMax { get; init; }
 
-    [Field(
-        "The size of the learners' largest PersistentVolumeClaim. If spec.learners.storage.size is higher, as after a refused "
-        + "expansion, it can be lowered to this value.",
-        LengthMax = 32)]
+    [Field("The size that the learners' largest PersistentVolumeClaim requests.", LengthMax = 32)]
     public string? Claimed { get; init; }
+
+    [Field("The size that all volumes of the learners have reached. spec.learners.storage.size can be lowered to it.", LengthMax = 32)]
+    public string? Granted { get; init; }
 
     [Field(
         "Unused PersistentVolumeClaims of removed learners, which you can delete. At most 32 are listed.",
@@ -227,6 +230,9 @@ public sealed record MemberStatus
 
     [Field("When the node became unready or stopped responding to the operator, although its pod is Ready.")]
     public DateTimeOffset? UnreadySince { get; init; }
+
+    [Field("True from when a rolling update stops the node until it is ready again. The update does not continue meanwhile.")]
+    public bool? Restarting { get; init; }
 }
 
 /// <summary>The progress of a rolling update.</summary>

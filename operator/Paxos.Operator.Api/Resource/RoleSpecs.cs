@@ -116,6 +116,9 @@ public sealed record ClientServiceSpec
     [Field("The service's type.")]
     public ServiceType Type { get; init; } = ServiceType.ClusterIP;
 
+    [Field("The Service's port, such as etcd's 2379; 6001 if unset. The pods keep listening on 6001.", Minimum = 1, Maximum = 65_535)]
+    public int? Port { get; init; }
+
     [Field("Annotations of the Service, for example to configure a cloud load balancer.", ItemsMax = 64)]
     public IReadOnlyDictionary<string, string> Annotations { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 
@@ -138,8 +141,8 @@ public sealed record ClientServiceSpec
     public TrafficPolicy? ExternalTrafficPolicy { get; init; }
 
     [Field(
-        "The Service's trafficDistribution, which routes connections to nearby client nodes. PreferClose (the same zone) requires "
-            + "Kubernetes 1.31 or later, and the other values 1.34.",
+        "The Service's trafficDistribution, which routes connections to nearby client nodes. PreferSameZone and PreferSameNode "
+        + "require Kubernetes 1.34. PreferClose is the deprecated name of PreferSameZone, for 1.31 to 1.33.",
         Values = ["PreferClose", "PreferSameZone", "PreferSameNode"])]
     public string? TrafficDistribution { get; init; }
 }
@@ -163,10 +166,17 @@ public enum TrafficPolicy
 public abstract record StorageSpec
 {
     [Field(
-        "The Kubernetes storage class. Defaults to the cluster's default class.",
+        "The Kubernetes storage class. Defaults to the cluster's default class. A change moves the nodes to new volumes one by one.",
         Pattern = TextPatterns.HostPattern,
         PatternText = "the name of a storage class")]
     public string? StorageClassName { get; init; }
+
+    [Field(
+        "Labels of the PersistentVolumeClaims.", Pattern = TextPatterns.ValuePattern, PatternText = TextPatterns.ValueText, ItemsMax = 32)]
+    public IReadOnlyDictionary<string, string> Labels { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
+
+    [Field("Annotations of the PersistentVolumeClaims.", ItemsMax = 32)]
+    public IReadOnlyDictionary<string, string> Annotations { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 
     [Field(
         "The size up to which the operator expands a volume that is filling up. The storage class must allow expansion. Volumes keep their "

@@ -101,6 +101,10 @@ internal static class PodParts
                 ("fieldRef", PodField),
                 ("resourceFieldRef", ResourceField)))).Requires("name")),
         ["volumes"] = ListOf(Volume),
+        ["clientsFrom"] = ListOf(Of(
+            ("podSelector", Selector),
+            ("namespaceSelector", Selector),
+            ("ipBlock", Of(("cidr", Text), ("except", Strings)).Requires("cidr")))),
         ["volumeMounts"] = ListOf(Of(
             ("name", Text),
             ("mountPath", Text),

@@ -44,7 +44,7 @@ internal static class PlacementRules
         // The role after which the nodes that propose are named: proposer, or acceptor in the Combined layout (all roles in each node).
         var role = NodeNames.PodRoleOf(spec, NodeNames.Proposer);
         var proposers = Enumerable.Range(1, NodeNames.CountOf(spec, role)).Select(number => NodeNames.NameOf(role, number)).ToList();
-        foreach (var unknown in spec.PreferredLeaders.Except(proposers))
+        foreach (var unknown in spec.PreferredLeaders.Except(NodeSettings.WithSuccessors(spec, proposers)))
         {
             findings.AddError("preferred-leaders", Leaders,
                 $"{LeadersRule} It lists {unknown}; choose from {string.Join(", ", proposers)}.",

@@ -5,7 +5,7 @@ using Paxos.Operator.Api.Schema;
 
 namespace Paxos.Operator.Api.Validation;
 
-/// <summary>Validates the <c>podTemplate</c> fields.</summary>
+/// <summary>Validates the <c>podTemplate</c> fields, and the labels and annotations of claims.</summary>
 internal static class PodTemplateRules
 {
     /// <summary>The variables that the operator sets in each node.</summary>
@@ -22,6 +22,10 @@ internal static class PodTemplateRules
         CheckTemplate("spec.acceptors.podTemplate", spec.Acceptors.PodTemplate, findings);
         CheckTemplate("spec.learners.podTemplate", spec.Learners.PodTemplate, findings);
         CheckTemplate("spec.clients.podTemplate", spec.Clients.PodTemplate, findings);
+        CheckKeys("spec.acceptors.storage.labels", spec.Acceptors.Storage.Labels.Keys, findings);
+        CheckKeys("spec.acceptors.storage.annotations", spec.Acceptors.Storage.Annotations.Keys, findings);
+        CheckKeys("spec.learners.storage.labels", spec.Learners.Storage.Labels.Keys, findings);
+        CheckKeys("spec.learners.storage.annotations", spec.Learners.Storage.Annotations.Keys, findings);
     }
 
     private static void CheckTemplate(string path, PodTemplateSpec template, FindingList findings)

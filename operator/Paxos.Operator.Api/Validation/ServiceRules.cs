@@ -5,6 +5,8 @@ namespace Paxos.Operator.Api.Validation;
 /// <summary>Rules about the services in Kubernetes.</summary>
 internal static class ServiceRules
 {
+    public const string ClientsRule = "spec.networkPolicy.clientsFrom needs spec.networkPolicy.enabled, or it would keep nobody out.";
+
     private const string Path = "spec.clients.service";
     private const string Type = $"{Path}.type";
 
@@ -27,6 +29,11 @@ internal static class ServiceRules
                     + $"RequireDualStack. They are {first} and {second}, and the policy is "
                     + $"{spec.Network.IpFamilyPolicy?.ToString() ?? "not given"}.",
                 "spec.network.ipFamilyPolicy");
+        }
+
+        if (spec.NetworkPolicy is { Enabled: false, ClientsFrom: not null })
+        {
+            findings.AddError("policy-clients", "spec.networkPolicy.clientsFrom", $"{ClientsRule} That is false.");
         }
 
         void CheckType(string field, object? value, bool isAllowed, string types)

@@ -1,4 +1,5 @@
 using Paxos.Operator.Planning.Observing;
+using Paxos.Operator.Planning.Rules;
 
 namespace Paxos.Operator.Planning.Actions;
 
@@ -24,7 +25,8 @@ public sealed record Plan(IReadOnlyList<PlannedAction> Actions, IReadOnlyList<Pl
     /// So are Secret writes and automatic volume expansions, during which the cluster stays ready.
     /// </summary>
     public bool IsSettled => Waits.Count == 0
-        && Actions.All(action => action is WriteSecret or { Reason: Reasons.StorageExpanded } || IsContestedRepair(action));
+        && Actions.All(action => action is WriteSecret or { Reason: Reasons.StorageExpanded or Reasons.StorageReverted }
+            || IsContestedRepair(action));
 
     /// <summary>Whether an action repeats a drift correction (repair) that another controller reverts each time.</summary>
     public static bool IsContestedRepair(PlannedAction action) => action is ApplyObject { Reason: Reasons.FieldHeld };
@@ -34,8 +36,7 @@ public sealed record Plan(IReadOnlyList<PlannedAction> Actions, IReadOnlyList<Pl
     {
         Waits =
         [
-            .. failures.Select(
-                failure => new PlannedWait("operator", Reasons.ActionFailed, failure, view.UnreadySince + PlannedWait.ProgressDeadline)),
+            .. failures.Select(failure => StuckStepRule.ForFailure(view, failure)),
             .. Waits,
         ],
     };

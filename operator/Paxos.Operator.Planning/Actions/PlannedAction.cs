@@ -3,6 +3,7 @@ using k8s.Models;
 using Paxos.Operator.Api.Access;
 using Paxos.Operator.Api.Quotas;
 using Paxos.Operator.Planning.Observing;
+using Paxos.Operator.Planning.Rules;
 
 namespace Paxos.Operator.Planning.Actions;
 
@@ -30,7 +31,7 @@ public sealed record GrowClaim(V1PersistentVolumeClaim Target, string Reason)
     /// <summary>Returns the message for a request that the API server has refused.</summary>
     public string DescribeRefusal(string cause) =>
         $"The claim {Target.Metadata.Name} of the storage class '{Target.Spec.StorageClassName}' cannot grow to "
-            + $"{Target.Spec.Resources.Requests["storage"]}: {cause.TrimEnd('.')}. The class needs allowVolumeExpansion: true.";
+            + $"{Target.Spec.Resources.Requests["storage"]}: {cause.TrimEnd('.')}.{VolumeExpansion.AdviseOnRefusal(cause)}";
 }
 
 /// <summary>Deletes an object that the spec does not need any more, if it has not changed.</summary>

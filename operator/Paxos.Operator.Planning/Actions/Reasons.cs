@@ -78,6 +78,21 @@ public static class Reasons
     /// <summary>A volume is filling up, and has its maximum size.</summary>
     public const string StorageAtMaximum = "StorageAtMaximum";
 
+    /// <summary>Kubernetes reports an error of a volume's expansion, or a restart has not grown its file system.</summary>
+    internal const string ResizeFailed = "ResizeFailed";
+
+    /// <summary>A claim's request is lowered, because the spec has taken back a size that was never granted.</summary>
+    internal const string StorageReverted = "StorageReverted";
+
+    /// <summary>Nodes move to volumes of another storage class.</summary>
+    internal const string StorageMoving = "StorageMoving";
+
+    /// <summary>A step succeeds without having its effect.</summary>
+    internal const string StepIneffective = "StepIneffective";
+
+    /// <summary>The cluster is being recovered from a lost majority.</summary>
+    internal const string Recovering = "Recovering";
+
     public const string PodMissing = "PodMissing";
 
     public const string PodTerminating = "PodTerminating";

@@ -55,7 +55,7 @@ internal sealed class UserSecrets(ClusterView view, Authority clients, PlanBuild
             new KnownText(NodeEndpointsKey, ListNodeEndpoints()),
             new KnownText(ClusterSecrets.EndpointsKey, $"https://{ObjectNames.ClientEndpoint(view.Cluster)}"),
             new KnownText(ClusterSecrets.HostKey, ObjectNames.ClientHost(view.Cluster)),
-            new KnownText(ClusterSecrets.PortKey, $"{NodeImage.ClientPort}"),
+            new KnownText(ClusterSecrets.PortKey, $"{ObjectNames.ClientPort(view.Cluster)}"),
             new KnownText(ClusterSecrets.AuthorityKey, caBundle),
             new KnownText(ClusterSecrets.UserNameKey, user.Name),
             .. user.Certificate ? CertificateOf(user, name, signer) : [],

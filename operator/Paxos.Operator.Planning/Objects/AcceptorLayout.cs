@@ -1,6 +1,8 @@
 using System.Globalization;
+using k8s.Models;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Planning.Recovering;
 
 namespace Paxos.Operator.Planning.Objects;
 
@@ -31,6 +33,15 @@ public sealed record AcceptorLayout
     /// <summary>Whether learners are needed for a pending membership change, which completes only once they have a snapshot.</summary>
     public bool NeedsLearners { get; init; }
 
+    /// <summary>The number of the first learner. It rises when learners need new claims, whose names are tied to their numbers.</summary>
+    internal int FirstLearner { get; init; } = 1;
+
+    /// <summary>The member that moves only for another storage class; null if none does.</summary>
+    internal ClassMove? ClassMove { get; init; }
+
+    /// <summary>The recovery from which the cluster has started; null if there was none.</summary>
+    internal RecoveryRecord? Recovery { get; init; }
+
     /// <summary>Returns the layout of a new cluster.</summary>
     public static AcceptorLayout ForNew(PaxosCluster cluster)
     {
@@ -58,8 +69,18 @@ public sealed record AcceptorLayout
         (identity.IsAcceptor && !Members.Contains(identity.Number)) || Members.Count == 0 ? [.. Members.Union(Wanted).Order()] : Members;
 
     /// <summary>Whether a node that restarts with these seeds finds a member, whichever minority of them is down.</summary>
-    public bool AreEnough(IReadOnlyList<int> seeds) => seeds.Count(Members.Contains) >= (Members.Count + 1) / 2;
+    public bool AreEnough(IReadOnlyList<int> seeds) => AreEnough(seeds, Members);
+
+    internal static bool AreEnough(IReadOnlyList<int> seeds, IReadOnlyList<int> members) =>
+        seeds.Count(members.Contains) >= (members.Count + 1) / 2;
+
+    /// <summary>Returns the seeds of an existing pod. Without the annotation, they are the initial acceptors.</summary>
+    internal static IReadOnlyList<int> SeedsOf(V1Pod pod, int founders) =>
+        AcceptorNumbers.Parse(pod.GetAnnotation(ObjectMetadata.SeedsAnnotation)) ?? AcceptorNumbers.First(founders);
 }
+
+/// <param name="HasOwnHost">Whether no other member runs on the host of the one that moves.</param>
+internal sealed record ClassMove(int Number, bool HasOwnHost);
 
 /// <summary>
 /// Acceptor numbering. The last digit, 1 to 9, is the acceptor's position in <c>placement.acceptorNodes</c>. A replacement on another host

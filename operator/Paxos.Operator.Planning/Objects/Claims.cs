@@ -18,6 +18,14 @@ internal static class Claims
         var storage = StorageOf(cluster, identity);
         var metadata = ObjectMetadata.Retained(cluster, identity.Claim!, identity.Role, identity.Name);
         metadata.OwnerReferences = storage.ReclaimPolicy == ReclaimPolicy.Delete ? ObjectMetadata.OwnersOf(cluster) : null;
+        metadata.Labels = ClusterLabels.Merge(metadata.Labels, storage.Labels).ToDictionary();
+        metadata.Annotations = ClusterLabels.Merge(metadata.Annotations, storage.Annotations).ToDictionary();
+        layout.Recovery?.AddTo(metadata);
+        if (!identity.IsAcceptor && layout.FirstLearner > 1)
+        {
+            metadata.Annotations[ObjectMetadata.FirstLearnerAnnotation] = layout.FirstLearner.ToString(CultureInfo.InvariantCulture);
+        }
+
         if (clusterId is not null)
         {
             metadata.Labels[ObjectMetadata.ClusterIdLabel] = clusterId;
@@ -64,13 +72,34 @@ internal static class Claims
         var claim = Build(cluster, identity, clusterId, layout with { Epoch = 0 });
         claim.Metadata.Labels[ObjectMetadata.RetiredLabel] = "true";
         claim.Spec = BuildSpec(RequestOf(existing).ToString(), existing.Spec.StorageClassName);
-        return ObjectJson.WithHash(claim);
+        return WithRequestedClass(ObjectJson.WithHash(claim), existing.GetAnnotation(ObjectMetadata.ClassAnnotation));
+    }
+
+    /// <summary>Records the class that a claim was created for. It never changes, so it is not a part of the hash.</summary>
+    public static V1PersistentVolumeClaim WithRequestedClass(V1PersistentVolumeClaim claim, string? name)
+    {
+        claim.SetAnnotation(ObjectMetadata.ClassAnnotation, name);
+        return claim;
     }
 
     public static StorageSpec StorageOf(PaxosCluster cluster, PodIdentity identity) =>
         identity.IsAcceptor ? cluster.Spec.Acceptors.Storage : cluster.Spec.Learners.Storage;
 
     public static ResourceQuantity RequestOf(V1PersistentVolumeClaim claim) => claim.Spec.Resources.Requests["storage"];
+
+    /// <summary>Returns the size of a claim's volume; null while it has none.</summary>
+    public static ResourceQuantity? CapacityOf(V1PersistentVolumeClaim claim) =>
+        claim.Status?.Capacity?.TryGetValue("storage", out var capacity) == true ? capacity : null;
+
+    /// <summary>Whether the spec names a class that the claim neither has, nor was created for.</summary>
+    public static bool HasOtherClass(V1PersistentVolumeClaim? claim, StorageSpec storage) => claim is not null
+        && storage.StorageClassName is { } name
+        && name != claim.Spec.StorageClassName
+        && name != claim.GetAnnotation(ObjectMetadata.ClassAnnotation);
+
+    /// <summary>Whether a claim requests more than the spec allows, as after a mistyped size was corrected.</summary>
+    public static bool IsTooLarge(PaxosCluster cluster, PodIdentity identity, V1PersistentVolumeClaim claim) =>
+        RequestOf(claim).ToDecimal() > Math.Ceiling((StorageOf(cluster, identity).MaxSize ?? SizeOf(cluster, identity)).Value);
 
     public static Quantity SizeOf(PaxosCluster cluster, PodIdentity identity) => identity.IsAcceptor
         ? cluster.Spec.Acceptors.Storage.Size ?? throw new ArgumentException("spec.acceptors.storage.size is missing.", nameof(cluster))

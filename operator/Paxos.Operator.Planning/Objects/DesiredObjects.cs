@@ -29,7 +29,7 @@ public static class DesiredObjects
         // Each acceptor has its own StatefulSet. The nodes of every other role share one ("Shared" below).
         var otherRoles = NodeNames.Roles(cluster).Where(nodes => nodes.Role != NodeNames.Acceptor).ToList();
         objects.AddRange(layout.All
-            .Concat(otherRoles.SelectMany(nodes => PodIdentity.ForRole(cluster, nodes.Role, nodes.Replicas)))
+            .Concat(otherRoles.SelectMany(nodes => PodIdentity.ForRole(cluster, nodes.Role, nodes.Replicas, layout.FirstLearner)))
             .Where(identity => identity.HasDisk)
             .Select(identity => Claims.Build(cluster, identity, clusterId, layout)));
         objects.Add(Services.Peers(cluster));

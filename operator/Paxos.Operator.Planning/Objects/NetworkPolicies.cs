@@ -1,3 +1,4 @@
+using k8s;
 using k8s.Models;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
@@ -20,7 +21,7 @@ internal static class NetworkPolicies
         ObjectMetadata.Selector(cluster),
         new V1NetworkPolicyIngressRule
         {
-            FromProperty = [new() { PodSelector = new V1LabelSelector { MatchLabels = ObjectMetadata.Selector(cluster) } }, Operator],
+            FromProperty = [NodesOf(cluster), Operator],
             Ports = [Port(NodeImage.PeerPort), Port(NodeImage.WebPort)],
         },
         new V1NetworkPolicyIngressRule
@@ -29,12 +30,12 @@ internal static class NetworkPolicies
             Ports = [Port(NodeImage.WebPort)],
         });
 
-    /// <summary>Lets every application connect to client nodes.</summary>
+    /// <summary>Lets applications connect to client nodes: those of <c>clientsFrom</c>, or else all.</summary>
     public static V1NetworkPolicy Clients(PaxosCluster cluster) => Build(
         cluster,
         ObjectNames.ForRole(cluster, NodeNames.Client),
         ObjectMetadata.Selector(cluster, NodeNames.PodRoleOf(cluster.Spec, NodeNames.Client)),
-        new V1NetworkPolicyIngressRule { Ports = [Port(NodeImage.ClientPort)] });
+        new V1NetworkPolicyIngressRule { FromProperty = ClientsOf(cluster), Ports = [Port(NodeImage.ClientPort)] });
 
     private static V1NetworkPolicyPeer Operator => new()
     {
@@ -42,6 +43,14 @@ internal static class NetworkPolicies
         NamespaceSelector = new V1LabelSelector(),
         PodSelector = LabelSelectorFor(NameLabel, ObjectMetadata.FieldManager),
     };
+
+    private static V1NetworkPolicyPeer NodesOf(PaxosCluster cluster) =>
+        new() { PodSelector = new V1LabelSelector { MatchLabels = ObjectMetadata.Selector(cluster) } };
+
+    // The operator manages users and quotas through the client port.
+    private static List<V1NetworkPolicyPeer>? ClientsOf(PaxosCluster cluster) => cluster.Spec.NetworkPolicy.ClientsFrom is { } peers
+        ? [NodesOf(cluster), Operator, .. KubernetesJson.Deserialize<V1NetworkPolicyIngressRule>($$"""{"from": {{peers}} }""").FromProperty]
+        : null;
 
     private static V1LabelSelector LabelSelectorFor(string key, string value) => new()
     {

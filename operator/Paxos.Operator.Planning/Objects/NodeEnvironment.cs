@@ -46,7 +46,10 @@ internal static class NodeEnvironment
         var seeds = isForHash ? AcceptorNumbers.First(layout.Founders) : layout.SeedsOf(identity);
         var acceptors = seeds.Select(number => new PodIdentity(cluster.Metadata.Name, NodeNames.Acceptor, number))
             .Select(acceptor => (acceptor.Name, $"{acceptor.Pod}.{domain}"));
-        var settings = NodeSettings.Variables(cluster, identity.Role, listenAddress, host, acceptors);
+
+        // Successors are listed in advance, so that a move restarts no other node.
+        var spec = cluster.Spec with { PreferredLeaders = NodeSettings.WithSuccessors(cluster.Spec, cluster.Spec.PreferredLeaders) };
+        var settings = NodeSettings.Variables(cluster with { Spec = spec }, identity.Role, listenAddress, host, acceptors);
 
         // A join-only acceptor with an empty disk waits to be added, and never bootstraps a new cluster.
         if (layout.IsJoinOnly && identity.IsAcceptor && !isForHash)

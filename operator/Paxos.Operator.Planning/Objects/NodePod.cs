@@ -2,6 +2,7 @@ using k8s.Models;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Planning.Recovering;
 
 namespace Paxos.Operator.Planning.Objects;
 
@@ -55,10 +56,12 @@ internal static class NodePod
             template.Metadata.Annotations[ObjectMetadata.ClaimAnnotation] = identity.Claim;
         }
 
-        if (identity is { IsAcceptor: true, Host: null } && layout.PredecessorOf(identity.Number) is not null)
+        if (identity is { IsAcceptor: true, Host: null } && layout.PredecessorOf(identity.Number) is { } predecessor)
         {
-            PodPlacement.RequireOwnHost(cluster, template.Spec.Affinity.PodAntiAffinity);
+            PodPlacement.PlaceSuccessor(cluster, template.Spec.Affinity, layout.ClassMove?.Number == predecessor ? layout.ClassMove : null);
         }
+
+        layout.Recovery?.AddTo(template.Metadata);
 
         return template;
     }
@@ -124,6 +127,7 @@ internal static class NodePod
         [
             .. NodeEnvironment.Build(cluster, identity, layout, isForHash),
             .. PodTls.Variables(cluster, identity, tls),
+            .. RecoveryPods.AddTo(pod, cluster, identity, layout),
             .. identity.Has(NodeNames.Learner) ? PodArchive.AddTo(pod, archiveSpec, areSecretsOptional: !isForHash) : [],
             .. PodReplica.AddTo(pod, cluster.Spec with { ReplicaOf = NodeStart.SourceFor(cluster.Spec, identity.Roles) }),
             .. identity.Has(NodeNames.Client) && NodeStart.CreatesRoot(cluster.Spec) ? PodRoot.AddTo(template, cluster) : [],

@@ -41,6 +41,12 @@ public static class ObjectMetadata
     /// <summary>The annotation of a pod with its seeds (the acceptors that it contacts first); absent for the initial acceptors.</summary>
     public const string SeedsAnnotation = $"{ClusterLabels.Prefix}seeds";
 
+    /// <summary>On a claim that was added to a formed cluster: the class that was asked for, which a webhook may have changed.</summary>
+    internal const string ClassAnnotation = $"{ClusterLabels.Prefix}storage-class";
+
+    /// <summary>On learners' claims: the number of the first learner; absent for 1.</summary>
+    internal const string FirstLearnerAnnotation = $"{ClusterLabels.Prefix}first-learner";
+
     /// <summary>On a pod: the Secret from which it reads root's first password.</summary>
     internal const string RootAnnotation = "paxos.dev/initial-root";
 
@@ -145,7 +151,9 @@ public static class ObjectNames
     public static string ForRole(PaxosCluster cluster, string role) => $"{cluster.Metadata.Name}-{role}";
 
     /// <summary>Returns the address for applications in Kubernetes.</summary>
-    public static string ClientEndpoint(PaxosCluster cluster) => $"{ClientHost(cluster)}:{NodeImage.ClientPort}";
+    public static string ClientEndpoint(PaxosCluster cluster) => $"{ClientHost(cluster)}:{ClientPort(cluster)}";
 
     public static string ClientHost(PaxosCluster cluster) => $"{ClientService(cluster)}.{cluster.Metadata.Namespace ?? "default"}.svc";
+
+    internal static int ClientPort(PaxosCluster cluster) => cluster.Spec.Clients.Service.Port ?? NodeImage.ClientPort;
 }

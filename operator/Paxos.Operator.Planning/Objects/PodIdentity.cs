@@ -56,4 +56,8 @@ public sealed record PodIdentity(string Cluster, string Role, int Number)
     /// <summary>Returns the nodes of a role with the numbers 1 to <paramref name="replicas"/>.</summary>
     public static IEnumerable<PodIdentity> ForRole(PaxosCluster cluster, string role, int replicas) =>
         Enumerable.Range(1, replicas).Select(number => Of(cluster, role, number));
+
+    /// <summary>Returns the nodes that share a role's StatefulSet.</summary>
+    internal static IEnumerable<PodIdentity> ForRole(PaxosCluster cluster, string role, int replicas, int firstLearner) =>
+        Enumerable.Range(role == NodeNames.Learner ? firstLearner : 1, replicas).Select(number => Of(cluster, role, number));
 }

@@ -29,9 +29,31 @@ internal static class PodPlacement
     /// Keeps a replacement acceptor off the hosts of all other acceptors. Kubernetes may not know yet that the old host is lost, and
     /// rebooting one of three hosts must not permanently put two acceptors on another.
     /// </summary>
-    public static void RequireOwnHost(PaxosCluster cluster, V1PodAntiAffinity affinity) =>
-        affinity.RequiredDuringSchedulingIgnoredDuringExecution =
-            [.. affinity.RequiredDuringSchedulingIgnoredDuringExecution ?? [], AcceptorAffinityTerm(cluster, HostLabel)];
+    /// <param name="move">
+    /// Not null if only the storage class changes. That needs no spare host: the successor stays near its predecessor, so that the
+    /// acceptors end up spread as they were.
+    /// </param>
+    public static void PlaceSuccessor(PaxosCluster cluster, V1Affinity affinity, ClassMove? move)
+    {
+        var apart = AcceptorAffinityTerm(cluster, HostLabel);
+        if (move is not null)
+        {
+            var predecessor = AcceptorNumbers.NameOf(move.Number);
+            apart.LabelSelector.MatchExpressions = [new() { Key = ClusterLabels.Node, OperatorProperty = "NotIn", Values = [predecessor] }];
+            var selector = new V1LabelSelector { MatchLabels = ObjectMetadata.Selector(cluster, NodeNames.Acceptor, predecessor) };
+            var near = new[] { cluster.Spec.Placement.TopologyKey, ZoneLabel }.Distinct().Select(key =>
+                new V1WeightedPodAffinityTerm { Weight = 100, PodAffinityTerm = new() { TopologyKey = key, LabelSelector = selector } });
+            affinity.PodAffinity ??= new V1PodAffinity();
+            affinity.PodAffinity.PreferredDuringSchedulingIgnoredDuringExecution =
+                [.. affinity.PodAffinity.PreferredDuringSchedulingIgnoredDuringExecution ?? [], .. near];
+        }
+
+        if (move?.HasOwnHost != false)
+        {
+            affinity.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution =
+                [.. affinity.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution ?? [], apart];
+        }
+    }
 
     /// <summary>Returns the spec's affinity, plus the node's host constraints and, for acceptors, pod anti-affinity.</summary>
     public static V1Affinity? BuildAffinity(PaxosCluster cluster, PodIdentity identity, PodExtras extras)

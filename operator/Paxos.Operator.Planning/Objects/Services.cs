@@ -50,7 +50,7 @@ internal static class Services
                 IpFamilyPolicy = cluster.Spec.Network.IpFamilyPolicy?.ToString(),
                 IpFamilies = FamiliesOf(cluster),
                 Selector = ObjectMetadata.Selector(cluster, NodeNames.PodRoleOf(cluster.Spec, NodeNames.Client)),
-                Ports = [Port("client", NodeImage.ClientPort)],
+                Ports = [Port("client", ObjectNames.ClientPort(cluster))],
             },
         };
     }

@@ -23,7 +23,7 @@ internal static class Workloads
             cluster, new PodIdentity(cluster.Metadata.Name, role, 1), ObjectMetadata.Selector(cluster, role), replicas, layout, tls);
 
         // So the pods have the same numbers as the nodes.
-        workload.Spec.Ordinals = new V1StatefulSetOrdinals { Start = 1 };
+        workload.Spec.Ordinals = new V1StatefulSetOrdinals { Start = role == NodeNames.Learner ? layout.FirstLearner : 1 };
         if (role == NodeNames.Learner)
         {
             workload.Spec.VolumeClaimTemplates =

@@ -2,6 +2,7 @@ using k8s.Models;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Objects;
+using Paxos.Operator.Planning.Recovering;
 
 namespace Paxos.Operator.Planning.Observing;
 
@@ -19,15 +20,16 @@ internal sealed class AcceptorMembership
     private readonly ObservedState observed;
     private readonly DateTimeOffset now;
     private readonly IReadOnlyList<int> members;
+    private readonly ClassMove? classMove;
 
     /// <param name="clusterId">The cluster's id; null before the cluster is formed.</param>
-    public AcceptorMembership(PaxosCluster cluster, ObservedState observed, string? clusterId, DateTimeOffset now)
+    public AcceptorMembership(PaxosCluster cluster, ObservedState observed, string? clusterId, RecoveryRecord? recovery, DateTimeOffset now)
     {
         this.cluster = cluster;
         this.observed = observed;
         this.now = now;
         Hosts = new LostHosts(cluster, observed, now);
-        Objects = new AcceptorObjects(cluster, observed);
+        Objects = new AcceptorObjects(cluster, observed, recovery?.Generation ?? 1);
         var latestClaim = Objects.Claims.MaxBy(claim => claim.Epoch);
         var newestEpoch = observed.Reports.Where(report => report.KnownCluster == clusterId).Max(report => (long?)report.Epoch) ?? 0;
 
@@ -48,6 +50,7 @@ internal sealed class AcceptorMembership
         (var epoch, members) = Report is { HasStarted: true }
             ? (Report.Epoch, AcceptorNumbers.FromNames(Report.Names))
             : (latestClaim?.Epoch ?? 0, latestClaim?.Members ?? AcceptorNumbers.First(founders));
+        classMove = CanChange ? ChooseClassMove(founders) : null;
         var desired = CanChange ? ChooseDesired() : members;
 
         // A removed acceptor keeps running until its claim is retired (labelled as no longer needed).
@@ -61,6 +64,9 @@ internal sealed class AcceptorMembership
             Wanted = desired,
             All = [.. members.Union(desired).Union(unretired).Order().Select(number => Identify(number, desired.Contains(number)))],
             IsJoinOnly = isJoinOnly,
+            ClassMove = classMove,
+            Recovery = recovery,
+            FirstLearner = LearnerScaling.FindFirst(cluster, observed, recovery),
         };
         MayBeChanging = Report is null ? Layout.All.Count > members.Count || newestEpoch > epoch : !Report.IsComplete;
         Layout = Layout with { NeedsLearners = MayBeChanging || Layout.All.Count > members.Count };
@@ -139,8 +145,32 @@ internal sealed class AcceptorMembership
             .Take(count)
             .ToList();
         var newPositions = AcceptorNumbers.First(count).Except(staying.Select(AcceptorNumbers.PositionOf)).Take(count - staying.Count);
-        return [.. staying.Select(number => MustMove(number) ? JoinerFor(number) : number).Concat(newPositions.Select(JoinerFor)).Order()];
+        var kept = staying.Select(number => MustMove(number) || number == classMove?.Number ? JoinerFor(number) : number);
+        return [.. kept.Concat(newPositions.Select(JoinerFor)).Order()];
     }
+
+    // Members move to another storage class one at a time. A move that has begun continues, and the next begins only in a whole cluster.
+    private ClassMove? ChooseClassMove(int founders)
+    {
+        var due = members.Where(number => Objects.NewestClaimOf(number) is { Claim: { Status.Phase: "Bound" } claim, IsTerminating: false }
+            && Claims.HasOtherClass(claim, cluster.Spec.Acceptors.Storage) && !MustMove(number)).ToList();
+        var begun = due.Where(number => Objects.NewestClaimOf(JoinerFor(number)) is { IsRetired: false, BelongedToMember: false });
+        return begun.Concat(due.Count > 0 && IsWhole(founders) ? due : [])
+            .Select(number => new ClassMove(number, members.Count(other => HostOf(other) == HostOf(number)) == 1))
+            .FirstOrDefault();
+
+        string? HostOf(int number) => Objects.PodOf(number)?.Spec?.NodeName;
+    }
+
+    // Pods get new seeds between two moves, or one that restarts after the last would know no member.
+    private bool IsWhole(int founders) => Report is { IsComplete: true }
+        && members.Count == cluster.Spec.Acceptors.Replicas
+        && Objects.Deployed.SequenceEqual(members)
+        && members.All(number => !MustMove(number) && observed.ReportOf(AcceptorNumbers.NameOf(number)) is { Ready: true })
+        && observed.ActivePods.All(pod => AcceptorLayout.AreEnough(AcceptorLayout.SeedsOf(pod, founders), members) || CannotRestart(pod));
+
+    private bool CannotRestart(V1Pod pod) => cluster.Status.Members.Any(member => member.Pod == pod.Name()
+        && new VolumeResize(observed.Find<V1PersistentVolumeClaim>(member.Claim ?? ""), pod).FailsOnHost);
 
     // Whether a member must be replaced on another host: a user asked for it, the spec names another host, or its host is lost.
     private bool MustMove(int number)

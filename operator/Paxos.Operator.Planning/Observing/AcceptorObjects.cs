@@ -14,17 +14,20 @@ internal sealed class AcceptorObjects
 {
     private readonly PaxosCluster cluster;
     private readonly ObservedState observed;
+    private readonly int firstGeneration;
 
-    public AcceptorObjects(PaxosCluster cluster, ObservedState observed)
+    /// <param name="firstGeneration">Older claims belong to the cluster from before a recovery.</param>
+    public AcceptorObjects(PaxosCluster cluster, ObservedState observed, int firstGeneration)
     {
         this.cluster = cluster;
         this.observed = observed;
+        this.firstGeneration = firstGeneration;
         Claims =
         [
             .. from claim in observed.Objects.OfType<V1PersistentVolumeClaim>()
                from number in AcceptorNumbers.FromNames([claim.GetLabel(ClusterLabels.Node)])
                let generation = GenerationOf(number, claim.Metadata.Name)
-               where generation is not null
+               where generation >= firstGeneration
                orderby number, generation
                select new AcceptorClaim(IdentityOf(number) with { ClaimGeneration = generation!.Value }, claim),
         ];
@@ -48,8 +51,8 @@ internal sealed class AcceptorObjects
     public PodIdentity Identify(int number, bool isMember)
     {
         // The StatefulSet's annotation still names the claim after the claim was deleted.
-        var templateGeneration =
-            GenerationOf(number, WorkloadOf(number)?.Spec?.Template?.GetAnnotation(ObjectMetadata.ClaimAnnotation)) ?? 1;
+        var templateClaim = WorkloadOf(number)?.Spec?.Template?.GetAnnotation(ObjectMetadata.ClaimAnnotation);
+        var templateGeneration = Math.Max(GenerationOf(number, templateClaim) ?? 1, firstGeneration);
         if (NewestClaimOf(number) is not { } newest || newest.Identity.ClaimGeneration < templateGeneration)
         {
             return IdentityOf(number) with { ClaimGeneration = templateGeneration };
@@ -58,12 +61,19 @@ internal sealed class AcceptorObjects
         // A retired claim that was never bound holds no data, so it can be reused. Any claim that is not retired is left to
         // LostDiskRule, even while it is being deleted, because only the leader knows whether its disk has been admitted.
         var isUnusable = newest.IsRetired && (newest.IsTerminating || newest.Claim.Status?.Phase != "Pending");
-        return isUnusable && !isMember
+        return (isUnusable || IsMistaken(newest)) && !isMember
             ? newest.Identity with { ClaimGeneration = newest.Identity.ClaimGeneration + 1 }
             : newest.Identity with { ReplacedDisk = newest.Claim.GetAnnotation(ObjectMetadata.ReplacesAnnotation) };
     }
 
     public PodIdentity IdentityOf(int number) => PodIdentity.Of(cluster, NodeNames.Acceptor, number);
+
+    // Whether a claim never got a volume, and was made for a spec that has been corrected since. Kubernetes does not let it be changed.
+    private bool IsMistaken(AcceptorClaim claim) => claim.Claim.Status?.Phase == "Pending"
+        && (Objects.Claims.IsTooLarge(cluster, claim.Identity, claim.Claim)
+            || Objects.Claims.HasOtherClass(claim.Claim, cluster.Spec.Acceptors.Storage)
+            || (claim.Claim.GetAnnotation(ObjectMetadata.ClassAnnotation) is not null
+                && cluster.Spec.Acceptors.Storage.StorageClassName is null));
 
     private int? GenerationOf(int number, string? claim) => AcceptorNumbers.ParseAfter($"{IdentityOf(number).Workload}-g", claim);
 }

@@ -13,8 +13,6 @@ internal static class ArchiveSuspension
     /// <summary>A kubelet gives up its first attempt to mount after two minutes.</summary>
     private static readonly TimeSpan MountTimeout = TimeSpan.FromMinutes(3);
 
-    private static readonly TimeSpan RetryAfter = TimeSpan.FromMinutes(30);
-
     /// <summary>Returns since when the archive is suspended; null if it is not.</summary>
     public static DateTimeOffset? Decide(PaxosCluster cluster, ObservedState observed, DateTimeOffset now)
     {
@@ -27,10 +25,9 @@ internal static class ArchiveSuspension
         var readyLearners = observed.Reports.Count(report => report is { Ready: true, Learner: not null });
         if (cluster.Status.Backup?.SuspendedSince is { } since)
         {
-            // Resuming is a rolling update, which stops at the first pod that cannot start. With one learner that is an outage, so a user
-            // must request it.
+            // Resuming stops a serving learner for a volume that has already failed, so a user must request it.
             var isRestartRequested = RestartRequests.TimesOf(cluster, [NodeNames.Learner]).Any(time => time > since && time <= now);
-            return isRestartRequested || (readyLearners > 1 && now >= since + RetryAfter) ? null : since;
+            return isRestartRequested ? null : since;
         }
 
         var pods = observed.PodsOf(cluster, NodeNames.Learner).ToList();

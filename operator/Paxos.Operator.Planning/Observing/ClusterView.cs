@@ -4,6 +4,7 @@ using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Objects;
+using Paxos.Operator.Planning.Recovering;
 
 namespace Paxos.Operator.Planning.Observing;
 
@@ -19,11 +20,13 @@ public sealed partial class ClusterView
 {
     public ClusterView(PaxosCluster cluster, ObservedState observed, DateTimeOffset now)
     {
+        Recovery = RecoveryRecord.Follow(cluster, observed);
+        cluster = Recovery?.WithoutFormerStatus(cluster) ?? cluster;
         Cluster = cluster;
         Observed = observed;
         Now = now;
-        ClusterIds = CollectClusterIds(cluster, observed);
-        Membership = new AcceptorMembership(cluster, observed, ClusterId, now);
+        ClusterIds = CollectClusterIds(cluster, observed, Recovery);
+        Membership = new AcceptorMembership(cluster, observed, ClusterId, Recovery, now);
         Learners = LearnerScaling.Decide(cluster, observed, Membership, now);
         TlsStage = TlsMove.Decide(cluster, observed);
         Restore = RestoreProgress.Follow(cluster, observed, isFormed: cluster.Status.Initialized == true || ClusterIds.Count > 0, now);
@@ -34,7 +37,8 @@ public sealed partial class ClusterView
         PodsCreateRoot = RootSecretMount.IsWanted(cluster, observed);
         var auth = cluster.Spec.Auth with { Enabled = PodsCreateRoot };
         var forPods = cluster with { Status = status, Spec = cluster.Spec with { Auth = auth } };
-        Desired = DesiredObjects.Build(forPods, ClusterId, Learners.Replicas, Membership.Layout, TlsStage);
+        var layout = Membership.Layout with { FirstLearner = Learners.First };
+        Desired = DesiredObjects.Build(RecoveryPods.WithSource(forPods, Recovery), ClusterId, Learners.Replicas, layout, TlsStage);
         Nodes = BuildNodeViews();
         Leader = FindLeader();
         Replica = ReplicaView.Of(cluster, OfRole(NodeNames.Client));
@@ -59,6 +63,9 @@ public sealed partial class ClusterView
     internal AcceptorMembership Membership { get; }
 
     internal RestoreStatus? Restore { get; }
+
+    /// <summary>The newest recovery from a lost majority that has begun; null if none has.</summary>
+    internal RecoveryRecord? Recovery { get; }
 
     public ReplicaView Replica { get; }
 
@@ -95,6 +102,10 @@ public sealed partial class ClusterView
     /// start here, so that the update's own duration does not count.
     /// </summary>
     public DateTimeOffset LastDisruptedAt => Nodes.Select(node => node.CreatedAt ?? default).Append(UnreadySince).Max();
+
+    /// <summary>Like <see cref="LastDisruptedAt"/> for claims, so that each of several moves in a row has the whole deadline.</summary>
+    internal DateTimeOffset LastMoveAt =>
+        Nodes.Select(node => NodeView.ToUtc(node.Claim?.CreationTimestamp()) ?? default).Append(UnreadySince).Max();
 
     /// <summary>The objects that Kubernetes should have now.</summary>
     public IReadOnlyList<IKubernetesObject<V1ObjectMeta>> Desired { get; }
@@ -142,14 +153,15 @@ public sealed partial class ClusterView
         _ => node.LastTransition ?? UnreadySince,
     };
 
-    private static List<string> CollectClusterIds(PaxosCluster cluster, ObservedState observed) =>
+    private static List<string> CollectClusterIds(PaxosCluster cluster, ObservedState observed, RecoveryRecord? recovery) =>
     [
         .. new[] { cluster.Status.ClusterId }
             .Concat(observed.Objects.OfType<V1PersistentVolumeClaim>()
-                .Where(claim => claim.GetLabel(ClusterLabels.Role) == NodeNames.Acceptor)
+                .Where(claim => claim.GetLabel(ClusterLabels.Role) == NodeNames.Acceptor && recovery?.IsFormer(claim) != true)
                 .Select(claim => claim.GetLabel(ObjectMetadata.ClusterIdLabel)))
             .Concat(observed.Reports.Where(report => report.Acceptor?.DiskState == "Active").Select(report => report.KnownCluster))
             .OfType<string>()
+            .Where(id => id != recovery?.FormerCluster)
             .Distinct(StringComparer.Ordinal)
             .Order(StringComparer.Ordinal),
     ];
@@ -159,24 +171,25 @@ public sealed partial class ClusterView
         var templateHashes = Desired.OfType<V1StatefulSet>().ToDictionary(
             workload => workload.Metadata.Name,
             workload => workload.Spec.Template.Metadata.Annotations[ObjectMetadata.TemplateHash]);
-        return
-        [
-            .. NodeNames.Roles(Cluster)
-                .Select(role => (role.Role, Replicas: role.Role == NodeNames.Learner ? Learners.Replicas : role.Replicas))
-                .SelectMany(role => role.Role == NodeNames.Acceptor
-                    ? Membership.Layout.All
-                    : PodIdentity.ForRole(Cluster, role.Role, role.Replicas))
-                .Select(identity => BuildNodeView(identity, templateHashes[identity.Workload])),
-        ];
+        var identities = NodeNames.Roles(Cluster)
+            .Select(role => (role.Role, Replicas: role.Role == NodeNames.Learner ? Learners.Replicas : role.Replicas))
+            .SelectMany(role => role.Role == NodeNames.Acceptor
+                ? Membership.Layout.All
+                : PodIdentity.ForRole(Cluster, role.Role, role.Replicas, Learners.First))
+            .ToList();
+
+        // What has not helped one volume is not tried on the next.
+        var mayRestartToResize = !identities.Where(identity => identity.HasDisk)
+            .Select(identity => new VolumeResize(Observed.Find<V1PersistentVolumeClaim>(identity.Claim!), Observed.FindPod(identity.Pod)))
+            .Any(resize => resize.FailsOnHost || resize.WasRestarted);
+        return identities.ConvertAll(identity => BuildNodeView(identity, templateHashes[identity.Workload], mayRestartToResize));
     }
 
-    private NodeView BuildNodeView(PodIdentity identity, string templateHash)
+    private NodeView BuildNodeView(PodIdentity identity, string templateHash, bool mayRestartToResize)
     {
         var pod = Observed.FindPod(identity.Pod);
         var layout = Membership.Layout;
 
-        // Seeds are the acceptors that the pod contacts first. Without the annotation, they are the initial acceptors (Founders).
-        var seeds = AcceptorNumbers.Parse(pod?.GetAnnotation(ObjectMetadata.SeedsAnnotation)) ?? AcceptorNumbers.First(layout.Founders);
         return new NodeView(
             identity,
             templateHash,
@@ -190,7 +203,8 @@ public sealed partial class ClusterView
             IsVotingForLeader = Membership.Report?.Votes(identity.Name) == true,
             Epoch = layout.Epoch,
             Now = Now,
-            NeedsSeeds = pod is not null && !layout.AreEnough(seeds),
+            NeedsSeeds = pod is not null && !layout.AreEnough(AcceptorLayout.SeedsOf(pod, layout.Founders)),
+            MayRestartToResize = mayRestartToResize,
         };
     }
 

@@ -77,6 +77,10 @@ public sealed partial record NodeReport
     [JsonInclude]
     internal HealthReport? Health { get; init; }
 
+    /// <summary>The last export for a recovery that this process was asked for.</summary>
+    [JsonInclude]
+    internal RescueReport? Rescue { get; init; }
+
     /// <summary>Whether this node considers the named node alive, according to gossip.</summary>
     public bool Hears(string node) =>
         Members?.Any(member => member.Name == node && member.State is not ("Suspect" or "Dead" or "Left")) == true;
@@ -154,6 +158,9 @@ public sealed partial record NodeReport
 
         public DateTimeOffset? RestorableTo { get; init; }
 
+        /// <summary>The slot up to which this learner knows that the archive is complete.</summary>
+        public long ArchivedSlot { get; init; }
+
         /// <summary>None, Good, Damaged, Failed or Overdue.</summary>
         public string? Verification { get; init; }
 
@@ -187,6 +194,9 @@ public sealed partial record NodeReport
 
     /// <summary>The numbers of open plaintext connections.</summary>
     public sealed record PlainReport(int Client, int Peer);
+
+    /// <summary>The export still runs while it has neither a revision nor a failure.</summary>
+    internal sealed record RescueReport(string Request, long? Revision, string? Failure);
 
     /// <param name="BrokenLinks">The two ends of each link that calls may need, and that is down.</param>
     internal sealed record HealthReport(IReadOnlyList<string[]>? BrokenLinks);

@@ -12,9 +12,6 @@ public sealed class NodeView(
     private const string BlankDisk = "Blank";
     private const string ReadyCondition = "Ready";
 
-    /// <summary>Most kubelets grow the file system under the running pod, at their next sync, every 60 to 90 s.</summary>
-    private static readonly TimeSpan OnlineResizeTimeout = TimeSpan.FromMinutes(3);
-
     public required DateTimeOffset Now { get; init; }
 
     public PodIdentity Identity => identity;
@@ -80,8 +77,7 @@ public sealed class NodeView(
     public bool HasDesiredTemplate { get; } = pod?.GetAnnotation(ObjectMetadata.TemplateHash) == desiredTemplate;
 
     /// <summary>Whether its disk has grown and the file system can grow only with a new pod.</summary>
-    public bool NeedsResize => Claim?.Status?.Conditions?.Any(condition => condition is { Type: "FileSystemResizePending", Status: "True" }
-        && !(Now < ToUtc(condition.LastTransitionTime) + OnlineResizeTimeout)) == true;
+    public bool NeedsResize => MayRestartToResize && Resize.IsOverdue(Now);
 
     /// <summary>Whether a user requested a restart after its pod was created.</summary>
     public bool NeedsRestart => needsRestart;
@@ -119,10 +115,18 @@ public sealed class NodeView(
     /// <summary>
     /// When its process last exited, if it ran out of memory: the kernel killed it, or its termination message says so (LastWords).
     /// </summary>
-    public DateTimeOffset? RanOutOfMemoryAt => (Container?.State?.Terminated ?? Container?.LastState?.Terminated) is { } exit
+    public DateTimeOffset? RanOutOfMemoryAt => LastExit is { } exit
         && (exit.Reason == "OOMKilled" || exit.Message?.Contains(NodeMemory.LastWords, StringComparison.Ordinal) == true)
             ? ToUtc(exit.FinishedAt) ?? CreatedAt
             : null;
+
+    /// <summary>False once a file system of the cluster has failed to grow.</summary>
+    internal bool MayRestartToResize { get; init; }
+
+    internal VolumeResize Resize => new(Claim, Pod);
+
+    /// <summary>How its process last ended; null if it has not.</summary>
+    internal V1ContainerStateTerminated? LastExit => Container?.State?.Terminated ?? Container?.LastState?.Terminated;
 
     private V1ContainerStatus? Container =>
         Pod?.Status?.ContainerStatuses?.FirstOrDefault(status => status.Name == NodePod.Container);

@@ -168,6 +168,8 @@ public static class ArchiveConditions
                     + $"Look at the Jobs of the CronJob {job}."),
             { Verification: null or "Good", VerifiedAt: { } at } =>
                 ("True", "ArchiveGood", report.VerificationSentence ?? $"The archive was verified at {at:u}."),
+            _ when spec.VerifySchedule == BackupSpec.Never =>
+                ("Unknown", "NotVerifiedYet", "To have the archive verified, set spec.backup.verifySchedule."),
             _ => ("Unknown", "NotVerifiedYet", $"To verify the archive now: kubectl create job verify-now --from=cronjob/{job}"),
         };
         conditions.Add(Verified, status, reason, message);

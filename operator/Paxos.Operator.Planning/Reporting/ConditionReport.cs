@@ -3,6 +3,7 @@ using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Api.Validation;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
+using Paxos.Operator.Planning.Recovering;
 using Paxos.Operator.Planning.Rules;
 using Paxos.Operator.Planning.Switching;
 
@@ -39,9 +40,6 @@ public static class ConditionReport
     public const string Advice = "Advice";
 
     private const string Unknown = "Unknown";
-
-    private const string RescueAdvice =
-        " If a majority of their disks is permanently lost, paxosctl rescue plan shows what can be saved; the operator never runs it.";
 
     /// <summary>Keeps the message of a condition to a few sentences.</summary>
     private const int WaitsShownMax = 3;
@@ -164,7 +162,7 @@ public static class ConditionReport
 
     private static void AddDegraded(ConditionList conditions, ClusterView view, Plan plan, Availability availability)
     {
-        var degraded = plan.Waits.Where(wait => wait.IsDegraded || wait.IsOverdue(view.Now)).ToList();
+        var degraded = plan.Waits.Where(wait => wait.IsDegraded || wait.IsOverdue(view.Now)).OrderBy(wait => !wait.IsDegraded).ToList();
         if (availability is { AcceptsWrites: false, Reason: not Reasons.NotFormed })
         {
             AddOutage(conditions, view, plan, availability);
@@ -172,6 +170,10 @@ public static class ConditionReport
         else if (degraded is [var worst, ..])
         {
             conditions.Add(Degraded, true, worst.Reason, Summarize(degraded, ""));
+        }
+        else if (view.Recovery is { IsRestored: false })
+        {
+            conditions.Add(Degraded, true, Reasons.Recovering, RecoveryReport.Build(view, plan)!.Message);
         }
         else if (availability.AcceptsWrites is null)
         {
@@ -202,7 +204,7 @@ public static class ConditionReport
         if (outage.Reason is Reasons.QuorumLost or Reasons.OutOfMemory)
         {
             // The disk of a node that ran out of memory is intact.
-            var rescue = outage.Reason == Reasons.QuorumLost ? RescueAdvice : "";
+            var rescue = outage.Reason == Reasons.QuorumLost ? RecoveryReport.Advise(view) : "";
             conditions.Add(Degraded, true, outage.Reason,
                 $"The quorum is lost: writes fail until enough acceptors are back. {Summarize(causes, outage.Message)}{rescue}");
             return;
@@ -233,6 +235,10 @@ public static class ConditionReport
         advice.AddRange(ClusterRules.Check(cluster)
             .Where(finding => finding.Severity == Severity.Warning)
             .Select(finding => finding.Text));
+        var proposers = view.OfRole(NodeNames.Proposer).Select(node => node.Identity.Name).ToList();
+        advice.AddRange(cluster.Spec.PreferredLeaders
+            .Where(name => !NodeSettings.WithSuccessors(cluster.Spec, [name]).Intersect(proposers).Any())
+            .Select(name => $"spec.preferredLeaders lists {name}, which was removed without a successor."));
         if (cluster.Spec.Publish.WebFrom is not null || cluster.Spec.Publish.ClientFrom is not null)
         {
             advice.Add("spec.publish has no effect on Kubernetes. Use spec.clients.service to expose the cluster.");
@@ -247,7 +253,8 @@ public static class ConditionReport
     private static string DescribeProgress(Plan plan)
     {
         var texts = plan.Actions.Take(WaitsShownMax).Select(action => $"{action.Reason}: {action.Subject}.").ToList();
-        return texts.Count > 0 ? string.Join(" ", texts) : Summarize(plan.Waits, "Changes are pending.");
+        var hasFailed = plan.Waits is [{ Reason: Reasons.ActionFailed }, ..];
+        return texts.Count > 0 && !hasFailed ? string.Join(" ", texts) : Summarize(plan.Waits, "Changes are pending.");
     }
 
     private static string Summarize(IReadOnlyList<PlannedWait> waits, string fallback)

@@ -32,8 +32,13 @@ public static class NextSteps
         [Reasons.ReplicationFailing] = "Follow the message of the condition ReplicaHealthy. The source's URLs and Secrets are in "
             + $"spec.replicaOf: {Edit}. The replica keeps its data meanwhile.",
         [Reasons.StoreNotEmpty] = $"To restore, put spec.bootstrap into a PaxosCluster with another name. Remove it from this one: {Edit}.",
-        [Reasons.StorageNotExpandable] = "Set allowVolumeExpansion: true on the volume's StorageClass, if its driver supports "
-            + "expansion: kubectl get storageclass.",
+        [Reasons.StorageNotExpandable] =
+            "Remove the limit that the message quotes: kubectl get storageclass,resourcequota,limitrange -n {namespace}.",
+        [Reasons.ResizeFailed] = $"Follow the message. The claims' events say more: kubectl describe pvc {Selector}.",
+        [Reasons.StorageMoving] = $"See which claim or pod the move waits for: kubectl get pvc,pods {Selector}. To cancel it, set the "
+            + $"class back: {Edit}.",
+        [Reasons.StepIneffective] = "Find what undoes the step that the message names: kubectl paxos report {cluster} -n {namespace}.",
+        [Reasons.Recovering] = "Follow the recovery: kubectl paxos recover {cluster} -n {namespace} --yes.",
         [Reasons.StorageAtMaximum] = $"Raise storage.maxSize of the role whose volume is filling up: {Edit}.",
         [Reasons.AcceptorsMismatch] = $"Set spec.acceptors.replicas back to the number that the cluster has: {Edit}. It can change once "
             + "the cluster is formed and spec.version is 0.3.0 or later.",
@@ -46,7 +51,7 @@ public static class NextSteps
             + "operator replaces the disk or you must restore it.",
         [Reasons.HostLost] = "Check the host: kubectl get nodes. To replace an acceptor, a host without one is needed: kubectl get "
             + $"pods {Selector} -o wide.",
-        [Reasons.StorageGrows] = $"Check the progress: kubectl describe pvc {Selector}. The storage class must allow expansion.",
+        [Reasons.StorageGrows] = $"Check the progress: kubectl describe pvc {Selector}. A size that is not granted can be taken back.",
         [Reasons.PodMissing] =
             $"Find out why the pod is not created: kubectl describe statefulset {Selector}, kubectl get resourcequota -n {{namespace}}.",
         [Reasons.PodTerminating] =
@@ -81,7 +86,7 @@ public static class NextSteps
         [Reasons.LearnersStay] = $"Start the learners that remain after scaling down, or revert spec.{{learner}}s.replicas: {Edit}.",
         [Reasons.QuorumLost] = $"Bring back the acceptors that are down: kubectl get pods {Selector},paxos.dev/role=acceptor -o wide. "
             + "The data is on their disks, so never delete their claims. If a majority of the disks is permanently lost: "
-            + "paxosctl rescue plan.",
+            + "kubectl paxos recover {cluster} -n {namespace}.",
         [Reasons.StoreFull] = "Delete keys and compact the history, or raise both spec.consensus.quotaMebibytes and "
             + $"the learners' memory limit: {Edit}. Then run paxosctl alarm disarm.",
         [Reasons.StoreCorrupt] = "Do not disarm the CORRUPT alarm. Copy each learner's volume for analysis, and collect "

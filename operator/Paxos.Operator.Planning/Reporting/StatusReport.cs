@@ -6,6 +6,7 @@ using Paxos.Operator.Api.Validation;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
+using Paxos.Operator.Planning.Recovering;
 using Paxos.Operator.Planning.Rules;
 
 namespace Paxos.Operator.Planning.Reporting;
@@ -20,10 +21,15 @@ public static class StatusReport
 
     public static ClusterStatus Build(ClusterView view, Plan plan)
     {
+        if (RecoveryRule.IsStopping(view))
+        {
+            return RecoveryReport.BuildStopping(view, plan);
+        }
+
         var cluster = view.Cluster;
         var conditions = ConditionReport.Build(view, plan);
         var reports = view.Nodes.Select(node => node.Report).OfType<NodeReport>().ToList();
-        return new ClusterStatus
+        return NodeAdvice.Rewrite(view, new ClusterStatus
         {
             ObservedGeneration = cluster.Metadata.Generation,
             Phase = ChoosePhase(view, plan, conditions),
@@ -31,6 +37,7 @@ public static class StatusReport
             Timeline = ArchiveConditions.FindTimeline(view),
             Backup = ArchiveConditions.BuildStatus(view),
             Restore = view.Restore,
+            Recovery = RecoveryReport.Build(view, plan),
             Replica = ReplicaConditions.BuildStatus(view),
             Initialized = view.IsFormed ? true : null,
             Epoch = reports.Count == 0 ? cluster.Status.Epoch : reports.Max(report => report.Epoch),
@@ -42,12 +49,12 @@ public static class StatusReport
             Proposers = WithCounts(new RoleStatus(), view, NodeNames.Proposer),
             Learners = BuildLearners(view),
             Clients = WithCounts(new RoleStatus(), view, NodeNames.Client),
-            Members = [.. view.Nodes.Select(node => MemberReport.Build(view, node))],
+            Members = [.. view.Nodes.Select(node => MemberReport.Build(view, plan, node))],
             Rollout = BuildRollout(view, plan),
             Service = ServiceSummary.Find(view),
             Endpoints = new EndpointsStatus { Client = ObjectNames.ClientEndpoint(cluster) },
             Conditions = conditions,
-        };
+        });
     }
 
     /// <summary>Builds the status of an invalid resource. The operator changes nothing until it is corrected.</summary>
@@ -77,6 +84,7 @@ public static class StatusReport
         {
             Voting = voting,
             Claimed = LargestClaimSize(view, NodeNames.Acceptor),
+            Granted = GrantedSize(view, NodeNames.Acceptor),
             FaultTolerance = HostTolerance.Of(view, NodeNames.Acceptor).MayFail,
             Change = BuildChange(view, plan),
             RetiredClaims = ListRetired(view, view.Membership.Objects.Claims.Select(claim => claim.Claim)),
@@ -110,6 +118,7 @@ public static class StatusReport
         {
             LagMax = lags.Max(),
             Claimed = LargestClaimSize(view, NodeNames.Learner),
+            Granted = GrantedSize(view, NodeNames.Learner),
             RetiredClaims = ListRetired(view, RetirementRule.FormerLearners(view).Select(former => former.Claim)),
             Selector = $"{ClusterLabels.Cluster}={view.Cluster.Metadata.Name},"
                 + $"{ClusterLabels.Role}={NodeNames.PodRoleOf(view.Cluster.Spec, NodeNames.Learner)}",
@@ -120,6 +129,11 @@ public static class StatusReport
         .Select(node => node.Claim?.Spec?.Resources?.Requests?.TryGetValue("storage", out var size) == true ? size : null)
         .OfType<ResourceQuantity>()
         .MaxBy(size => size.ToDecimal())?.ToString();
+
+    // A volume may be larger than its request, and a claim without a volume has been granted nothing.
+    private static string GrantedSize(ClusterView view, string role) => view.OfRole(role)
+        .SelectMany(node => node.Claim is { } claim && Claims.CapacityOf(claim) is { } size ? new[] { size, Claims.RequestOf(claim) } : [])
+        .MinBy(size => size.ToDecimal())?.ToString() ?? "0";
 
     // Current includes pods that are not ready: an autoscaler multiplies it, and would otherwise request too few learners.
     private static T WithCounts<T>(T status, ClusterView view, string role)
@@ -161,6 +175,7 @@ public static class StatusReport
             ("Deleting", view.Cluster.Metadata.DeletionTimestamp is not null),
             ("Paused", view.Cluster.Spec.Paused),
             (StalledPhase, IsTrue(ConditionReport.Stalled)),
+            (Reasons.Recovering, view.Recovery is { IsRestored: false }),
             ("Forming", quorum.Reason == Reasons.NotFormed),
             ("QuorumLost", quorum.Reason is Reasons.QuorumLost or Reasons.OutOfMemory),
             ("NotHeard", quorum.Reason == Reasons.NodeNotHeard),
@@ -176,7 +191,7 @@ public static class StatusReport
 /// <summary>Builds the entry of a node in the status.</summary>
 internal static class MemberReport
 {
-    public static MemberStatus Build(ClusterView view, NodeView node) => new()
+    public static MemberStatus Build(ClusterView view, Plan plan, NodeView node) => new()
     {
         Id = node.Identity.Name,
         Role = node.Identity.Role,
@@ -189,6 +204,7 @@ internal static class MemberReport
         Reason = string.IsNullOrEmpty(node.Report?.Reason) ? null : node.Report.Reason,
         Ready = node.IsReady,
         Updated = node.IsUpdated,
+        Restarting = RollingUpdateRule.IsRestarting(view, plan, node) ? true : null,
         Version = node.Report?.Version,
         Lag = LagOf(view, node),
         SilentSince = node.Identity.IsAcceptor ? view.Membership.SilentSince(node.Identity.Number) : null,

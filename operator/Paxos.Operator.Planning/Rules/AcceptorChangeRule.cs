@@ -148,5 +148,5 @@ internal static class AcceptorChangeRule
     }
 
     private static void AddWait(ClusterView view, string reason, string message, PlanBuilder plan) =>
-        plan.AddWait(new PlannedWait(Subject, reason, message, view.UnreadySince + PlannedWait.ProgressDeadline));
+        plan.AddWait(new PlannedWait(Subject, reason, message, view.LastMoveAt + PlannedWait.ProgressDeadline));
 }

@@ -64,7 +64,8 @@ internal static class CapacityRule
         {
             var outcome = NodeVersion.IsAtLeast(view.Cluster, NodeVersion.MemoryBudget)
                 ? shortfall
-                : $"they would be killed before writes are refused. Set {NodeMemory.FieldOf(NodeNames.Learner)}, or lower the quota.";
+                : "they would be killed before writes are refused. Set "
+                    + $"{NodeMemory.FieldOf(NodeNames.PodRoleOf(view.Cluster.Spec, NodeNames.Learner))}, or lower the quota.";
             plan.Advice.Add(new PlannedAdvice(Reasons.SpecAdvice,
                 $"The learners have the namespace's default memory limit of {limit}, too little for the quota of {quota} MiB: {outcome}"));
         }

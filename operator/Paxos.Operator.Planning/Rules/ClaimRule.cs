@@ -54,20 +54,10 @@ internal static class ClaimRule
     private static void UpdateExisting(
         ClusterView view, NodeView node, V1PersistentVolumeClaim claim, V1PersistentVolumeClaim desired, PlanBuilder plan)
     {
-        var desiredClass = desired.Spec.StorageClassName;
+        ReportMistaken(view, node, claim, plan);
+        ReportFailedResize(view, node, claim, plan);
+        desired = Claims.WithRequestedClass(desired, claim.GetAnnotation(ObjectMetadata.ClassAnnotation));
         var currentClass = claim.Spec.StorageClassName;
-        if (claim.Status?.Phase == "Pending" && desiredClass is not null && currentClass != desiredClass)
-        {
-            // The operator never deletes claims, not even those without a volume.
-            plan.AddWait(new PlannedWait(
-                node.Identity.Name,
-                Reasons.ClaimNotBound,
-                $"The claim {claim.Metadata.Name} has no volume, and its storage class is '{currentClass}' instead of '{desiredClass}'. A "
-                    + $"claim's class cannot change. Run kubectl delete pvc {claim.Metadata.Name} -n {claim.Metadata.NamespaceProperty}, "
-                    + "and the operator recreates it with the new class.",
-                view.Now));
-        }
-
         var size = Claims.RequestOf(desired);
         var currentSize = Claims.RequestOf(claim);
 
@@ -78,24 +68,83 @@ internal static class ClaimRule
             return;
         }
 
+        // A claim that is about to be replaced need not grow, and its class may be unable to.
+        if (size.ToDecimal() > currentSize.ToDecimal() && StorageClassRule.MustMove(view, node))
+        {
+            return;
+        }
+
         if (size.ToDecimal() > currentSize.ToDecimal())
         {
             plan.Actions.Add(new GrowClaim(WithSpec(desired, size, currentClass), Reasons.StorageGrows));
         }
-        else if (claim.Status?.Capacity?.TryGetValue("storage", out var capacity) == true && capacity.ToDecimal() < size.ToDecimal())
+        else if (VolumeExpansion.Withdraw(view, node, claim) is { } lowerSize)
         {
+            plan.Actions.Add(new GrowClaim(WithSpec(desired, lowerSize, currentClass), Reasons.StorageReverted));
+        }
+        else if (Claims.CapacityOf(claim) is { } capacity && capacity.ToDecimal() < size.ToDecimal())
+        {
+            var hasBegun = claim.Status.Conditions is [_, ..];
+            var progress = !hasBegun
+                ? $"The storage class '{currentClass}' has not begun to expand it."
+                : $"kubectl describe pvc {claim.Metadata.Name} shows the progress.";
             plan.AddWait(new PlannedWait(
                 claim.Metadata.Name,
                 Reasons.StorageGrows,
-                $"The disk of {claim.Metadata.Name} has {capacity} and must grow to {size}. kubectl describe pvc {claim.Metadata.Name} "
-                    + "shows the progress.",
-                (NodeView.ToUtc(claim.Status.Conditions?.Max(condition => condition.LastTransitionTime)) ?? view.UnreadySince)
-                    + ResizeTimeout));
+                $"The disk of {claim.Metadata.Name} has {capacity} and must grow to {size}. {progress}",
+                view.UnreadySince + (hasBegun ? ResizeTimeout : PlannedWait.ProgressDeadline)));
         }
         else if (VolumeExpansion.Decide(view, node, claim, plan) is { } expandedSize)
         {
             plan.Actions.Add(new GrowClaim(WithSpec(desired, expandedSize, currentClass), Reasons.StorageExpanded));
         }
+    }
+
+    // The operator never deletes claims, not even those without a volume.
+    private static void ReportMistaken(ClusterView view, NodeView node, V1PersistentVolumeClaim claim, PlanBuilder plan)
+    {
+        var storage = Claims.StorageOf(view.Cluster, node.Identity);
+        var hasOtherClass = Claims.HasOtherClass(claim, storage);
+        if (claim.Status?.Phase != "Pending" || !(hasOtherClass || Claims.IsTooLarge(view.Cluster, node.Identity, claim)))
+        {
+            return;
+        }
+
+        var (field, difference) = hasOtherClass
+            ? ("class", $"storage class is '{claim.Spec.StorageClassName}' instead of '{storage.StorageClassName}'")
+            : ("size", $"size is {Claims.RequestOf(claim)} instead of {Claims.SizeOf(view.Cluster, node.Identity)}");
+        plan.AddWait(new PlannedWait(
+            node.Identity.Name,
+            Reasons.ClaimNotBound,
+            $"The claim {claim.Name()} has no volume, and its {difference}. Such a claim's {field} cannot change. Run kubectl delete pvc "
+            + $"{claim.Name()} -n {claim.Namespace()}, and the operator recreates it with the new {field}.",
+            view.Now));
+    }
+
+    private static void ReportFailedResize(ClusterView view, NodeView node, V1PersistentVolumeClaim claim, PlanBuilder plan)
+    {
+        var resize = node.Resize;
+        var storage = $"spec.{node.Identity.Role}s.storage";
+        var cause = resize.Error ?? (resize.WasRestarted && resize.IsOverdue(view.Now)
+            ? $"its file system has not grown with the new pod {node.Identity.Pod} either"
+            : null);
+
+        // An error of the controller does no harm once nobody wants the larger size.
+        var isOnHost = resize.FailsOnHost || resize.Error is null;
+        var isWanted = Claims.CapacityOf(claim)?.ToDecimal() < Claims.SizeOf(view.Cluster, node.Identity).Value;
+        if (cause is null || !(isOnHost || isWanted))
+        {
+            return;
+        }
+
+        var remedy = isOnHost
+            ? $"Keep running pods, because a new one may not mount the volume. Repair it, or name another {storage}.storageClassName."
+            : $"Remove the cause, or set {storage}.size back to {Claims.CapacityOf(claim)}.";
+        var message = $"The volume of {claim.Name()} cannot grow to {Claims.RequestOf(claim)}: {cause}. {remedy}";
+        plan.AddWait(new PlannedWait(claim.Name(), Reasons.ResizeFailed, message, view.UnreadySince + PlannedWait.ProgressDeadline)
+        {
+            IsDegraded = true,
+        });
     }
 
     private static V1PersistentVolumeClaim WithSpec(V1PersistentVolumeClaim claim, ResourceQuantity size, string? storageClass) => new()

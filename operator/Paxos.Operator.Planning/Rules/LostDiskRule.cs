@@ -2,6 +2,7 @@ using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
+using Paxos.Operator.Planning.Recovering;
 
 namespace Paxos.Operator.Planning.Rules;
 
@@ -53,6 +54,14 @@ internal static class LostDiskRule
     public static string DescribeRemedy(ClusterView view, NodeView node)
     {
         const string Restore = "Restore the volume under the same PVC name";
+        if (RecoveryOptions.IsMajorityLost(view))
+        {
+            // Without a quorum no learner is ready, whatever its disk holds.
+            return node.Claim?.Metadata.DeletionTimestamp is null
+                ? $"{Restore} if you can."
+                : "Keep its pod, and set the reclaim policy of its volume to Retain.";
+        }
+
         if (!StoreCopies.CanSpare(view, node))
         {
             return $"No other learner is known to have a copy of the store, so keep its pod and its volume. {Restore}, or bring another "
@@ -111,6 +120,7 @@ internal static class LostDiskRule
         var next = node switch
         {
             { IsWanted: false } => "The acceptor will be removed from the cluster unless it comes back first.",
+            { Claim: null } => "Bring the host back.",
             { Identity.Host: not null } => "Bring the host back, or name another one in spec.placement.acceptorNodes.",
             _ => "Bring the host back, or replace the acceptor: "
                 + $"kubectl annotate pvc {node.Identity.Claim} {ObjectMetadata.MoveAnnotation}=true.",

@@ -32,7 +32,7 @@ internal static class NodeWaitRule
             });
         }
 
-        var deadline = view.UnreadySince + PlannedWait.ProgressDeadline;
+        var deadline = view.LastMoveAt + PlannedWait.ProgressDeadline;
         if (view.Leader is null && view.Nodes.All(node => node is { IsReady: true, IsResponding: true }))
         {
             plan.AddWait(new PlannedWait("leader", Reasons.NoLeader, "No proposer reports itself as the leader.", deadline));
@@ -55,6 +55,13 @@ internal static class NodeWaitRule
             ? $"{state}."
             : $"{state}. It must mount {string.Join(", ", sources)}; kubectl describe pod {pod} shows what it waits for.";
     }
+
+    private static string QuoteExit(NodeView node) => node.LastExit switch
+    {
+        null => "",
+        { Message.Length: > 0 } exit => $" (exit code {exit.ExitCode}: {exit.Message.Trim().Split('\n')[0].TrimEnd('.')})",
+        var exit => $" (exit code {exit.ExitCode})",
+    };
 
     private static IEnumerable<string> RequiredSourcesOf(V1Volume volume) => volume switch
     {
@@ -80,6 +87,7 @@ internal static class NodeWaitRule
         var isRecent = view.Now < view.UnreadySinceOf(node) + RestartGracePeriod;
         return node switch
         {
+            { Pod: null } when view.WorkloadOf(node) is null => (Reasons.PodMissing, $"{name} has no StatefulSet yet."),
             { Pod: null } => (Reasons.PodMissing,
                 $"{name} has no pod. kubectl describe statefulset {node.Identity.Workload} shows why, such as a quota."),
 
@@ -95,8 +103,8 @@ internal static class NodeWaitRule
                     + "spec.version; the pod is then replaced first."),
             _ when CapacityRule.IsOutOfMemory(view, node) => (Reasons.OutOfMemory, CapacityRule.DescribeOomExit(view, node)),
             { Waiting.Reason: "CrashLoopBackOff" } => (Reasons.PodCrashes,
-                $"{name} keeps crashing: kubectl logs {pod} --previous shows why. Revert the last change of the spec; the pod is then "
-                    + "replaced first."),
+                $"{name} keeps crashing{QuoteExit(node)}: kubectl logs {pod} --previous shows why. Revert the last change of the spec; "
+                + "the pod is then replaced first."),
             { Unschedulable: { } cause, Claim.Status.Phase: "Pending" } => (Reasons.ClaimNotBound,
                 $"The pod {pod} cannot be scheduled: {cause.TrimEnd('.')}. Its claim has no volume: kubectl describe pvc "
                     + $"{node.Identity.Claim} shows why, such as a storage class that does not exist."),

@@ -27,6 +27,12 @@ internal static class PodReplacement
             && (node.Identity.Claim is null || node.Claim is { Metadata.DeletionTimestamp: null });
     }
 
+    /// <summary>Whether a pod lacks the desired template's hash, although its StatefulSet has made it from that template.</summary>
+    public static bool IsAltered(ClusterView view, NodeView node) => node is { IsOutdated: true, HasDesiredTemplate: false }
+        && node.Pod.GetLabel("controller-revision-hash") is { } revision
+        && revision == view.WorkloadOf(node)?.Status?.UpdateRevision
+        && IsRecreatedAsDesired(view, node);
+
     public static DeletePod Delete(NodeView node, string reason) =>
         new(node.Identity.Name, node.Identity.Pod, node.Pod!.Metadata.Uid, reason);
 

@@ -39,9 +39,14 @@ internal static class RetirementRule
         from claim in view.Observed.Objects.OfType<V1PersistentVolumeClaim>()
         let number = AcceptorNumbers.ParseAfter(NodeNames.Learner, claim.GetLabel(ClusterLabels.Node)) ?? 0
         let identity = PodIdentity.Of(view.Cluster, NodeNames.Learner, number)
-        where number > view.Learners.Replicas && claim.Name() == identity.Claim && claim.DeletionTimestamp() is null
+        where number < view.Learners.First || number >= view.Learners.First + view.Learners.Replicas
+        where view.Recovery?.IsFormer(claim) != true && claim.Name() == identity.Claim && claim.DeletionTimestamp() is null
         orderby number
         select (identity, claim);
+
+    /// <summary>Whether there are as many complete copies of the store as log trimming needs, or one on each of fewer learners.</summary>
+    public static bool HasEnoughCopies(ClusterView view) => StoreCopies.CountWithout(view, node: null)
+        >= Math.Min(NodeSettings.TrimCopiesOf(view.Cluster.Spec), view.OfRole(NodeNames.Learner).Count(node => node.IsMember));
 
     private static void RetireLearners(ClusterView view, PlanBuilder plan)
     {
@@ -105,12 +110,8 @@ internal static class RetirementRule
 
         plan.AddWait(new PlannedWait("learners", Reasons.LearnersStay,
             $"The claim {identity.Claim} is needed until enough remaining nodes have a complete copy of the store.",
-            view.UnreadySince + PlannedWait.ProgressDeadline));
+            view.LastMoveAt + PlannedWait.ProgressDeadline));
     }
-
-    // Requires as many complete copies of the store as log trimming does, or one on every learner if there are fewer learners.
-    private static bool HasEnoughCopies(ClusterView view) => StoreCopies.CountWithout(view, node: null)
-        >= Math.Min(NodeSettings.TrimCopiesOf(view.Cluster.Spec), view.OfRole(NodeNames.Learner).Count(node => node.IsMember));
 
     // Whether the disk that the leader still needs is on the node's new claim, which makes the old claim unnecessary.
     private static bool IsOnNewClaim(NodeView? node, string diskId) =>

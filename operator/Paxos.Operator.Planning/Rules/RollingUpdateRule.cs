@@ -1,5 +1,6 @@
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Planning.Actions;
+using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Rules;
@@ -20,14 +21,16 @@ internal static class RollingUpdateRule
     {
         // Held workloads are StatefulSets that are waiting for their TLS Secrets.
         if (plan.Actions.Any(action => action is DeletePod or AcceptorAction) || view.Membership.MayBeChanging
-            || plan.HeldWorkloads.Count > 0 || !view.Nodes.Any(node => node.IsOutdated) || !CanContinue(view, plan))
+            || plan.HeldWorkloads.Count > 0 || !view.Nodes.Any(node => node.IsOutdated) || ReportAlteredPod(view, plan)
+            || !CanContinue(view, plan))
         {
             return;
         }
 
-        // A node whose claim is being deleted would lose its disk with its pod. ClaimRule reports it.
+        // With its pod, a node would lose a claim that is being deleted, or a volume that cannot be mounted again. ClaimRule reports both.
         foreach (var next in InUpdateOrder(view)
-            .Where(node => node is { IsOutdated: true, IsReady: true, IsResponding: true, HasLostDisk: false }))
+            .Where(node => node is { IsOutdated: true, IsReady: true, IsResponding: true, HasLostDisk: false })
+            .Where(node => !node.Resize.FailsOnHost))
         {
             if (plan.Actions.OfType<ApplyObject>().Any(
                 apply => !Plan.IsContestedRepair(apply) && apply.Target.Metadata.Name == next.Identity.Workload))
@@ -63,6 +66,26 @@ internal static class RollingUpdateRule
         }
     }
 
+    /// <summary>Whether an update has stopped a serving node, which is not back yet. The status keeps this between plans.</summary>
+    public static bool IsRestarting(ClusterView view, Plan plan, NodeView node) =>
+        (node.IsReady && plan.Actions.OfType<DeletePod>().Any(delete => delete.Node == node.Identity.Name))
+        || (WasStopped(view, node) && !(node.IsReady && node.IsUpdated));
+
+    // A pod that is outdated although it was made from the desired template would be replaced again and again.
+    private static bool ReportAlteredPod(ClusterView view, PlanBuilder plan)
+    {
+        if (view.Nodes.FirstOrDefault(node => PodReplacement.IsAltered(view, node)) is not { } altered)
+        {
+            return false;
+        }
+
+        plan.AddWait(new PlannedWait(altered.Identity.Pod, Reasons.StepIneffective,
+            $"The pod {altered.Identity.Pod} was made from the desired template, but its annotation {ObjectMetadata.TemplateHash} differs. "
+            + "Keep webhooks and other tools from changing it, and then delete that pod.",
+            view.Now));
+        return true;
+    }
+
     // NodeWaitRule reports the nodes that are down.
     private static bool CanContinue(ClusterView view, PlanBuilder plan)
     {
@@ -90,7 +113,11 @@ internal static class RollingUpdateRule
     /// </summary>
     private static bool CanSkip(ClusterView view, NodeView node) => NodeDisruption.IsConsideredFailed(view, node)
         && (!node.HasDesiredTemplate || node.IsPodReady || (node.Identity.IsAcceptor && node.HasLostDisk)
-            || InUpdateOrder(view).TakeWhile(other => other != node).Any(other => other.IsOutdated || other.CreatedAt > node.CreatedAt));
+            || (!WasStopped(view, node) && InUpdateOrder(view).TakeWhile(other => other != node)
+                .Any(other => other.IsOutdated || other.CreatedAt > node.CreatedAt)));
+
+    private static bool WasStopped(ClusterView view, NodeView node) =>
+        view.Cluster.Status.Members.Any(member => member.Id == node.Identity.Name && member.Restarting == true);
 
     private static void Replace(ClusterView view, NodeView next, PlanBuilder plan)
     {

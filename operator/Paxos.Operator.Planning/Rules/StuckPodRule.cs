@@ -31,7 +31,9 @@ internal static class StuckPodRule
     }
 
     private static bool IsStuck(ClusterView view, NodeView node) =>
-        node is { IsRunning: true, IsPodReady: false } && view.Now >= (node.LastTransition ?? view.Now) + StuckAfter;
+        node is { IsRunning: true, IsPodReady: false, Resize.FailsOnHost: false }
+        && !PodReplacement.IsAltered(view, node)
+        && view.Now >= (node.LastTransition ?? view.Now) + StuckAfter;
 
     // Whether an up-to-date node is still starting, typically because this rule has just replaced it.
     private static bool IsStarting(ClusterView view, NodeView node) =>

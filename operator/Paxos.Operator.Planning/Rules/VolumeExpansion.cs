@@ -1,7 +1,9 @@
 using k8s.Models;
+using Paxos.Operator.Api;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
+using Paxos.Operator.Planning.Recovering;
 
 namespace Paxos.Operator.Planning.Rules;
 
@@ -39,13 +41,13 @@ internal static class VolumeExpansion
             return null;
         }
 
-        var capacity = claim.Status?.Capacity?.TryGetValue("storage", out var reported) == true ? reported.ToInt64() : 0;
+        var capacity = Claims.CapacityOf(claim)?.ToInt64() ?? 0;
         var warning = $"The volume of {claim.Metadata.Name} is filling up";
         if (capacity < requested.ToInt64() || disk.TotalBytes < capacity * FileSystemShareMin)
         {
             plan.Advice.Add(new PlannedAdvice(Reasons.StorageGrows,
                 $"{warning}, and the storage class '{claim.Spec.StorageClassName}' has not expanded it to {requested} yet. "
-                    + $"kubectl describe pvc {claim.Metadata.Name} shows the progress."));
+                    + (node.Resize.Error is { } error ? $"{error}." : $"kubectl describe pvc {claim.Metadata.Name} shows the progress.")));
             return null;
         }
 
@@ -68,11 +70,42 @@ internal static class VolumeExpansion
         if (Claims.StorageOf(view.Cluster, identity).MaxSize is { } maxSize)
         {
             var largest = view.OfRole(identity.Role).Select(node => node.Claim).OfType<V1PersistentVolumeClaim>().Append(claim)
+                .Concat(RecoveryRule.FormerClaims(view).Where(former => former.GetLabel(ClusterLabels.Role) == identity.Role))
                 .Select(Claims.RequestOf).MaxBy(size => size.ToDecimal())!;
             claim.Spec = Claims.BuildSpec(
                 largest.ToDecimal() > maxSize.Value ? maxSize.Text : largest.ToString(), claim.Spec.StorageClassName);
         }
 
-        return claim;
+        return Claims.WithRequestedClass(claim, view.IsFormed ? claim.Spec.StorageClassName : null);
+    }
+
+    /// <summary>
+    /// Returns the request that withdraws an expansion which the spec no longer asks for; null if there is none. Kubernetes lowers a
+    /// request only to more than the capacity. A size that somebody else has set on the claim stays.
+    /// </summary>
+    public static ResourceQuantity? Withdraw(ClusterView view, NodeView node, V1PersistentVolumeClaim claim)
+    {
+        if (!Claims.IsTooLarge(view.Cluster, node.Identity, claim) || Claims.CapacityOf(claim) is not { } capacity
+            || node.Resize.AwaitsFileSystem)
+        {
+            return null;
+        }
+
+        var size = Claims.SizeOf(view.Cluster, node.Identity);
+        var lowest = new ResourceQuantity(size.Value > capacity.ToDecimal() ? size.Text : $"{(capacity.ToInt64() / Mebibyte) + 1}Mi");
+        var owners = FieldOwners.FromManagedFields(ObjectJson.Serialize(claim)).Field("spec").Field("resources").Field("requests");
+        return lowest.ToDecimal() < Claims.RequestOf(claim).ToDecimal() && owners.Field("storage").Others.Count == 0 ? lowest : null;
+    }
+
+    /// <summary>Returns the sentence that follows the API server's reason to refuse a larger claim; empty for an unknown reason.</summary>
+    public static string AdviseOnRefusal(string cause)
+    {
+        (string Words, string Advice)[] known =
+        [
+            ("exceeded quota", " Raise that ResourceQuota, or take the size back."),
+            ("maximum storage usage", " Raise the namespace's LimitRange, or take the size back."),
+            ("support resize", " The class needs allowVolumeExpansion: true."),
+        ];
+        return Array.Find(known, entry => cause.Contains(entry.Words, StringComparison.Ordinal)).Advice ?? "";
     }
 }

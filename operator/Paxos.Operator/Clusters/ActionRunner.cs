@@ -8,6 +8,7 @@ using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
+using Paxos.Operator.Planning.Recovering;
 using Paxos.Operator.Runtime;
 using Paxos.Operator.Runtime.Client;
 
@@ -42,6 +43,11 @@ internal sealed class ActionRunner(
             catch (ApiServerException failure) when (failure.IsConflict && failure.Reason != AlreadyExists)
             {
                 // Another client, such as the object's own controller, has written it since it was read. The next plan sees the change.
+            }
+            catch (ApiServerException failure) when (action.Reason == Reasons.StorageReverted)
+            {
+                // Before version 1.32, Kubernetes lowers no request. The volume has what the spec asks for, so nothing is broken.
+                advice.Add(new PlannedAdvice(action.Reason, $"{action.Subject} keeps its larger request: {failure.Detail.TrimEnd('.')}."));
             }
             catch (ApiServerException failure) when (failure.Code == HttpStatusCode.Forbidden && action is GrowClaim grow)
             {
@@ -87,6 +93,9 @@ internal sealed class ActionRunner(
                 return true;
             case ChangeQuotas quotas:
                 await QuotaAdmin.ApplyAsync(observed, quotas, cancellationToken);
+                return true;
+            case SaveRescue save:
+                await RescueAdmin.SaveAsync(observed, save, cancellationToken);
                 return true;
             case GrowClaim grow:
                 await client.ApplyAsync(grow.Target, cancellationToken);

@@ -1,5 +1,6 @@
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
+using Paxos.Operator.Planning.Recovering;
 using Paxos.Operator.Planning.Reporting;
 using Paxos.Operator.Planning.Switching;
 using Paxos.Operator.Runtime.Client;
@@ -90,7 +91,9 @@ internal sealed class TransitionEvents(EventRecorder events)
         DeletePod or DeleteObject => "Deleted",
         RequestLeadershipTransfer => "Requested a leadership transfer:",
         ChangeAccess or ChangeQuotas => "Asked the cluster to",
+        GrowClaim { Reason: Reasons.StorageReverted } => "Lowered the request of",
         GrowClaim => "Grew",
+        SaveRescue => "Requested the surviving state of",
         _ => "Applied",
     };
 }

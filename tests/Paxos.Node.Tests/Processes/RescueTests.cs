@@ -1,4 +1,7 @@
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Grpc.Net.Client;
+using Paxos.Node.Protos;
 using Paxos.Node.Tests.Cli;
 using Paxos.Processes;
 using Xunit.Abstractions;
@@ -7,8 +10,12 @@ namespace Paxos.Node.Tests.Processes;
 
 [Collection(ProcessCollection.Name)]
 [Trait("Area", "node")]
-public sealed class RescueTests(ITestOutputHelper output)
+public sealed class RescueTests(ITestOutputHelper output) : IDisposable
 {
+    private readonly string folder = Directory.CreateTempSubdirectory("paxos-rescue-").FullName;
+
+    public void Dispose() => Directory.Delete(folder, recursive: true);
+
     [Fact]
     public async Task A_cluster_without_a_majority_continues_as_a_new_one_with_the_writes_that_only_an_acceptor_has()
     {
@@ -47,6 +54,45 @@ public sealed class RescueTests(ITestOutputHelper output)
 
         old["acceptor2"].Start();
         await RunAsync(old, 1, "acceptor1, acceptor2 can", begin + "2");
+    }
+
+    [Fact]
+    public async Task A_learner_saves_only_without_a_majority_and_a_cluster_from_its_file_continues_the_archive()
+    {
+        string[] archive = [$"archive: {folder}", "archiveInterval: 1s"];
+        await using var old = Place(new ClusterShape(Proposers: 1, Learners: 1, Clients: 1), archive);
+        await old.UntilReadyAsync();
+        await RunAsync(old, 0, "OK", "put a 1");
+        await RunAsync(old, 0, string.Empty, "backup now");
+        var learner = old["learner1"];
+        var file = $"{learner.DataFolder}/rescue.snapshot";
+
+        Assert.Contains("can still elect", (string?)(await SaveAsync("first"))["failure"], StringComparison.Ordinal);
+        Assert.Empty(Directory.GetFiles(learner.DataFolder, "rescue*"));
+        await Task.WhenAll(old["acceptor2"].KillAsync(), old["acceptor3"].KillAsync());
+        Assert.Equal(2, (long?)(await SaveAsync("second"))["revision"]);
+        await learner.StopAsync();
+
+        await using var fresh = Place(new(Proposers: 1, Acceptors: 1, Learners: 1, Clients: 1), [.. archive, $"restoreFrom: {file}"]);
+        await fresh.UntilReadyAsync();
+        await RunAsync(fresh, 0, "a\n1\n", "get a");
+        await RunAsync(fresh, 0, string.Empty, "backup now");
+        await RunAsync(fresh, 0, "Superseded", $"backup list --archive {folder}");
+
+        async Task<JsonNode> SaveAsync(string request)
+        {
+            using var channel = GrpcChannel.ForAddress($"http://{learner.PeerAddress}");
+            using var web = new HttpClient();
+            var plan = await new Rescue.RescueClient(channel).PlanAsync(new());
+            JsonNode? outcome = null;
+            await old.UntilAsync("the export ends", async () =>
+            {
+                await new RescueSource.RescueSourceClient(channel).SaveAsync(new() { ClusterId = plan.ClusterId, Request = request });
+                outcome = JsonNode.Parse(await web.GetStringAsync($"http://{learner.Host}:{learner.WebPort}/status.json"))!["rescue"];
+                return (string?)outcome?["request"] == request && (outcome!["revision"] ?? outcome["failure"]) is not null;
+            });
+            return outcome!;
+        }
     }
 
     [LongFact]

@@ -18,6 +18,7 @@ public sealed class NodeReportTests
         Assert.Empty(Names(typeof(NodeReport.ArchiveReport)).Except(Names(typeof(ArchiveStatus))));
         Assert.Empty(Names(typeof(NodeReport.ReplicaReport)).Except(Names(typeof(ReplicaStatus))));
         Assert.Empty(Names(typeof(NodeReport.DiskReport)).Except(Names(typeof(DiskStatus))));
+        Assert.Empty(Names(typeof(NodeReport.RescueReport)).Except(Names(typeof(RescueStatus))));
         Assert.Empty(Names(typeof(NodeReport.TlsReport)).Except(Names(typeof(TlsStatus))));
         Assert.Empty(Names(typeof(NodeReport.PairReport)).Except(Names(typeof(CertificateStatus))));
     }

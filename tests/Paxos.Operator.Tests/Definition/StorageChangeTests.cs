@@ -3,22 +3,10 @@ using Paxos.Operator.Tests.Api;
 
 namespace Paxos.Operator.Tests.Definition;
 
-/// <summary>The spec of a disk can be changed while the disk is empty, and a larger size reverted while the claim is smaller.</summary>
+/// <summary>A larger size can be reverted while the claim is smaller.</summary>
 public sealed class StorageChangeTests
 {
-    private const string Class = "storage-class-fixed";
     private const string Size = "storage-grows";
-
-    [Fact]
-    public void A_misspelt_class_can_be_corrected_until_the_cluster_is_formed()
-    {
-        var wrong = WithAcceptors("storage: {size: 1Gi, storageClassName: fsat}");
-        var right = WithAcceptors("storage: {size: 1Gi, storageClassName: fast}");
-
-        Assert.Empty(TransitionRules.Check(wrong, right));
-        Assert.Empty(TransitionRules.Check(With(wrong, new ClusterStatus { Initialized = false }), right));
-        Assert.Equal(Class, Assert.Single(TransitionRules.Check(With(wrong, new ClusterStatus { Initialized = true }), right)).Rule);
-    }
 
     [Theory]
     [InlineData("20Gi", null, "10Gi", false)]

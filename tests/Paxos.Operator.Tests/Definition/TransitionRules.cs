@@ -9,13 +9,14 @@ internal static class TransitionRules
 {
     /// <summary>
     /// Checks a change between two resources that are each valid by <see cref="ClusterRules"/>. The rules depend on the status of the
-    /// first: before the cluster is formed its disks are empty, and a larger disk can be taken back while its claim has not grown.
+    /// first: a larger disk can be taken back while a volume has not grown.
     /// </summary>
     public static IReadOnlyList<Finding> Check(PaxosCluster before, PaxosCluster after)
     {
         var findings = new FindingList();
         var (old, now) = (before.Spec, after.Spec);
-        var (acceptors, learners) = (before.Status.Acceptors?.Claimed, before.Status.Learners?.Claimed);
+        var acceptors = before.Status.Acceptors?.Granted ?? before.Status.Acceptors?.Claimed;
+        var learners = before.Status.Learners?.Granted ?? before.Status.Learners?.Claimed;
         CheckSize("spec.acceptors.storage", old.Acceptors.Storage.Size, acceptors, now.Acceptors.Storage.Size, findings);
         CheckSize("spec.learners.storage", old.Learners.Storage.Size, learners, now.Learners.Storage.Size, findings);
         if (old.IsCombined != now.IsCombined)
@@ -23,14 +24,10 @@ internal static class TransitionRules
             findings.AddError("layout-fixed", "spec.layout", LayoutRules.ChangeRule);
         }
 
-        if (before.Status.Initialized == true)
+        if (before.Status.Initialized == true
+            && old.Tls.IsEnabled != now.Tls.IsEnabled && (now.Tls.IsEnabled ? now : old).Tls.Clients != ClientTls.Optional)
         {
-            CheckClass("spec.acceptors.storage", old.Acceptors.Storage, now.Acceptors.Storage, findings);
-            CheckClass("spec.learners.storage", old.Learners.Storage, now.Learners.Storage, findings);
-            if (old.Tls.IsEnabled != now.Tls.IsEnabled && (now.Tls.IsEnabled ? now : old).Tls.Clients != ClientTls.Optional)
-            {
-                findings.AddError("tls-step", "spec.tls.clients", "spec.tls.clients must be Optional between plaintext and TLS.");
-            }
+            findings.AddError("tls-step", "spec.tls.clients", "spec.tls.clients must be Optional between plaintext and TLS.");
         }
 
         return findings.All;
@@ -43,17 +40,6 @@ internal static class TransitionRules
         {
             findings.AddError("storage-grows", $"{path}.size",
                 $"{path}.size can grow and never shrinks below what its disks are claimed with, {least}. It was {old}, and is {size}.");
-        }
-    }
-
-    private static void CheckClass(string path, StorageSpec old, StorageSpec now, FindingList findings)
-    {
-        if (old.StorageClassName != now.StorageClassName)
-        {
-            var (before, after) = (old.StorageClassName ?? "none", now.StorageClassName ?? "none");
-            findings.AddError("storage-class-fixed", $"{path}.storageClassName",
-                $"{path}.storageClassName cannot be changed once the cluster is formed: a disk stays of its class. It was {before}, and is "
-                    + $"{after}.");
         }
     }
 }

@@ -17,9 +17,10 @@ public sealed class DesiredObjectTests
     public void Only_nodes_with_the_proposer_role_get_the_preferred_leaders(NodeLayout layout, string role)
     {
         var cluster = Api.Samples.Valid(Api.Samples.Read("minimal.yaml") + $"  layout: {layout}\n  preferredLeaders: [{role}2, {role}1]");
+        var numbers = layout == NodeLayout.Combined ? Enumerable.Sequence(2, 92, 10).Concat(Enumerable.Sequence(1, 91, 10)) : [2, 1];
 
         Assert.All(Workloads(cluster), workload => Assert.Equal(
-            workload.GetLabel(ClusterLabels.Role) == role ? $"{role}2,{role}1" : null,
+            workload.GetLabel(ClusterLabels.Role) == role ? string.Join(',', numbers.Select(number => $"{role}{number}")) : null,
             workload.Spec.Template.Spec.Containers[0].Env.SingleOrDefault(it => it.Name == "PAXOS_PREFERRED_LEADERS")?.Value));
     }
 

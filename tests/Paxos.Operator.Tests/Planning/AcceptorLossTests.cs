@@ -89,7 +89,7 @@ public sealed class AcceptorLossTests
 
         Assert.Empty(simulation.Done);
         Assert.Equal("QuorumLost", simulation.Condition("Degraded").Reason);
-        Assert.Contains("paxosctl rescue plan", simulation.Condition("Degraded").Message, StringComparison.Ordinal);
+        Assert.Contains("kubectl paxos recover", simulation.Condition("Degraded").Message, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -51,7 +51,7 @@ public sealed class CapacityTests
         var texts = simulation.Status().Conditions
             .SelectMany(condition => new[] { condition.Message, NextSteps.For(simulation.Cluster, condition.Reason, condition.Message) });
 
-        Assert.All(texts, text => Assert.DoesNotMatch("(?i)rescue|revert", text ?? ""));
+        Assert.All(texts, text => Assert.DoesNotMatch("(?i)recover|revert", text ?? ""));
         Assert.Contains("spec.acceptors.resources.limits.memory", simulation.Condition("Degraded").Message, StringComparison.Ordinal);
     }
 

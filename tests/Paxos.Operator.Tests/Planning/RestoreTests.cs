@@ -56,7 +56,7 @@ public sealed class RestoreTests
 
     [Theory]
     [MemberData(nameof(Layouts))]
-    public void Learners_that_cannot_mount_the_archive_start_without_it_and_get_it_back_later(NodeLayout layout)
+    public void Learners_that_cannot_mount_the_archive_start_without_it_and_get_it_back_only_on_request(NodeLayout layout)
     {
         var simulation = SimulatedClusters.Settled(layout, spec => spec with { Backup = new() { Destination = Volume } });
         simulation.PodsWith("learner").ForEach(pod => simulation.Pods.Remove(pod.Name));
@@ -70,7 +70,10 @@ public sealed class RestoreTests
         Assert.All(simulation.Pods.Values, pod => Assert.Null(pod.Setting("archive")));
         simulation.Expect("Degraded", "True", "ArchiveSuspended");
 
-        simulation.Now += TimeSpan.FromMinutes(30);
+        simulation.Now += TimeSpan.FromDays(1);
+        Assert.Empty(simulation.Plan().Actions);
+
+        simulation.Annotate(RestartRequests.AnnotationOf("learner"), RestartRequests.Format(simulation.Now));
         simulation.RunTo(1, 2, 3);
         Assert.All(simulation.PodsWith("learner"), pod => Assert.NotNull(pod.Setting("archive")));
     }

@@ -37,10 +37,7 @@ internal static class SecureClusters
         Assert.Empty(simulation.Done.OfType<DeletePod>());
     }
 
-    public static void AskForAuthority(this SimulatedCluster simulation, string value) => simulation.Cluster = simulation.Cluster with
-    {
-        Metadata = simulation.Cluster.Metadata with { Annotations = new Dictionary<string, string> { ["paxos.dev/renew-ca"] = value } },
-    };
+    public static void AskForAuthority(this SimulatedCluster simulation, string value) => simulation.Annotate("paxos.dev/renew-ca", value);
 
     /// <summary>Returns the different certificates that the responding nodes have in the file of a setting.</summary>
     public static List<CertificateFacts> Loaded(this SimulatedCluster simulation, string setting) =>

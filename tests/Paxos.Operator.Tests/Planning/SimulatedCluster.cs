@@ -20,15 +20,18 @@ namespace Paxos.Operator.Tests.Planning;
 /// </summary>
 internal sealed class SimulatedCluster
 {
-    private const string ClusterId = "00c0ffee00c0ffee";
-
     private readonly Dictionary<(Type, string), IKubernetesObject<V1ObjectMeta>> objects = [];
     private readonly SortedDictionary<string, Repair> repairs = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> disks = [];
     private int uids;
+    private SimulatedAcceptors? acceptors;
+
+    public string ClusterId { get; private set; } = "00c0ffee00c0ffee";
 
     /// <summary>Who the acceptors are.</summary>
-    public SimulatedAcceptors Acceptors => field ??= new(() => Pods.Values.Where(pod => pod.Role == NodeNames.Acceptor));
+    public SimulatedAcceptors Acceptors => acceptors ??= new(() => Pods.Values.Where(pod => pod.Role == NodeNames.Acceptor));
+
+    public SimulatedVolumes Volumes { get; } = new();
 
     public SimulatedSecrets Secrets => field ??= new(this);
 
@@ -121,6 +124,7 @@ internal sealed class SimulatedCluster
     {
         var (plan, status) = Look();
         Cluster = Cluster with { Status = status };
+        StatusProperties.Check(this, plan);
         return plan;
     }
 
@@ -202,7 +206,7 @@ internal sealed class SimulatedCluster
         objects[key] = copy switch
         {
             V1StatefulSet workload => WithObservedGeneration(workload),
-            V1PersistentVolumeClaim claim => Bound(claim),
+            V1PersistentVolumeClaim claim => Volumes.Provide(claim, (V1PersistentVolumeClaim?)known, Now),
             _ => copy,
         };
     }
@@ -254,6 +258,12 @@ internal sealed class SimulatedCluster
     {
         foreach (var pod in Pods.Values.Where(pod => pod.State == PodState.Starting))
         {
+            var claim = objects.GetValueOrDefault((typeof(V1PersistentVolumeClaim), pod.Claim ?? $"data-{pod.Name}"));
+            if (!Volumes.Mount(claim as V1PersistentVolumeClaim))
+            {
+                continue;
+            }
+
             var hasNoHost = WithoutHost.Contains(pod.Node) || (pod.Claim is not null && DiskIn(pod.Claim) is null);
             pod.Set(hasNoHost ? PodState.NoHost : BadVersions.Contains(pod.Version) ? PodState.Crashing : PodState.Ready, Now);
         }
@@ -269,6 +279,16 @@ internal sealed class SimulatedCluster
         {
             Leader = Pods.Values.FirstOrDefault(pod => pod.Has(NodeNames.Proposer) && pod.State == PodState.Ready)?.Node;
         }
+    }
+
+    /// <summary>Lets the next pods form another cluster.</summary>
+    public void StartOver()
+    {
+        ClusterId = $"{uids:x16}";
+        IsFormed = false;
+        Leader = null;
+        Revision = 1;
+        acceptors = null;
     }
 
     /// <summary>Lets it run until the planner is content, or for so many passes.</summary>
@@ -345,21 +365,16 @@ internal sealed class SimulatedCluster
             ? new($"disk-{pod.Node}", 1_000, Snapshots.GetValueOrDefault(pod.Node, 1_000)) { Revision = Revision }
             : null,
         Disk = pod.Usage,
+        Rescue = pod.Rescue,
     };
 
     private static V1StatefulSet WithObservedGeneration(V1StatefulSet workload)
     {
         workload.Metadata.Generation = 1;
         workload.Status = new V1StatefulSetStatus { ObservedGeneration = 1, Replicas = workload.Spec.Replicas!.Value };
+        workload.Status.UpdateRevision = workload.Spec.Template.GetAnnotation(ObjectMetadata.TemplateHash);
         workload.Spec.MinReadySeconds = 0;
         return workload;
-    }
-
-    private static V1PersistentVolumeClaim Bound(V1PersistentVolumeClaim claim)
-    {
-        claim.Spec.VolumeName = $"volume-of-{claim.Metadata.Name}";
-        claim.Status = new V1PersistentVolumeClaimStatus { Phase = "Bound", Capacity = claim.Spec.Resources.Requests };
-        return claim;
     }
 
     private string NewUid() => string.Create(CultureInfo.InvariantCulture, $"uid-{++uids}");

@@ -1,4 +1,5 @@
 using k8s.Models;
+using Paxos.Operator.Api;
 using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Tests.Planning;
@@ -61,6 +62,21 @@ internal static class SimulatedClusters
 
     public static void Resize(this SimulatedCluster simulation, int acceptors) =>
         simulation.Edit(spec => spec with { Acceptors = spec.Acceptors with { Replicas = acceptors } });
+
+    /// <summary>Changes the storage of every role that has its own.</summary>
+    public static void EditStorage(this SimulatedCluster simulation, string? storageClass = null, string? size = null)
+    {
+        var amount = size is null ? null : Quantity.Parse(size);
+        var (acceptors, learners) = (simulation.Cluster.Spec.Acceptors, simulation.Cluster.Spec.Learners);
+        acceptors = acceptors with { Storage = new() { StorageClassName = storageClass, Size = amount ?? acceptors.Storage.Size } };
+        learners = learners with { Storage = new() { StorageClassName = storageClass, Size = amount ?? learners.Storage.Size } };
+        simulation.Edit(spec => spec with { Acceptors = acceptors, Learners = spec.IsCombined ? spec.Learners : learners });
+    }
+
+    public static void Annotate(this SimulatedCluster simulation, string name, string value) => simulation.Cluster = simulation.Cluster with
+    {
+        Metadata = simulation.Cluster.Metadata with { Annotations = new Dictionary<string, string> { [name] = value } },
+    };
 
     public static void AskToMove(this SimulatedCluster simulation, string claim) => simulation.Change(
         $"PersistentVolumeClaim/{claim}", "kubectl-annotate", present => present["metadata"]!["annotations"]!["paxos.dev/move"] = "true");

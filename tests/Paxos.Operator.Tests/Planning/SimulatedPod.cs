@@ -71,6 +71,11 @@ internal sealed class SimulatedPod(string name, string uid, V1PodTemplateSpec te
 
     public NodeReport.DiskReport? Usage { get; set; }
 
+    public NodeReport.RescueReport? Rescue { get; set; }
+
+    /// <summary>Whether a webhook has removed its annotations.</summary>
+    public bool IsStripped { get; set; }
+
     /// <summary>Its version.</summary>
     public string Version => template.Metadata.Labels[ClusterLabels.Version];
 
@@ -125,8 +130,11 @@ internal sealed class SimulatedPod(string name, string uid, V1PodTemplateSpec te
         {
             Name = Name,
             Uid = Uid,
-            Labels = template.Metadata.Labels,
-            Annotations = template.Metadata.Annotations,
+            Labels = new Dictionary<string, string>(template.Metadata.Labels)
+            {
+                ["controller-revision-hash"] = template.GetAnnotation("paxos.dev/template-hash"),
+            },
+            Annotations = IsStripped ? null : template.Metadata.Annotations,
             CreationTimestamp = created.UtcDateTime,
             DeletionTimestamp = State == PodState.Terminating ? since.UtcDateTime : null,
         },

@@ -35,21 +35,7 @@ internal sealed class RescueService(
     // An export may hold a second copy of the store, so only one runs at a time.
     private int runningExports;
 
-    public override async Task<RescuePlan> Plan(RescuePlanRequest request, ServerCallContext context)
-    {
-        // Configured acceptors are queried too, because gossip takes seconds to find them after a restart.
-        var current = status.Current;
-        var learners = current.Members.Where(member => member.Roles.Contains("learner")).Select(member => member.Name).ToList();
-        var nodesWithData = current.Members.Where(member => member.Roles.Contains("acceptor")).Select(member => member.Name)
-            .Union(current.Acceptors.Select(acceptor => acceptor.Name))
-            .Union(options.Acceptors.Select(acceptor => acceptor.Name))
-            .Union(learners);
-        var nodes = await Task.WhenAll(nodesWithData.Select(
-            async name => new Inspection(name, learners.Contains(name), await TryInspectAsync(name, context.CancellationToken))));
-        return RescuePlanner.Plan(nodes) ?? throw Refusal(
-            $"{status.Current.Name} reaches no acceptor or learner that belongs to a cluster. Start all nodes with intact disks, or "
-            + "give a learner's peer port as --endpoints.");
-    }
+    public override Task<RescuePlan> Plan(RescuePlanRequest request, ServerCallContext context) => PlanAsync(context.CancellationToken);
 
     public override async Task Export(
         RescueExportRequest request, IServerStreamWriter<SnapshotResponse> responseStream, ServerCallContext context)
@@ -59,21 +45,60 @@ internal sealed class RescueService(
             throw new RpcException(new Status(StatusCode.InvalidArgument, $"--from must be {SettingRule.Name.Requirement}."));
         }
 
-        await CheckAsync(request, context);
+        await CheckAsync(request, context.CancellationToken);
         if (request.Learner != status.Current.Name)
         {
             await ForwardAsync(request, responseStream, context);
             return;
         }
 
+        await ExportAloneAsync(request, responseStream, IsCallerUnverified(context), context.CancellationToken);
+    }
+
+    /// <summary>Exports this learner's state, with all disks that do not respond now declared as lost.</summary>
+    /// <returns>The revision of the snapshot.</returns>
+    public async Task<long> ExportOwnAsync(string clusterId, IServerStreamWriter<SnapshotResponse> target)
+    {
+        var plan = await PlanAsync(CancellationToken.None);
+        var lost = plan.Acceptors.Where(acceptor => acceptor.Lost).Select(acceptor => $"{acceptor.Name}={acceptor.DiskId}");
+        var request = new RescueExportRequest { ClusterId = clusterId, Learner = status.Current.Name, Lost = { lost } };
+        return await ExportAloneAsync(request, target, isUnverified: false, CancellationToken.None);
+    }
+
+    private static RpcException Refusal(string message) => new(new Status(StatusCode.FailedPrecondition, message));
+
+    private static bool IsCallerUnverified(ServerCallContext context) => context.RequestHeaders.Get(CallGuard.UncheckedHeader) is not null;
+
+    private async Task<RescuePlan> PlanAsync(CancellationToken cancellationToken)
+    {
+        // Configured acceptors are queried too, because gossip takes seconds to find them after a restart.
+        var current = status.Current;
+        var learners = current.Members.Where(member => member.Roles.Contains("learner")).Select(member => member.Name).ToList();
+        var nodesWithData = current.Members.Where(member => member.Roles.Contains("acceptor")).Select(member => member.Name)
+            .Union(current.Acceptors.Select(acceptor => acceptor.Name))
+            .Union(options.Acceptors.Select(acceptor => acceptor.Name))
+            .Union(learners);
+        var nodes = await Task.WhenAll(nodesWithData.Select(
+            async name => new Inspection(name, learners.Contains(name), await TryInspectAsync(name, cancellationToken))));
+        return RescuePlanner.Plan(nodes) ?? throw Refusal(
+            $"{status.Current.Name} reaches no acceptor or learner that belongs to a cluster. Start all nodes with intact disks, or "
+            + "give a learner's peer port as --endpoints.");
+    }
+
+    private async Task<RescuePlan> CheckAsync(RescueExportRequest request, CancellationToken cancellationToken)
+    {
+        var plan = await PlanAsync(cancellationToken);
+        return RescuePlanner.FindObjection(plan, request) is { } objection ? throw Refusal(objection) : plan;
+    }
+
+    private async Task<long> ExportAloneAsync(
+        RescueExportRequest request, IServerStreamWriter<SnapshotResponse> target, bool isUnverified, CancellationToken cancellationToken)
+    {
         try
         {
-            if (Interlocked.Increment(ref runningExports) > 1)
-            {
-                throw Refusal($"Another rescue from {request.Learner} is in progress. Wait for it.");
-            }
-
-            await ExportHereAsync(request, responseStream, context);
+            return Interlocked.Increment(ref runningExports) > 1
+                ? throw Refusal($"Another rescue from {request.Learner} is in progress. Wait for it.")
+                : await ExportHereAsync(request, target, isUnverified, cancellationToken);
         }
         finally
         {
@@ -81,33 +106,25 @@ internal sealed class RescueService(
         }
     }
 
-    private static RpcException Refusal(string message) => new(new Status(StatusCode.FailedPrecondition, message));
-
-    private static bool IsCallerUnverified(ServerCallContext context) => context.RequestHeaders.Get(CallGuard.UncheckedHeader) is not null;
-
-    private async Task<RescuePlan> CheckAsync(RescueExportRequest request, ServerCallContext context)
-    {
-        var plan = await Plan(new RescuePlanRequest(), context);
-        return RescuePlanner.FindObjection(plan, request) is { } objection ? throw Refusal(objection) : plan;
-    }
-
-    private async Task ExportHereAsync(RescueExportRequest request, IServerStreamWriter<SnapshotResponse> target, ServerCallContext context)
+    private async Task<long> ExportHereAsync(
+        RescueExportRequest request, IServerStreamWriter<SnapshotResponse> target, bool isUnverified, CancellationToken cancellationToken)
     {
         var start = timeProvider.GetTimestamp();
         RescuePlan plan;
         do
         {
-            await Task.Delay(RecheckInterval, timeProvider, context.CancellationToken);
-            plan = await CheckAsync(request, context);
+            await Task.Delay(RecheckInterval, timeProvider, cancellationToken);
+            plan = await CheckAsync(request, cancellationToken);
         }
         while (timeProvider.GetElapsedTime(start) < LossConfirmationTime);
 
         // Salvage returns a copy of the learner's state, to which further votes can be applied.
-        using var state = await reader.ReadAsync(roles => roles.OfType<Learner>().FirstOrDefault()?.Salvage(), context.CancellationToken)
+        using var state = await reader.ReadAsync(roles => roles.OfType<Learner>().FirstOrDefault()?.Salvage(), cancellationToken)
             ?? throw Refusal($"{request.Learner} has no state to export. Choose another learner, or restore a backup.");
         try
         {
-            await SendAsync(state, plan, request, target, context);
+            await SendAsync(state, plan, target, isUnverified, cancellationToken);
+            return state.ReadStore().Revision;
         }
         catch (ValueUnreadableException failure)
         {
@@ -119,16 +136,16 @@ internal sealed class RescueService(
     private async Task SendAsync(
         SalvagedState state,
         RescuePlan plan,
-        RescueExportRequest request,
         IServerStreamWriter<SnapshotResponse> target,
-        ServerCallContext context)
+        bool isUnverified,
+        CancellationToken cancellationToken)
     {
-        await ApplySurvivingVotesAsync(state, plan, context.CancellationToken);
-        if (state.ReadStore().Metadata.Access.State.IsEnabled && IsCallerUnverified(context))
+        await ApplySurvivingVotesAsync(state, plan, cancellationToken);
+        if (state.ReadStore().Metadata.Access.State.IsEnabled && isUnverified)
         {
             throw Refusal(
                 "The store has users, and the client node could not verify root's credentials, which an export requires. "
-                + $"Give the peer port of {request.Learner} as --endpoints.");
+                + $"Give the peer port of {status.Current.Name} as --endpoints.");
         }
 
         if (!state.ReadStore().Metadata.Replica.Rules.IsRestorable)
@@ -137,7 +154,7 @@ internal sealed class RescueService(
         }
 
         var head = new SnapshotHead { ClusterId = Convert.ToUInt64(plan.ClusterId, 16), RescuedSlot = state.AppliedTo.Number };
-        await SnapshotSender.SendAsync(state.ReadStore(), head, target, context.CancellationToken);
+        await SnapshotSender.SendAsync(state.ReadStore(), head, target, cancellationToken);
     }
 
     // Applies the surviving acceptors' votes beyond the learner's last slot. If one of them fails meanwhile, the rescue fails, because

@@ -14,8 +14,15 @@ namespace Paxos.Node.Clustering.Rescuing;
 /// Reports the state of this node's acceptor and learner for a rescue (disaster recovery after quorum loss). The state is local, and not
 /// confirmed by a quorum. A quarantined (damaged) acceptor and a diverged learner report nothing.
 /// </summary>
-internal sealed class RescueSourceService(RoleReader reader) : RescueSource.RescueSourceBase
+internal sealed class RescueSourceService(RoleReader reader, RescueService rescue, RescueFile file)
+    : RescueSource.RescueSourceBase
 {
+    public override Task<RescueSaveResponse> Save(RescueSaveRequest request, ServerCallContext context)
+    {
+        file.Start(request.Request, target => rescue.ExportOwnAsync(request.ClusterId, target));
+        return Task.FromResult(new RescueSaveResponse());
+    }
+
     public override async Task<InspectResponse> Inspect(InspectRequest request, ServerCallContext context)
     {
         var votesFrom = new Slot(request.VotesFrom);

@@ -31,6 +31,7 @@ internal sealed class PeerAccess(NodeOptions options, AuditLog audit) : IStartup
         ["/paxos.v1.Rescue/Plan"] = AdminRoles,
         ["/paxos.v1.Rescue/Export"] = ReaderRoles,
         ["/paxos.v1.RescueSource/Inspect"] = ReaderRoles,
+        ["/paxos.v1.RescueSource/Save"] = AdminRoles,
         ["/paxos.v1.Reports/GetReport"] = NodeRoles,
         ["/paxos.v1.Reports/GetNodeStatus"] = NodeRoles,
         ["/paxos.v1.Reports/GetNodeLog"] = NodeRoles,

@@ -24,6 +24,7 @@ public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
 
     private const string Changes = "GetAcceptors ChangeAcceptors SetExpectedMembers";
     private const string Reads = "Export Inspect GetArchive BackUp";
+    private const string Saves = "Export Inspect Save GetArchive BackUp";
     private const string OfNodes = "GetReport GetNodeStatus GetNodeLog";
 
     private static readonly ServiceDescriptor[] PeerServices =
@@ -77,8 +78,8 @@ public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
     }
 
     [Theory]
-    [InlineData(Orders, "operator", $"GetStatus HandOver {Changes} Plan {Reads}")]
-    [InlineData(Orders, "client", $"Frames PacedFrames GetStatus HandOver {Changes} Plan {Reads} {OfNodes} GetNodeTop AskStore")]
+    [InlineData(Orders, "operator", $"GetStatus HandOver {Changes} Plan {Saves}")]
+    [InlineData(Orders, "client", $"Frames PacedFrames GetStatus HandOver {Changes} Plan {Saves} {OfNodes} GetNodeTop AskStore")]
     [InlineData(Orders, "proposer", $"Frames PacedFrames {Changes} {Reads} {OfNodes} AskStore")]
     [InlineData(Orders, "acceptor", $"Frames PacedFrames {Changes} {Reads} {OfNodes} AskStore")]
     [InlineData(Orders, "learner", $"Frames PacedFrames GetAcceptors {Reads} {OfNodes} AskStore")]

@@ -6,10 +6,4 @@ spec:
   version: "0.1.0"
   image:
     repository: paxos-node
-  acceptors:
-    storage:
-      size: 1Gi
-      storageClassName: fast
-  learners:
-    storage:
-      storageClassName: fast
+  acceptors: {storage: {size: 1Gi, labels: {paxos.dev/retired: "true"}}}

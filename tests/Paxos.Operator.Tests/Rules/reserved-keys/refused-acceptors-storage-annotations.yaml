@@ -6,7 +6,4 @@ spec:
   version: "0.1.0"
   image:
     repository: paxos-node
-  acceptors:
-    storage:
-      size: 2Gi
-      storageClassName: fast
+  acceptors: {storage: {size: 1Gi, annotations: {paxos.dev/retired: "true"}}}

@@ -6,7 +6,5 @@ spec:
   version: "0.1.0"
   image:
     repository: paxos-node
-  acceptors:
-    storage:
-      size: 1Gi
-      storageClassName: fast
+  acceptors: {storage: {size: 1Gi}}
+  networkPolicy: {enabled: false, clientsFrom: []}

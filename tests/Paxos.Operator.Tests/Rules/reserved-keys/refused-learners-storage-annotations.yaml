@@ -6,7 +6,5 @@ spec:
   version: "0.1.0"
   image:
     repository: paxos-node
-  acceptors:
-    storage:
-      size: 1Gi
-      storageClassName: slow
+  acceptors: {storage: {size: 1Gi}}
+  learners: {storage: {annotations: {paxos.dev/retired: "true"}}}

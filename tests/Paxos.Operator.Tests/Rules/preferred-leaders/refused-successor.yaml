@@ -3,9 +3,11 @@ kind: PaxosCluster
 metadata:
   name: orders
 spec:
-  version: "0.1.0"
+  version: "0.6.0"
   image:
     repository: paxos-node
   acceptors:
     storage:
       size: 1Gi
+  preferredLeaders: [acceptor14]
+  layout: Combined

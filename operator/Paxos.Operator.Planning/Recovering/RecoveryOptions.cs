@@ -1,0 +1,129 @@
+using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Planning.Observing;
+using Paxos.Operator.Planning.Reporting;
+
+namespace Paxos.Operator.Planning.Recovering;
+
+/// <summary>What a cluster without a majority can be recovered from, and what each source would lose.</summary>
+internal sealed class RecoveryOptions
+{
+    private readonly ClusterView view;
+
+    private RecoveryOptions(ClusterView view)
+    {
+        this.view = view;
+        var status = view.Cluster.Status;
+        var since = status.Find(ConditionReport.QuorumAvailable) is { Status: "False" } quorum ? quorum.LastTransitionTime : view.Now;
+        Outage = $"{view.ClusterId}-{since.ToUnixTimeSeconds()}";
+        Request = RecoveryRequest.Find(view.Cluster, Outage);
+        Survivor = view.OfRole(NodeNames.Learner)
+            .Where(node => node.Report is { Learner.AppliedTo: > 0, Condition: not "Diverged" } && node.Report.ClusterId == view.ClusterId)
+            .MaxBy(node => (node.Report!.Learner!.AppliedTo, !node.HasLostDisk));
+        ArchivedUntil = view.Observed.Reports.Select(report => report.Archive?.RestorableTo)
+            .Concat([status.Recovery?.ArchivedUntil, status.Backup?.RestorableTo, status.Backup?.LastBackup]).Max();
+        Sources = view.Replica.MayBeReadOnly && status.Replica?.ReadOnly != false && view.Cluster.Spec.ReplicaOf is { } source
+            ? DescribeForReplica(source)
+            : [DescribeSurvivors(), DescribeArchive()];
+    }
+
+    public string Outage { get; }
+
+    public RecoveryRequest? Request { get; }
+
+    /// <summary>The learner that has applied most; null if none responds.</summary>
+    public NodeView? Survivor { get; }
+
+    public DateTimeOffset? ArchivedUntil { get; }
+
+    public IReadOnlyList<RecoverySourceStatus> Sources { get; }
+
+    /// <summary>The source that is known to lose least, and makes no second primary; null if a person has to choose.</summary>
+    public string? Recommended => Sources.FirstOrDefault(source => source.Obstacle is null)?.Name switch
+    {
+        RecoverySourceStatus.Primary => RecoverySourceStatus.Primary,
+        _ when view.Cluster.Status.Replica?.ReadOnly == true => null,
+        RecoverySourceStatus.Survivors when IsArchiveAhead => null,
+        RecoverySourceStatus.Archive when Survivor is not null => null,
+        var name => name,
+    };
+
+    /// <summary>The survivor's report on saving its state for the request; null before it has begun.</summary>
+    public NodeReport.RescueReport? Saved => Survivor?.Report!.Rescue is { } rescue && rescue.Request == $"{Request}" ? rescue : null;
+
+    /// <summary>Why the request cannot be carried out; null if it can, or there is none.</summary>
+    public string? Failure => Request?.Source switch
+    {
+        null => null,
+        var name when !CanUse(name) => Sources.FirstOrDefault(source => source.Name == name)?.Obstacle ?? $"There is no source '{name}'.",
+        RecoverySourceStatus.Survivors when Saved?.Failure is { } cause => $"{Survivor!.Identity.Name} cannot save its state: {cause}",
+        _ => null,
+    };
+
+    // A survivor that was cut off before the others were lost has not heard of the last uploads. The status rounds times up.
+    private bool IsArchiveAhead => ArchivedUntil > Survivor?.Report!.Archive?.RestorableTo?.AddSeconds(1);
+
+    /// <summary>Returns null unless the majority is lost. Nor is there a second recovery before the first has its data.</summary>
+    public static RecoveryOptions? Find(ClusterView view) =>
+        IsMajorityLost(view) && view.Recovery is not { IsRestored: false } ? new(view) : null;
+
+    /// <summary>Acceptors that are ready count even if the operator cannot reach them.</summary>
+    public static bool IsMajorityLost(ClusterView view) => view.ClusterId is not null
+        && view.Acceptors.Count(node => node.IsVoting || node is { IsPodReady: true, IsResponding: false }) < view.Majority;
+
+    public bool CanUse(string name) => Sources.Any(source => source.Name == name && source.Obstacle is null);
+
+    private List<RecoverySourceStatus> DescribeForReplica(ReplicaSpec source)
+    {
+        const string Obstacle = "That would make this replica a second primary. If its primary is lost, remove spec.replicaOf first.";
+        return
+        [
+            new() { Name = RecoverySourceStatus.Primary, Has = $"the data at {string.Join(", ", source.Endpoints)}", Loses = "nothing" },
+            DescribeSurvivors() with { Obstacle = Obstacle },
+            DescribeArchive() with { Obstacle = Obstacle },
+        ];
+    }
+
+    private RecoverySourceStatus DescribeSurvivors()
+    {
+        var source = new RecoverySourceStatus { Name = RecoverySourceStatus.Survivors };
+        if (Survivor is not { Report: { Learner: { } learner } report, Identity: var node })
+        {
+            return source with { Obstacle = "No learner with data responds." };
+        }
+
+        var missing = view.Observed.Reports.Max(other => other.ChosenSlot) - learner.AppliedTo;
+        var known = missing > 0 ? $"up to {missing} committed log entries are known" : "none is known";
+        return source with
+        {
+            Has = $"revision {learner.Revision} on {node.Name}",
+            Loses = $"writes that only the lost disks had; {(IsArchiveAhead ? "the archive seems to have some" : known)}",
+            Obstacle = Survivor switch
+            {
+                { HasLostDisk: true } or { HasFormerClaim: true } => $"The volume of {node.Name} cannot be mounted again under the claim "
+                    + $"{node.Claim}. Keep its pod, and save its state with paxosctl rescue plan.",
+                _ when !NodeVersion.IsAtLeast(report.Version, NodeVersion.Modes) => $"{node.Name} runs {report.Version}. Set spec.version "
+                    + $"to {NodeVersion.Modes} or later, and then run kubectl delete pod {node.Pod} -n {view.Cluster.Metadata.Namespace}.",
+                _ => null,
+            },
+        };
+    }
+
+    private RecoverySourceStatus DescribeArchive()
+    {
+        var source = new RecoverySourceStatus { Name = RecoverySourceStatus.Archive };
+        if (view.Cluster.Spec.Backup is null || ArchivedUntil is null)
+        {
+            return source with { Obstacle = view.Cluster.Spec.Backup is null ? "spec.backup is not set." : "No backup is known." };
+        }
+
+        var report = Survivor?.Report;
+        var beyond = (report?.Learner!.AppliedTo - report?.Archive?.ArchivedSlot) switch
+        {
+            null => "",
+            > 0 and var slots => $"; {report!.Name} has up to {slots} more log entries",
+            _ => $"; {report!.Name} has applied none",
+        };
+        return source with { Has = $"the writes until at least {ArchivedUntil:u}", Loses = $"writes after its last upload{beyond}" };
+    }
+}

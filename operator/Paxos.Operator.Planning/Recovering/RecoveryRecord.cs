@@ -1,0 +1,84 @@
+using k8s.Models;
+using Paxos.Operator.Api;
+using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Planning.Objects;
+using Paxos.Operator.Planning.Observing;
+
+namespace Paxos.Operator.Planning.Recovering;
+
+/// <summary>
+/// The decision to replace a cluster that has lost its majority. Every claim and pod of the new cluster has it as an annotation, so
+/// creating the first claim commits it, and it outlives the operator, the status and the resource.
+/// </summary>
+/// <param name="Outage">The former cluster's id, a hyphen, and when its outage began.</param>
+/// <param name="Generation">The generation of the new acceptors' first claims, which is above all former ones.</param>
+/// <param name="FirstLearner">The number of the first new learner, which is above all former ones.</param>
+/// <param name="Claim">The former claim that has the survivors' state as a snapshot file; empty if none has.</param>
+/// <param name="IsRestored">Whether the new cluster has its data.</param>
+internal sealed record RecoveryRecord(string Outage, int Generation, int FirstLearner, string Source, string Claim, bool IsRestored)
+{
+    private const string Annotation = $"{ClusterLabels.Prefix}recovery";
+
+    public string FormerCluster => Outage.Split('-')[0];
+
+    public bool MountsClaim => !IsRestored && Source == RecoverySourceStatus.Survivors;
+
+    /// <summary>Returns the newest record as it is to be written now; null if the cluster was never recovered.</summary>
+    public static RecoveryRecord? Follow(PaxosCluster cluster, ObservedState observed)
+    {
+        var record = observed.Objects.Select(found => Read(found is V1StatefulSet set ? set.Spec?.Template?.Metadata : found.Metadata))
+            .OfType<RecoveryRecord>().MaxBy(found => (found.Generation, found.IsRestored));
+        if (record is not { IsRestored: false })
+        {
+            return record;
+        }
+
+        // A learner with a restore source is ready only once the restored state is on its disk. A replica refuses calls by itself.
+        var revisionMin = record.Source == RecoverySourceStatus.Primary ? 0 : RestoreProgress.RevisionBump;
+        if (observed.Reports.Any(node => node.Ready && node.Learner?.Revision >= revisionMin && node.ClusterId != record.FormerCluster))
+        {
+            return record with { IsRestored = true };
+        }
+
+        return RecoveryRequest.Find(cluster, record.Outage)?.Source is { } source && record.ListSources(cluster).Contains(source)
+            ? record with { Source = source }
+            : record;
+    }
+
+    /// <summary>Returns the generation in the name of an acceptor's claim, or the number in a learner's.</summary>
+    public static int NumberOf(string claim) => AcceptorNumbers.ParseAfter("", claim.Split('-')[^1].TrimStart('g')) ?? 0;
+
+    /// <summary>Returns the sources between which a user can still change, if the restore from one of them does not work.</summary>
+    public IEnumerable<string> ListSources(PaxosCluster cluster) => Source == RecoverySourceStatus.Primary
+        ? [Source]
+        : new[] { RecoverySourceStatus.Survivors, RecoverySourceStatus.Archive }
+            .Where(source => source == RecoverySourceStatus.Survivors ? Claim.Length > 0 : cluster.Spec.Backup is not null);
+
+    public bool IsFormer(V1PersistentVolumeClaim claim) => claim.GetLabel(ClusterLabels.Role) switch
+    {
+        NodeNames.Acceptor => NumberOf(claim.Name()) < Generation,
+        NodeNames.Learner => NumberOf(claim.Name()) < FirstLearner,
+        _ => false,
+    };
+
+    /// <summary>Whether a pod, or a template of pods, runs a node of the former cluster.</summary>
+    public bool IsFormer(V1ObjectMeta? pod) =>
+        pod?.Labels?.ContainsKey(ClusterLabels.Role) == true && Read(pod)?.Generation != Generation;
+
+    /// <summary>Drops what the status remembers of the former cluster, so that the new one forms as any does.</summary>
+    public PaxosCluster WithoutFormerStatus(PaxosCluster cluster) => cluster.Status.ClusterId == FormerCluster
+        ? cluster with { Status = new ClusterStatus { Restore = cluster.Status.Restore } }
+        : cluster;
+
+    public void AddTo(V1ObjectMeta metadata) =>
+        metadata.Annotations[Annotation] = $"{Outage},{Generation},{FirstLearner},{Source},{Claim},{(IsRestored ? "restored" : "begun")}";
+
+    private static RecoveryRecord? Read(V1ObjectMeta? metadata) =>
+        metadata?.Annotations?.TryGetValue(Annotation, out var text) == true
+        && text.Split(',') is [var outage, var generationText, var learnerText, var source, var claim, var state]
+        && AcceptorNumbers.ParseAfter("", generationText) is { } generation
+        && AcceptorNumbers.ParseAfter("", learnerText) is { } learner
+            ? new(outage, generation, learner, source, claim, state == "restored")
+            : null;
+}

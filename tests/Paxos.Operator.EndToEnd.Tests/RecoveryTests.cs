@@ -1,0 +1,121 @@
+using System.Diagnostics;
+using Paxos.Operator.EndToEnd.Tests.Clusters;
+using Paxos.Operator.EndToEnd.Tests.Testbeds;
+using Paxos.Processes.Isolation;
+using Xunit.Abstractions;
+
+namespace Paxos.Operator.EndToEnd.Tests;
+
+/// <summary><c>kubectl paxos recover</c> after most claims or hosts are lost, and a preferred leader on a lost host.</summary>
+public sealed class RecoveryTests(ITestOutputHelper output) : ExclusiveHostsTests
+{
+    private const int KilledExitCode = 137;
+
+    [LocalFact(isLong: true)]
+    public Task Combined_nodes_recover_from_the_survivor_while_the_operator_is_killed_after_each_write() =>
+        RecoverAsync("Combined", "survivors", async cluster =>
+        {
+            await LoseClaimsAsync(cluster, 1, 3);
+            Hosts.IsCrashing = true;
+        });
+
+    [LocalFact(isLong: true)]
+    public Task Separate_nodes_recover_from_the_survivors() =>
+        RecoverAsync("Separate", "survivors", cluster => LoseClaimsAsync(cluster, 1, 2));
+
+    [LocalFact(isLong: true)]
+    public Task Separate_nodes_recover_from_the_archive() =>
+        RecoverAsync("Separate", "archive", cluster => LoseClaimsAsync(cluster, 1, 2, 3));
+
+    [LocalFact(isLong: true)]
+    public Task Combined_nodes_recover_from_the_archive_beside_pods_on_lost_hosts() => RecoverAsync("Combined", "archive", async cluster =>
+    {
+        await Hosts.LoseHostOfAsync("orders-acceptor1-0");
+        await Hosts.LoseHostOfAsync("orders-acceptor2-0");
+    });
+
+    [LocalFact(isLong: true)]
+    public async Task The_successor_of_a_preferred_leader_leads_and_no_advice_names_the_former_node()
+    {
+        await Hosts.UseHostsAsync(4);
+        var cluster = await Orders.StartAsync(Hosts, "Combined", "preferredLeaders: [acceptor2]");
+
+        await Hosts.LoseHostOfAsync("orders-acceptor2-0");
+        await cluster.UntilAsync("the acceptors have changed", resource => (int?)resource["status"]!["epoch"] > 0);
+        await cluster.UntilAsync("the successor leads", resource => (string?)resource["status"]!["leader"]?["name"] == "acceptor12");
+        await cluster.PatchAsync("""{"preferredLeaders": ["acceptor12"]}""");
+
+        var message = await cluster.UntilConditionAsync("Ready", "True", "AllNodesReady");
+        output.WriteLine(message);
+        Assert.DoesNotContain("acceptor2", message, StringComparison.Ordinal);
+    }
+
+    private static async Task LoseClaimsAsync(TestCluster cluster, params int[] numbers)
+    {
+        string[] claims = [.. numbers.Select(number => $"pvc/orders-acceptor{number}-g1")];
+
+        // Otherwise the operator might repair the first loss before the second.
+        await cluster.PatchAsync("""{"paused": true}""");
+        await cluster.KubectlAsync(["delete", "--wait=false", .. claims, .. numbers.Select(number => $"pod/orders-acceptor{number}-0")]);
+        await cluster.KubectlAsync(["wait", "--for=delete", "--timeout=120s", .. claims]);
+        await cluster.PatchAsync("""{"paused": false}""");
+    }
+
+    private async Task RecoverAsync(string layout, string source, Func<TestCluster, Task> lose)
+    {
+        await Hosts.UseHostsAsync(3);
+        var cluster = await Orders.StartAsync(Hosts, layout);
+        var secret = await cluster.SecretAsync($"orders-user-{Orders.User}");
+        await cluster.UntilAsync("there is a backup", resource => resource["status"]!["backup"]?["lastBackup"] is not null);
+        await CallAsync(secret, "put", "order", "kept");
+        await lose(cluster);
+        output.WriteLine(await cluster.UntilConditionAsync("Degraded", "True", "QuorumLost"));
+        var claims = await cluster.ClaimsAsync();
+
+        var (code, offer) = await Hosts.TryPluginAsync("recover", "orders");
+        output.WriteLine(offer);
+        Assert.Equal(0, code);
+        Assert.DoesNotContain("not usable", offer, StringComparison.Ordinal);
+        await RunInterruptedAsync(cluster, source);
+        Hosts.IsCrashing = false;
+        await cluster.UntilReadyAsync();
+
+        Assert.Equal("order\nkept", await CallAsync(secret, "get", "order"));
+        Assert.Equal("OK", await CallAsync(secret, "put", "order", "new"));
+        Assert.Equal("etcdserver: user name is empty", await cluster.PutAsync(await cluster.LoadAsync("orders-trust"), "anonymous"));
+        Assert.Empty(claims.Except(await cluster.ClaimsAsync()));
+        await cluster.UntilConditionAsync("BackupHealthy", "True", "ArchiveCurrent");
+        Assert.StartsWith("Recovered", (await Hosts.TryPluginAsync("recover", "orders", "--yes")).Text, StringComparison.Ordinal);
+        output.WriteLine(await cluster.KubectlAsync("get", "pvc", "-L", "paxos.dev/retired"));
+    }
+
+    // The command is killed and repeated every few seconds, which is shorter than any of the steps.
+    private async Task RunInterruptedAsync(TestCluster cluster, string source)
+    {
+        var clock = Stopwatch.StartNew();
+        var runs = new List<string>();
+        await cluster.EventuallyAsync("the cluster is recovered", async () =>
+        {
+            var (code, text) = await Shell.TryAsync(
+                "timeout", "--signal=KILL", "4", await Programs.PaxosctlAsync(),
+                "operator", "recover", "orders", "-n", cluster.Namespace, "--from", source, "--yes");
+            runs.Add(text);
+            Assert.True(code is 0 or KilledExitCode, text);
+            return code == 0;
+        });
+        output.WriteLine(string.Join('\n', runs.SelectMany(text => text.Split('\n')).Distinct()));
+        output.WriteLine($"Recovered in {clock.Elapsed.TotalSeconds:0} s, with {runs.Count} runs and {Hosts.Crashes} killed operators.");
+    }
+
+    // Uses only what the application had before the disaster.
+    private async Task<string> CallAsync(Dictionary<string, string> secret, params string[] command)
+    {
+        var authority = Path.Combine(RealHosts.Folder, Hosts.Namespace, "ca.crt");
+        await File.WriteAllTextAsync(authority, secret["ca.crt"]);
+        var (code, text) = await Shell.TryAsync(await Programs.PaxosctlAsync(), [
+            "--endpoints", $"https://{secret["host"]}:{secret["port"]}", "--cacert", authority,
+            "--user", $"{secret["username"]}:{secret["password"]}", "--timeout", "60s", .. command]);
+        Assert.True(code == 0, text);
+        return text.Trim();
+    }
+}

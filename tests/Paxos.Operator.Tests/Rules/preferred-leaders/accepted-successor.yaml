@@ -1,0 +1,13 @@
+apiVersion: paxos.dev/v1alpha1
+kind: PaxosCluster
+metadata:
+  name: orders
+spec:
+  version: "0.6.0"
+  image:
+    repository: paxos-node
+  acceptors:
+    storage:
+      size: 1Gi
+  preferredLeaders: [acceptor12]
+  layout: Combined

@@ -1,0 +1,10 @@
+apiVersion: paxos.dev/v1alpha1
+kind: PaxosCluster
+metadata:
+  name: orders
+spec:
+  version: "0.1.0"
+  image:
+    repository: paxos-node
+  acceptors: {storage: {size: 1Gi}}
+  learners: {storage: {labels: {paxos.dev/retired: "true"}}}
