@@ -9,7 +9,8 @@ start_volumes() {
   jq -n --arg provisioner "$PROVISIONER" '("standard", "fast", "shared") as $name | {
     apiVersion: "storage.k8s.io/v1", kind: "StorageClass",
     metadata: {$name, annotations: {"storageclass.kubernetes.io/is-default-class": "\($name == "standard")"}},
-    $provisioner, volumeBindingMode: "WaitForFirstConsumer", allowVolumeExpansion: ($name != "shared")}' \
+    $provisioner, allowVolumeExpansion: ($name != "shared"),
+    volumeBindingMode: (if $name == "shared" then "Immediate" else "WaitForFirstConsumer" end)}' \
     | kubectl create --validate=false --filename - > /dev/null
   serve provisioner "$SELF" _provision
   serve provisioner "$SELF" _reclaim
