@@ -97,6 +97,15 @@ make_control_groups() {
   done
 }
 
+# A test and its operators weigh as much as four hosts. Busy pods would otherwise starve the client that times them.
+share_processors() {
+  local group=/sys/fs/cgroup/cpu/${TEST_HOSTS##*/}
+  [[ -e $group/cpu.shares ]] || return 0
+  mkdir -p "$group/commands"
+  echo 4096 > "$group/commands/cpu.shares"
+  echo $$ > "$group/commands/cgroup.procs"
+}
+
 start_kubelet() {
   cat > /run/kubelet.yaml << END
 apiVersion: kubelet.config.k8s.io/v1beta1

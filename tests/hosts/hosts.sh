@@ -100,6 +100,7 @@ boot() {
   start_volumes
   power_on "${hosts[@]}"
   start_services
+  await "pods can be created" kubectl get serviceaccount default
 }
 
 run_inside() {
@@ -107,7 +108,7 @@ run_inside() {
   choose_addresses
   case $1:$# in
     exec:1 | on:1 | load:1 | image:[12]) usage ;;
-    exec:*) exec "${@:2}" ;;
+    exec:*) share_processors && exec "${@:2}" ;;
     off:2) power_off "$2" ;;
     on:*) power_on "${@:2}" ;;
     load:*) load_images "${@:2}" ;;
