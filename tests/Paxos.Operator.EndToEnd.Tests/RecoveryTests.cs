@@ -69,6 +69,7 @@ public sealed class RecoveryTests(ITestOutputHelper output) : ExclusiveHostsTest
         await cluster.UntilAsync("there is a backup", resource => resource["status"]!["backup"]?["lastBackup"] is not null);
         await CallAsync(secret, "put", "order", "kept");
         await lose(cluster);
+        await cluster.UntilAsync("a recovery is offered", resource => resource["status"]!["recovery"] is not null);
         output.WriteLine(await cluster.UntilConditionAsync("Degraded", "True", "QuorumLost"));
         var claims = await cluster.ClaimsAsync();
 

@@ -63,9 +63,15 @@ internal sealed class RecoveryOptions
     // A survivor that was cut off before the others were lost has not heard of the last uploads. The status rounds times up.
     private bool IsArchiveAhead => ArchivedUntil > Survivor?.Report!.Archive?.RestorableTo?.AddSeconds(1);
 
-    /// <summary>Returns null unless the majority is lost. Nor is there a second recovery before the first has its data.</summary>
-    public static RecoveryOptions? Find(ClusterView view) =>
-        IsMajorityLost(view) && view.Recovery is not { IsRestored: false } ? new(view) : null;
+    /// <summary>
+    /// Returns null unless the majority is lost. A node that is served reaches acceptors that Kubernetes and the operator do not. Nor is
+    /// there a second recovery before the first has its data.
+    /// </summary>
+    public static RecoveryOptions? Find(ClusterView view) => IsMajorityLost(view)
+        && !view.Observed.Reports.Any(report => report.Service is { State: not "DoesNotServe" })
+        && view.Recovery is not { IsRestored: false }
+            ? new(view)
+            : null;
 
     /// <summary>Acceptors that are ready count even if the operator cannot reach them.</summary>
     public static bool IsMajorityLost(ClusterView view) => view.ClusterId is not null

@@ -84,7 +84,7 @@ public static class StatusReport
         {
             Voting = voting,
             Claimed = LargestClaimSize(view, NodeNames.Acceptor),
-            Granted = GrantedSize(view, NodeNames.Acceptor),
+            Granted = GrantedSize(view, NodeNames.Acceptor, view.Cluster.Status.Acceptors?.Granted),
             FaultTolerance = HostTolerance.Of(view, NodeNames.Acceptor).MayFail,
             Change = BuildChange(view, plan),
             RetiredClaims = ListRetired(view, view.Membership.Objects.Claims.Select(claim => claim.Claim)),
@@ -118,7 +118,7 @@ public static class StatusReport
         {
             LagMax = lags.Max(),
             Claimed = LargestClaimSize(view, NodeNames.Learner),
-            Granted = GrantedSize(view, NodeNames.Learner),
+            Granted = GrantedSize(view, NodeNames.Learner, view.Cluster.Status.Learners?.Granted),
             RetiredClaims = ListRetired(view, RetirementRule.FormerLearners(view).Select(former => former.Claim)),
             Selector = $"{ClusterLabels.Cluster}={view.Cluster.Metadata.Name},"
                 + $"{ClusterLabels.Role}={NodeNames.PodRoleOf(view.Cluster.Spec, NodeNames.Learner)}",
@@ -130,10 +130,18 @@ public static class StatusReport
         .OfType<ResourceQuantity>()
         .MaxBy(size => size.ToDecimal())?.ToString();
 
-    // A volume may be larger than its request, and a claim without a volume has been granted nothing.
-    private static string GrantedSize(ClusterView view, string role) => view.OfRole(role)
-        .SelectMany(node => node.Claim is { } claim && Claims.CapacityOf(claim) is { } size ? new[] { size, Claims.RequestOf(claim) } : [])
-        .MinBy(size => size.ToDecimal())?.ToString() ?? "0";
+    // The last size of the spec that all volumes have reached. They may be larger, and a claim without a volume has been granted nothing.
+    private static string GrantedSize(ClusterView view, string role, string? previous)
+    {
+        var nodes = view.OfRole(role).Where(node => node.Claim is { } claim && Claims.CapacityOf(claim) is not null).ToList();
+        if (nodes.Select(node => Claims.CapacityOf(node.Claim!)).MinBy(capacity => capacity!.ToDecimal()) is not { } smallest)
+        {
+            return "0";
+        }
+
+        var size = Claims.SizeOf(view.Cluster, nodes[0].Identity);
+        return smallest.ToDecimal() >= size.Value ? size.Text : previous ?? smallest.ToString();
+    }
 
     // Current includes pods that are not ready: an autoscaler multiplies it, and would otherwise request too few learners.
     private static T WithCounts<T>(T status, ClusterView view, string role)

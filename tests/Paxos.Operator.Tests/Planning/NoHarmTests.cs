@@ -33,6 +33,7 @@ public sealed class NoHarmTests
     private static readonly Dictionary<string, (Action<SimulatedCluster> Make, string Cause)> Mistakes = new()
     {
         ["a size that is infeasible"] = (Grow(Expansion.Infeasible), SimulatedVolumes.Error),
+        ["a size for volumes that have outgrown the spec"] = (Outgrow + Grow(Expansion.Infeasible), SimulatedVolumes.Error),
         ["a size that is ignored"] = (Grow(Expansion.Ignored), "has not begun"),
         ["a class that does not exist"] = (world => world.EditStorage(SimulatedVolumes.MissingClass), SimulatedVolumes.MissingClass),
         ["more acceptors than hosts"] = (world => world.Resize(5), "0/3 nodes are available"),
@@ -199,6 +200,9 @@ public sealed class NoHarmTests
         world.Volumes.Expansion = expansion;
         world.EditStorage(size: "2Ti");
     };
+
+    private static void Outgrow(SimulatedCluster world) => world.Objects.OfType<V1PersistentVolumeClaim>().ToList()
+        .ForEach(claim => claim.Status.Capacity = Claims.BuildSpec("100Gi", storageClass: null).Resources.Requests);
 
     private static void NameMissingSecret(SimulatedCluster world) => world.Edit(
         spec => spec with { Tls = new() { Source = TlsSource.Secrets, NodesSecret = "no-such-secret", Clients = ClientTls.Optional } });

@@ -95,6 +95,18 @@ public sealed class RecoveryTests
     }
 
     [Fact]
+    public void A_cluster_that_serves_behind_a_partition_of_Kubernetes_is_not_replaced()
+    {
+        var world = WithoutMajority(NodeLayout.Combined);
+        world.PodOf("acceptor1").Rescue = new(Request(world, Archive), null, "acceptor1, acceptor2 can still elect one.");
+
+        world.Sentence = "serves, and 1 may fail";
+
+        Assert.Empty(world.PlanAndReport().Actions);
+        Assert.Null(world.Cluster.Status.Recovery);
+    }
+
+    [Fact]
     public void A_survivor_that_cannot_save_is_not_stopped_unless_the_archive_is_chosen()
     {
         var world = WithoutMajority(NodeLayout.Combined);
