@@ -59,8 +59,8 @@ internal static class NodeWaitRule
     private static string QuoteExit(NodeView node) => node.LastExit switch
     {
         null => "",
-        { Message.Length: > 0 } exit => $" (exit code {exit.ExitCode}: {exit.Message.Trim().Split('\n')[0].TrimEnd('.')})",
-        var exit => $" (exit code {exit.ExitCode})",
+        { Message.Length: > 0 } exit => $" It exited with code {exit.ExitCode}: {exit.Message.Trim().Split('\n')[0].TrimEnd('.')}.",
+        var exit => $" It exited with code {exit.ExitCode}.",
     };
 
     private static IEnumerable<string> RequiredSourcesOf(V1Volume volume) => volume switch
@@ -103,7 +103,7 @@ internal static class NodeWaitRule
                     + "spec.version; the pod is then replaced first."),
             _ when CapacityRule.IsOutOfMemory(view, node) => (Reasons.OutOfMemory, CapacityRule.DescribeOomExit(view, node)),
             { Waiting.Reason: "CrashLoopBackOff" } => (Reasons.PodCrashes,
-                $"{name} keeps crashing{QuoteExit(node)}: kubectl logs {pod} --previous shows why. Revert the last change of the spec; "
+                $"{name} keeps crashing: kubectl logs {pod} --previous shows why.{QuoteExit(node)} Revert the last change of the spec; "
                 + "the pod is then replaced first."),
             { Unschedulable: { } cause, Claim.Status.Phase: "Pending" } => (Reasons.ClaimNotBound,
                 $"The pod {pod} cannot be scheduled: {cause.TrimEnd('.')}. Its claim has no volume: kubectl describe pvc "
