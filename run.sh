@@ -18,12 +18,18 @@ Usage: ./run.sh [up] [--combined] [--fresh] [--acceptors 3|4|5] [--tls] [--archi
                                  paths are relative to this script's folder
        ./run.sh stop             stop the nodes, the ten or the three; their data stays in .paxos/
        ./run.sh status           show each node's process and whether it is ready
-       ./run.sh swarm            run them on Docker Swarm instead; see docs/operate/swarm.md
+       ./run.sh swarm            run them on Docker Swarm instead, which needs only Docker; see docs/operate/swarm.md
 With any command, --native first compiles the programs to machine code, as they are shipped. That takes minutes, and gcc or clang.
 This script and ./paxosctl then use them until the sources change. Nodes that run keep their program until they are stopped.
 More options, such as --timeout 90s or -o json, are those of 'paxosctl local'.
 USAGE
 }
+
+# This comes first, because it needs neither Linux nor the SDK.
+if [[ ${1:-} == swarm && " $* " != *' --native '* ]]; then
+  shift
+  exec "$(dirname "${BASH_SOURCE[0]}")/swarm/run.sh" "$@"
+fi
 
 # shellcheck source=build/programs.sh
 source "$(dirname "${BASH_SOURCE[0]}")/build/programs.sh"

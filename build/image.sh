@@ -1,5 +1,5 @@
-# Sourced after build/programs.sh by scripts that build the images of paxos-node and paxos-operator. An image is the program and its C
-# libraries on an empty base, so neither a registry nor BuildKit is needed.
+# Sourced after build/programs.sh by scripts that build the images paxos-node, paxos-etcd and paxos-operator. An image is its programs
+# and their C libraries on an empty base, so neither a registry nor BuildKit is needed.
 
 # Prints the libraries that a program or library links to.
 needed_libraries() {
@@ -51,6 +51,17 @@ make_image_root() (
   fi
   [[ -e $folder$loader ]] || install -D "$(find "$folder" -name "${loader##*/}")" "$folder$loader"
 )
+
+# Turns the root file system of paxos-node into that of paxos-etcd. Arguments: its folder, and the path of paxosctl.
+add_etcd_tools() {
+  local name
+  install -d "$1"/{app,usr/local/bin,var/etcd,var/lib/etcd} && install -d -m 1777 "$1/tmp" && install "$2" "$1/app/" || return 1
+  for name in etcdctl etcdutl paxosctl; do
+    ln -s ../../../app/paxosctl "$1/usr/local/bin/$name" || return 1
+  done
+  # Compose files say 'user: root'. A base image has that name itself.
+  [[ ! -f $1/etc/passwd ]] || echo 'root:x:0:0::/:/nonexistent' >> "$1/etc/passwd"
+}
 
 # Prints the licence files of the package that one of this machine's libraries belongs to.
 licence_files() {
@@ -110,10 +121,11 @@ check_engine() {
   return 1
 }
 
-# Builds a program's image, unless the image of that name was built from the same sources.
+# Builds an image, unless the one of that name was built from the same sources. Arguments: their root, which image, its name, and docker.
 build_image() {
-  local root=$1 program=$2 image=$3 docker=$4 sources hash path context output='' status=0
-  mapfile -t sources < <(program_sources "$program")
+  local root=$1 program=${2/etcd/node} image=$3 docker=$4 sources hash path context output='' status=0 tools=''
+  [[ $2 != paxos-etcd ]] || tools=paxosctl
+  mapfile -t sources < <(program_sources "$program" "$tools")
   hash=$(hash_sources "$root" "${sources[@]}" LICENSE build/{image,install-notices}.sh build/packaging/{notices.sh,BSD-3-Clause.txt})
   if [[ $("$docker" image inspect --format '{{index .Config.Labels "paxos.dev/sources"}}' "$image" 2> /dev/null) == "$hash" ]]; then
     return
@@ -122,7 +134,10 @@ build_image() {
   # data/ is apart from root/ because it gets another owner.
   mkdir "$context/data" && make_image_root "$context/root" "$path" "$(uname -m)" '' \
     && copy_library_licences "$context/root" && add_notices "$root" "$program" "$context/root" \
-    && output=$(DOCKER_BUILDKIT=0 "$docker" build --quiet --file "$root/${program#paxos-}/Dockerfile" --target local \
+    && if [[ -n $tools ]]; then
+      add_etcd_tools "$context/root" "$(build_program "$root" "$tools")" && add_notices "$root" "$tools" "$context/root"
+    fi \
+    && output=$(DOCKER_BUILDKIT=0 "$docker" build --quiet --file "$root/${program#paxos-}/Dockerfile" --target "local${tools:+-etcd}" \
       --label "paxos.dev/sources=$hash" --tag "$image" "$context" 2>&1) || status=1
   rm -rf "$context"
   [[ $status -eq 0 ]] || echo "$output" >&2

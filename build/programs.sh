@@ -12,7 +12,7 @@ check_system() {
   local system
   system=$(uname -sm)
   if [[ $system != 'Linux x86_64' && $system != 'Linux aarch64' ]]; then
-    echo "PaxosOperator needs Linux on x86_64 or aarch64, and this is $system. Use a Linux virtual machine or container." >&2
+    echo "PaxosOperator needs Linux on x86_64 or aarch64, and this is $system. With Docker, run './run.sh swarm'." >&2
     return 1
   elif ((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] < 404)); then
     echo "The scripts need bash 4.4 or later, and this is $BASH_VERSION. Put a newer one on the PATH." >&2
@@ -42,6 +42,7 @@ find_dotnet() {
   echo "The .NET SDK 10.0 is needed, and $found. Get it so:" >&2
   echo "  curl -sSL https://dot.net/v1/dotnet-install.sh | bash -s -- --channel 10.0" >&2
   echo "or, on Ubuntu 24.04 and later, by: apt-get install dotnet-sdk-10.0" >&2
+  echo "With Docker, './run.sh swarm' needs no SDK." >&2
   return 1
 }
 

@@ -1,5 +1,6 @@
-# The default topology on one host, without Swarm. Load the image first: docker load -i images/paxos-node-0.7.0-linux-x64.tar
+# The default topology on one host, without Swarm. docs/start/install.md says how to get the images.
 #   docker compose up --detach --wait       returns when every node is ready
+#   docker compose run --rm paxosctl put colour blue
 #   docker compose down                     the data stays in volumes; --volumes deletes it
 # Whoever reaches a client port can read and write everything, so the ports are on 127.0.0.1 unless BIND_ADDRESS names another address.
 x-node: &node
@@ -72,6 +73,14 @@ services:
     command: --name client2 --advertise-address client2 --role client
     ports: ["${BIND_ADDRESS:-127.0.0.1}:8010:8000", "${BIND_ADDRESS:-127.0.0.1}:6002:6001"]
     tmpfs: [/data]
+  paxosctl:
+    image: ${TOOLS_IMAGE:-paxos-etcd:0.7.0}
+    build: {context: .., dockerfile: node/Dockerfile, target: etcd, args: [SDK, RUNTIME]}
+    pull_policy: never
+    profiles: [tools]
+    entrypoint: [paxosctl]
+    environment:
+      PAXOS_ENDPOINTS: client1:6001,client2:6001
 
 volumes:
   acceptor1: {}

@@ -4,11 +4,11 @@ set -euo pipefail
 
 usage() {
   cat << 'USAGE'
-Usage: operator/build-images.sh [paxos-operator] [paxos-node]   build these images, both unless one is named, with the sources' version as tag
-No registry is needed. PAXOS_DOCKER names another program than docker.
+Usage: operator/build-images.sh [paxos-operator] [paxos-node] [paxos-etcd]
+Builds these images, or all, with the sources' version as tag. No registry is needed. PAXOS_DOCKER names another program than docker.
 
 How they come to a cluster:
-  kind load docker-image paxos-operator:VERSION paxos-node:VERSION
+  kind load docker-image paxos-operator:VERSION paxos-node:VERSION paxos-etcd:VERSION
   minikube image load paxos-operator:VERSION
   docker tag paxos-operator:VERSION REGISTRY/paxos-operator:VERSION && docker push REGISTRY/paxos-operator:VERSION
 USAGE
@@ -21,10 +21,10 @@ esac
 root=$(cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/.." && pwd)
 docker=${PAXOS_DOCKER:-docker}
 programs=("$@")
-[[ $# -gt 0 ]] || programs=(paxos-operator paxos-node)
+[[ $# -gt 0 ]] || programs=(paxos-operator paxos-node paxos-etcd)
 for program in "${programs[@]}"; do
-  if [[ $program != paxos-operator && $program != paxos-node ]]; then
-    echo "There is no image '$program'; paxos-operator and paxos-node are known." >&2
+  if [[ $program != paxos-operator && $program != paxos-node && $program != paxos-etcd ]]; then
+    echo "There is no image '$program'; paxos-operator, paxos-node and paxos-etcd are known." >&2
     usage >&2
     exit 2
   fi

@@ -4,9 +4,10 @@ set -euo pipefail
 
 usage() {
   cat << 'USAGE'
-Usage: ./run.sh swarm [-f FILE]   build the image, deploy the PaxosCluster in FILE as a stack, wait until every node is ready;
+Usage: ./run.sh swarm [-f FILE]   build the images, deploy the PaxosCluster in FILE as a stack, wait until every node is ready;
                                   FILE is manifests/samples/documented.yaml unless given
 Stop it with 'docker stack rm paxos'; the data stays in volumes. PAXOS_DOCKER names another program than docker.
+Without the SDK it builds inside Docker; SDK_IMAGE, RUNTIME_IMAGE and DOCKER_CLI_IMAGE then name other base images.
 USAGE
 }
 
@@ -35,16 +36,29 @@ start_swarm() {
   fi
 }
 
-# shellcheck source=../build/programs.sh
-source "$root/build/programs.sh"
+# shellcheck source=../build/in-docker.sh
+source "$root/build/in-docker.sh"
 # shellcheck source=../build/image.sh
 source "$root/build/image.sh"
 check_engine "$docker"
-build_programs "$root"
-paxosctl=$PROGRAMS/paxosctl/paxosctl
+if host_passes "$root" find_dotnet && host_passes "$root" check_linker; then
+  # shellcheck source=../build/programs.sh
+  source "$root/build/programs.sh"
+  build_programs "$root"
+  paxosctl=("$PROGRAMS/paxosctl/paxosctl")
+else
+  echo "Building inside Docker, because a build on this host needs Linux, the .NET SDK 10.0, and gcc or clang." >&2
+  build_tools_image "$root"
+  paxosctl=(paxosctl_in_docker "$root")
+fi
 # Warnings are left to the deployment; an error is shown by asking again.
-image=$("$paxosctl" swarm generate -f "$file" --images 2> /dev/null) || exec "$paxosctl" swarm generate -f "$file"
+image=$("${paxosctl[@]}" swarm generate -f "$file" --images 2> /dev/null < /dev/null) || "${paxosctl[@]}" swarm generate -f "$file"
 start_swarm
-build_image "$root" paxos-node "$image" "$docker"
+if [[ ${paxosctl[0]} == paxosctl_in_docker ]]; then
+  build_in_docker "$root" registry "$image"
+else
+  build_image "$root" paxos-node "$image" "$docker"
+  build_image "$root" paxos-etcd "paxos-etcd:$(source_version "$root")" "$docker"
+fi
 check_image_is_everywhere "$docker" "$image"
-exec "$paxosctl" swarm deploy -f "$file" "$@"
+"${paxosctl[@]}" swarm deploy -f "$file" "$@"

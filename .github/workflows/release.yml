@@ -21,7 +21,12 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - run: .github/debian/run .github/debian/package --source "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
+      - env:
+          REGISTRY: ${{ vars.REGISTRY }}
+        run: |
+          : "${REGISTRY:?Set this variable of the repository to the host of its container registry, and run the job again.}"
+          .github/debian/run .github/debian/package --source "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" \
+            --registry "$REGISTRY/$GITHUB_REPOSITORY"
       - uses: actions/upload-artifact@v7
         with:
           name: packages
@@ -54,7 +59,6 @@ jobs:
           REGISTRY: ${{ vars.REGISTRY }}
           REGISTRY_AUTH_FILE: ${{ runner.temp }}/registry.json
         run: |
-          : "${REGISTRY:?Set this variable of the repository to the host of its container registry, and run the job again.}"
           skopeo login --username "$GITHUB_ACTOR" --password-stdin "$REGISTRY" <<< "$GH_TOKEN"
           helm registry login --username "$GITHUB_ACTOR" --password-stdin "$REGISTRY" <<< "$GH_TOKEN"
           build/release --tag "$GITHUB_REF_NAME" --registry "$REGISTRY/$GH_REPO"

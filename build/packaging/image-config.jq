@@ -1,5 +1,6 @@
 # The configuration of an image; images.sh passes the variables.
 def seconds: . * 1000000000;
+def unprivileged: {User: "10001:10001", Entrypoint: ["/app/\($name)"]};
 {
   os: "linux",
   $architecture,
@@ -7,13 +8,18 @@ def seconds: . * 1000000000;
   rootfs: {type: "layers", diff_ids: [$layer]},
   history: [{$created, created_by: "build/package"}],
   config: ({
-    User: "10001:10001",
-    Entrypoint: ["/app/\($name)"],
     Labels: ({title: $name, description: $summary, $source, $version, $revision, $created, licenses: $license}
       | with_entries(.key |= "org.opencontainers.image.\(.)")),
   } + {
-    "paxos-operator": {ExposedPorts: {"8080/tcp": {}}},
-    "paxos-node": {
+    "paxos-etcd": {
+      User: "0",
+      Env: ["PATH=/usr/local/bin:/usr/bin:/bin", "ETCD_VOLUME_DIR=/bitnami/etcd"],
+      WorkingDir: "/var/lib/etcd",
+      ExposedPorts: {"2379/tcp": {}, "2380/tcp": {}},
+      Cmd: ["/usr/local/bin/etcd"],
+    },
+    "paxos-operator": (unprivileged + {ExposedPorts: {"8080/tcp": {}}}),
+    "paxos-node": (unprivileged + {
       ExposedPorts: {"6001/tcp": {}, "7000/tcp": {}, "8000/tcp": {}},
       Volumes: {"/data": {}},
       Healthcheck: {
@@ -23,6 +29,6 @@ def seconds: . * 1000000000;
         StartPeriod: (300 | seconds),
         Retries: 3,
       },
-    },
+    }),
   }[$name]),
 }

@@ -61,29 +61,46 @@ write_layout() {
   echo '{"imageLayoutVersion": "1.0.0"}' > "$layout/oci-layout"
 }
 
+# Arguments: the platform, the image, the folder with the programs, and that with the C libraries.
 make_image() {
-  local platform=$1 path=$2 libraries=$3 program=${2##*/}
-  local folder=$work/$platform/$program target=$packages/images/$program-$VERSION-$platform
-  make_image_root "$folder/root" "$path" "${MACHINE[$platform]}" "$libraries/root"
+  local platform=$1 name=$2 libraries=$4 program contents=("${2/etcd/node}")
+  local folder=$work/$platform/$name target=$packages/images/$name-$VERSION-$platform
+  make_image_root "$folder/root" "$3/${contents[0]}" "${MACHINE[$platform]}" "$libraries/root"
   record_libraries "$libraries" "$folder/root"
-  add_notices "$root" "$program" "$folder/root"
-  bill_of_materials container "$program" "$folder/root" "$program" > "$target.cdx.json"
-  cp "$target.cdx.json" "$folder/root/usr/share/doc/$program/bom.cdx.json"
+  if [[ $name == paxos-etcd ]]; then
+    add_etcd_tools "$folder/root" "$3/paxosctl"
+    contents+=(paxosctl)
+  fi
+  for program in "${contents[@]}"; do
+    add_notices "$root" "$program" "$folder/root"
+  done
+  bill_of_materials container "$name" "$folder/root" "${contents[@]}" > "$target.cdx.json"
+  cp "$target.cdx.json" "$folder/root/usr/share/doc/${contents[0]}/bom.cdx.json"
+  pack_layer "$name" "$folder"
+  write_layout "$name" "${ARCHITECTURE[$platform]}" "$folder/layer.tar" "$folder/layout"
+  pack --create --file "$target.tar" --directory "$folder/layout" oci-layout index.json manifest.json blobs
+}
+
+# Makes FOLDER/layer.tar of FOLDER/root. Arguments: the image, and that folder.
+pack_layer() {
+  local folder=$2
+  [[ $1 != paxos-etcd ]] || mv "$folder/root/tmp" "$folder/"
   pack --create --file "$folder/layer.tar" --directory "$folder/root" .
-  if [[ $program == paxos-node ]]; then
+  if [[ $1 == paxos-node ]]; then
     # A new volume gets the owner of the folder that it is mounted on.
     mkdir "$folder/data"
     pack --append --file "$folder/layer.tar" --owner 10001 --group 10001 --directory "$folder" ./data
+  elif [[ $1 == paxos-etcd ]]; then
+    pack --append --file "$folder/layer.tar" --mode 1777 --directory "$folder" ./tmp
   fi
-  write_layout "$program" "${ARCHITECTURE[$platform]}" "$folder/layer.tar" "$folder/layout"
-  pack --create --file "$target.tar" --directory "$folder/layout" oci-layout index.json manifest.json blobs
 }
 
 # Arguments: the platform, and the folder with its programs.
 make_images() {
-  local platform=$1 programs=$2 libraries=$work/$1/libraries
+  local platform=$1 programs=$2 libraries=$work/$1/libraries image
   mkdir -p "$packages/images"
   fetch_libraries "${ARCHITECTURE[$platform]}" "$libraries"
-  make_image "$platform" "$programs/paxos-node" "$libraries"
-  make_image "$platform" "$programs/paxos-operator" "$libraries"
+  for image in "${IMAGES[@]}"; do
+    make_image "$platform" "$image" "$programs" "$libraries"
+  done
 }

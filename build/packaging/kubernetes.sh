@@ -1,9 +1,9 @@
 # The Helm repository, and the manifest with which krew installs 'kubectl paxos'.
 # shellcheck disable=SC2154 # build/package sets root, work, packages and source_url.
 
-# The index names the chart by a relative URL, so the folder is a repository wherever it is served. Argument: the program helm.
+# The index names the charts by relative URLs, so the folder is a repository wherever it is served. Argument: the program helm.
 make_helm_repository() {
-  "$1" package "$root/charts/paxos-operator" --destination "$packages/helm" > /dev/null
+  "$1" package "${CHARTS[@]/#/"$root"/charts/}" --destination "$packages/helm" > /dev/null
   "$1" repo index "$packages/helm"
 }
 

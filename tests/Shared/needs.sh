@@ -39,6 +39,9 @@ needs_of() {
       printf '%s\n' "$linker" "${engine[@]}" 'xxhsum xxhash' {docker-registry,kube-apiserver,kubectl,helm}' artifacts'
       needs_of hosts
       echo 'libdeflate-gzip libdeflate-tools'
+      # Testcontainers needs a newer Node.js than Debian's.
+      printf '%s\n' 'openssl openssl' 'npm npm' 'artifacts/nodejs/bin/node artifacts'
+      [[ ${PAXOS_LONG_TESTS:-} != 1 ]] || { needs_of hosts && echo 'minio artifacts'; }
       for name in python3 unzip zip mmdebstrap skopeo mandoc zsh fish; do
         echo "$name $name"
       done
@@ -144,6 +147,9 @@ install_needs() {
   fi
   if grep -q '^minio ' <<< "$missing"; then
     bounded 900 build/install-from-conda.sh minio minio-server=2025.01.20.14.49.07
+  fi
+  if grep -q '^artifacts/nodejs/' <<< "$missing"; then
+    bounded 900 build/install-from-conda.sh nodejs nodejs=24.16.0
   fi
   if grep -q '^weed ' <<< "$missing"; then
     bounded 900 build/install-from-conda.sh seaweedfs seaweedfs=4.18

@@ -264,6 +264,7 @@ test_pods_and_packages() {
   ! has_tier kubernetes || test_end_to_end
   if has_tier packages && goes_on; then
     run packages tests/packages/packages.sh
+    ! is_long || run packages-on-hosts tests/packages/on-hosts.sh
     ! is_long || run operator-image tests/operator/image.sh
     ! is_long || run oldest-sdk tests/packages/oldest-sdk.sh
   fi

@@ -6,6 +6,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit
 source build/kubernetes-tools.sh
 source tests/Shared/checks.sh
 source tests/Shared/npm.sh
+source tests/checks/chart.sh
 source tests/checks/scripts.sh
 trap 'rm -rf "$work"' EXIT
 
@@ -56,7 +57,8 @@ if has npm npm; then
   check "the types of the page's scripts (tsc)" check_page_types
 fi
 if helm=$(kubernetes_tool "$PWD" helm 2>&1); then
-  check "the chart (helm lint)" "$helm" lint --strict charts/paxos-operator
+  check "the charts (helm lint)" "$helm" lint --strict charts/*
+  check_plain_chart
 else
   echo "skipped: $helm"
 fi

@@ -29,13 +29,23 @@ unsupported_system_is_named() {
   local system script said
   for system in 'Darwin arm64' 'MINGW64_NT-10.0 x86_64' 'Linux armv7l'; do
     write_program foreign/uname "echo $system"
-    for script in ./run.sh ./test.sh ./paxosctl swarm/run.sh; do
-      if said=$(PATH=$work/foreign:$PATH timeout 60 "$script" 2>&1) || [[ $said != *"$system"* || $said == *$'\n'* ]]; then
+    for script in ./run.sh ./test.sh ./paxosctl; do
+      if said=$(PATH=$work/foreign:$PATH PAXOS_DOCKER=false timeout 60 "$script" 2>&1) \
+        || [[ $said != *"$system"* || $said == *$'\n'* ]]; then
         echo "$script on $system: $said"
         return 1
       fi
     done
   done
+}
+
+other_systems_use_docker() {
+  write_program mac/uname 'echo Darwin arm64'
+  write_program mac/docker 'echo "$*" >> "$0.calls"; case "$*" in *--images) echo paxos-node:1 ;; esac'
+  PATH=$work/mac:$PATH PAXOS_DOCKER='' timeout 60 sh -c './run.sh swarm && ./paxosctl get colour' \
+    && grep -e '--target registry --tag paxos-node:1 ' "$work/mac/docker.calls" \
+    && grep '^run .*docker.sock.* swarm deploy -f ' "$work/mac/docker.calls" \
+    && grep '^run .* get colour$' "$work/mac/docker.calls" | grep -v docker.sock
 }
 
 # Prints the suites that ran, and the counts. Arguments: the fingerprint, and whether to continue.
@@ -74,6 +84,7 @@ check_scripts() {
   check "a launcher is called as dotnet" launcher_is_called_as_dotnet
   check "a dotnet without the SDK 10.0 is passed over" other_sdk_is_passed_over
   check "an unsupported system is named in one line" unsupported_system_is_named
+  check "there, ./run.sh swarm and ./paxosctl use Docker" other_systems_use_docker
   check "a continued run skips only the suites that have passed" continued_run_skips_only_what_passed
   check "a suite that has long ended keeps its result" forgotten_suite_keeps_its_result
 }

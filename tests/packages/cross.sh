@@ -15,7 +15,7 @@ test_cross() {
   check "a node for another processor is not started" \
     is_refused 2 "is built for $OTHER_PLATFORM" ./paxosctl local up --node-binary "$OTHER_UNPACKED/paxos-node"
   check "a deb for another processor is refused" rejects_other_processor
-  for program in paxos-node paxos-operator; do
+  for program in paxos-node paxos-etcd paxos-operator; do
     check "$program for $OTHER_PLATFORM loads, with labels and a true list of its files" \
       is_described "$program" "$OTHER_PLATFORM" "$OTHER_ARCHITECTURE"
     check "it has the licences of all that is in it" has_all_notices "$program" "$RUN:$program-$OTHER_PLATFORM"

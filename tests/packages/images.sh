@@ -30,28 +30,31 @@ is_described() {
 
 # Leaves the image's /usr/share in $work/share. Arguments: the program and its image.
 has_notices() {
-  local part=${1#paxos-} documents=$work/share/doc/$1
+  local program=${1/etcd/node}
+  local part=${program#paxos-} documents=$work/share/doc/$program
   rm -rf "${work:?}/share"
   docker create --name "$RUN-notices" "$2" || return 1
   docker cp "$RUN-notices:/usr/share" - | tar -x -C "$work"
   docker rm --volumes "$RUN-notices"
+  [[ $1 != paxos-etcd ]] || has_licences cli/Paxos.Cli "$work/share/doc/paxosctl/THIRD-PARTY-NOTICES" || return 1
   cmp LICENSE "$documents/LICENSE" && has_licences "$part/Paxos.${part^}" "$documents/THIRD-PARTY-NOTICES"
 }
 
 # For an image on an empty base, which brings its own C libraries.
 has_all_notices() {
   has_notices "$@" && ls "$work"/share/doc/{libc6,libssl3*}/copyright "$work"/share/common-licenses/{LGPL-2.1,Apache-2.0} || return 1
-  [[ $1 != paxos-node ]] || ls "$work/share/doc/ca-certificates/copyright"
+  [[ $1 == paxos-operator ]] || ls "$work/share/doc/ca-certificates/copyright"
 }
 
 local_image_has_notices() {
   build_image "$root" "$1" "$RUN:$1-local" docker && has_all_notices "$1" "$RUN:$1-local"
 }
 
-# Sets registry to HOST:PORT. All parts share one.
+# Sets registry to HOST:PORT. All parts share one. Argument: its address, unless it is on loopback.
+# shellcheck disable=SC2120 # on-hosts.sh gives one.
 serve_registry() {
   [[ -z $registry ]] || return 0
-  registry=127.0.0.1:$(free_port)
+  registry=${1:-127.0.0.1:$(free_port)}
   echo "{version: 0.1, storage: {filesystem: {rootdirectory: '$work/registry'}}, http: {addr: '$registry'}}" > "$work/registry.yaml"
   serve env PATH="$root/artifacts/docker-registry/usr/bin:$PATH" docker-registry serve "$work/registry.yaml"
   within 30 curl --silent --fail "http://$registry/v2/" > /dev/null
@@ -84,7 +87,7 @@ compose_keeps_data() {
 
 test_images() {
   local program
-  for program in paxos-node paxos-operator; do
+  for program in paxos-node paxos-etcd paxos-operator; do
     check "$program for $PLATFORM loads, with labels and a true list of its files" is_described "$program" "$PLATFORM" "$ARCHITECTURE"
     check "it has the licences of all that is in it" has_all_notices "$program" "$RUN:$program-$PLATFORM"
     check "so has the image that is built from this machine's files" local_image_has_notices "$program"

@@ -70,14 +70,14 @@ chart_names_registry() {
 }
 
 release_is_helm_repository() {
-  grep "digest: $(sha256sum "$ASSETS"/*.tgz | cut -c -64)" "$ASSETS/index.yaml" \
+  grep "digest: $(sha256sum "$ASSETS"/paxos-operator-*.tgz | cut -c -64)" "$ASSETS/index.yaml" \
     && chart_names_registry paxos-operator --repo "$forge_url/releases/download/$TAG"
 }
 
 # An image's configuration has the digests of its layers. Arguments: the platform and its architecture.
 registry_has_images() {
   local program
-  for program in paxos-node paxos-operator; do
+  for program in paxos-node paxos-etcd paxos-operator; do
     skopeo --override-arch "$2" inspect --config --tls-verify=false "docker://$registry/owner/paxos/$program:$VERSION" > "$work/pushed" \
       && skopeo inspect --config "oci-archive:$ASSETS/$program-$VERSION-$1.tar" | diff - "$work/pushed" || return 1
   done
@@ -87,6 +87,13 @@ published_node_runs() {
   local image=$registry/owner/paxos/paxos-node:$VERSION
   grep -F ":-$image}" "$ASSETS/compose.yaml" && prints "$VERSION" docker run --rm --network none "$image" --version \
     && docker image rm "$image"
+}
+
+names_only_published_images() {
+  at_home "$HELM" template --kube-version 1.34.0 --version "$VERSION" --plain-http "oci://$registry/owner/paxos/charts/paxos" \
+    > "$work/chart.yaml" && ls "$ASSETS"/{install,combined,application}.yaml || return 1
+  grep -E '^[ -]*(image|repository): [^{]' "$work/chart.yaml" "$ASSETS"/*.yaml > "$work/images" \
+    && ! grep -vE "$registry/owner/paxos/paxos-(node|etcd|operator)\b" "$work/images"
 }
 
 test_release() {
@@ -110,6 +117,7 @@ test_release() {
   check "it is a Helm repository" release_is_helm_repository
   check "the registry's chart names the registry's image" \
     chart_names_registry "oci://$registry/owner/paxos/charts/paxos-operator" --plain-http
+  check "so do the plain chart, install.yaml and every sample" names_only_published_images
   check "the registry has the images for $PLATFORM" registry_has_images "$PLATFORM" "$ARCHITECTURE"
   check "it has those for $OTHER_PLATFORM under the same tag" registry_has_images "$OTHER_PLATFORM" "$OTHER_ARCHITECTURE"
   check "Docker pulls and runs the image that the Compose file names" published_node_runs

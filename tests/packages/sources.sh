@@ -15,7 +15,8 @@ build_from_url() {
 }
 
 configuration() {
-  docker image inspect "$1" | jq --sort-keys '.[0].Config | {User, Entrypoint, ExposedPorts, Volumes, Healthcheck}'
+  docker image inspect "$1" | jq --sort-keys '.[0].Config | {User, Entrypoint, Cmd, WorkingDir, ExposedPorts, Volumes, Healthcheck,
+    Env: [.Env[]? | select(startswith("PATH=") | not)]} | del(.WorkingDir | select(. == "/" or . == "" or . == null))'
 }
 
 # Arguments: the program, and options of 'docker build'.
@@ -27,6 +28,7 @@ has_packaged_configuration() {
 # Stands in for Microsoft's SDK image, so that no registry is needed: Debian with gcc, this machine's SDK and its NuGet packages.
 make_sdk_image() {
   local sdk=${SDK_FOLDER%/*} cache=${NUGET_PACKAGES:-$HOME/.nuget/packages}
+  [[ ! -e $work/sdk.tar ]] || { docker image inspect "$RUN:sdk" > /dev/null && return; }
   mmdebstrap --quiet --variant=essential --include=gcc,libc6-dev,libssl3 --dpkgopt=force-unsafe-io \
     "$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)" "$work/sdk.tar" \
     && tar --append --file "$work/sdk.tar" "$sdk" "$cache" \
@@ -57,6 +59,7 @@ clone_serves() (
 test_sources() {
   serve_git || return 1
   check "'docker build URL' finds the node's Dockerfile, which agrees with the package" has_packaged_configuration paxos-node --target local
+  check "so does its target for paxos-etcd" has_packaged_configuration paxos-etcd --target local-etcd
   check "the operator's Dockerfile agrees with the package" \
     has_packaged_configuration paxos-operator --target local --file operator/Dockerfile
   if [[ -n ${PAXOS_LONG_TESTS:-} ]]; then

@@ -16,6 +16,7 @@ resource=$RESOURCE
 initialised=
 labels=
 first_was_here=
+tools_were_here=
 
 # --- Cleaning up.
 
@@ -51,6 +52,7 @@ clean() {
   volumes | xargs --no-run-if-empty docker volume rm
   docker image rm "$SECOND"
   [[ -n $first_was_here ]] || docker image rm "$FIRST"
+  [[ -n $tools_were_here ]] || docker image rm "paxos-etcd:$VERSION"
   if [[ -n $initialised ]]; then
     docker swarm leave --force
   else
@@ -71,6 +73,7 @@ prepare() {
   fi
   [[ $(docker info --format '{{.Swarm.LocalNodeState}}') == active ]] || initialised=yes
   labels=$(current_labels)
+  tools_were_here=$(docker image ls --quiet "paxos-etcd:$VERSION")
   docker image inspect "$FIRST" > /dev/null 2>&1 && first_was_here=yes
 }
 

@@ -1,0 +1,49 @@
+# Sourced by ./paxosctl and swarm/run.sh, for machines that have Docker and cannot compile the programs themselves: it builds the images
+# inside Docker, and runs paxosctl in a container. It keeps to bash 3.2, which macOS has.
+
+# Argument: the root of the sources.
+tools_image() {
+  echo "paxos-tools:$(sed -n 's|.*<Version>\(.*\)</Version>.*|\1|p' "$1/Directory.Build.props")"
+}
+
+# Succeeds if this system is supported, and passes a check of programs.sh. Arguments: the root of the sources, and the check.
+host_passes() (
+  # shellcheck source=/dev/null
+  source "$1/build/programs.sh" && "$2"
+) 2> /dev/null
+
+# The variables name other base images, such as those of a mirror. Arguments: the root of the sources, the target, and the image.
+build_in_docker() {
+  "${PAXOS_DOCKER:-docker}" build --file "$1/node/Dockerfile" --target "$2" --tag "$3" ${SDK_IMAGE:+--build-arg "SDK=$SDK_IMAGE"} \
+    ${RUNTIME_IMAGE:+--build-arg "RUNTIME=$RUNTIME_IMAGE"} "$1" >&2
+}
+
+# Argument: the root of the sources.
+build_tools_image() {
+  local tools
+  tools=$(tools_image "$1")
+  build_in_docker "$1" etcd "paxos-etcd:${tools#*:}" \
+    && "${PAXOS_DOCKER:-docker}" build --tag "$tools" --build-arg "PROGRAMS=paxos-etcd:${tools#*:}" \
+      ${DOCKER_CLI_IMAGE:+--build-arg "CLIENT=$DOCKER_CLI_IMAGE"} - < "$1/swarm/Dockerfile" >&2
+}
+
+# The container sees the sources and the working folder. Arguments: the root of the sources, and those of paxosctl.
+paxosctl_in_docker() {
+  local root=$1 socket=/var/run/docker.sock group=0 word
+  local options=(--rm --interactive --network host --user "$(id -u):$(id -g)" --env HOME=/tmp --env PAXOS_ENDPOINTS --volume "$1:$1")
+  shift
+  [[ $PWD == / || $PWD == "$root" ]] || options+=(--volume "$PWD:$PWD")
+  [[ ! -t 0 || ! -t 1 ]] || options+=(--tty)
+  for word in "$@"; do
+    # Only the commands for Swarm get the engine. Elsewhere than on Linux, the socket is that of Docker's virtual machine.
+    if [[ $word == swarm ]]; then
+      if [[ $(uname -s) == Linux ]]; then
+        [[ ${DOCKER_HOST:-} != unix://* ]] || socket=${DOCKER_HOST#unix://}
+        group=$(stat --dereference --format %g "$socket")
+      fi
+      options+=(--volume "$socket:/var/run/docker.sock" --group-add "$group")
+      break
+    fi
+  done
+  "${PAXOS_DOCKER:-docker}" run "${options[@]}" --workdir "$PWD" "$(tools_image "$root")" "$@"
+}
