@@ -11,7 +11,7 @@ Without a tier it runs text and quick, which need only the .NET SDK. It stops af
   slow              the tests within one process that take seconds each, and the C# API of the releases; needs only the SDK
   node              real processes, disks, memory limits and networks; the web page in a browser; chaos; a rolling upgrade
   etcd              the same requests and commands to a real etcd and to this store; the samples, the README and the tutorial
-  kubernetes        the operator, the chart and the plugin on a real control plane
+  kubernetes        the operator, the chart and the plugin on a real control plane and real kubelets
   swarm             the stack on a real Docker engine
   packages          every package, installed and used
   --strict          builds with the analyzers, and fails on any warning, as the gate does; so does PAXOS_STRICT=1

@@ -11,6 +11,8 @@ import (
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"go.etcd.io/etcd/client/pkg/v3/transport"
 	clientv3 "go.etcd.io/etcd/client/v3"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/backoff"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 )
@@ -21,9 +23,15 @@ func connect() (*clientv3.Client, error) {
 		Username:    os.Getenv("ETCD_USER"),
 		Password:    os.Getenv("ETCD_PASSWORD"),
 		DialTimeout: 10 * time.Second,
-		// Without pings, a watch on a host that has vanished would wait for ever.
+		// Without pings, a watch on a host that has vanished would wait for ever. The timeout also ends a connection whose
+		// packets are not acknowledged, so that no second call is sent to a dead host.
 		DialKeepAliveTime:    10 * time.Second,
-		DialKeepAliveTimeout: 3 * time.Second,
+		DialKeepAliveTimeout: time.Second,
+		// A load balancer may still lead to a dead host, where gRPC would wait for 20 seconds before it tries again.
+		DialOptions: []grpc.DialOption{grpc.WithConnectParams(grpc.ConnectParams{
+			MinConnectTimeout: time.Second,
+			Backoff:           backoff.Config{BaseDelay: 100 * time.Millisecond, Multiplier: 2, Jitter: 0.2, MaxDelay: 3 * time.Second},
+		})},
 	}
 	if endpoints := os.Getenv("ETCD_ENDPOINTS"); endpoints != "" {
 		config.Endpoints = strings.Split(endpoints, ",")

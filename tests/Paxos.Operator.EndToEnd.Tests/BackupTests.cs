@@ -6,7 +6,7 @@ using Xunit.Abstractions;
 
 namespace Paxos.Operator.EndToEnd.Tests;
 
-public sealed class BackupTests(ITestOutputHelper output) : TestbedTests
+public sealed class BackupTests(ITestOutputHelper output) : RealHostsTests
 {
     private const string Archive = "destination: {volume: {claimName: backups}}, encryptionSecret: backup-key";
 
@@ -57,7 +57,7 @@ public sealed class BackupTests(ITestOutputHelper output) : TestbedTests
         Assert.Equal(["first day"], await AppendAsync(orders, "first day"));
         await orders.UntilConditionAsync("BackupHealthy", "True", "ArchiveCurrent");
 
-        await Local.RecreateNamespaceAsync(retainedClaim: "backups");
+        await Hosts.RecreateNamespaceAsync(retainedClaim: "backups");
         var second = await CreateAsync(orders, Bootstrap);
 
         Assert.NotEqual(first, second);
@@ -65,7 +65,7 @@ public sealed class BackupTests(ITestOutputHelper output) : TestbedTests
         await orders.EventuallyAsync("the CronJob names the new cluster", async () =>
             (await orders.KubectlAsync("get", "cronjobs", "-o", "json")).Contains(second, StringComparison.Ordinal));
 
-        await Local.RecreateNamespaceAsync(retainedClaim: "backups");
+        await Hosts.RecreateNamespaceAsync(retainedClaim: "backups");
         await CreateAsync(orders);
 
         output.WriteLine(await orders.UntilConditionAsync("BackupNotRestored", "True", "ArchiveHasOtherClusters"));
@@ -107,26 +107,6 @@ public sealed class BackupTests(ITestOutputHelper output) : TestbedTests
         Assert.Equal("OK", await cluster.PutAsync(tls, "any", "root", (await cluster.SecretAsync("combined-root"))["password"]));
     }
 
-    // The testbed's volumes are local, so the archive draws all learners to one host.
-    [LocalFact(isLong: true)]
-    public async Task The_host_of_all_learners_may_not_fail_and_its_loss_brings_no_advice_to_delete_their_claims()
-    {
-        var cluster = new TestCluster(Testbed, "minimal");
-        await CreateArchiveAsync(cluster);
-        await cluster.ApplyAsync($"{Manifests.Sample("minimal.yaml", Versions)}  backup: {{{Archive}}}");
-        await cluster.UntilReadyAsync();
-        await AppendAsync(cluster, "kept");
-        var shared = await cluster.UntilAsync("the summary counts hosts", it =>
-            $"{it["status"]!["service"]}".StartsWith("serves, none may fail: learner1 and learner2 share", StringComparison.Ordinal));
-        output.WriteLine($"{shared["status"]!["service"]}\n{await cluster.UntilConditionAsync("Advice", "True", "HostShared")}");
-
-        await Local.LoseHostOfAsync("minimal-learner-1");
-
-        var lost = await cluster.UntilAsync("stand-ins are tried", it => it["status"]!["learners"]!["current"]!.GetValue<int>() == 4);
-        output.WriteLine(await cluster.UntilConditionAsync("Degraded", "True", "HostLost"));
-        Assert.DoesNotContain("delete pvc", $"{lost["status"]}", StringComparison.Ordinal);
-    }
-
     [LocalFact(isLong: true)]
     public async Task Combined_nodes_report_their_window_and_start_without_the_Secret_and_the_claim_of_their_archive()
     {
@@ -154,14 +134,14 @@ public sealed class BackupTests(ITestOutputHelper output) : TestbedTests
         Assert.Equal(["first", "second", "third"], await AppendAsync(cluster, "third"));
     }
 
-    private static async Task CreateArchiveAsync(TestCluster cluster)
+    private static async Task CreateArchiveAsync(TestCluster cluster, string storageClass = "shared")
     {
         await cluster.GiveSecretAsync("backup-key", ("keys", new string('7', 64)));
-        await cluster.ApplyAsync("""
+        await cluster.ApplyAsync($$"""
             apiVersion: v1
             kind: PersistentVolumeClaim
             metadata: {name: backups}
-            spec: {accessModes: [ReadWriteMany], resources: {requests: {storage: 1Gi}}}
+            spec: {accessModes: [ReadWriteMany], storageClassName: {{storageClass}}, resources: {requests: {storage: 1Gi} } }
             """);
     }
 
@@ -181,5 +161,29 @@ public sealed class BackupTests(ITestOutputHelper output) : TestbedTests
         using var client = new StoreClient(address, 6001, StoreClient.LongTimeout);
         await client.AppendAsync(value);
         return (await client.ReadValuesAsync()).Select(stored => stored.Value);
+    }
+
+    /// <summary>Needs the hosts for itself.</summary>
+    public sealed class WithLostHost(ITestOutputHelper output) : ExclusiveHostsTests
+    {
+        // Volumes of this class are local, so the archive draws all learners to one host.
+        [LocalFact(isLong: true)]
+        public async Task The_host_of_all_learners_may_not_fail_and_its_loss_brings_no_advice_to_delete_their_claims()
+        {
+            var cluster = new TestCluster(Testbed, "minimal");
+            await CreateArchiveAsync(cluster, "standard");
+            await cluster.ApplyAsync($"{Manifests.Sample("minimal.yaml", Versions)}  backup: {{{Archive}}}");
+            await cluster.UntilReadyAsync();
+            await AppendAsync(cluster, "kept");
+            var shared = await cluster.UntilAsync("the summary counts hosts", it => $"{it["status"]!["service"]}"
+                .StartsWith("serves, none may fail: learner1 and learner2 share", StringComparison.Ordinal));
+            output.WriteLine($"{shared["status"]!["service"]}\n{await cluster.UntilConditionAsync("Advice", "True", "HostShared")}");
+
+            await Hosts.LoseHostOfAsync("minimal-learner-1");
+
+            var lost = await cluster.UntilAsync("stand-ins are tried", it => (int)it["status"]!["learners"]!["current"]! == 4);
+            output.WriteLine(await cluster.UntilConditionAsync("Degraded", "True", "HostLost"));
+            Assert.DoesNotContain("delete pvc", $"{lost["status"]}", StringComparison.Ordinal);
+        }
     }
 }

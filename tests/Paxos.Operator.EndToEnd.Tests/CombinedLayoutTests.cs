@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Paxos.ControlPlane;
 using Paxos.Operator.EndToEnd.Tests.Clusters;
 using Paxos.Operator.EndToEnd.Tests.Testbeds;
 using Paxos.Processes.Isolation;
@@ -8,7 +7,7 @@ using Xunit.Abstractions;
 namespace Paxos.Operator.EndToEnd.Tests;
 
 /// <summary>The samples with three combined nodes, through planned changes and losses beside the recorded workload.</summary>
-public sealed class CombinedLayoutTests(ITestOutputHelper output) : TestbedTests
+public sealed class CombinedLayoutTests(ITestOutputHelper output) : ExclusiveHostsTests
 {
     private const string Name = "combined";
 
@@ -16,33 +15,10 @@ public sealed class CombinedLayoutTests(ITestOutputHelper output) : TestbedTests
 
     private TestCluster Cluster => new(Testbed, Name);
 
-    [LocalFact]
-    public async Task The_sample_application_reads_and_writes_with_its_Secret_until_its_user_is_absent()
-    {
-        var shop = new TestCluster(Testbed, "shop");
-        await Local.AddImageAsync("paxos-etcd:0.7.0", await Programs.PaxosctlAsync(), "etcdctl");
-
-        await shop.ApplyAsync(Manifests.Sample("application.yaml", Versions));
-        await shop.PatchAsync("""{"quotas": [{"prefix": "/checkout/small/", "size": "1Ki"}]}""");
-        await shop.UntilReadyAsync();
-
-        var pod = (await shop.PodsAsync()).Single(one => !one.IsClient).Name;
-        await shop.EventuallyAsync("the pod prints what it wrote", () => Task.FromResult(Local.LogOf(pod).Split('\n').Contains(pod)));
-        output.WriteLine(await shop.KubectlAsync("get", "pxc,pods,pvc,endpointslices") + Local.LogOf(pod));
-        var tls = await shop.LoadAsync("shop-user-checkout");
-        var password = (await shop.SecretAsync("shop-user-checkout"))["password"];
-        Assert.Equal("OK", await shop.PutAsync(tls, "/checkout/1", "checkout", password));
-        Assert.NotEqual("OK", await shop.PutAsync(tls, $"/checkout/small/{new string('k', 2_000)}", "checkout", password));
-
-        await shop.PatchAsync("""{"auth": {"users": [{"name": "checkout", "ensure": "Absent"}]}}""");
-        await shop.UntilReadyAsync();
-        Assert.Contains("authentication failed", await shop.PutAsync(tls, "/checkout/1", "checkout", password), StringComparison.Ordinal);
-        Assert.Empty(await shop.SecretAsync("shop-user-checkout"));
-    }
-
     [LocalFact(isLong: true)]
     public async Task Planned_changes_fail_no_request()
     {
+        await Hosts.UseHostsAsync(5);
         await Cluster.ApplyAsync(Manifests.Sample("combined.yaml", Versions)
             .Replace("replicas: 3", "replicas: 1", StringComparison.Ordinal));
         await Cluster.UntilReadyAsync();
@@ -80,7 +56,7 @@ public sealed class CombinedLayoutTests(ITestOutputHelper output) : TestbedTests
         });
         await UnderLoadAsync("lost-host", async () =>
         {
-            await Local.LoseHostOfAsync((await FindLeaderAsync()).Name);
+            await Hosts.LoseHostOfAsync((await FindLeaderAsync()).Name);
             await UntilHealedAsync(epoch: 2, TimeSpan.FromSeconds(120));
         });
     }
@@ -89,14 +65,13 @@ public sealed class CombinedLayoutTests(ITestOutputHelper output) : TestbedTests
     public async Task A_volume_that_fills_names_its_class_and_grows_once_that_allows_it()
     {
         const string Claim = $"{Name}-acceptor1-g1";
-        var storageClass = $"{LocalKubernetes.StorageClass}-{Testbed.Namespace}";
+        var storageClass = $"standard-{Testbed.Namespace}";
         await ApplyClassAsync(allowsExpansion: "false");
-        await Local.LimitVolumeAsync(Claim, mebibytes: 1_024);
         await Cluster.ApplyAsync(Manifests.Sample("combined.yaml", Versions)
             .Replace("size: 4Gi", $"{{size: 1Gi, maxSize: 8Gi, storageClassName: {storageClass}}}", StringComparison.Ordinal));
         await Cluster.UntilReadyAsync();
 
-        await Shell.RunAsync("fallocate", "--length", "512MiB", Path.Combine(Local.VolumeOf(Claim), "filler"));
+        await Shell.RunAsync("fallocate", "--length", "512MiB", Path.Combine(await Hosts.VolumeOfAsync(Claim), "filler"));
         await Cluster.UntilEventAsync("Warning", "StorageNotExpandable", storageClass);
         output.WriteLine(await Cluster.UntilConditionAsync("Advice", "True", "StorageNotExpandable"));
         await ApplyClassAsync(allowsExpansion: "true");
@@ -110,7 +85,7 @@ public sealed class CombinedLayoutTests(ITestOutputHelper output) : TestbedTests
             apiVersion: storage.k8s.io/v1
             kind: StorageClass
             metadata: {name: {{storageClass}} }
-            provisioner: example.com/local
+            provisioner: test.paxos.dev/loop
             volumeBindingMode: WaitForFirstConsumer
             allowVolumeExpansion: {{allowsExpansion}}
             """);

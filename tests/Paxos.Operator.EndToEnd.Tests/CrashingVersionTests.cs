@@ -4,7 +4,7 @@ using Paxos.Operator.EndToEnd.Tests.Testbeds;
 namespace Paxos.Operator.EndToEnd.Tests;
 
 // Apart from the other bad input: the operator waits before it gives a version up, and classes run side by side.
-public sealed class CrashingVersionTests : TestbedTests
+public sealed class CrashingVersionTests : RealHostsTests
 {
     private const string Name = "orders";
 

@@ -4,7 +4,7 @@ using Paxos.Operator.EndToEnd.Tests.Testbeds;
 namespace Paxos.Operator.EndToEnd.Tests;
 
 /// <summary>Hosts with local volumes are drained, cordoned and lost, as the real scheduler and controllers tell it.</summary>
-public sealed class HostTests : TestbedTests
+public sealed class HostTests : ExclusiveHostsTests
 {
     private const string Name = "orders";
     private const string Learner = $"{Name}-learner-1";
@@ -12,6 +12,7 @@ public sealed class HostTests : TestbedTests
     [LocalFact]
     public async Task A_drained_host_is_waited_for_and_every_role_of_a_lost_one_heals()
     {
+        await Hosts.UseHostsAsync(8);
         var cluster = new TestCluster(Testbed, Name);
         await cluster.ApplyAsync(Manifests.Small(Name, Versions, acceptors: 3)
             .Replace("learners: {replicas: 1}", "learners: {replicas: 2}", StringComparison.Ordinal)
@@ -28,9 +29,9 @@ public sealed class HostTests : TestbedTests
         Assert.DoesNotContain(await cluster.ClaimsAsync(), claim => claim.Contains("acceptor12", StringComparison.Ordinal));
 
         // The scheduler gives each of the seven pods one of the eight hosts.
-        await Local.LoseHostOfAsync(Learner);
-        await Local.LoseHostOfAsync($"{Name}-client-1");
-        await Local.LoseHostOfAsync($"{Name}-proposer-1");
+        await Hosts.LoseHostOfAsync(Learner);
+        await Hosts.LoseHostOfAsync($"{Name}-client-1");
+        await Hosts.LoseHostOfAsync($"{Name}-proposer-1");
         var healed = await cluster.UntilAsync("every role has its number again", resource =>
             resource["status"]!["members"]!.AsArray().Any(member => (string?)member!["id"] == "learner3" && (bool?)member["ready"] == true)
             && (string?)TestCluster.Condition(resource, "QuorumAvailable")?["status"] == "True");
@@ -45,6 +46,7 @@ public sealed class HostTests : TestbedTests
     [LocalFact(isLong: true)]
     public async Task A_stand_in_leaves_an_idle_cluster_when_the_lost_host_is_back()
     {
+        await Hosts.UseHostsAsync(8);
         var cluster = new TestCluster(Testbed, Name);
         await cluster.ApplyAsync(Manifests.Small(Name, Versions, acceptors: 3)
             .Replace("learners: {replicas: 1}", "learners: {replicas: 2}", StringComparison.Ordinal));
@@ -52,7 +54,7 @@ public sealed class HostTests : TestbedTests
         Assert.Equal("OK", await cluster.PutAsync(tls: null, "only"));
 
         // A change of the acceptors makes them trim what the absent learner has in no snapshot.
-        var bringBack = await Local.LoseHostOfAsync(Learner);
+        var bringBack = await Hosts.LoseHostOfAsync(Learner);
         await cluster.KubectlAsync("annotate", $"pvc/{Name}-acceptor2-g1", "paxos.dev/move=true");
         await cluster.UntilEventAsync("Normal", "AcceptorRemoved", "acceptor2");
         await bringBack();

@@ -6,7 +6,7 @@ using Paxos.Operator.EndToEnd.Tests.Testbeds;
 namespace Paxos.Operator.EndToEnd.Tests;
 
 /// <summary>Operators that end, and an API server that they cannot reach.</summary>
-public sealed class OperatorAwayTests : TestbedTests
+public sealed class OperatorAwayTests : RealHostsTests
 {
     private const string Name = "orders";
 
@@ -23,17 +23,17 @@ public sealed class OperatorAwayTests : TestbedTests
     public async Task A_second_operator_takes_over_at_once_after_SIGTERM_and_within_the_lease_after_SIGKILL()
     {
         await UntilHolderAsync("first");
-        var second = Local.StartOperator("second");
+        var second = Hosts.StartOperator("second");
         var cluster = await ReadyAsync();
         Assert.Equal("first", await HolderAsync());
 
         var clock = Stopwatch.StartNew();
-        Assert.True(await Local.Operator.TerminateAsync() == 0, await Local.LogAsync());
+        Assert.True(await Hosts.Operator.TerminateAsync() == 0, await Hosts.LogAsync());
         await UntilHolderAsync("second");
         TestRun.AssertTookAtMost(Retry + Slack, clock.Elapsed, "the takeover after SIGTERM");
         await RepairsAsync(cluster);
 
-        Local.StartOperator("third");
+        Hosts.StartOperator("third");
         clock.Restart();
         await second.KillAsync();
         await UntilHolderAsync("third");
@@ -48,13 +48,13 @@ public sealed class OperatorAwayTests : TestbedTests
         await UntilHolderAsync("first");
         await Wait.UntilAsync(
             "the operator knows that it leads",
-            () => Task.FromResult(Local.LogOf(Local.Operator).Contains("has acquired", StringComparison.Ordinal)),
+            () => Task.FromResult(Hosts.LogOf(Hosts.Operator).Contains("has acquired", StringComparison.Ordinal)),
             TimeLimits.Kubernetes,
             LookInterval,
-            Local.LogAsync);
-        Local.Proxy.Latency = TimeSpan.FromSeconds(1.5);
+            Hosts.LogAsync);
+        Hosts.Proxy.Latency = TimeSpan.FromSeconds(1.5);
 
-        Assert.Equal(0, await Local.Operator.TerminateAsync());
+        Assert.Equal(0, await Hosts.Operator.TerminateAsync());
         Assert.Empty(await HolderAsync() ?? "");
     }
 
@@ -66,11 +66,11 @@ public sealed class OperatorAwayTests : TestbedTests
         for (var milliseconds = 1; completed < 10; milliseconds += 1 + (milliseconds / 25))
         {
             Assert.True(milliseconds < 10_000, $"Only {completed} operators have logged their start within 10 s.");
-            var starting = Local.StartOperator($"after-{milliseconds}-ms");
+            var starting = Hosts.StartOperator($"after-{milliseconds}-ms");
             await Task.Delay(milliseconds);
             var exitCode = await starting.TerminateAsync();
 
-            var log = Local.LogOf(starting);
+            var log = Hosts.LogOf(starting);
             Assert.True(exitCode is 0 or OperatorProcess.TerminatedExitCode, $"{starting.Identity} exited with {exitCode}:\n{log}");
             Assert.DoesNotContain("Exception", log, StringComparison.Ordinal);
             completed += log.Split('\n')[0].Contains("Application started", StringComparison.Ordinal) ? 1 : 0;
@@ -82,7 +82,7 @@ public sealed class OperatorAwayTests : TestbedTests
     {
         var cluster = await ReadyAsync();
         await using var workload = await Workload.StartAsync(cluster, "away");
-        await Local.Operator.KillAsync();
+        await Hosts.Operator.KillAsync();
 
         // A lost pod is Kubernetes' own concern.
         var before = (await cluster.PodsAsync()).First(pod => pod.Role == "acceptor");
@@ -92,13 +92,13 @@ public sealed class OperatorAwayTests : TestbedTests
 
         // An operator without a server cannot keep its lease: it ends, and the next one waits for the server.
         await cluster.KubectlAsync("delete", "svc", $"{Name}-client");
-        var next = Local.StartOperator("next");
+        var next = Hosts.StartOperator("next");
         await UntilHolderAsync("next");
-        Local.Proxy.IsAway = true;
+        Hosts.Proxy.IsAway = true;
         Assert.Equal(OperatorProcess.LostExitCode, await next.Ended.WaitAsync(Lease + Slack));
-        Local.StartOperator("last");
+        Hosts.StartOperator("last");
         await workload.UntilWritingAsync();
-        Local.Proxy.IsAway = false;
+        Hosts.Proxy.IsAway = false;
 
         await UntilHolderAsync("last");
         await cluster.EventuallyAsync("the service is back", async () =>
@@ -124,12 +124,12 @@ public sealed class OperatorAwayTests : TestbedTests
     }
 
     private async Task<string?> HolderAsync() =>
-        (string?)(await Local.Api.FindAsync(Kind.Lease, "paxos-operator"))?["spec"]!["holderIdentity"];
+        (string?)(await Hosts.Api.FindAsync(Kind.Lease, "paxos-operator"))?["spec"]!["holderIdentity"];
 
     private Task UntilHolderAsync(string identity) => Wait.UntilAsync(
         $"{identity} holds the lease",
         async () => await HolderAsync() == identity,
         TimeLimits.Kubernetes,
         LookInterval,
-        async () => $"{await HolderAsync()} holds it.\n{await Local.LogAsync()}");
+        async () => $"{await HolderAsync()} holds it.\n{await Hosts.LogAsync()}");
 }

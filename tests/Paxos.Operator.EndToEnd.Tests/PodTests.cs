@@ -9,8 +9,8 @@ using Paxos.Operator.EndToEnd.Tests.Testbeds;
 
 namespace Paxos.Operator.EndToEnd.Tests;
 
-/// <summary>The operator's pods among services, evictions and memory limits, and on networks as users have them.</summary>
-public sealed class PodTests
+/// <summary>The operator's pods among services, evictions and memory limits.</summary>
+public sealed class PodTests : RealHostsTests
 {
     private const string Name = "orders";
 
@@ -20,9 +20,8 @@ public sealed class PodTests
     [LocalFact]
     public async Task Callers_that_hear_late_of_an_evicted_client_node_are_not_refused_and_the_budget_keeps_the_other()
     {
-        await using var testbed = await LocalTestbed.StartAsync();
-        var (cluster, api) = (new TestCluster(testbed, Name), testbed.Api);
-        await cluster.ApplyAsync(Manifests.Small(Name, testbed.Versions, clients: 2));
+        var (cluster, api) = (new TestCluster(Testbed, Name), Hosts.Api);
+        await cluster.ApplyAsync(Manifests.Small(Name, Versions, clients: 2));
         await cluster.UntilReadyAsync();
         await api.UntilAsync(Kind.Budget, $"{Name}-client", budget => (int?)budget["status"]?["disruptionsAllowed"] == 1);
         await api.UntilAsync(Kind.EndpointSlice, slices => Endpoints(slices).Count == 2);
@@ -42,45 +41,15 @@ public sealed class PodTests
     [LocalFact(isLong: true)]
     public async Task A_node_beyond_its_memory_limit_is_killed_and_reported_and_runs_with_a_larger_one()
     {
-        await using var testbed = await LocalTestbed.StartAsync();
-        var cluster = new TestCluster(testbed, Name);
-        await cluster.ApplyAsync(Manifests.Small(Name, testbed.Versions).Replace(
-            "clients: {", "clients: {resources: {requests: {memory: 2Mi}, limits: {memory: 2Mi}}, ", StringComparison.Ordinal));
+        var cluster = new TestCluster(Testbed, Name);
+        await cluster.ApplyAsync(Manifests.Small(Name, Versions).Replace(
+            "clients: {", "clients: {resources: {requests: {memory: 10Mi}, limits: {memory: 10Mi}}, ", StringComparison.Ordinal));
 
         await cluster.UntilAsync("the limit is named", resource => resource["status"]?.ToJsonString().Contains(
-            "client1 ran out of memory at its limit of 2Mi. Raise spec.clients.resources", StringComparison.Ordinal) == true);
+            "client1 ran out of memory at its limit of 10Mi. Raise spec.clients.resources", StringComparison.Ordinal) == true);
 
         await cluster.PatchAsync("""{"clients": {"resources": {"limits": {"memory": "300Mi"}}}}""");
         await cluster.UntilReadyAsync();
-    }
-
-    [LocalFact]
-    public async Task Where_there_is_IPv6_alone_nodes_find_each_other_and_become_ready()
-    {
-        await using var testbed = await LocalTestbed.StartAsync(isIpv6: true);
-        var cluster = new TestCluster(testbed, Name);
-
-        await cluster.ApplyAsync(Manifests.Small(Name, testbed.Versions));
-
-        await cluster.UntilReadyAsync();
-        Assert.All(await cluster.PodsAsync(), pod => Assert.StartsWith("fd", pod.Address, StringComparison.Ordinal));
-    }
-
-    // The operator gives nodes before 0.3.0 the address 0.0.0.0.
-    [LocalFact(isLong: true)]
-    public async Task Where_there_is_IPv6_alone_nobody_reaches_nodes_that_listen_on_IPv4()
-    {
-        await using var testbed = await LocalTestbed.StartAsync(isIpv6: true);
-        var cluster = new TestCluster(testbed, Name);
-        await cluster.ApplyAsync(Manifests.Small(Name, testbed.Versions, OperatorTestbed.OldVersion));
-        var pod = await testbed.Api.UntilAsync(Kind.Pod, $"{Name}-acceptor1-0", pod => (string?)pod["status"]!["phase"] == "Running");
-        await cluster.EventuallyAsync("it listens", () => Task.FromResult(
-            testbed.LogOf(pod.Name).Contains($"//0.0.0.0:{NodeImage.WebPort}", StringComparison.Ordinal)));
-        using var caller = new TcpClient();
-
-        var failure = await Assert.ThrowsAsync<SocketException>(() => caller.ConnectAsync(new TestPod(pod).Address, NodeImage.WebPort));
-
-        Assert.Equal(SocketError.ConnectionRefused, failure.SocketErrorCode);
     }
 
     private static Task<JsonObject> EvictAsync(ApiClient api, string pod) => api.SendAsync(

@@ -17,14 +17,14 @@ needs_of() {
     etcd)
       printf '%s\n' "$linker" 'ip iproute2' 'curl curl' 'patroni patroni python3-etcd' {etcd,haproxy,minio,pg_controldata}' artifacts' \
         'psql postgresql-client' 'go golang-go' 'node nodejs' 'npm npm' 'mypy mypy' 'flake8 flake8'
-      # The libraries of the samples and of HAProxy have no programs, so their packages' names stand for them.
-      for name in golang-etcd-server-dev python3-etcd3 $(libraries_of haproxy); do
-        [[ $(dpkg-query --show --showformat '${db:Status-Status}' "$name" 2> /dev/null) == installed* ]] || echo "$name $name"
-      done
+      # shellcheck disable=SC2046 # Each line is a name.
+      needs_libraries golang-etcd-server-dev python3-etcd3 $(libraries_of haproxy)
       ;;
     kubernetes)
       printf '%s\n' "$linker" {kubeadm,etcd,promtool}' artifacts'
       needs_of hosts
+      # The Go sample runs while a host dies.
+      [[ ${PAXOS_LONG_TESTS:-} != 1 ]] || { echo 'go golang-go' && needs_libraries golang-etcd-server-dev; }
       ;;
     hosts)
       printf '%s\n' 'ip iproute2' 'iptables iptables' 'containerd containerd' 'runc runc' '/usr/lib/cni/ptp containernetworking-plugins' \
@@ -54,6 +54,14 @@ needs_of() {
       fi
       ;;
   esac
+}
+
+# Libraries have no programs, so their packages' names stand for them while they are missing.
+needs_libraries() {
+  local name
+  for name in "$@"; do
+    [[ $(dpkg-query --show --showformat '${db:Status-Status}' "$name" 2> /dev/null) == installed* ]] || echo "$name $name"
+  done
 }
 
 # Prints the libraries that a package needs, which differ between the releases of Debian.

@@ -174,6 +174,7 @@ start_computing() {
   ! has_tier packages || start packaging tests/packages/prepare.sh
   ! has_tier node || start_last_release node
   ! { has_tier kubernetes && is_long; } || start_last_release native
+  ! { has_tier kubernetes && is_long; } || start_last_release operator
   queue_in first
   if has_tier slow; then
     start released-api tests/api/check.sh
@@ -250,13 +251,20 @@ test_etcd_and_kubernetes() {
   fi
 }
 
-# The hosts have no route out, so the operator is built before.
+# Tests that lose hosts run one at a time and mostly wait, so they get their own Kubernetes beside the others'.
 test_end_to_end() {
+  # Nothing can be built on the hosts, which have no route out.
   build_program "$PWD" paxos-operator > /dev/null || fail_suite "the operator's build"
-  run_tests kubernetes Paxos.Operator.EndToEnd.Tests 'Suite!=hosts'
+  run hosts tests/hosts/check.sh
   priority=(tests/hosts/hosts.sh run)
-  run_tests hosts Paxos.Operator.EndToEnd.Tests Suite=hosts
+  start_tests exclusive Paxos.Operator.EndToEnd.Tests Hosts=exclusive
+  wait_if_long
+  run_tests kubernetes Paxos.Operator.EndToEnd.Tests 'Hosts!=exclusive&Hosts!=ipv6&Hosts!=none'
+  priority+=(--ipv6 --hosts 2)
+  run_tests ipv6 Paxos.Operator.EndToEnd.Tests Hosts=ipv6
   priority=()
+  ! is_long || run_tests processes Paxos.Operator.EndToEnd.Tests Hosts=none
+  finish_all
 }
 
 # One after the other: the pods of several clusters take both cores, and the packages' checks expect a status that is current.

@@ -23,9 +23,9 @@ check_machine() {
 # Sets TEST_HOSTS, and closes the sandbox when this shell ends. Argument: the owner's process id.
 open_sandbox() {
   local lock
-  # A keeper that was killed has left these.
+  # A keeper that was killed has left these. Another start may be removing them too.
   for lock in "$FOLDERS".*/lock; do
-    [[ ! -s ${lock%/*}/pid ]] || ! flock --nonblock "$lock" true || remove_remains "${lock%/*}"
+    [[ ! -s ${lock%/*}/pid ]] || ! flock --nonblock "$lock" true || remove_remains "${lock%/*}" || true
   done
   TEST_HOSTS=$(mktemp -d "$FOLDERS.XXXXXX")
   export TEST_HOSTS

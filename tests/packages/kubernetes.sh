@@ -1,4 +1,4 @@
-# The Helm repository and the kubectl plugin, on a real control plane. It runs no pods here, so the test starts the operator's image.
+# The README's lines for Kubernetes, the Helm repository and the kubectl plugin, on real kubelets with the packages' images.
 # shellcheck disable=SC2154 # packages.sh sets root and work.
 
 serve_packages() {
@@ -9,34 +9,55 @@ serve_packages() {
   within 30 curl --silent --fail --output /dev/null "$packages_url/SHA256SUMS"
 }
 
-serve_api() {
-  local config=$work/home/.kube/config
-  mkdir -p "${config%/*}"
-  serve "$DOTNET" tests/Paxos.ControlPlane/bin/Release/net10.0/Paxos.ControlPlane.dll "$config"
-  within 180 test -s "$config" && install -m 644 "$config" "$work/kubeconfig"
+# Only the packages' images are loaded, and the home has only a kubeconfig.
+start_kubernetes() {
+  hosts_folder=$(NODE_UNDER_TEST=$UNPACKED/paxos-node tests/hosts/hosts.sh start --hosts 3 --owner $$) \
+    && hosts load "$PACKAGES"/images/*-"$PLATFORM".tar && install -D -m 600 "$hosts_folder/admin.kubeconfig" "$work/home/.kube/config"
 }
 
-chart_is_installed() {
-  at_home "$HELM" repo add paxos "$packages_url/helm" && prints watchNamespace at_home "$HELM" show readme paxos/paxos-operator \
-    && at_home "$HELM" install paxos-operator paxos/paxos-operator --namespace paxos-system --create-namespace \
-    && prints "image: paxos-operator:$VERSION" at_home "$KUBECTL" get --namespace paxos-system deployment/paxos-operator --output yaml
+hosts() {
+  TEST_HOSTS=$hosts_folder tests/hosts/hosts.sh "$@"
 }
 
-operator_creates_cluster() {
-  load_image paxos-operator "$PLATFORM" \
-    && docker run --detach --name "$RUN-operator" --read-only --cap-drop ALL --network host --volume "$work/kubeconfig:/kubeconfig:ro" \
-      "$RUN:paxos-operator-$PLATFORM" --kubeconfig /kubeconfig --health-port "$(free_port)" \
-    && at_home "$KUBECTL" wait '--for=jsonpath={.status.acceptedNames.kind}=PaxosCluster' crd/paxosclusters.paxos.dev \
-    && at_home "$KUBECTL" wait --for=condition=Established crd/paxosclusters.paxos.dev \
-    && at_home "$KUBECTL" apply -f "$UNPACKED/samples/minimal.yaml" \
-    && within 60 prints "image: paxos-node:$VERSION" at_home "$KUBECTL" get pod/minimal-acceptor1-0 --output yaml
+# Like at_home, where the hosts are reachable.
+beside_hosts() {
+  hosts exec timeout 400 env --ignore-environment --chdir "$work/home" HOME="$work/home" LANG=C.UTF-8 \
+    PATH="$work/home/.local/bin:${KUBECTL%/*}:${HELM%/*}:/usr/bin:/bin" "$@"
+}
+
+# Prints the block of a page that installs the operator.
+kubernetes_lines() {
+  sed -n '/^    helm install paxos-operator/,/^$/p' "$1"
+}
+
+# The lines are the shell's input, as when they are pasted, so a command that reads its input would swallow the rest.
+readme_deploys() {
+  kubernetes_lines README.md | beside_hosts env --chdir "$root" bash -ex \
+    && has_data beside_hosts "$UNPACKED/paxosctl" --endpoints combined-client.default:6001
+}
+
+translation_has_same_lines() {
+  diff <(kubernetes_lines README.md | sed 's/ *#.*//') <(kubernetes_lines README.pt-BR.md | sed 's/ *#.*//; s/cor azul/colour blue/')
+}
+
+operators_are_apart() {
+  beside_hosts kubectl get pods --namespace paxos-system --output json | jq --exit-status '[.items[].spec.nodeName] | unique | length == 2'
 }
 
 plugin_works() {
-  at_home "$UNPACKED/paxosctl" plugin install && within 60 prints acceptor1 at_home "$KUBECTL" paxos status minimal \
-    && at_home "$KUBECTL" paxos status minimal -o json | jq --exit-status objects \
-    && at_home "$KUBECTL" paxos restart minimal && at_home "$KUBECTL" paxos report minimal -o report.tar.gz \
-    && prints restart at_home "$KUBECTL" __complete paxos res
+  at_home "$UNPACKED/paxosctl" plugin install && within 60 prints acceptor1 beside_hosts kubectl paxos status combined --check \
+    && beside_hosts kubectl paxos status combined -o json | jq --exit-status .operator.runs \
+    && beside_hosts kubectl paxos report combined -o report.tar.gz && beside_hosts kubectl paxos restart combined \
+    && prints restart beside_hosts kubectl __complete paxos res
+}
+
+# The hosts do not reach the web server, so the chart is fetched first.
+packaged_chart_takes_over() {
+  at_home "$HELM" repo add paxos "$packages_url/helm" && prints watchNamespace at_home "$HELM" show readme paxos/paxos-operator \
+    && at_home "$HELM" pull paxos/paxos-operator \
+    && beside_hosts helm upgrade paxos-operator "paxos-operator-$VERSION.tgz" --namespace paxos-system --wait \
+    && beside_hosts helm test paxos-operator --namespace paxos-system \
+    && prints unchanged beside_hosts kubectl apply -f "$UNPACKED/samples/combined.yaml"
 }
 
 # Compiling to machine code removes what only reflection reaches. The other suites test the program that the runtime compiles.
@@ -63,11 +84,13 @@ krew_manifest_holds() {
 }
 
 test_kubernetes() {
-  serve_packages && serve_api || return 1
-  check "helm installs the chart from a web server" chart_is_installed
-  check "the operator's image creates the pods of the archive's sample" operator_creates_cluster
+  serve_packages && start_kubernetes || return 1
+  check "the README's lines for Kubernetes store a value" readme_deploys
+  check "its translation has the same lines" translation_has_same_lines
+  check "the operator has a standby on another host" operators_are_apart
+  check "the chart from a web server takes over, and passes its test" packaged_chart_takes_over
   check "'paxosctl plugin install' gives 'kubectl paxos', with completion" plugin_works
   check "the packaged paxosctl generates the same objects and stacks" generates_the_same
   check "the krew manifest fits the archives" krew_manifest_holds
-  remove_containers
+  hosts stop
 }

@@ -52,14 +52,6 @@ internal sealed class Kubelet : IAsyncDisposable
         return kubelet;
     }
 
-    /// <summary>From now on a host says nothing: its pods keep their last status, and their deletion never finishes.</summary>
-    /// <returns>An action that brings it back.</returns>
-    public Action Lose(string host)
-    {
-        hosts.TryRemove(host, out var lost);
-        return () => hosts[host] = lost ?? throw new InvalidOperationException($"{host} was lost already.");
-    }
-
     /// <summary>Stops, and throws what has made it fail before.</summary>
     public async ValueTask DisposeAsync()
     {

@@ -6,7 +6,7 @@ using Paxos.Processes.Load;
 
 namespace Paxos.Operator.EndToEnd.Tests.Clusters;
 
-/// <summary>Routes each call to one of the ready client pods, as the Service would. It lists them again every second.</summary>
+/// <summary>Spreads calls over the ready client pods, as the Service spreads many callers. It lists them again every second.</summary>
 /// <param name="tls">Null for plaintext.</param>
 internal sealed class ServiceRoute(TestCluster cluster, ClientTls? tls) : IRoute, IDisposable
 {
@@ -38,7 +38,7 @@ internal sealed class ServiceRoute(TestCluster cluster, ClientTls? tls) : IRoute
 
     public void Dispose() => connections.Values.ToList().ForEach(connection => connection.Value.Dispose());
 
-    // Like kube-proxy, it keeps its addresses while the API server is away. Open connections also outlast the readiness of all pods.
+    // Open connections outlast the readiness of all pods.
     private async Task ListAsync()
     {
         await Task.Delay(SyncPeriod);

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Paxos.ControlPlane.Client;
 using Paxos.Operator.EndToEnd.Tests.Testbeds;
 
 namespace Paxos.Operator.EndToEnd.Tests.Clusters;
@@ -62,40 +63,32 @@ internal sealed class TestCluster(Testbed testbed, string name)
     public Task EventuallyAsync(string what, Func<Task<bool>> holds) =>
         Wait.UntilAsync(what, holds, TimeLimits.Rollout, LookInterval, EvidenceAsync);
 
-    /// <summary>The resource; null when there is none, or no server answers.</summary>
-    public async Task<JsonObject?> FindAsync()
-    {
-        var (code, text) = await TryKubectlAsync(null, "get", "pxc", Name, "-o", "json");
-        return code == 0 ? JsonNode.Parse(text)!.AsObject() : null;
-    }
+    /// <summary>The resource; null when there is none.</summary>
+    public async Task<JsonObject?> FindAsync() => (await testbed.ListAsync(Kind.Cluster)).FirstOrDefault(resource => resource.Name == Name);
 
     /// <summary>The pods that are there, in the order in which they were made.</summary>
     public async Task<IReadOnlyList<TestPod>> PodsAsync() =>
-        [.. (await ItemsAsync("pods")).Select(item => new TestPod(item)).OrderBy(pod => pod.Created).ThenBy(pod => pod.Name)];
+        [.. (await testbed.ListAsync(Kind.Pod)).Select(item => new TestPod(item)).OrderBy(pod => pod.Created).ThenBy(pod => pod.Name)];
 
     /// <summary>The names of the claims.</summary>
     public async Task<IReadOnlyList<string>> ClaimsAsync() =>
-        [.. (await ItemsAsync("pvc")).Select(claim => $"{claim["metadata"]!["name"]} {claim["metadata"]!["uid"]}").Order()];
+        [.. (await testbed.ListAsync(Kind.Claim)).Select(claim => $"{claim.Name} {claim.Uid}").Order()];
 
     /// <summary>Waits until an event of the cluster has a reason and says something.</summary>
     public Task UntilEventAsync(string type, string reason, string words) => EventuallyAsync(
         $"an event {type} {reason} that says '{words}'",
-        async () => (await ItemsAsync("events")).Any(found =>
+        async () => (await testbed.ListAsync(Kind.Event)).Any(found =>
             (string?)found["involvedObject"]!["name"] == Name && (string?)found["type"] == type && (string?)found["reason"] == reason
             && ((string)found["message"]!).Contains(words, StringComparison.Ordinal)));
 
-    /// <summary>Addresses of the client nodes that are ready, for applications; none when no server answers.</summary>
-    public async Task<IReadOnlyList<string>> ClientsAsync()
-    {
-        var labels = $"paxos.dev/cluster={Name}";
-        var (code, text) = await TryKubectlAsync(null, "get", "pods", "-l", labels, "-o", "json");
-        return code != 0 ? [] :
-        [
-            .. JsonNode.Parse(text)!["items"]!.AsArray().Select(item => new TestPod(item!.AsObject()))
-                .Where(pod => pod is { IsReady: true, IsClient: true })
-                .Select(pod => pod.Address),
-        ];
-    }
+    /// <summary>Addresses of the client nodes that are ready, for applications.</summary>
+    public async Task<IReadOnlyList<string>> ClientsAsync() =>
+    [
+        .. (await testbed.ListAsync(Kind.Pod)).Where(item => (string?)item["metadata"]!["labels"]?["paxos.dev/cluster"] == Name)
+            .Select(item => new TestPod(item))
+            .Where(pod => pod is { IsReady: true, IsClient: true })
+            .Select(pod => pod.Address),
+    ];
 
     /// <summary>A condition of the newest generation; null when it is not there.</summary>
     public static JsonObject? Condition(JsonObject resource, string type) => (resource["status"]?["conditions"] as JsonArray ?? [])
@@ -105,9 +98,6 @@ internal sealed class TestCluster(Testbed testbed, string name)
 
     /// <summary>Whether a condition of the newest generation is true.</summary>
     public static bool Is(JsonObject resource, string type) => (string?)Condition(resource, type)?["status"] == "True";
-
-    private async Task<IEnumerable<JsonObject>> ItemsAsync(string kind) =>
-        JsonNode.Parse(await KubectlAsync("get", kind, "-o", "json"))!["items"]!.AsArray().Select(item => item!.AsObject());
 
     private async Task<string> EvidenceAsync()
     {

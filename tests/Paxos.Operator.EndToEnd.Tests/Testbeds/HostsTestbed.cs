@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using System.Text.Json.Nodes;
 using Paxos.ControlPlane.Client;
 
 namespace Paxos.Operator.EndToEnd.Tests.Testbeds;
@@ -13,7 +14,7 @@ internal sealed class HostsTestbed(string folder, string program, bool isExclusi
     /// <inheritdoc/>
     protected override IEnumerable<string> PodLogs => RealHosts.LogsOf($"{Namespace}*");
 
-    public static async Task<HostsTestbed> StartAsync(bool isExclusive = false)
+    public static async Task<HostsTestbed> CreateAsync(bool isExclusive)
     {
         var name = $"test-{RandomNumberGenerator.GetHexString(8, lowercase: true)}";
         var home = Directory.CreateDirectory(Path.Combine(RealHosts.Folder, name)).FullName;
@@ -52,6 +53,10 @@ internal sealed class HostsTestbed(string folder, string program, bool isExclusi
             "install", Release, Chart, "--namespace", OperatorNamespace, "--create-namespace", "--wait",
             "--set", $"crds.enabled=false,watchNamespace={Namespace}");
     }
+
+    /// <summary>Gives the hosts the sample application's image, with only its etcdctl.</summary>
+    public async Task AddEtcdctlImageAsync() =>
+        await RealHosts.AddImageAsync($"paxos-etcd:{Versions.First}", await Programs.PaxosctlAsync(), "etcdctl");
 
     /// <summary>Runs a command of <c>kubectl paxos</c> in the namespace; it may fail.</summary>
     public async Task<(int Code, string Text)> TryPluginAsync(params string[] arguments)
@@ -106,6 +111,9 @@ internal sealed class HostsTestbed(string folder, string program, bool isExclusi
         await CreateNamespaceAsync();
     }
 
+    /// <summary>Tests look every second, and a kubectl for each look would cost more than the nodes do.</summary>
+    public override Task<IReadOnlyList<JsonObject>> ListAsync(Kind kind) => Api.ListAsync(kind);
+
     private void AssertExclusive() => Assert.True(isExclusive, $"Other tests use these hosts. Derive from {nameof(ExclusiveHostsTests)}.");
 
     private async Task PrepareHostsAsync()
@@ -114,7 +122,9 @@ internal sealed class HostsTestbed(string folder, string program, bool isExclusi
         var tags = new[] { Images.First, Images.Second, OldVersion }.Select(version => $"{Images.Repository}:{version}");
         await RealHosts.AddImageAsync(string.Join(',', tags), await Programs.NodeAsync(), "paxos-node");
         await RealHosts.AddImageAsync($"{Images.Repository}:{Images.Crashing}", "/bin/false", "false");
-        await Api.UntilAsync(Kind.Definition, definitions => definitions.All(definition => definition.Is("Established")));
+
+        // The server refuses lists of a new kind until it has filled its cache of it.
+        await Wait.UntilAsync("clusters are served", async () => (await Kubectl.TryAsync(null, "get", "pxc,paxosbackups")).Code == 0);
     }
 
     private async Task CreateNamespaceAsync()

@@ -1,16 +1,28 @@
 namespace Paxos.Operator.EndToEnd.Tests.Testbeds;
 
-/// <summary>Gives each test a namespace on real hosts, which it shares with the tests of other classes.</summary>
-[Trait("Suite", "hosts")]
-public abstract class RealHostsTests : TestbedTests
+/// <summary>Gives each test a testbed. The tests of a class run one after another, and classes beside each other.</summary>
+public abstract class RealHostsTests : IAsyncLifetime
 {
+    private protected Testbed Testbed { get; private set; } = null!;
+
     /// <summary>For tests with <see cref="LocalFactAttribute"/>.</summary>
     private protected HostsTestbed Hosts => (HostsTestbed)Testbed;
 
-    private protected override async Task<Testbed> StartOwnAsync() => await HostsTestbed.StartAsync(this is ExclusiveHostsTests);
+    private protected NodeVersions Versions => Testbed.Versions;
+
+    /// <inheritdoc/>
+    public async Task InitializeAsync() => Testbed = await Testbed.StartAsync(isExclusive: this is ExclusiveHostsTests);
+
+    /// <inheritdoc/>
+    public async Task DisposeAsync()
+    {
+        // Also called when the start has failed.
+        await using var testbed = Testbed;
+    }
 }
 
 /// <summary>For tests that drain, add or lose hosts. They run one at a time, after all others.</summary>
+[Trait("Hosts", "exclusive")]
 [Collection(nameof(ExclusiveHosts))]
 public abstract class ExclusiveHostsTests : RealHostsTests;
 

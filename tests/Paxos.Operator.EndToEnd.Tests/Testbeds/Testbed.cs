@@ -1,9 +1,10 @@
+using System.Text.Json.Nodes;
 using Paxos.ControlPlane.Client;
 
 namespace Paxos.Operator.EndToEnd.Tests.Testbeds;
 
 /// <summary>
-/// One test's namespace, in which the operator works. By default it is on a local control plane with nodes as processes;
+/// One test's namespace, in which the operator works. By default it is on <see cref="RealHosts"/>;
 /// PAXOS_TEST_KUBECONFIG names any other Kubernetes.
 /// </summary>
 internal abstract class Testbed : IAsyncDisposable
@@ -22,9 +23,15 @@ internal abstract class Testbed : IAsyncDisposable
     /// <summary>Whether the tests were given a Kubernetes, and make none.</summary>
     public static bool IsGiven => Environment.GetEnvironmentVariable(KubeconfigVariable) is { Length: > 0 };
 
-    /// <summary>Starts one on the Kubernetes that is given.</summary>
-    public static async Task<Testbed> StartGivenAsync() =>
-        await GivenTestbed.StartAsync(Environment.GetEnvironmentVariable(KubeconfigVariable)!);
+    /// <summary>Starts one, on the Kubernetes that is given if there is one.</summary>
+    /// <param name="isExclusive">Whether no other test runs meanwhile.</param>
+    public static async Task<Testbed> StartAsync(bool isExclusive) => IsGiven
+        ? await GivenTestbed.StartAsync(Environment.GetEnvironmentVariable(KubeconfigVariable)!)
+        : await HostsTestbed.CreateAsync(isExclusive);
+
+    /// <summary>The namespace's objects of a kind.</summary>
+    public virtual async Task<IReadOnlyList<JsonObject>> ListAsync(Kind kind) =>
+        [.. JsonNode.Parse(await Kubectl.RunAsync("get", "--raw", kind.PathOf(Namespace)))!["items"]!.AsArray().OfType<JsonObject>()];
 
     /// <summary>What else may explain a failure: the ends of the logs of the operator and of the pods.</summary>
     public abstract Task<string> LogAsync();
