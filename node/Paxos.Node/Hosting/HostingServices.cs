@@ -23,6 +23,7 @@ internal static class HostingServices
         services.AddSingleton(RecoverRoles);
         services.AddSingleton<NodeRuntime>();
         services.AddSingleton<ReadyAnnouncer>();
+        services.AddHook<ITickObserver, HeapTrimmer>();
         return services;
     }
 

@@ -14,14 +14,16 @@ internal sealed record MemoryStatus(long LimitBytes, MemorySource Source, long H
     public CallerMemory? Callers { get; init; }
 
     /// <summary>Measures the heap. <paramref name="shares"/> says how the process's memory limit is divided among its uses.</summary>
-    public static MemoryStatus Read(MemoryShares shares, CallerMemory? callers)
+    public static MemoryStatus Read(MemoryShares shares, CallerMemory? callers) =>
+        new(shares.LimitBytes, shares.Limit.Source, shares.Limit.HeapBytes, ReadLiveBytes(), shares.StoreBytes) { Callers = callers };
+
+    public static long ReadLiveBytes()
     {
         // Only full collections count: after a partial one the heap still contains old garbage, and a healthy node would seem full.
         var blocking = GC.GetGCMemoryInfo(GCKind.FullBlocking);
         var background = GC.GetGCMemoryInfo(GCKind.Background);
         var collection = blocking.Index > background.Index ? blocking : background;
-        var liveBytes = collection.HeapSizeBytes - collection.FragmentedBytes;
-        return new(shares.LimitBytes, shares.Limit.Source, shares.Limit.HeapBytes, liveBytes, shares.StoreBytes) { Callers = callers };
+        return collection.HeapSizeBytes - collection.FragmentedBytes;
     }
 }
 

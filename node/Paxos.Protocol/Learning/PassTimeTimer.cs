@@ -12,6 +12,10 @@ namespace Paxos.Protocol.Learning;
 /// </summary>
 internal sealed class PassTimeTimer(BaseNode node, AppliedState state, SnapshotWriter snapshots)
 {
+    // Each batch costs every acceptor a sync, so a distant end is approached in longer steps. In its last minute they are the shortest.
+    private const int IntervalsPerLease = 120;
+    private const int IntervalMillisecondsMax = 30_000;
+
     // The last cluster time seen, and when it last advanced by the local clock.
     private long clusterTime;
     private Instant changedAt;
@@ -58,7 +62,10 @@ internal sealed class PassTimeTimer(BaseNode node, AppliedState state, SnapshotW
         var slotDelay = isUrgent ? 0 : node.Options.SweepMilliseconds;
         long? forSlot = needsSlot ? slotDelay : null;
         return store.FirstLeaseEnd is { } end
-            ? Math.Clamp(end - clusterTime, 0, Math.Min(node.Options.PassTimeMilliseconds, forSlot ?? long.MaxValue))
+            ? Math.Clamp(end - clusterTime, 0, Math.Min(IntervalBefore(end), forSlot ?? long.MaxValue))
             : forSlot;
     }
+
+    private long IntervalBefore(long end) =>
+        Math.Max(node.Options.PassTimeMilliseconds, Math.Min((end - clusterTime) / IntervalsPerLease, IntervalMillisecondsMax));
 }

@@ -60,16 +60,19 @@ public sealed class PassTimeTimerTests
     }
 
     // A new leader's time continues from the last batch, so a lease lives longer by the time since then.
-    [Fact]
+    [Theory]
+    [InlineData(60, 500)]
+    [InlineData(600, 5_000)]
+    [InlineData(1_000_000, 30_000)]
     [Trait("Rule", "C3")]
-    public void Batch_is_requested_regularly_while_a_lease_lives()
+    public void Batch_is_requested_more_often_the_sooner_a_lease_ends(long seconds, long interval)
     {
         var learner = new LearnerHarness();
         learner.PassWithLeader(130_000);
         Assert.Empty(Requests(learner));
-        learner.Do(1_000, new GrantLeaseOperation(7, 1_000_000));
+        learner.Do(1_000, new GrantLeaseOperation(7, seconds));
 
-        learner.PassWithLeader(500);
+        learner.PassWithLeader(interval);
         Assert.Empty(Requests(learner));
         learner.PassWithLeader(100);
 

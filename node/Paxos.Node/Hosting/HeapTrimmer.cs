@@ -1,0 +1,34 @@
+using Paxos.Node.EventLoop;
+using Paxos.Node.Telemetry;
+using Paxos.Protocol;
+using Paxos.Protocol.Roles;
+
+namespace Paxos.Node.Hosting;
+
+/// <summary>Gives memory back to the system, by the <see cref="HeapTrimRule"/>.</summary>
+internal sealed class HeapTrimmer : ITickObserver
+{
+    private readonly HeapTrimRule rule = new();
+    private Instant decidedAt;
+
+    public void AfterTick(HostedRoles roles, Instant now)
+    {
+        if (now.Since(decidedAt) < HeapTrimRule.IntervalMilliseconds)
+        {
+            return;
+        }
+
+        decidedAt = now;
+        var store = roles.All.Select(hosted => hosted.Role).OfType<Learner>().Sum(learner => learner.Store.Bytes);
+        var committed = GC.GetGCMemoryInfo().TotalCommittedBytes;
+        switch (rule.Decide(new(GC.GetTotalAllocatedBytes(), committed, MemoryStatus.ReadLiveBytes(), store)))
+        {
+            case HeapTrim.Collect:
+                GC.Collect(GC.MaxGeneration, GCCollectionMode.Forced, blocking: false);
+                break;
+            case HeapTrim.Compact:
+                GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+                break;
+        }
+    }
+}
