@@ -88,9 +88,11 @@ public sealed class EtcdMigrationTests(ITestOutputHelper output) : RealHostsTest
         await RealHosts.AddImageAsync("etcd:3", EtcdPrograms.Server, "etcd");
         await etcd.ApplyAsync(Manifest);
         await etcd.KubectlAsync("rollout", "status", "statefulset/etcd");
+        var trust = Path.Combine(RealHosts.Folder, $"{etcd.Namespace}.crt");
+        await File.WriteAllTextAsync(trust, authority.Pair.Certificate);
 
         // The timeouts allow for a Service that has no endpoints yet.
-        var options = $"--endpoints=https://{host}:2379 --insecure-skip-tls-verify --dial-timeout=1m --command-timeout=1m";
+        var options = $"--endpoints=https://{host}:2379 --cacert={trust} --dial-timeout=1m --command-timeout=1m";
         foreach (var command in new[] { "user add root:secret", "auth enable" })
         {
             await Command.RunAsync(Repository.Root, EtcdPrograms.Client, $"{options} {command}".Split(' '));
