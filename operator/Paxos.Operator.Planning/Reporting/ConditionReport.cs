@@ -130,7 +130,7 @@ public static class ConditionReport
 
     private static void AddReady(ConditionList conditions, ClusterView view, Plan plan, Availability availability)
     {
-        var unready = view.Nodes.Count(node => !node.IsReady);
+        var unready = view.Nodes.Count(node => !view.CountsAsReady(node));
         var unresponsive = view.Nodes.Count(node => !node.IsResponding);
         var isReady = unready + unresponsive == 0 && availability.AcceptsWrites == true && plan.IsSettled && plan.Withheld.Count == 0
             && !view.Nodes.Any(node => node.IsOutdated);

@@ -149,7 +149,7 @@ public static class StatusReport
     {
         var nodes = view.OfRole(role).ToList();
         var desired = NodeNames.CountOf(view.Cluster.Spec, role);
-        var ready = nodes.Count(node => node.IsReady);
+        var ready = nodes.Count(view.CountsAsReady);
         return status with
         {
             Desired = desired,
@@ -210,7 +210,7 @@ internal static class MemberReport
         DiskId = DiskIdOf(node.Report),
         State = StateOf(node),
         Reason = string.IsNullOrEmpty(node.Report?.Reason) ? null : node.Report.Reason,
-        Ready = node.IsReady,
+        Ready = view.CountsAsReady(node),
         Updated = node.IsUpdated,
         Restarting = RollingUpdateRule.IsRestarting(view, plan, node) ? true : null,
         Version = node.Report?.Version,

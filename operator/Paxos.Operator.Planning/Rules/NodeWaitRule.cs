@@ -28,7 +28,7 @@ internal static class NodeWaitRule
             var (reason, message) = Describe(view, node);
             plan.AddWait(new PlannedWait(node.Identity.Name, reason, message, view.UnreadySinceOf(node) + PlannedWait.ProgressDeadline)
             {
-                IsDegraded = FailureReasons.Contains(reason),
+                IsDegraded = FailureReasons.Contains(reason) || view.IsDeadForPeers(node),
             });
         }
 
@@ -111,6 +111,8 @@ internal static class NodeWaitRule
             { Unschedulable: { } cause } => (Reasons.PodUnschedulable, $"The pod {pod} cannot be scheduled: {cause.TrimEnd('.')}."),
             { IsRunning: false } => (Reasons.PodStarting, DescribeStart(view, node, isRecent)),
             { Report: null } when isRecent && !node.IsPodReady => (Reasons.PodStarting, $"{name} does not respond yet."),
+            _ when view.IsDeadForPeers(node) => (Reasons.NodeNotReady,
+                $"{name} responds neither to the operator nor to the other nodes. Check its host {node.Pod.Spec?.NodeName}."),
             { Report: null } => (Reasons.NodeNotHeard,
                 $"{name} runs but does not respond to the operator{(node.IsPodReady ? ", although its pod is Ready" : "")}. A network "
                     + "policy, a service mesh or a firewall may block port 8000."),

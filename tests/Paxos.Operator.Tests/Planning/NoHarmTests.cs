@@ -5,7 +5,6 @@ using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Planning.Reporting;
 using Paxos.Operator.Tests.Definition;
-using Paxos.Testing;
 
 namespace Paxos.Operator.Tests.Planning;
 

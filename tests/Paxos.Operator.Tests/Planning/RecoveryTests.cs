@@ -3,7 +3,6 @@ using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Planning.Recovering;
-using Paxos.Testing;
 
 namespace Paxos.Operator.Tests.Planning;
 

@@ -1,7 +1,6 @@
 using k8s.Models;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
-using Paxos.Testing;
 
 namespace Paxos.Operator.Tests.Planning;
 
