@@ -29,7 +29,7 @@ HEALTHCHECK --interval=10s --timeout=5s --start-period=300s --retries=3 CMD ["/a
 FROM ${BASE} AS local-etcd
 COPY roo[t] node/Dockerfil[e] /
 USER 0
-ENV PATH=/usr/local/bin:/usr/bin:/bin ETCD_VOLUME_DIR=/bitnami/etcd
+ENV PATH=/usr/local/bin:/usr/bin:/bin ETCD_VOLUME_DIR=/bitnami/etcd PAXOS_JOURNAL_SEGMENT_MEBIBYTES=16
 WORKDIR /var/lib/etcd
 EXPOSE 2379 2380
 CMD ["/usr/local/bin/etcd"]
@@ -50,7 +50,7 @@ COPY --from=build /image/notices /
 COPY --from=build /image/links /usr/local/bin
 COPY --from=build /image/tools /
 USER 0
-ENV PATH=/usr/local/bin:/usr/bin:/bin ETCD_VOLUME_DIR=/bitnami/etcd
+ENV PATH=/usr/local/bin:/usr/bin:/bin ETCD_VOLUME_DIR=/bitnami/etcd PAXOS_JOURNAL_SEGMENT_MEBIBYTES=16
 WORKDIR /var/lib/etcd
 EXPOSE 2379 2380
 CMD ["/usr/local/bin/etcd"]

@@ -13,7 +13,7 @@ def unprivileged: {User: "10001:10001", Entrypoint: ["/app/\($name)"]};
   } + {
     "paxos-etcd": {
       User: "0",
-      Env: ["PATH=/usr/local/bin:/usr/bin:/bin", "ETCD_VOLUME_DIR=/bitnami/etcd"],
+      Env: ["PATH=/usr/local/bin:/usr/bin:/bin", "ETCD_VOLUME_DIR=/bitnami/etcd", "PAXOS_JOURNAL_SEGMENT_MEBIBYTES=16"],
       WorkingDir: "/var/lib/etcd",
       ExposedPorts: {"2379/tcp": {}, "2380/tcp": {}},
       Cmd: ["/usr/local/bin/etcd"],

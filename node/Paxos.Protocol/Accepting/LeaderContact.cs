@@ -85,8 +85,12 @@ internal sealed class LeaderContact(BaseNode node, VoteLog votes)
         var isNominated = nomination is { } nominated && nominated.Ballot == promised && nominated.Successor == request.Owner
             && !node.Now.HasReached(nominationEndsAt);
         var silenceMax = leaderName.Length == 0 ? node.Options.FirstElectionMilliseconds : lateness.SilenceMillisecondsMax;
-        var isLeaderless = lastContact is not { } last || node.Now.Since(last) >= silenceMax;
+        var isLeaderless = lastContact is not { } last || node.Now.Since(last) >= silenceMax || StartsAloneWith(from);
         var response = new PreElectionResponse(request.Nonce, disk, isNominated || isLeaderless || lateness.IsExcessive(), promised);
         node.SendAtOnce(from, response);
     }
+
+    // The only acceptor has just started in the candidate's process, so there is no leader to wait for.
+    private bool StartsAloneWith(NodeId candidate) =>
+        leaderName.Length == 0 && candidate.Name == node.Context.Name && node.Configuration is { Acceptors.Count: 1 };
 }

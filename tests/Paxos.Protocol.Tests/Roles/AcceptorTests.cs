@@ -1,5 +1,6 @@
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
+using Paxos.Protocol.Roles;
 using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;
@@ -203,6 +204,21 @@ public sealed class AcceptorTests
         acceptor.Tick(new Instant(10_500));
         acceptor.Receive(Leader, new PreElectionRequest(2, 7));
         Assert.Equal([new PreElectionResponse(2, Disks[0], true, Ballot.Zero)], acceptor.Sent<PreElectionResponse>());
+    }
+
+    [Theory]
+    [InlineData("acceptor1", true)]
+    [InlineData("proposer1", false)]
+    public void Sole_acceptor_lets_only_its_own_process_campaign_at_its_start(string candidate, bool isGranted)
+    {
+        var one = Configuration.Form([Three.Acceptors[0]]);
+        var acceptor = new Acceptor(Context("acceptor1", Role.Acceptor), new Prng(2), carriesGossip: false);
+        acceptor.Recover(new IdentityRecord(DiskState.Active, Disks[0], one));
+        acceptor.Tick(new Instant(1));
+
+        acceptor.Receive(new Envelope(new(candidate, Role.Proposer), acceptor.Id, one.ClusterId, 0, new PreElectionRequest(1, 7)));
+
+        Assert.Equal(isGranted, Assert.Single(acceptor.Sent<PreElectionResponse>()).Granted);
     }
 
     [Fact]

@@ -39,7 +39,11 @@ internal sealed class RescueFile(NodeOptions options) : IStatusContributor
         try
         {
             await using var file = File.Create(partPath);
-            File.SetUnixFileMode(file.SafeFileHandle, UnixFileMode.UserRead | UnixFileMode.UserWrite);
+            if (OperatingSystem.IsLinux())
+            {
+                File.SetUnixFileMode(file.SafeFileHandle, UnixFileMode.UserRead | UnixFileMode.UserWrite);
+            }
+
             var revision = await export(new FileTarget(file));
             file.Flush(flushToDisk: true);
             File.Move(partPath, $"{folder}/{Name}", overwrite: true);
