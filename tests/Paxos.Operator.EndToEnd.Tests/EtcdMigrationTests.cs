@@ -59,7 +59,7 @@ public sealed class EtcdMigrationTests(ITestOutputHelper output) : RealHostsTest
         var etcd = new TestCluster(Testbed, "etcd");
         var cluster = new TestCluster(Testbed, "orders");
         await StartEtcdAsync(etcd);
-        await using var workload = await Workload.StartAsUserAsync(etcd, "move", "root", sharing: Sharing.Replica);
+        await using var workload = await Workload.StartAsUserAsync(etcd, "move", "root", sharing: Sharing.Replica, isEtcd: true);
         await cluster.ApplyAsync(Versions, "layout: Combined", SwitchoverManual.Block("statefulSet"));
         await cluster.UntilReadyAsync();
         await cluster.UntilConditionAsync("ReplicaHealthy", "True", "Streaming");

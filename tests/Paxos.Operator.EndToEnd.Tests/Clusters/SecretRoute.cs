@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Grpc.Core;
+using Grpc.Core.Interceptors;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Security;
 using Paxos.Node.Protos.Etcd;
@@ -21,6 +22,9 @@ internal sealed class SecretRoute(IReadOnlyDictionary<string, string> secret, st
     private readonly ConcurrentDictionary<int, Lazy<StoreClient>> connections = new();
     private volatile string token = "";
     private int current;
+
+    /// <summary>Whether the address may lead to an etcd.</summary>
+    public bool IsEtcd { get; init; }
 
     public async Task<T> CallAsync<T>(CallKind kind, Func<CallInvoker, CallOptions, Task<T>> call, CancellationToken cancellationToken)
     {
@@ -65,6 +69,7 @@ internal sealed class SecretRoute(IReadOnlyDictionary<string, string> secret, st
             return await client.CallAsync(kind, WithTokenAsync, cancellationToken);
         }
 
-        Task<T> WithTokenAsync(CallInvoker invoker, CallOptions options) => call(invoker, options.WithHeaders([new("token", token)]));
+        Task<T> WithTokenAsync(CallInvoker invoker, CallOptions options) =>
+            call(IsEtcd ? invoker.Intercept(new ProgressRequestFilter()) : invoker, options.WithHeaders([new("token", token)]));
     }
 }

@@ -19,9 +19,9 @@ internal sealed class Workload(ClientLoad load, IRoute route) : IAsyncDisposable
     /// <param name="user">A listed user with a password and the role root.</param>
     /// <param name="key">The Secret's key with the addresses.</param>
     public static async Task<Workload> StartAsUserAsync(
-        TestCluster cluster, string prefix, string user, string key = "endpoints", Sharing sharing = default)
+        TestCluster cluster, string prefix, string user, string key = "endpoints", Sharing sharing = default, bool isEtcd = false)
     {
-        var route = new SecretRoute(await cluster.SecretAsync($"{cluster.Name}-user-{user}"), key);
+        var route = new SecretRoute(await cluster.SecretAsync($"{cluster.Name}-user-{user}"), key) { IsEtcd = isEtcd };
         await route.LogInAsync();
         return await StartAsync(route, prefix, sharing);
     }

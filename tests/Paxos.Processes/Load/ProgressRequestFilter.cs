@@ -2,7 +2,7 @@ using Grpc.Core;
 using Grpc.Core.Interceptors;
 using Paxos.Node.Protos.Etcd;
 
-namespace Paxos.Etcd.Tests.Replicas;
+namespace Paxos.Processes.Load;
 
 /// <summary>Drops the progress requests of watches. Debian's etcd responds to them before it has sent the earlier events.</summary>
 internal sealed class ProgressRequestFilter : Interceptor
