@@ -6,7 +6,11 @@ namespace Paxos.Swarm.Tests;
 public sealed class GoldenStackTests
 {
     // Swarm refuses these.
-    private static readonly string[] Unsupported = [".storage.labels", ".storage.annotations", ".service.port", ".clientsFrom"];
+    private static readonly string[] Unsupported =
+    [
+        ".storage.labels", ".storage.annotations", ".service.port", ".clientsFrom", ".inheritFrom",
+        ".replicaOf.promote", ".replicaOf.timeoutSeconds", ".replicaOf.statefulSet",
+    ];
 
     // Each stands in place of a field that the case has.
     private static readonly string[] Excluded = [".volume.claimName", ".fromBackup.revision", ".fromBackup.name", ".serviceAccount.name"];

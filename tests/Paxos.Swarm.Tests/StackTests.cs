@@ -261,11 +261,16 @@ public sealed class StackTests
               clients: {service: {port: 2379}}
               networkPolicy: {clientsFrom: []}
               preferredLeaders: [acceptor1, acceptor12]
+              inheritFrom: [old]
+              tls: {clientCaSecret: etcd}
+              replicaOf: {endpoints: ["http://etcd:2379"], promote: true, timeoutSeconds: 9, statefulSet: etcd}
             """).Cluster!;
 
         var errors = StackGenerator.Generate(cluster).Findings.Where(finding => finding.Severity == Severity.Error);
 
-        Assert.Equal(["labels", "annotations", "port", "clientsFrom", "preferredLeaders"], errors.Select(it => it.Path.Split('.')[^1]));
+        Assert.Equal(
+            "annotations clientCaSecret clientsFrom inheritFrom labels port preferredLeaders promote statefulSet timeoutSeconds",
+            string.Join(' ', errors.Select(it => it.Path.Split('.')[^1]).Order(StringComparer.Ordinal)));
     }
 
     [Theory]

@@ -7,7 +7,7 @@ using Paxos.Cli.Output;
 using Paxos.Kubernetes;
 using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Planning.Recovering;
+using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Cli.Operator;
 

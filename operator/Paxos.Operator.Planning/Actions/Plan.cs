@@ -1,5 +1,4 @@
 using Paxos.Operator.Planning.Observing;
-using Paxos.Operator.Planning.Rules;
 
 namespace Paxos.Operator.Planning.Actions;
 
@@ -36,7 +35,7 @@ public sealed record Plan(IReadOnlyList<PlannedAction> Actions, IReadOnlyList<Pl
     {
         Waits =
         [
-            .. failures.Select(failure => StuckStepRule.ForFailure(view, failure)),
+            .. failures.Select(failure => PlannedWait.ForFailure(view, failure)),
             .. Waits,
         ],
     };
@@ -54,10 +53,19 @@ public sealed record PlannedWait(string Subject, string Reason, string Message, 
     /// </summary>
     public static readonly TimeSpan ProgressDeadline = TimeSpan.FromMinutes(10);
 
+    /// <summary>Longer than the restart of an API server or a webhook.</summary>
+    private static readonly TimeSpan FailureGrace = TimeSpan.FromSeconds(30);
+
     /// <summary>Whether a node or its disk is broken, and not only being changed.</summary>
     public bool IsDegraded { get; init; }
 
     public bool IsOverdue(DateTimeOffset now) => now >= Deadline;
+
+    internal static PlannedWait ForFailure(ClusterView view, string failure) =>
+        new("operator", Reasons.ActionFailed, failure, view.UnreadySince + ProgressDeadline)
+        {
+            IsDegraded = view.Now >= view.UnreadySince + FailureGrace && view.Cluster.Status.Mentions(failure),
+        };
 }
 
 /// <summary>A warning for users that does not block reconciliation.</summary>

@@ -3,7 +3,6 @@ using k8s.Models;
 using Paxos.Operator.Api.Access;
 using Paxos.Operator.Api.Quotas;
 using Paxos.Operator.Planning.Observing;
-using Paxos.Operator.Planning.Rules;
 
 namespace Paxos.Operator.Planning.Actions;
 
@@ -31,7 +30,19 @@ public sealed record GrowClaim(V1PersistentVolumeClaim Target, string Reason)
     /// <summary>Returns the message for a request that the API server has refused.</summary>
     public string DescribeRefusal(string cause) =>
         $"The claim {Target.Metadata.Name} of the storage class '{Target.Spec.StorageClassName}' cannot grow to "
-            + $"{Target.Spec.Resources.Requests["storage"]}: {cause.TrimEnd('.')}.{VolumeExpansion.AdviseOnRefusal(cause)}";
+            + $"{Target.Spec.Resources.Requests["storage"]}: {cause.TrimEnd('.')}.{AdviseOnRefusal(cause)}";
+
+    /// <summary>Returns the sentence that follows the API server's reason to refuse a larger claim; empty for an unknown reason.</summary>
+    private static string AdviseOnRefusal(string cause)
+    {
+        (string Words, string Advice)[] known =
+        [
+            ("exceeded quota", " Raise that ResourceQuota, or take the size back."),
+            ("maximum storage usage", " Raise the namespace's LimitRange, or take the size back."),
+            ("support resize", " The class needs allowVolumeExpansion: true."),
+        ];
+        return Array.Find(known, entry => cause.Contains(entry.Words, StringComparison.Ordinal)).Advice ?? "";
+    }
 }
 
 /// <summary>Deletes an object that the spec does not need any more, if it has not changed.</summary>

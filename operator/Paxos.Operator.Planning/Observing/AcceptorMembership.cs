@@ -2,7 +2,6 @@ using k8s.Models;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Objects;
-using Paxos.Operator.Planning.Recovering;
 
 namespace Paxos.Operator.Planning.Observing;
 

@@ -4,7 +4,6 @@ using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Objects;
-using Paxos.Operator.Planning.Recovering;
 
 namespace Paxos.Operator.Planning.Observing;
 
@@ -20,7 +19,7 @@ public sealed partial class ClusterView
 {
     public ClusterView(PaxosCluster cluster, ObservedState observed, DateTimeOffset now)
     {
-        Recovery = RecoveryRecord.Follow(cluster, observed);
+        Recovery = RecoveryProgress.Follow(cluster, observed);
         cluster = Recovery?.WithoutFormerStatus(cluster) ?? cluster;
         Cluster = cluster;
         Observed = observed;

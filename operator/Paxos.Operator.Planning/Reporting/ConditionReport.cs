@@ -3,7 +3,6 @@ using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Api.Validation;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
-using Paxos.Operator.Planning.Recovering;
 using Paxos.Operator.Planning.Rules;
 using Paxos.Operator.Planning.Switching;
 

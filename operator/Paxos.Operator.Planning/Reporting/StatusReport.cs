@@ -6,7 +6,6 @@ using Paxos.Operator.Api.Validation;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
-using Paxos.Operator.Planning.Recovering;
 using Paxos.Operator.Planning.Rules;
 
 namespace Paxos.Operator.Planning.Reporting;

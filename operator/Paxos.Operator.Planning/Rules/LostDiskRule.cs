@@ -2,7 +2,6 @@ using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
-using Paxos.Operator.Planning.Recovering;
 
 namespace Paxos.Operator.Planning.Rules;
 

@@ -6,15 +6,12 @@ namespace Paxos.Operator.Planning.Rules;
 /// <summary>Reports steps that are repeated in vain. The previous status tells whether a step is a repetition.</summary>
 internal static class StuckStepRule
 {
-    /// <summary>Longer than the restart of an API server or a webhook.</summary>
-    private static readonly TimeSpan FailureGrace = TimeSpan.FromSeconds(30);
-
     /// <summary>Gives a deadline to a step that no rule waits for, because it should take effect at once.</summary>
     public static void Apply(ClusterView view, PlanBuilder plan)
     {
         if (plan.Waits.Count == 0 && view.Now >= view.LastDisruptedAt + PlannedWait.ProgressDeadline
             && plan.Actions.Find(action => action is RequestLeadershipTransfer or ChangeAccess or ChangeQuotas) is { } step
-            && WasReported(view, $"{step.Reason}: {step.Subject}."))
+            && view.Cluster.Status.Mentions($"{step.Reason}: {step.Subject}."))
         {
             var effect = step switch
             {
@@ -25,13 +22,4 @@ internal static class StuckStepRule
                 step.Subject, Reasons.StepIneffective, $"The operator keeps asking the cluster to {effect}, without effect.", view.Now));
         }
     }
-
-    public static PlannedWait ForFailure(ClusterView view, string failure) =>
-        new("operator", Reasons.ActionFailed, failure, view.UnreadySince + PlannedWait.ProgressDeadline)
-        {
-            IsDegraded = view.Now >= view.UnreadySince + FailureGrace && WasReported(view, failure),
-        };
-
-    private static bool WasReported(ClusterView view, string text) =>
-        view.Cluster.Status.Conditions.Any(condition => condition.Message.Contains(text, StringComparison.Ordinal));
 }

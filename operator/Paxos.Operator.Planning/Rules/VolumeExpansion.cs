@@ -3,7 +3,6 @@ using Paxos.Operator.Api;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
-using Paxos.Operator.Planning.Recovering;
 
 namespace Paxos.Operator.Planning.Rules;
 
@@ -95,17 +94,5 @@ internal static class VolumeExpansion
         var lowest = new ResourceQuantity(size.Value > capacity.ToDecimal() ? size.Text : $"{(capacity.ToInt64() / Mebibyte) + 1}Mi");
         var owners = FieldOwners.FromManagedFields(ObjectJson.Serialize(claim)).Field("spec").Field("resources").Field("requests");
         return lowest.ToDecimal() < Claims.RequestOf(claim).ToDecimal() && owners.Field("storage").Others.Count == 0 ? lowest : null;
-    }
-
-    /// <summary>Returns the sentence that follows the API server's reason to refuse a larger claim; empty for an unknown reason.</summary>
-    public static string AdviseOnRefusal(string cause)
-    {
-        (string Words, string Advice)[] known =
-        [
-            ("exceeded quota", " Raise that ResourceQuota, or take the size back."),
-            ("maximum storage usage", " Raise the namespace's LimitRange, or take the size back."),
-            ("support resize", " The class needs allowVolumeExpansion: true."),
-        ];
-        return Array.Find(known, entry => cause.Contains(entry.Words, StringComparison.Ordinal)).Advice ?? "";
     }
 }

@@ -8,7 +8,7 @@ using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
-using Paxos.Operator.Planning.Recovering;
+using Paxos.Operator.Planning.Rules;
 using Paxos.Operator.Runtime;
 using Paxos.Operator.Runtime.Client;
 

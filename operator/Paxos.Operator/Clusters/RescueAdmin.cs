@@ -2,7 +2,7 @@ using Grpc.Core;
 using Paxos.Node.Protos;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Planning.Observing;
-using Paxos.Operator.Planning.Recovering;
+using Paxos.Operator.Planning.Rules;
 
 namespace Paxos.Operator.Clusters;
 

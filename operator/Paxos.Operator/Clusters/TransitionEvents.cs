@@ -1,7 +1,7 @@
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
-using Paxos.Operator.Planning.Recovering;
 using Paxos.Operator.Planning.Reporting;
+using Paxos.Operator.Planning.Rules;
 using Paxos.Operator.Planning.Switching;
 using Paxos.Operator.Runtime.Client;
 

@@ -22,7 +22,7 @@ public sealed class CompletionTests
     [InlineData("paxosctl __complete get ", ":4")]
     [InlineData("paxosctl __complete snapshot restore ", ":0")]
     [InlineData("paxosctl __complete swarm deploy -f ", ":0")]
-    [InlineData("kubectl_complete-paxos re", "report restart render :4")]
+    [InlineData("kubectl_complete-paxos re", "report restart recover render :4")]
     [InlineData("kubectl_complete-paxos status -w", "-w :4")]
     public async Task The_last_word_is_completed(string line, string expected)
     {

@@ -2,7 +2,7 @@ using k8s.Models;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
-using Paxos.Operator.Planning.Recovering;
+using Paxos.Operator.Planning.Rules;
 
 namespace Paxos.Operator.Tests.Planning;
 

@@ -5,9 +5,8 @@ using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
-using Paxos.Operator.Planning.Rules;
 
-namespace Paxos.Operator.Planning.Recovering;
+namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>Carries out a requested recovery from a lost majority. Each step follows from what exists, so any can be interrupted.</summary>
 /// <remarks>

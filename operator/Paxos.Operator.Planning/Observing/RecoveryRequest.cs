@@ -1,7 +1,7 @@
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Resource;
 
-namespace Paxos.Operator.Planning.Recovering;
+namespace Paxos.Operator.Planning.Observing;
 
 /// <summary>
 /// The annotation by which <c>kubectl paxos recover</c> requests a recovery. It names one outage of one cluster, so an annotation that is

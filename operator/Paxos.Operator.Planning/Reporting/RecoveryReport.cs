@@ -2,10 +2,11 @@ using k8s.Models;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
+using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
-using Paxos.Operator.Planning.Reporting;
+using Paxos.Operator.Planning.Rules;
 
-namespace Paxos.Operator.Planning.Recovering;
+namespace Paxos.Operator.Planning.Reporting;
 
 /// <summary>Builds <c>status.recovery</c>, which is all that <c>kubectl paxos recover</c> knows.</summary>
 internal static class RecoveryReport

@@ -1,9 +1,8 @@
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
-using Paxos.Operator.Planning.Rules;
 
-namespace Paxos.Operator.Planning.Reporting;
+namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>Whether the store accepts writes. The conditions Ready, QuorumAvailable and Degraded follow from this verdict.</summary>
 /// <param name="AcceptsWrites">Null while too few nodes respond to the operator to know.</param>

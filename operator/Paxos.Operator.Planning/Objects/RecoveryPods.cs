@@ -1,9 +1,8 @@
 using k8s.Models;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Planning.Objects;
 
-namespace Paxos.Operator.Planning.Recovering;
+namespace Paxos.Operator.Planning.Objects;
 
 /// <summary>
 /// Gives the learners of a recovered cluster their restore source, so that none of them ever serves an empty store. One mounts the

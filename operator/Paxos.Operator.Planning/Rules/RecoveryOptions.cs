@@ -1,9 +1,8 @@
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Observing;
-using Paxos.Operator.Planning.Reporting;
 
-namespace Paxos.Operator.Planning.Recovering;
+namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>What a cluster without a majority can be recovered from, and what each source would lose.</summary>
 internal sealed class RecoveryOptions
@@ -14,7 +13,7 @@ internal sealed class RecoveryOptions
     {
         this.view = view;
         var status = view.Cluster.Status;
-        var since = status.Find(ConditionReport.QuorumAvailable) is { Status: "False" } quorum ? quorum.LastTransitionTime : view.Now;
+        var since = status.Find("QuorumAvailable") is { Status: "False" } quorum ? quorum.LastTransitionTime : view.Now;
         Outage = $"{view.ClusterId}-{since.ToUnixTimeSeconds()}";
         Request = RecoveryRequest.Find(view.Cluster, Outage);
         Survivor = view.OfRole(NodeNames.Learner)

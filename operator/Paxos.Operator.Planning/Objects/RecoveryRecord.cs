@@ -2,10 +2,8 @@ using k8s.Models;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Planning.Objects;
-using Paxos.Operator.Planning.Observing;
 
-namespace Paxos.Operator.Planning.Recovering;
+namespace Paxos.Operator.Planning.Objects;
 
 /// <summary>
 /// The decision to replace a cluster that has lost its majority. Every claim and pod of the new cluster has it as an annotation, so
@@ -23,28 +21,6 @@ internal sealed record RecoveryRecord(string Outage, int Generation, int FirstLe
     public string FormerCluster => Outage.Split('-')[0];
 
     public bool MountsClaim => !IsRestored && Source == RecoverySourceStatus.Survivors;
-
-    /// <summary>Returns the newest record as it is to be written now; null if the cluster was never recovered.</summary>
-    public static RecoveryRecord? Follow(PaxosCluster cluster, ObservedState observed)
-    {
-        var record = observed.Objects.Select(found => Read(found is V1StatefulSet set ? set.Spec?.Template?.Metadata : found.Metadata))
-            .OfType<RecoveryRecord>().MaxBy(found => (found.Generation, found.IsRestored));
-        if (record is not { IsRestored: false })
-        {
-            return record;
-        }
-
-        // A learner with a restore source is ready only once the restored state is on its disk. A replica refuses calls by itself.
-        var revisionMin = record.Source == RecoverySourceStatus.Primary ? 0 : RestoreProgress.RevisionBump;
-        if (observed.Reports.Any(node => node.Ready && node.Learner?.Revision >= revisionMin && node.ClusterId != record.FormerCluster))
-        {
-            return record with { IsRestored = true };
-        }
-
-        return RecoveryRequest.Find(cluster, record.Outage)?.Source is { } source && record.ListSources(cluster).Contains(source)
-            ? record with { Source = source }
-            : record;
-    }
 
     /// <summary>Returns the generation in the name of an acceptor's claim, or the number in a learner's.</summary>
     public static int NumberOf(string claim) => AcceptorNumbers.ParseAfter("", claim.Split('-')[^1].TrimStart('g')) ?? 0;
@@ -74,7 +50,7 @@ internal sealed record RecoveryRecord(string Outage, int Generation, int FirstLe
     public void AddTo(V1ObjectMeta metadata) =>
         metadata.Annotations[Annotation] = $"{Outage},{Generation},{FirstLearner},{Source},{Claim},{(IsRestored ? "restored" : "begun")}";
 
-    private static RecoveryRecord? Read(V1ObjectMeta? metadata) =>
+    public static RecoveryRecord? Read(V1ObjectMeta? metadata) =>
         metadata?.Annotations?.TryGetValue(Annotation, out var text) == true
         && text.Split(',') is [var outage, var generationText, var learnerText, var source, var claim, var state]
         && AcceptorNumbers.ParseAfter("", generationText) is { } generation
