@@ -33,7 +33,7 @@ public sealed record ClusterStatus
     public RestoreStatus? Restore { get; init; }
 
     [Field("The ways back from a lost majority of the acceptors, or the progress of kubectl paxos recover.")]
-    public RecoveryStatus? Recovery { get; init; }
+    internal RecoveryStatus? Recovery { get; init; }
 
     [Field("The state of replication from another cluster. Present with spec.replicaOf, and on a fenced source.")]
     public ReplicationStatus? Replica { get; init; }

@@ -3,7 +3,7 @@ using Paxos.Operator.Api.Schema;
 namespace Paxos.Operator.Api.Resource;
 
 /// <summary>The recovery from a lost majority of the acceptors: a new cluster on new claims, under the same resource.</summary>
-public sealed record RecoveryStatus
+internal sealed record RecoveryStatus
 {
     internal const string Possible = "Possible";
     internal const string Saving = "Saving";
@@ -34,7 +34,7 @@ public sealed record RecoveryStatus
     public DateTimeOffset? ArchivedUntil { get; init; }
 }
 
-public sealed record RecoverySourceStatus
+internal sealed record RecoverySourceStatus
 {
     internal const string Survivors = "survivors";
     internal const string Archive = "archive";

@@ -54,7 +54,7 @@ public sealed class ObjectSchema
 
     // The fields of base types come last, so that a section such as spec.acceptors lists its specific fields first.
     private static IEnumerable<PropertyInfo> Properties(Type? type) => type is null ? [] : type
-        .GetProperties(BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly)
+        .GetProperties(BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.DeclaredOnly)
         .Where(property => property.IsDefined(typeof(FieldAttribute)))
         .OrderBy(property => property.GetCustomAttribute<FieldAttribute>()!.Line)
         .Concat(Properties(type.BaseType));

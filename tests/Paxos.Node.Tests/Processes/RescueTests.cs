@@ -63,7 +63,7 @@ public sealed class RescueTests(ITestOutputHelper output) : IDisposable
         await using var old = Place(new ClusterShape(Proposers: 1, Learners: 1, Clients: 1), archive);
         await old.UntilReadyAsync();
         await RunAsync(old, 0, "OK", "put a 1");
-        await RunAsync(old, 0, string.Empty, "backup now");
+        await RunAsync(old, 0, string.Empty, "backup now --wait");
         var learner = old["learner1"];
         var file = $"{learner.DataFolder}/rescue.snapshot";
 
@@ -76,7 +76,7 @@ public sealed class RescueTests(ITestOutputHelper output) : IDisposable
         await using var fresh = Place(new(Proposers: 1, Acceptors: 1, Learners: 1, Clients: 1), [.. archive, $"restoreFrom: {file}"]);
         await fresh.UntilReadyAsync();
         await RunAsync(fresh, 0, "a\n1\n", "get a");
-        await RunAsync(fresh, 0, string.Empty, "backup now");
+        await RunAsync(fresh, 0, string.Empty, "backup now --wait");
         await RunAsync(fresh, 0, "Superseded", $"backup list --archive {folder}");
 
         async Task<JsonNode> SaveAsync(string request)
