@@ -21,7 +21,8 @@ public sealed class PodSettingTests
     [
         "spec.publish.webFrom", "spec.publish.clientFrom", "spec.publish.mode", "spec.publish.endpointMode", "spec.swarm.encryptNetwork",
         "spec.swarm.mtu", "spec.acceptors.allowEven", "spec.paused", "spec.acceptors.onDataLoss.policy",
-        "spec.acceptors.onDataLoss.nodeLossDelay",
+        "spec.acceptors.onDataLoss.nodeLossDelay", "spec.inheritFrom", "spec.replicaOf.promote", "spec.replicaOf.timeoutSeconds",
+        "spec.replicaOf.statefulSet",
 
         // Each role has its own in that case.
         "spec.podTemplate.priorityClassName",
@@ -31,7 +32,7 @@ public sealed class PodSettingTests
         "spec.bootstrap.fromBackup.revision", "spec.bootstrap.fromBackup.name", "spec.learners.serviceAccount.name",
 
         // These have tests of their own.
-        "spec.layout", "spec.acceptors.storage.maxSize", "spec.learners.storage.maxSize",
+        "spec.layout", "spec.acceptors.storage.maxSize", "spec.learners.storage.maxSize", "spec.networkPolicy.clientsFrom",
 
         // The CronJob that verifies is kept beside these objects.
         "spec.backup.verifySchedule",
@@ -94,6 +95,7 @@ public sealed class PodSettingTests
     {
         var everything = ClusterWriter.ToJson(ResourceCase.Read("everything"));
         (everything["spec"]!["version"], everything["spec"]!["consensus"]!["replaceAfterSeconds"]) = ("0.3.0", 45);
+        AddWhatSwarmRefuses(everything["spec"]!);
         var before = Yaml(everything);
 
         var silent = PaxosCluster.Schema.Leaves()
@@ -115,6 +117,16 @@ public sealed class PodSettingTests
         (cluster["spec"]!["version"], cluster["spec"]!["page"]) = (version, new JsonObject { ["showKeys"] = true });
 
         Assert.Equal(isTold, Yaml(cluster).Contains("PAXOS_PAGE_SHOW_KEYS", StringComparison.Ordinal));
+    }
+
+    private static void AddWhatSwarmRefuses(JsonNode spec)
+    {
+        spec["clients"]!["service"]!["port"] = 2379;
+        foreach (var role in new[] { "acceptors", "learners" })
+        {
+            spec[role]!["storage"]!["labels"] = new JsonObject { ["team"] = "shop" };
+            spec[role]!["storage"]!["annotations"] = new JsonObject { ["team"] = "shop" };
+        }
     }
 
     private static JsonObject Changed(JsonObject cluster, string path, FieldSchema field)
