@@ -72,9 +72,9 @@ internal sealed class LocalKubernetes : IAsyncDisposable
 
     /// <summary>Creates a namespace for one test. Its pods run only on the hosts of its own kubelet, and must be restricted.</summary>
     /// <returns>The administrator's client for it.</returns>
-    public async Task<ApiClient> CreateNamespaceAsync(string? name = null)
+    public async Task<ApiClient> CreateNamespaceAsync()
     {
-        name ??= $"test-{RandomNumberGenerator.GetHexString(8, lowercase: true)}";
+        var name = $"test-{RandomNumberGenerator.GetHexString(8, lowercase: true)}";
         await Api.CreateAsync(Kind.Namespace, $$"""
             metadata:
               name: {{name}}

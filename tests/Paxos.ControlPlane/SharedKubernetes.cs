@@ -16,12 +16,11 @@ internal static class SharedKubernetes
 
     public static string BackupDefinition => File.ReadAllText(Path.Combine(ProgramFinder.Root, "manifests", "crd", "paxosbackups.yaml"));
 
-    /// <param name="store">The <c>paxos-node</c>, if this call starts it; null for that of <see cref="ProgramFinder.Node"/>.</param>
-    public static Task<LocalKubernetes> GetAsync(string? store = null)
+    public static Task<LocalKubernetes> GetAsync()
     {
         lock (Gate)
         {
-            return started ??= Task.Run(() => LocalKubernetes.StartAsync([Definition, BackupDefinition], store));
+            return started ??= Task.Run(() => LocalKubernetes.StartAsync([Definition, BackupDefinition]));
         }
     }
 }

@@ -7,7 +7,7 @@ using Xunit.Abstractions;
 namespace Paxos.Operator.EndToEnd.Tests;
 
 /// <summary>TLS and its CAs change beside the recorded workload.</summary>
-public sealed class TlsChangeTests(ITestOutputHelper output) : ProcessPodsTests
+public sealed class TlsChangeTests(ITestOutputHelper output) : RealHostsTests
 {
     private const string Name = "orders";
     private const string Trust = $"{Name}-trust";
@@ -22,7 +22,7 @@ public sealed class TlsChangeTests(ITestOutputHelper output) : ProcessPodsTests
         var (pods, clock) = ((await cluster.PodsAsync()).Count, Stopwatch.StartNew());
         await using var plain = await Workload.StartAsync(cluster, "plain", sharing: Sharing.Loads);
 
-        Testbed.IsCrashing = true;
+        Hosts.IsCrashing = true;
         await cluster.PatchAsync("""{"tls": {"source": "Operator", "clients": "Optional"}}""");
         await UntilReplacedAsync(pods + 1);
         await using var secure = await Workload.StartAsync(cluster, "secure", await cluster.LoadAsync("minimal-trust"), Sharing.Loads);
@@ -31,15 +31,15 @@ public sealed class TlsChangeTests(ITestOutputHelper output) : ProcessPodsTests
         output.WriteLine(await plain.FinishAsync());
         await cluster.PatchAsync("""{"tls": {"clients": "Required"}}""");
         await cluster.UntilReadyAsync();
-        Testbed.IsCrashing = false;
+        Hosts.IsCrashing = false;
 
         output.WriteLine(await secure.FinishAsync());
-        output.WriteLine($"{Replaced()} pods replaced and {Testbed.Crashes} operators killed in {clock.Elapsed.TotalSeconds:0} s.");
+        output.WriteLine($"{Replaced()} pods replaced and {Hosts.Crashes} operators killed in {clock.Elapsed.TotalSeconds:0} s.");
         Assert.Equal((2 * pods) + 2, Replaced());
-        Assert.True(Testbed.Crashes > Replaced());
+        Assert.True(Hosts.Crashes > Replaced());
         Assert.Equal("no connection", await cluster.PutAsync(tls: null, "any"));
 
-        int Replaced() => Testbed.Proxy.Faults.Requests.Count(request => request is { Verb: "delete", Resource: "pods", Code: 200 });
+        int Replaced() => Hosts.Proxy.Faults.Requests.Count(request => request is { Verb: "delete", Resource: "pods", Code: 200 });
 
         // Each pod has the time limit for itself.
         async Task UntilReplacedAsync(int count)

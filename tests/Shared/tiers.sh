@@ -259,12 +259,11 @@ test_end_to_end() {
   priority=(tests/hosts/hosts.sh run)
   start_tests exclusive Paxos.Operator.EndToEnd.Tests Hosts=exclusive
   wait_if_long
-  # With Hosts!=none, the runner would also leave out the tests that lack the trait.
-  run_tests kubernetes Paxos.Operator.EndToEnd.Tests 'Hosts!~exclusive&Hosts!~ipv6&Hosts!~none'
+  # With != in place of !~, the runner would also leave out the tests that lack the trait.
+  run_tests kubernetes Paxos.Operator.EndToEnd.Tests 'Hosts!~exclusive&Hosts!~ipv6'
   priority+=(--ipv6 --hosts 2)
   run_tests ipv6 Paxos.Operator.EndToEnd.Tests Hosts=ipv6
   priority=()
-  ! is_long || run_tests processes Paxos.Operator.EndToEnd.Tests Hosts=none
   finish_all
 }
 

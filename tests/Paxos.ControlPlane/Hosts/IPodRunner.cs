@@ -11,12 +11,6 @@ internal interface IPodRunner
     /// <summary>How a pod is now; one that is not yet running is started.</summary>
     public PodState Run(JsonObject pod);
 
-    /// <summary>Sets the files of a pod's volume, before it runs and at every look after.</summary>
-    /// <param name="files">The contents in Base64, by name.</param>
-    public void Project(JsonObject pod, string volume, JsonObject files)
-    {
-    }
-
     /// <summary>Ends a pod; asked again and again until it says true.</summary>
     public bool Stop(JsonObject pod);
 }

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Net;
-using System.Text;
 using System.Text.Json.Nodes;
 using System.Threading.Channels;
 using Paxos.ControlPlane.Client;
@@ -152,9 +151,8 @@ internal sealed class Kubelet : IAsyncDisposable
         started.TryAdd(pod.Uid, (pod, null));
 
         // A pod that has started keeps its files while a Secret is missing.
-        var resolved = pod.DeepClone().AsObject();
-        var canRun = (ProjectSecrets(pod) && ResolveVariables(resolved)) || (string?)pod["status"]?["phase"] == "Running";
-        var state = canRun ? runner.Run(resolved) : new PodState { WaitingReason = "ContainerCreating" };
+        var canRun = HasSecrets(pod) || (string?)pod["status"]?["phase"] == "Running";
+        var state = canRun ? runner.Run(pod) : new PodState { WaitingReason = "ContainerCreating" };
 
         // The controller manager also writes the condition, for the pods of a host that was silent.
         if (state != started[pod.Uid].Reported || pod.Is("Ready") != state.IsReady)
@@ -165,45 +163,10 @@ internal sealed class Kubelet : IAsyncDisposable
         }
     }
 
-    private JsonObject? FindSecret(JsonObject pod, JsonNode reference) =>
-        Seen(Kind.Secret).FirstOrDefault(secret => secret.Name == (string?)reference["name"] && secret.Namespace == pod.Namespace);
-
-    // Gives the variables that refer to Secrets their values. Returns false while one is missing.
-    private bool ResolveVariables(JsonObject pod)
-    {
-        foreach (var variable in pod["spec"]!["containers"]![0]!["env"] as JsonArray ?? [])
-        {
-            if (variable!["valueFrom"]?["secretKeyRef"] is { } reference)
-            {
-                if ((string?)FindSecret(pod, reference)?["data"]?[(string)reference["key"]!] is not { } value)
-                {
-                    return false;
-                }
-
-                variable["value"] = Encoding.UTF8.GetString(Convert.FromBase64String(value));
-            }
-        }
-
-        return true;
-    }
-
-    // Returns false while one is missing that is not optional.
-    private bool ProjectSecrets(JsonObject pod)
-    {
-        foreach (var volume in (pod["spec"]!["volumes"] as JsonArray ?? []).Where(volume => volume!["projected"] is not null))
-        {
-            var secrets = volume!["projected"]!["sources"]!.AsArray().Select(source => source!["secret"]).OfType<JsonNode>()
-                .Select(reference => FindSecret(pod, reference) ?? ((bool?)reference["optional"] == true ? [] : null))
-                .ToList();
-            if (secrets.Contains(null))
-            {
-                return false;
-            }
-
-            var files = secrets.SelectMany(secret => secret!["data"] as JsonObject ?? []);
-            runner.Project(pod, (string)volume["name"]!, new(files.Select(file => KeyValuePair.Create(file.Key, file.Value?.DeepClone()))));
-        }
-
-        return true;
-    }
+    private bool HasSecrets(JsonObject pod) => (pod["spec"]!["volumes"] as JsonArray ?? [])
+        .SelectMany(volume => volume!["projected"]?["sources"] as JsonArray ?? [])
+        .Select(source => source!["secret"])
+        .OfType<JsonNode>()
+        .All(reference => (bool?)reference["optional"] == true
+            || Seen(Kind.Secret).Any(secret => secret.Name == (string?)reference["name"] && secret.Namespace == pod.Namespace));
 }

@@ -18,9 +18,6 @@ internal sealed record PodState
     /// <summary>Whether all its containers are ready.</summary>
     public bool IsReady { get; init; }
 
-    /// <summary>Whether its startup probe has yet to succeed.</summary>
-    public bool IsStarting { get; init; }
-
     /// <summary>Why a container waits, such as <c>ImagePullBackOff</c> or <c>CrashLoopBackOff</c>; null when it runs.</summary>
     public string? WaitingReason { get; init; }
 
@@ -29,12 +26,6 @@ internal sealed record PodState
 
     /// <summary>How often its containers were started again.</summary>
     public int Restarts { get; init; }
-
-    /// <summary>How its process ended before the last restart; null if there was none.</summary>
-    public int? LastExitCode { get; init; }
-
-    /// <summary>Whether the kernel killed that process for its memory.</summary>
-    public bool WasOutOfMemory { get; init; }
 
     /// <summary>Its address; null for none, so that nobody calls a pod that only says that it runs.</summary>
     public string? Address { get; init; }

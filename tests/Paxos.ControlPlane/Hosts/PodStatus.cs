@@ -48,7 +48,7 @@ internal static class PodStatus
         ["image"] = (string?)container["image"],
         ["imageID"] = (string?)container["image"],
         ["ready"] = state.IsReady,
-        ["started"] = state.Phase == "Running" && state.WaitingReason is null && !state.IsStarting,
+        ["started"] = state.Phase == "Running" && state.WaitingReason is null,
         ["restartCount"] = state.Restarts,
         ["state"] = state switch
         {
@@ -57,7 +57,6 @@ internal static class PodStatus
             { Phase: "Succeeded" } => Terminated(0, "Completed"),
             _ => Within("running", new() { ["startedAt"] = (string?)pod["status"]?["startTime"] ?? Now }),
         },
-        ["lastState"] = state.LastExitCode is { } code ? Terminated(code, state.WasOutOfMemory ? "OOMKilled" : "Error") : [],
     };
 
     private static JsonObject Terminated(int code, string reason) =>

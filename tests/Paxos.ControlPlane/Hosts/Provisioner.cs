@@ -11,7 +11,7 @@ internal sealed class Provisioner(ApiClient api)
     /// <summary>Creates the volumes that are missing; the controller manager binds them.</summary>
     public async Task ProvideAsync(IEnumerable<JsonObject> claims)
     {
-        foreach (var claim in claims.Where(claim => ClassOf(claim).StartsWith(LocalKubernetes.StorageClass, StringComparison.Ordinal)))
+        foreach (var claim in claims.Where(claim => ClassOf(claim) == LocalKubernetes.StorageClass))
         {
             if (claim["metadata"]!["annotations"]?["volume.kubernetes.io/selected-node"] is { } host && !provided.Contains(claim.Uid))
             {
@@ -34,6 +34,5 @@ internal sealed class Provisioner(ApiClient api)
         }
     }
 
-    // A test may have a class of its own, whose name begins with that of the default one.
     private static string ClassOf(JsonObject claim) => (string?)claim["spec"]!["storageClassName"] ?? "";
 }
