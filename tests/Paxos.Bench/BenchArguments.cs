@@ -17,15 +17,16 @@ internal sealed record BenchArguments
         Usage: dotnet run -c Release --project tests/Paxos.Bench -- all|PART … [OPTION …]
           against goals      documented, catch-up, snapshots, keys, archive, restore, page, usage, large, operator, fan-out, greedy,
                              replica, replica-size, replica-source, replica-resync, stalls
-          beside etcd        loads, pods, requests, memory, failover; under memory limits (cgroups): absence, lists, flood
+          beside etcd        loads, pods, memory, idle, failover; under limits (cgroups): scaling, absence, lists, flood
           at a distance      zones, regions, cloud: beside etcd, with imitated delays of links and syncs; they need strace
           alone              growth, sizing, acceptors, security, stages
-          to judge a change  paired, which is not among all
+          to judge a change  paired, requests, which are not among all
           when it is slow    slow, slow-member, leases, which are not among all either; slow syncs need strace
           when it half fails gray, beside etcd in network namespaces, as root; strain. They are not among all
           [--manual]                       writes the tables and pictures into docs/, and the README's figures
           [--output FOLDER]                for the samples and the picture of each part (default: artifacts/bench)
           [--systems etcd,combined,apart]  three etcd members, three nodes with all roles, ten nodes with one; ratios are to the first.
+                                           zones and regions also take zoned, the ten nodes spread over three zones.
                                            requests also takes answers, a server that only answers, and Debian's zookeeper
           [--other PROGRAM]                three nodes with all roles of another build of paxos-node, too
           [--etcd PROGRAM]                 the server of the system etcd (default: Debian's)
@@ -33,7 +34,7 @@ internal sealed record BenchArguments
           [--loads update,pod,…]           some of the loads (default: all)
           [--workloads put,get,txn,watch]  (default: put,get)
           [--workers 1,64,256]             requests under way at once, a run for each
-          [--curves acceptors,learners,values,keys,watchers,connections]
+          [--curves acceptors,values,keys,watchers,connections]
                                            what grows in growth (default: all)
           [--steps N,N]                    the amounts of a single curve, such as 10000,10000000 for keys
           [--percents N,N]                 sizes in stalls; 100 is 300,000 keys and 20,000 watches (default: 100,1000)
@@ -61,11 +62,11 @@ internal sealed record BenchArguments
 
     /// <summary>The parts.</summary>
     public static IReadOnlyList<string> All { get; } =
-        [.. Bench.Parts.OfManual, "paired", "slow", "slow-member", "leases", "gray", "strain"];
+        [.. Bench.Parts.OfManual, "requests", "paired", "slow", "slow-member", "leases", "gray", "strain"];
 
     /// <summary>The systems.</summary>
     public static IReadOnlyList<string> AllSystems { get; } =
-        ["etcd", "combined", "apart", AnswerOnly.SystemName, ZooKeeperCluster.SystemName];
+        ["etcd", "combined", "zoned", "apart", AnswerOnly.SystemName, ZooKeeperCluster.SystemName];
 
     /// <summary>The loads of the part <c>loads</c>.</summary>
     public static IReadOnlyList<string> AllLoads { get; } = [.. UsualLoad.All.Select(load => load.Name)];

@@ -42,9 +42,7 @@ internal static class Benchmark
 
             if (arguments.WritesManual)
             {
-                // A picture of some curves must not replace that of all.
-                var isPartial = part == "growth" && arguments.Curves.Count < BenchArguments.AllCurves.Count;
-                new Manual(Programs.FindRoot()).Write(part, isPartial ? report with { Panels = [] } : report, method);
+                new Manual(Programs.FindRoot()).Write(part, report, method);
             }
         }
 

@@ -20,7 +20,7 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
     private static readonly string[] Comparing =
     [
         "loads", "zones", "regions", "cloud", "pods", "requests", "paired", "memory", "failover", "absence", "lists", "flood", "large",
-        "replica", "replica-size", "replica-source", "replica-resync", "stalls", "gray",
+        "replica", "replica-size", "replica-source", "replica-resync", "stalls", "gray", "scaling", "idle",
     ];
 
     private readonly OverloadParts overload = new(arguments, progress);
@@ -28,7 +28,7 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
     /// <summary>The parts of the manual, in its order.</summary>
     public static IReadOnlyList<string> OfManual { get; } =
     [
-        "documented", "loads", "zones", "regions", "cloud", "pods", "requests", "memory", "failover", "absence", "lists", "flood",
+        "documented", "loads", "zones", "regions", "cloud", "pods", "scaling", "memory", "idle", "failover", "absence", "lists", "flood",
         "fan-out", "greedy", "growth", "catch-up", "snapshots", "keys", "archive", "restore", "page", "usage", "large", "sizing",
         "replica", "replica-size", "replica-source", "replica-resync", "acceptors", "stalls", "security", "operator", "stages",
     ];
@@ -37,7 +37,7 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
     public async Task<string> DescribePeersAsync(string part)
     {
         var systems = Comparing.Contains(part) ? SystemsOf(part) : [];
-        var goClient = part is "loads" or "zones" or "regions" ? await GoClient.FindAsync(arguments.Client) : null;
+        var goClient = part is "loads" or "zones" or "regions" or "scaling" ? await GoClient.FindAsync(arguments.Client) : null;
         return (systems.Contains("etcd") ? $"; {await EtcdCluster.ReadVersionAsync(arguments.Etcd)}" : "")
             + (systems.Contains(ZooKeeperCluster.SystemName) ? $"; {ZooKeeperCluster.Version} with its C client" : "")
             + (part is "requests" or "memory" ? $"; client: {BuiltInClient.Name}" : "")
@@ -58,6 +58,11 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
             case "cloud":
                 var cloud = new CloudCosts(arguments, await GoClient.FindAsync(arguments.Client), progress);
                 return Goals(await cloud.MeasureAsync(SystemsOf(part)));
+            case "scaling":
+                var scaling = new Scaling(arguments, await GoClient.FindAsync(arguments.Client), Seconds(4), progress);
+                return ScalingReport.Of(await scaling.MeasureAsync(SystemsOf(part)));
+            case "idle":
+                return await new IdleMembers(arguments, progress).MeasureAsync(SystemsOf(part));
             case "pods":
                 return Tabled(await OnEachAsync(part, new Pods(progress).MeasureAsync), Pods.Tabulate);
             case "requests":
@@ -127,14 +132,15 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
     {
         string[] able = part switch
         {
-            "requests" => [.. BenchArguments.AllSystems],
+            "requests" => [.. BenchArguments.AllSystems.Except(["zoned"])],
+            "zones" or "regions" => ["etcd", "combined", "zoned", "apart"],
             "paired" => ["etcd", "combined", "apart", AnswerOnly.SystemName],
             "strain" => ["combined", "apart"],
-            "memory" or "cloud" or "stalls" => ["etcd", "combined"],
+            "memory" or "cloud" or "stalls" or "idle" => ["etcd", "combined"],
             _ => ["etcd", "combined", "apart"],
         };
-        var hasBothLayouts = part is "requests" or "failover" or "zones" or "regions" or "gray" or "strain";
-        var named = arguments.Systems ?? (hasBothLayouts ? ["etcd", "combined", "apart"] : ["etcd", "combined"]);
+        var hasBothLayouts = part is "requests" or "failover" or "zones" or "regions" or "gray" or "strain" or "scaling";
+        var named = arguments.Systems ?? (hasBothLayouts ? ["etcd", "combined", "zoned", "apart"] : ["etcd", "combined"]);
         string[] systems = [.. able.Intersect(named), .. arguments.Other is null ? [] : new[] { SystemStart.Other }];
         return systems is [] ? throw new NotSupportedException($"The part {part} takes some of {string.Join(", ", able)}.") : systems;
     }

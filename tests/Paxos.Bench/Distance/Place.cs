@@ -17,7 +17,7 @@ internal sealed record Place(string Name, TimeSpan RoundTrip, IReadOnlyList<(str
     public static Place Regions { get; } = new(
         "regions",
         TimeSpan.FromMilliseconds(30),
-        [("lone", 1.3), ("few", 1.5), ("put", 1.5), ("lone-get", 1.4), ("get", 1.7), ("update", 1.4), ("pod", 1.1)]);
+        [("lone", 1.3), ("few", 1.5), ("put", 1.5), ("lone-get", 1.4), ("get", 1.7), ("update", 1.4), ("pod", 1.1), ("renew", 0)]);
 
     public IEnumerable<UsualLoad> Loads =>
         Goals.Select(goal => UsualLoad.All.Single(load => load.Name == goal.Load) with { Goal = goal.Ratio });

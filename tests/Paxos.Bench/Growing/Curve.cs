@@ -18,9 +18,6 @@ internal sealed record Curve(string Name, IReadOnlyList<EtcdWorkload> Workloads,
     [
         new("acceptors", Both, [3, 5, 7], count => new Setup { Shape = new ClusterShape(Acceptors: count) }),
 
-        // Each client node reads from one learner, so four of them use every learner.
-        new("learners", [EtcdWorkload.Get], [1, 2, 3, 4], count => new Setup { Shape = new ClusterShape(Learners: count, Clients: 4) }),
-
         // With few keys and workers the largest values fit into memory, and many requests end within the measured time.
         new("values", Both, [64, 1 << 10, 1 << 14, 1 << 17, 1 << 20], bytes => new Setup { ValueBytes = bytes, Keys = 100, Workers = 16 })
         {

@@ -9,7 +9,7 @@ internal static class LoadTable
 {
     public static Table Of(IReadOnlyList<LoadSamples> results) => new(
         "loads",
-        ["load", "system", "/s", "p99 ms", "µs", "ratio", "min", "max"],
+        ["load", "system", "a second", "p99 ms", "CPU µs", "allocated KiB", "ratio", "min", "max"],
         results.GroupBy(result => result.Load).SelectMany(load => load.Select(result => Row(result, load.First()))));
 
     public static IEnumerable<Figure> ToFigures(IReadOnlyList<LoadSamples> results) =>
@@ -25,6 +25,7 @@ internal static class LoadTable
         Text($"{result.Median.PerSecond:#,0}") + (result.Median.Failed > 0 ? $", {result.Median.Failed} failed" : ""),
         Text($"{result.Median.SlowMilliseconds:#,0}"),
         Text($"{result.Median.ProcessorMicroseconds:#,0}"),
+        Text($"{result.Median.AllocatedKibibytes:#,0}"),
         .. Ratios(result, first).Select(ratio => result == first ? "" : Text($"{ratio:0.00}")),
     ];
 

@@ -20,9 +20,11 @@ internal sealed class Manual(string root)
             Replace(page, section.Key, $"\n{string.Join('\n', section)}\n<sub>{method}</sub>\n");
         }
 
-        if (report.Panels.Count > 0)
+        // The manual does not show every picture.
+        var picture = Path.Combine(root, "docs", "figures", $"{part}.svg");
+        if (report.Panels.Count > 0 && File.Exists(picture))
         {
-            File.WriteAllText(Path.Combine(root, "docs", "figures", $"{part}.svg"), new Plot(report.Panels).Draw());
+            File.WriteAllText(picture, new Plot(report.Panels).Draw());
         }
 
         if (report.Headline is { } headline)

@@ -3,10 +3,9 @@ using System.Text;
 
 namespace Paxos.Bench.Output;
 
-/// <summary>A picture (SVG) of panels, two in a row. Scales double from mark to mark, so that equal ratios look equal.</summary>
+/// <summary>A picture (SVG) of panels, two or three in a row. Scales double from mark to mark, so that equal ratios look equal.</summary>
 internal sealed class Plot(IReadOnlyList<Panel> panels)
 {
-    private const int Columns = 2;
     private const int PanelWidth = 420;
     private const int PanelHeight = 300;
     private const int Margin = 60;
@@ -14,6 +13,8 @@ internal sealed class Plot(IReadOnlyList<Panel> panels)
     private static readonly string[] Colours = ["#8a8f98", "#0b6bcb", "#e07b00", "#2a9d4a", "#9b4dca", "#c2255c"];
 
     private readonly StringBuilder text = new();
+
+    private int Columns => panels.Count == 3 ? 3 : 2;
 
     /// <summary>Draws it.</summary>
     public string Draw()
@@ -57,6 +58,10 @@ internal sealed class Plot(IReadOnlyList<Panel> panels)
         {
             var points = string.Join(' ', line.Select(point => Text($"{across.At(point.X):0.#},{up.At(point.Y):0.#}")));
             Add($"<polyline points='{points}' fill='none' stroke='{ColourOf(index)}' stroke-width='2'/>");
+            foreach (var (x, y) in line)
+            {
+                Add($"<circle cx='{across.At(x):0.#}' cy='{up.At(y):0.#}' r='4' fill='{ColourOf(index)}'/>");
+            }
         }
 
         // Above the lines, and white around, so that they can be read where a line passes.

@@ -40,7 +40,7 @@ internal sealed class MemoryWatch : IDisposable
         thread.Join();
     }
 
-    private static double MebibytesOf(IMember member)
+    public static double MebibytesOf(IMember member)
     {
         try
         {

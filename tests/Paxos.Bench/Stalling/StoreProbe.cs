@@ -25,9 +25,11 @@ internal sealed class StoreProbe(ISystem system) : IDisposable
     public async Task<long> PutAsync(string key) => (await Keys.PutAsync(new() { Key = Key(key) })).Header.Revision;
 
     /// <summary>Writes keys in transactions, and returns the revision afterwards.</summary>
-    public async Task<long> FillAsync(int count, Func<int, string> keyOf, long lease = 0)
+    public async Task<long> FillAsync(int count, Func<int, string> keyOf, long lease = 0, int valueBytes = 0)
     {
-        var puts = Enumerable.Range(0, count).Select(it => new RequestOp { RequestPut = new() { Key = Key(keyOf(it)), Lease = lease } });
+        var value = ByteString.CopyFrom(new byte[valueBytes]);
+        var puts = Enumerable.Range(0, count)
+            .Select(it => new RequestOp { RequestPut = new() { Key = Key(keyOf(it)), Value = value, Lease = lease } });
         await Parallel.ForEachAsync(
             puts.Chunk(PutsPerTransaction),
             new ParallelOptions { MaxDegreeOfParallelism = 8 },

@@ -189,7 +189,7 @@ internal sealed class EtcdCluster : IMemberSystem
     }
 
     // A channel that has failed would wait longer and longer before it connects again.
-    private static async Task<bool> AnswersAsync(int port)
+    public static async Task<bool> AnswersAsync(int port)
     {
         using var channel = new EndpointChannel(At(port), TimeLimits.Process);
         try

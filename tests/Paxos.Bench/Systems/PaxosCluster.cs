@@ -75,10 +75,11 @@ internal sealed class PaxosCluster : IMemberSystem
         return StartAsync(name, new ProcessCluster(SystemStart.NewFolder(), places, settings));
     }
 
-    /// <summary>Either layout, with delayed links and syncs. Each process is a round trip away from every other.</summary>
+    /// <summary>Either layout, with delayed links and syncs.</summary>
     public static Task<PaxosCluster> StartInAsync(Place place, string name, string program)
     {
-        var slow = new SlowCluster(program, new SlowSetup(IsCombined: name != "apart", HasTls: false, place.RoundTrip, Place.SyncDelay));
+        var setup = new SlowSetup(IsCombined: name is not ("apart" or "zoned"), HasTls: false, place.RoundTrip, Place.SyncDelay);
+        var slow = new SlowCluster(program, setup with { HasZones = name == "zoned" });
         return StartAsync(name, slow.Cluster, slow);
     }
 
@@ -114,9 +115,15 @@ internal sealed class PaxosCluster : IMemberSystem
         {
             cluster.StartMissing();
             await cluster.UntilReadyAsync();
+            if (slow is { Setup.HasZones: true })
+            {
+                // The third zone has no client node, so an owner would not prefer its proposer.
+                await slow.MoveLeaderAsync(cluster.Of("proposer")[0]);
+            }
+
             return new PaxosCluster(name, cluster, owner);
         }
-        catch (TimeoutException)
+        catch
         {
             await owner.DisposeAsync();
             throw;

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 
 namespace Paxos.Bench.Systems;
 
@@ -11,6 +12,11 @@ internal static class ProcessUsage
         using var process = Process.GetProcessById(id);
         return process.TotalProcessorTime;
     }
+
+    /// <summary>The pages of files that it has changed since its start, in bytes.</summary>
+    public static long WrittenBytes(int id) => long.Parse(
+        File.ReadLines($"/proc/{id}/io").First(line => line.StartsWith("write_bytes:", StringComparison.Ordinal))["write_bytes:".Length..],
+        CultureInfo.InvariantCulture);
 
     /// <summary>Resident memory, shared pages included.</summary>
     public static double ResidentMebibytes(int id)

@@ -18,7 +18,8 @@ internal static class SystemStart
     {
         "etcd" => await EtcdCluster.StartAsync(etcd, place),
         Other when place is not null => await PaxosCluster.StartInAsync(place, name, otherNode!),
-        "combined" or "apart" when place is not null => await PaxosCluster.StartInAsync(place, name, await PaxosCluster.FindNodeAsync()),
+        "combined" or "zoned" or "apart" when place is not null =>
+            await PaxosCluster.StartInAsync(place, name, await PaxosCluster.FindNodeAsync()),
         "combined" => await PaxosCluster.StartCombinedAsync(name, await PaxosCluster.FindNodeAsync()),
         Other => await PaxosCluster.StartCombinedAsync(name, otherNode!),
         "apart" => await PaxosCluster.StartApartAsync(new ClusterShape()),

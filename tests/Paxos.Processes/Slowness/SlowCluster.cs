@@ -9,6 +9,9 @@ namespace Paxos.Processes.Slowness;
 /// <param name="SyncDelay">Added to every sync.</param>
 internal sealed record SlowSetup(bool IsCombined, bool HasTls = false, TimeSpan RoundTrip = default, TimeSpan SyncDelay = default)
 {
+    /// <inheritdoc cref="SlowLinks.HasZones"/>
+    public bool HasZones { get; init; }
+
     /// <summary>What a call may take: the usual time of a test, and ten round trips and syncs.</summary>
     public TimeSpan CallTimeout => StoreClient.LongTimeout + (10 * (RoundTrip + SyncDelay));
 
@@ -28,7 +31,7 @@ internal sealed class SlowCluster : IAsyncDisposable
     public SlowCluster(string program, SlowSetup setup, params IReadOnlyList<string> settings)
     {
         Setup = setup;
-        Links = new SlowLinks { RoundTrip = setup.RoundTrip };
+        Links = new SlowLinks { RoundTrip = setup.RoundTrip, HasZones = setup.HasZones };
         var layout = setup.IsCombined ? ClusterShape.PlaceCombined(3) : new ClusterShape().Place();
         Cluster = new ProcessCluster(
             Directory.CreateTempSubdirectory("paxos-cluster-").FullName,
@@ -71,13 +74,13 @@ internal sealed class SlowCluster : IAsyncDisposable
         return Cluster.Of("client").First(node => node != leader);
     }
 
-    /// <summary>Makes one of the combined nodes the leader, as a user does.</summary>
+    /// <summary>Makes a proposer the leader, as a user does.</summary>
     public async Task MoveLeaderAsync(ClusterNode target)
     {
         var leader = await Cluster.LeaderAsync();
         if (leader != target)
         {
-            var client = new ClientNode.ClientNodeClient(ClientOf(leader).Channel);
+            var client = new ClientNode.ClientNodeClient(ClientOf(leader.ClientPort is null ? Cluster.Of("client")[0] : leader).Channel);
             await client.MoveLeaderAsync(new() { Target = target.Name }, deadline: DateTime.UtcNow + Setup.CallTimeout);
             await Cluster.UntilAsync($"{target.Name} leads", async () => await Cluster.LeaderAsync() == target);
         }

@@ -13,10 +13,14 @@ internal sealed class SlowLinks : IDisposable
     public const string Host = "127.0.0.2";
 
     private readonly List<DelayingProxy> proxies = [];
+    private readonly ConcurrentQueue<ClusterNode> nodes = [];
     private volatile FarMember? far;
 
     /// <summary>Between any two nodes.</summary>
     public TimeSpan RoundTrip { get; set; }
+
+    /// <summary>Whether nodes whose names end in the same digit share a zone, in which links have no delay.</summary>
+    public bool HasZones { get; init; }
 
     /// <summary>Gives the links from and to one node another round trip. One node at a time is far.</summary>
     public void SetFar(ClusterNode node, TimeSpan roundTrip) => far = new(node, roundTrip);
@@ -26,6 +30,7 @@ internal sealed class SlowLinks : IDisposable
     {
         var target = IPEndPoint.Parse(node.PeerAddress);
         var address = new IPEndPoint(IPAddress.Parse(Host), target.Port);
+        nodes.Enqueue(node);
         proxies.Add(new DelayingProxy(address, target, caller => RoundTripOf(caller, address, node)));
     }
 
@@ -33,6 +38,11 @@ internal sealed class SlowLinks : IDisposable
 
     private Func<TimeSpan> RoundTripOf(IPEndPoint caller, IPEndPoint address, ClusterNode callee)
     {
+        if (HasZones && nodes.Any(node => node.Name[^1] == callee.Name[^1] && HasOpened(node)))
+        {
+            return () => TimeSpan.Zero;
+        }
+
         var isCaller = new ConcurrentDictionary<ClusterNode, bool>();
         return () => far is { } member && (member.Node == callee || isCaller.GetOrAdd(member.Node, HasOpened))
             ? member.RoundTrip

@@ -1,0 +1,59 @@
+using Paxos.Bench.Output;
+using Paxos.Bench.Overload;
+using Paxos.Bench.Stalling;
+using Paxos.Bench.Systems;
+
+namespace Paxos.Bench.Goals;
+
+/// <summary>What the most expensive of three idle members takes: when new, with one long lease, and after its store has shrunk.</summary>
+internal sealed class IdleMembers(BenchArguments arguments, TextWriter progress)
+{
+    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(35);
+    private static readonly TimeSpan Span = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan Shrinking = TimeSpan.FromSeconds(90);
+
+    public async Task<Report> MeasureAsync(string[] names)
+    {
+        Figure[][] columns = [];
+        await SystemStart.WithAllAsync(
+            names, arguments, async systems => columns = await Task.WhenAll(systems.Cast<IMemberSystem>().Select(MeasureAsync)));
+        var rows = columns[0].Select(string[] (figure, row) =>
+            [figure.Name, .. columns.Select(column => Table.Text($"{column[row].Value:#,0.#} {figure.Unit}"))]);
+        return new(columns, new Table("idle", ["an idle member", .. names], rows))
+        {
+            Figures = columns.ElementAtOrDefault(Array.IndexOf(names, "combined")) ?? [],
+        };
+    }
+
+    private static async Task<double> MeasureRateAsync(ISystem system, Func<int, double> readCounter)
+    {
+        var before = system.ProcessIds.ToDictionary(id => id, readCounter);
+        await Task.Delay(Span);
+        return before.Max(process => readCounter(process.Key) - process.Value) / Span.TotalSeconds;
+    }
+
+    private async Task<Figure[]> MeasureAsync(IMemberSystem system)
+    {
+        await progress.WriteLineAsync($"{system.Name} idles for {(Settling + Span).TotalSeconds} s.");
+        using var probe = new StoreProbe(system);
+        await probe.Leases.LeaseGrantAsync(new() { TTL = 3_600 });
+        await Task.Delay(Settling);
+        var fresh = system.Members.Max(MemoryWatch.MebibytesOf);
+        var rates = await Task.WhenAll(
+            MeasureRateAsync(system, id => ProcessUsage.WrittenBytes(id)),
+            MeasureRateAsync(system, id => 100 * ProcessUsage.ProcessorTime(id).TotalSeconds));
+
+        await progress.WriteLineAsync($"{system.Name} is filled and emptied, and idles for {Shrinking.TotalSeconds} s.");
+        await probe.FillAsync(200_000, index => $"k{index}", valueBytes: 1_000);
+        await probe.Keys.DeleteRangeAsync(new() { Key = StoreProbe.Key("k"), RangeEnd = StoreProbe.Key("l") });
+        await probe.Keys.CompactAsync(new() { Revision = await probe.PutAsync("emptied") });
+        await Task.Delay(Shrinking);
+        return
+        [
+            new("memory when it is new", fresh, "MiB", AtMost: 30),
+            new("memory 90 s after 200 MB were deleted and compacted", system.Members.Max(MemoryWatch.MebibytesOf), "MiB", AtMost: 100),
+            new("disk writes, with one lease of an hour", Math.Round(rates[0]), "bytes/s", AtMost: 2_500),
+            new("CPU time", rates[1], "% of a core"),
+        ];
+    }
+}
