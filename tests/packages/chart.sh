@@ -1,6 +1,6 @@
 # The plain chart on real kubelets: with a password, TLS and an archive in S3, and as another chart's etcd.
 # shellcheck disable=SC2034,SC2154 # on-hosts.sh sets root and work, and writers.sh reads endpoints.
-readonly S3=10.10.0.1:9000 S3_KEY=only-for-tests
+readonly S3=10.10.0.1:9000 S3_KEY=only-for-tests ARCHIVE_SECONDS=2
 readonly MEMBERS=(store-paxos-{0..2})
 endpoints=store-paxos.shop:2379
 
@@ -26,7 +26,7 @@ auth:
   rbac: {create: true, rootPassword: hunter2}
   client: {secureTransport: true, existingSecret: tls, enableAuthentication: true}
   peer: {secureTransport: true, existingSecret: tls}
-archive: {url: "s3://backups/store?endpoint=http://$S3&region=us-east-1", credentialsSecret: s3, interval: 2s}
+archive: {url: "s3://backups/store?endpoint=http://$S3&region=us-east-1", credentialsSecret: s3, interval: ${ARCHIVE_SECONDS}s}
 persistence: {size: 2Gi}
 VALUES
   within 60 curl --silent --fail "http://$S3/minio/health/cluster"
@@ -90,8 +90,23 @@ check_beside_writers() {
   check "no acknowledged write is lost" has_all_writes
 }
 
+# Writes the time in milliseconds until a write fails, and prints each time that was acknowledged.
+write_times() {
+  local time end=$((SECONDS + 240))
+  while time=$(date +%s%3N) && ((SECONDS < end)) && as_root put time "$time" > /dev/null; do
+    echo "$time"
+  done
+}
+
 loses_namespace() {
-  kubectl delete namespace shop --timeout 3m && create_store && has_all_writes
+  local writer restored lost
+  write_times > "$work/times" &
+  writer=$!
+  within 60 awk 'END { exit NR < 100 }' "$work/times" && kubectl delete namespace shop --timeout 3m && wait "$writer" && create_store \
+    && has_all_writes && restored=$(as_root get time --print-value-only) || return 1
+  lost=$(($(tail -n 1 "$work/times") - restored))
+  echo "The writes of the last $((lost > 0 ? lost : 0)) ms are lost." | tee "$work/loss"
+  ((lost <= ARCHIVE_SECONDS * 1000))
 }
 
 refuses_unsafe_changes() {
@@ -112,7 +127,8 @@ test_chart() {
   check_beside_writers "each claim is deleted in turn" loses_each_claim
   check "no call has failed" load_went_well
   check_beside_writers "all pods are deleted at once" loses_all_pods
-  check "a deleted namespace comes back from the archive" loses_namespace
+  check "a namespace that is deleted beside a writer comes back from the archive" loses_namespace
+  cat "$work/loss"
   check "other members are refused, also without Helm and after an uninstall" refuses_unsafe_changes
   kubectl delete namespace shop --wait=false > /dev/null
 }
