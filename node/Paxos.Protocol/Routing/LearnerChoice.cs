@@ -10,10 +10,13 @@ namespace Paxos.Protocol.Routing;
 /// </summary>
 internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSessions sessions, LearnerQueries queries)
 {
+    private const long RebalanceMilliseconds = 2_000;
+
     private readonly NearestLearner nearest = new(node.Context);
     private ulong subscriptionGeneration;
     private Instant lastContact;
     private Instant nextSubscribe;
+    private Instant nextRebalance;
 
     /// <summary>Replaces a silent or distant learner, and repeats the subscription when that is due.</summary>
     public void Tick()
@@ -26,6 +29,10 @@ internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSe
         else if (nearest.FindNearer(routes.Learner, node.Now) is [_, ..] nearer && !IsCutOff(PickPreferred(nearer)))
         {
             SwitchTo(PickPreferred(nearer));
+        }
+        else if (node.Now.HasReached(nextRebalance))
+        {
+            Rebalance();
         }
 
         if (routes.Learner.Length > 0 && node.Now.HasReached(nextSubscribe))
@@ -66,6 +73,17 @@ internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSe
         if (alive.Count > 0)
         {
             SwitchTo(routes.Learner.Length == 0 ? PickPreferred(alive) : PickNext(alive));
+        }
+    }
+
+    // The first choice is made before all nodes are known, and a failover leaves a learner idle when it returns.
+    private void Rebalance()
+    {
+        nextRebalance = node.Now.Plus(RebalanceMilliseconds);
+        if (nearest.FindEquallyNear(routes.Learner) is [_, ..] equal && PickPreferred(equal) is var own
+            && own != routes.Learner && !IsCutOff(own))
+        {
+            SwitchTo(own);
         }
     }
 

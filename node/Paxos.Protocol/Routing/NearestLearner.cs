@@ -28,12 +28,15 @@ internal sealed class NearestLearner(NodeContext context)
     private static readonly TimeSpan ImprovementMin = TimeSpan.FromMicroseconds(400);
 
     private List<Candidate> learners = [];
+    private string[] equallyNear = [];
+    private int settledChecks;
     private Instant nextCheck;
 
     /// <summary>Avoids a learner that stopped serving, for a minute or until it restarts.</summary>
     public void OnFailed(string name, Instant now)
     {
         learners.Find(learner => learner.Name == name)?.AvoidedUntil = now.Plus(AvoidMilliseconds);
+        settledChecks = 0;
         learners.ForEach(learner => learner.Score = 0);
     }
 
@@ -51,11 +54,19 @@ internal sealed class NearestLearner(NodeContext context)
         return Check(current, now);
     }
 
+    /// <summary>
+    /// The ready learners that have long been about as near as the nearest; empty while that is unsettled, or the current one is not among
+    /// them. All client nodes of a zone get the same list, so they can spread over it without asking each other.
+    /// </summary>
+    public IReadOnlyList<string> FindEquallyNear(string current) =>
+        settledChecks >= ScoreToSwitch && equallyNear.Contains(current) ? equallyNear : [];
+
     private static bool IsMuchNearer(TimeSpan? one, TimeSpan? other) => other - one >= ImprovementMin && one <= other * 2 / 3;
 
     private string[] Check(string current, Instant now)
     {
         learners = [.. context.OthersWith(Role.Learner).Select(learner => Measure(context.Membership.Find(learner.Name)!, now))];
+        FollowEquallyNear(now);
         var baseline = learners.Find(learner => learner.Name == current)?.MinRoundTrip;
         var nearer = learners.FindAll(learner => now.HasReached(learner.AvoidedUntil) && IsMuchNearer(learner.RecentRoundTrip, baseline));
         foreach (var learner in learners)
@@ -78,6 +89,15 @@ internal sealed class NearestLearner(NodeContext context)
         learners.ForEach(learner => learner.Score = 0);
         var best = nearer.Min(learner => learner.RecentRoundTrip);
         return [.. nearer.Where(learner => !IsMuchNearer(best, learner.RecentRoundTrip)).Select(learner => learner.Name)];
+    }
+
+    private void FollowEquallyNear(Instant now)
+    {
+        var ready = learners.FindAll(learner => learner.RecentRoundTrip is not null && now.HasReached(learner.AvoidedUntil));
+        var best = ready.Min(learner => learner.MinRoundTrip);
+        string[] names = [.. ready.Where(learner => !IsMuchNearer(best, learner.MinRoundTrip)).Select(learner => learner.Name)];
+        settledChecks = names.SequenceEqual(equallyNear) ? Math.Min(settledChecks + 1, ScoreToSwitch) : 0;
+        equallyNear = names;
     }
 
     private Candidate Measure(Member member, Instant now)

@@ -68,6 +68,19 @@ public sealed class NearestLearnerTests
         Assert.Equal("a", Run(seconds: 10, 0.2, 2, 2));
     }
 
+    [Theory]
+    [InlineData("client1", "a", "ab")]
+    [InlineData("client2", "b", "bc")]
+    public void A_learner_that_returns_gets_its_share_of_the_client_nodes_again(string name, string own, string failover)
+    {
+        Start(name);
+        silent = own;
+        Assert.StartsWith(failover, Run(seconds: 60, 0.2, 0.2, 0.2), StringComparison.Ordinal);
+
+        silent = null;
+        Assert.Equal(own, Run(seconds: 700, 0.2, 0.2, 0.2));
+    }
+
     private void Start(string name)
     {
         var others = Learners.Select(learner => new NodeId(learner, Role.Learner))
