@@ -32,6 +32,10 @@ internal sealed class HeapTrimRule
     private const long CompactedLiveBytesMax = 96 << 20;
     private const long CompactedHeapBytesMax = 1 << 30;
 
+    private const long IdleYoungBytes = 1 << 20;
+
+    private long youngCollectedAt;
+    private bool isIdle;
     private HeapBytes previous;
     private HeapBytes? trimmed;
     private HeapTrim last;
@@ -39,7 +43,7 @@ internal sealed class HeapTrimRule
     /// <summary>Called once in each interval.</summary>
     public HeapTrim Decide(HeapBytes now)
     {
-        var isIdle = now.Allocated - previous.Allocated <= IdleBytesMax && !Differs(previous.Store, now.Store);
+        isIdle = now.Allocated - previous.Allocated <= IdleBytesMax && !Differs(previous.Store, now.Store);
         previous = now;
         if (last != HeapTrim.None)
         {
@@ -53,6 +57,18 @@ internal sealed class HeapTrimRule
             _ when trimmed is { } then && !Differs(then.Committed, now.Committed) && !Differs(then.Store, now.Store) => HeapTrim.None,
             _ => HeapTrim.Collect,
         };
+    }
+
+    /// <summary>Whether to collect the young generation now. An idle node does so early, and never touches most of its pages.</summary>
+    public bool IsYoungDue(long allocated)
+    {
+        if (!isIdle || allocated - previous.Allocated > IdleBytesMax || allocated - youngCollectedAt < IdleYoungBytes)
+        {
+            return false;
+        }
+
+        youngCollectedAt = allocated;
+        return true;
     }
 
     private static bool Differs(long before, long after) => Math.Abs(after - before) >= Math.Max(ChangeBytesMin, before / 4);

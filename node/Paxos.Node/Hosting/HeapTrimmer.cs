@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Telemetry;
 using Paxos.Protocol;
@@ -13,6 +14,11 @@ internal sealed class HeapTrimmer : ITickObserver
 
     public void AfterTick(HostedRoles roles, Instant now)
     {
+        if (rule.IsYoungDue(GC.GetTotalAllocatedBytes()))
+        {
+            GC.Collect(generation: 0);
+        }
+
         if (now.Since(decidedAt) < HeapTrimRule.IntervalMilliseconds)
         {
             return;
@@ -28,7 +34,17 @@ internal sealed class HeapTrimmer : ITickObserver
                 break;
             case HeapTrim.Compact:
                 GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+                TrimNativeHeap();
                 break;
+        }
+    }
+
+    // Only glibc keeps what is freed within its heap, and only it has this function.
+    private static unsafe void TrimNativeHeap()
+    {
+        if (NativeLibrary.TryGetExport(NativeLibrary.GetMainProgramHandle(), "malloc_trim", out var trim))
+        {
+            ((delegate* unmanaged<nuint, int>)trim)(0);
         }
     }
 }

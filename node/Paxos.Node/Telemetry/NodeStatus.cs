@@ -146,8 +146,8 @@ internal sealed record NodeStatus
     /// <summary>Milliseconds since the process started.</summary>
     public required long UptimeMilliseconds { get; init; }
 
-    /// <summary>Bytes of memory that the process occupies.</summary>
-    public required long ResidentBytes { get; init; }
+    /// <summary>Bytes of memory that the process occupies. It is slow to read, so that happens on demand.</summary>
+    public long ResidentBytes { get => field > 0 ? field : Environment.WorkingSet; init; }
 
     public MemoryStatus? Memory { get; init; }
 

@@ -28,7 +28,7 @@ public sealed record NodeContext(
     public Store.Values.IValueFiles? ValueFiles { get; init; }
 
     /// <summary>
-    /// Reads the wall-clock timestamp that a leader adds to each batch for the backup archive; null to add no timestamps. The protocol
+    /// Reads the wall-clock timestamp that a leader adds to each batch for the backup archive; null to add no timestamps. Safety
     /// never depends on it.
     /// </summary>
     public Func<CommitDate>? ReadDate { get; init; }

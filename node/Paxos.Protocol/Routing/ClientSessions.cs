@@ -178,11 +178,16 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
 
     private void KeepAlive()
     {
+        var interval = node.Options.SessionTimeToLiveMilliseconds / 3;
         foreach (var session in sessions.Values)
         {
-            if (node.Now.Since(session.SentAt) >= node.Options.SessionTimeToLiveMilliseconds / 3)
+            if (node.Now.Since(session.SentAt) >= interval)
             {
                 Renew(session);
+
+                // The next one is brought forward to a round time, so that the idle sessions of all nodes share their disk writes.
+                var phase = (node.Context.ReadDate?.Invoke().Milliseconds ?? 0) % interval;
+                session.SentAt = node.Now.Plus(-Math.Clamp(phase, 0, interval / 2));
             }
         }
     }

@@ -20,6 +20,16 @@ public sealed class HeapTrimRuleTests
         Assert.Equal([HeapTrim.Collect, HeapTrim.Compact], Run(allocates: 8, committed: 500, live: 50, store: 0));
     }
 
+    [Theory]
+    [InlineData(8, 24)]
+    [InlineData(100, 0)]
+    public void Early_young_collections_end_with_the_idleness(long allocates, int expected)
+    {
+        Run(allocates, committed: 50, live: 20, store: 0);
+
+        Assert.Equal(expected, Enumerable.Range(1, 1_000).Count(quarters => rule.IsYoungDue((allocated << 20) + (quarters << 18))));
+    }
+
     private List<HeapTrim> Run(long allocates, long committed, long live, long store) =>
     [
         .. Enumerable.Range(0, 100).Select(_ => rule.Decide(new((allocated += allocates) << 20, committed << 20, live << 20, store << 20)))

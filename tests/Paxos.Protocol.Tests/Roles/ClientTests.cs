@@ -361,9 +361,29 @@ public sealed class ClientTests
 
     private static ulong Generation(Client client) => client.LearnerName == "learner1" ? 1UL : 2UL;
 
-    private Client Ready()
+    [Theory]
+    [InlineData(3_000)]
+    [InlineData(19_900)]
+    public void Idle_sessions_come_to_renew_at_the_same_times_whenever_they_were_opened(long openedAt)
     {
-        var context = Context("client1", Role.Client, ClientIncarnation, Leader, LearnerNode, SecondLearner);
+        var client = Ready(readDate: () => new CommitDate(openedAt + now));
+        var seconds = new List<long>();
+        while (openedAt + now < 110_000)
+        {
+            Pass(client, 50);
+            if (client.Sent<Submit>().Any(submit => submit.Commands is [KeepAlive]))
+            {
+                seconds.Add((openedAt + now) / 1_000);
+                client.Receive(LearnerNode, new CommandResponses([new(new(Session, 0), CommandResponseKind.Executed, default)]));
+            }
+        }
+
+        Assert.Equal([60, 80, 100], seconds[^3..]);
+    }
+
+    private Client Ready(Func<CommitDate>? readDate = null)
+    {
+        var context = Context("client1", Role.Client, ClientIncarnation, Leader, LearnerNode, SecondLearner) with { ReadDate = readDate };
         var client = new Client(context, new Prng(5), carriesGossip: false);
         Adopt(client, ClientIncarnation);
         Pass(client, 1);

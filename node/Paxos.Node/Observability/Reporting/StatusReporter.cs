@@ -328,7 +328,6 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
             ReportedAt = now,
             UptimeMilliseconds = (long)(now - startedAt).TotalMilliseconds,
             Disk = disk,
-            ResidentBytes = Environment.WorkingSet,
             Memory = MemoryStatus.Read(memory, meters.Callers) with { StoreRoomBytes = StoreCapacity.Project(memory.StoreBytes, size) },
             Members = [.. members.Select(member => ToStatus(member, facts.Leader))],
             Proposer = RoleStatusMapping.ToStatus(Find<Proposer>()?.Role as Proposer),
