@@ -86,10 +86,13 @@ internal sealed class CommandQueue(ProtocolOptions options)
     /// <summary>Stops deduplicating the commands of a chosen batch: a later copy counts as a new command.</summary>
     public void Forget(Batch batch)
     {
-        hasPassTime = hasPassTime && !batch.Commands.Any(command => command is PassTime);
-        foreach (var key in FindKeys(batch.Commands))
+        foreach (var command in batch.Commands)
         {
-            queuedOrInFlight.Remove(key);
+            hasPassTime &= command is not PassTime;
+            if (command is Execute execute)
+            {
+                queuedOrInFlight.Remove(new CommandKey(execute.Session, execute.Sequence));
+            }
         }
     }
 

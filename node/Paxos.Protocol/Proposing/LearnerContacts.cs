@@ -10,18 +10,30 @@ namespace Paxos.Protocol.Proposing;
 /// </summary>
 internal sealed class LearnerContacts(BaseNode node)
 {
-    private readonly SortedDictionary<NodeId, (Slot AppliedTo, Instant ReceivedAt)> reports = [];
+    private readonly SortedList<NodeId, (Slot AppliedTo, Instant ReceivedAt)> reports = [];
     private readonly Instant start = node.Now;
     private Instant silentSince = node.Now;
 
     /// <summary>Learners that gossip believes alive, and those that reported lately whatever gossip believes.</summary>
-    public IEnumerable<NodeId> Reachable()
+    public List<NodeId> Reachable()
     {
-        var alive = node.Membership.AliveWith(Role.Learner).Select(name => new NodeId(name, Role.Learner));
-        var reporting = reports
-            .Where(report => node.Now.Since(report.Value.ReceivedAt) < node.Options.LearnerTimeoutMilliseconds)
-            .Select(report => report.Key);
-        return alive.Union(reporting);
+        var learners = new List<NodeId>();
+        foreach (var name in node.Membership.AliveWith(Role.Learner))
+        {
+            learners.Add(new NodeId(name, Role.Learner));
+        }
+
+        for (var index = 0; index < reports.Count; index++)
+        {
+            var learner = reports.GetKeyAtIndex(index);
+            var silence = node.Now.Since(reports.GetValueAtIndex(index).ReceivedAt);
+            if (silence < node.Options.LearnerTimeoutMilliseconds && !learners.Contains(learner))
+            {
+                learners.Add(learner);
+            }
+        }
+
+        return learners;
     }
 
     public void OnProgress(NodeId from, ProgressReport progress)

@@ -16,8 +16,7 @@ public sealed class FairQueue<T>
 {
     private readonly Dictionary<FlowId, Flow> flows = [];
     private readonly Dictionary<string, int> flowCountByOwner = new(StringComparer.Ordinal);
-    private readonly SortedSet<Flow> flowsByFinish =
-        new(Comparer<Flow>.Create((one, other) => (one.VirtualFinish, one.Arrival).CompareTo((other.VirtualFinish, other.Arrival))));
+    private readonly IndexedHeap flowsByFinish = new();
 
     // One share for each owner with queued items, and one for each flow without an owner.
     private int activeShares;
@@ -31,7 +30,7 @@ public sealed class FairQueue<T>
     public long Bytes { get; private set; }
 
     /// <summary>The entry that is dequeued next; null if the queue is empty.</summary>
-    public Place? Next => flowsByFinish.Min?.Entries.First!.Value;
+    public Place? Next => ((Flow?)flowsByFinish.First)?.Entries.First!.Value;
 
     /// <summary>The sum of the sizes in one flow.</summary>
     public long BytesOf(FlowId id) => flows.GetValueOrDefault(id)?.Bytes ?? 0;
@@ -86,7 +85,7 @@ public sealed class FairQueue<T>
     }
 
     /// <summary>All items, flow by flow.</summary>
-    public IEnumerable<T> Items() => flowsByFinish.SelectMany(flow => flow.Entries, (_, entry) => entry.Item);
+    public IEnumerable<T> Items() => flowsByFinish.Ordered.SelectMany(flow => ((Flow)flow).Entries, (_, entry) => entry.Item);
 
     private void Unlink(Place entry, double nextStart)
     {
@@ -103,16 +102,10 @@ public sealed class FairQueue<T>
             AdjustFlowCount(flow.Id, -1);
             virtualTime = Count == 0 ? 0 : virtualTime;
         }
-        else if (wasFirst && flows.Count == 1)
-        {
-            // A single flow needs no reordering.
-            SetVirtualTimes(flow, nextStart);
-        }
         else if (wasFirst)
         {
-            flowsByFinish.Remove(flow);
             SetVirtualTimes(flow, nextStart);
-            flowsByFinish.Add(flow);
+            flowsByFinish.Update(flow);
         }
     }
 
@@ -162,12 +155,9 @@ public sealed class FairQueue<T>
         internal LinkedListNode<Place> Node { get; }
     }
 
-    internal sealed class Flow(FlowId id, long arrival)
+    internal sealed class Flow(FlowId id, long arrival) : HeapItem(arrival)
     {
         public FlowId Id { get; } = id;
-
-        /// <summary>The flow's creation order, which breaks ties.</summary>
-        public long Arrival { get; } = arrival;
 
         public LinkedList<Place> Entries { get; } = new();
 
@@ -175,6 +165,6 @@ public sealed class FairQueue<T>
 
         public double VirtualStart { get; set; }
 
-        public double VirtualFinish { get; set; }
+        public double VirtualFinish { get => Priority; set => Priority = value; }
     }
 }

@@ -27,6 +27,9 @@ public sealed partial class InFlightWindow(FastestAnswer fastest)
     // a burst until its requests time out.
     private const long BytesPerSecondMin = 1 << 20;
 
+    // Each step of growth takes a round trip. So from this latency on, a window doubles while requests meet no queue.
+    private static readonly TimeSpan DistantLatency = TimeSpan.FromMilliseconds(20);
+
     private long bytesInFlight;
     private long bytesAboveFloor;
 
@@ -67,7 +70,7 @@ public sealed partial class InFlightWindow(FastestAnswer fastest)
         }
         else if (isHeldBack)
         {
-            bytesAboveFloor += size / 4;
+            bytesAboveFloor += fastest.Latency >= DistantLatency && latency < fastest.Latency + AllowedQueueDelay ? size : size / 4;
         }
 
         bytesAboveFloor = Math.Clamp(bytesAboveFloor, 0, BytesMax - FloorBytes);

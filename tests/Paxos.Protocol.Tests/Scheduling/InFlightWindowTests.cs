@@ -63,6 +63,14 @@ public sealed class InFlightWindowTests
         Assert.Equal(InFlightWindow.BytesMin, window.Limit);
     }
 
+    [Fact]
+    public void Window_of_a_distant_cluster_doubles_with_each_round_trip()
+    {
+        Flood(idleMilliseconds: 80, megabytesPerSecond: 100, TimeSpan.FromMilliseconds(3 * 80));
+
+        Assert.Equal(8 * InFlightWindow.BytesMin, window.Limit);
+    }
+
     // A latency above the idle one means that the cluster has a queue, and so works at its full rate.
     private List<double> Flood(int idleMilliseconds, int megabytesPerSecond, TimeSpan duration)
     {

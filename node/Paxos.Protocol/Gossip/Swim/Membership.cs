@@ -99,10 +99,19 @@ public sealed class Membership
     /// The names of the living and unsuspected members that hold <paramref name="role"/>, this process included,
     /// ordered by name (ordinal). A candidate's rank is its position in this list.
     /// </summary>
-    public IReadOnlyList<string> AliveWith(Role role) => table.All
-        .Where(peer => peer.State == MemberState.Alive && peer.Details.Roles.Has(role))
-        .Select(peer => peer.Name)
-        .ToList();
+    public IReadOnlyList<string> AliveWith(Role role)
+    {
+        var names = new List<string>();
+        foreach (var peer in table.All)
+        {
+            if (peer.State == MemberState.Alive && peer.Details.Roles.Has(role))
+            {
+                names.Add(peer.Name);
+            }
+        }
+
+        return names;
+    }
 
     /// <summary>
     /// Sets the status ("hints") that this process gossips about itself. Each change is sent to all members, so call it only about once a
