@@ -74,7 +74,7 @@ public sealed class RoundTripTests
             foreach (var (number, lengths) in groups.Index())
             {
                 ReadOnlyMemory<byte>[] records = [.. lengths.Select((length, index) => JournalBench.Record(number + index, length))];
-                Assert.True(journal.TryAppend(records, JournalBench.Summary(number + 1), essential: false));
+                Assert.True(journal.TryAppend([.. records], JournalBench.Summary(number + 1), essential: false));
                 written.AddRange(records.Select(record => record.ToArray()));
             }
         }

@@ -111,7 +111,7 @@ internal sealed class ThinLinks
 
         foreach (var fragment in frame.Fragments)
         {
-            if (connection.Fragments.TryComplete(fragment.Lane, fragment.HasMore, fragment.Bytes, out var bytes))
+            if (connection.Fragments.TryComplete(fragment.Lane, fragment.HasMore, fragment.Bytes.Parts.First, out var bytes))
             {
                 var from = new NodeId(world.Processes[connection.From].Name, fragment.From);
                 var to = new NodeId(world.Processes[connection.To].Name, fragment.To);

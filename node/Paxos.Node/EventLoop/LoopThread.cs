@@ -37,6 +37,6 @@ internal sealed class LoopThread(NodeHost host, HostedRoles roles, Inbox inbox, 
     {
         host.Run(stopping.Token);
         roles.Membership.Leave();
-        host.HandleEffects();
+        host.Drain();
     }
 }

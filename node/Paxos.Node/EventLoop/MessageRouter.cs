@@ -1,5 +1,6 @@
 using Paxos.Node.Disk.Threads;
 using Paxos.Protocol;
+using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.EventLoop;
@@ -24,7 +25,7 @@ internal sealed class MessageRouter(string ownName, Inbox inbox, IPeerSender pee
     {
         // A role that sends one message to several others sends the same object, which is encoded once.
         Message? lastEncoded = null;
-        ReadOnlyMemory<byte> bytes = default;
+        GatherList bytes = default;
         for (var index = 0; index < envelopes.Count; index++)
         {
             var envelope = envelopes[index];
@@ -45,7 +46,7 @@ internal sealed class MessageRouter(string ownName, Inbox inbox, IPeerSender pee
             if (!ReferenceEquals(adapted, lastEncoded))
             {
                 lastEncoded = adapted;
-                bytes = MessageCodec.Encode(lastEncoded);
+                bytes = MessageCodec.Gather(lastEncoded);
             }
 
             // The original decides the lane, so that a Learn without its batches stays behind the Accept that has them.
@@ -97,7 +98,7 @@ internal interface IPeerSender
     /// </summary>
     /// <param name="envelope">The message with its sender and receiver.</param>
     /// <param name="encoded">Its encoding, adapted to the receiver; not changed afterwards.</param>
-    public void Send(Envelope envelope, ReadOnlyMemory<byte> encoded);
+    public void Send(Envelope envelope, GatherList encoded);
 
     /// <summary>Whether the stream to that process is open, and the process knows the <see cref="LinkFeatures"/>.</summary>
     public bool HasFeatures(string name);

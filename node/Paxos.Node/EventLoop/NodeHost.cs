@@ -41,12 +41,13 @@ internal sealed class NodeHost(
     /// </summary>
     public static readonly TimeSpan TickIntervalMax = TimeSpan.FromMilliseconds(50);
 
-    private readonly IReadOnlyList<HostedRole> roles = hostedRoles.All;
+    private readonly HostedRole[] roles = [.. hostedRoles.All];
     private readonly Dictionary<Role, HostedRole> hostedByRole = hostedRoles.All.ToDictionary(hosted => hosted.Role.Id.Role);
     private readonly Learner? learner = hostedRoles.All.Select(hosted => hosted.Role).OfType<Learner>().FirstOrDefault();
     private readonly List<Envelope> messages = new(MessagesPerRunMax);
     private readonly long tickMilliseconds = (long)Math.Min(heartbeat.TotalMilliseconds / 2, TickIntervalMax.TotalMilliseconds);
     private readonly long startedAt = timeProvider.GetTimestamp();
+    private readonly BatchHasher hasher = new();
     private readonly RoleClock clock = new(start: default);
 
     // In milliseconds of the monotonic clock, which any thread may read to check whether a tick is due.
@@ -93,12 +94,13 @@ internal sealed class NodeHost(
         {
             timer?.Begin(envelope.Message.GetType());
             Dispatch(envelope);
+            hasher.Observe(envelope.Message);
         }
 
         var monotonic = Now();
         var isTick = monotonic.Milliseconds >= nextTickAt;
         var now = isTick ? clock.Tick(monotonic) : clock.Read(monotonic);
-        for (var index = 0; index < roles.Count; index++)
+        for (var index = 0; index < roles.Length; index++)
         {
             roles[index].Role.AdvanceClock(now);
         }
@@ -119,6 +121,8 @@ internal sealed class NodeHost(
         hasPendingWork = learner?.HasPendingWork == true;
         if (isTick)
         {
+            // Messages must not wait for the observers.
+            router.Flush();
             timer?.Begin("status reports");
             foreach (var observer in tickObservers)
             {
@@ -129,8 +133,14 @@ internal sealed class NodeHost(
         timer?.EndStep();
     }
 
-    /// <summary>Handles the effects of every role.</summary>
-    public void HandleEffects()
+    /// <summary>Handles the roles' last effects, after <see cref="Run"/> has returned.</summary>
+    public void Drain()
+    {
+        HandleEffects();
+        router.Flush();
+    }
+
+    private void HandleEffects()
     {
         foreach (var hosted in roles)
         {
@@ -144,12 +154,14 @@ internal sealed class NodeHost(
             }
 
             router.Deliver(effects.AtOnce, hosted.Disk);
+            for (var index = 0; index < effects.AtOnce.Count; index++)
+            {
+                hasher.Observe(effects.AtOnce[index].Message);
+            }
 
             // The barrier appends the records to the journal, and holds these messages back until the records are durable.
             hosted.Barrier.Pass(effects.Records, effects.AfterDurable);
         }
-
-        router.Flush();
     }
 
     // A long batch is left to the host's thread. Any other thread is needed for the requests that are served meanwhile.
@@ -162,6 +174,9 @@ internal sealed class NodeHost(
             runs++;
             RunOnce();
             Interlocked.Exchange(ref isLoopOwned, 0);
+
+            // Frames are encoded and written here, while another thread may run the loop.
+            router.Flush();
         }
 
         return runs;

@@ -43,26 +43,8 @@ public ref struct ByteReader(ReadOnlyMemory<byte> source)
 
     /// <summary>Reads a variable-length number.</summary>
     /// <exception cref="EncodingException">The source ends, or the number has more than 64 bits.</exception>
-    public ulong Varint()
-    {
-        var value = 0UL;
-        for (var shift = 0; shift < 70; shift += 7)
-        {
-            var next = Byte();
-            if (shift == 63 && next > 1)
-            {
-                break;
-            }
-
-            value |= (ulong)(next & 0x7F) << shift;
-            if (next < 0x80)
-            {
-                return value;
-            }
-        }
-
-        throw new EncodingException("A variable-length number has more than 64 bits.");
-    }
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public ulong Varint() => (uint)position < (uint)bytes.Length && bytes[position] < 0x80 ? bytes[position++] : LongVarint();
 
     /// <summary>Reads a signed number.</summary>
     /// <exception cref="EncodingException">The source ends, or the number has more than 64 bits.</exception>
@@ -132,6 +114,27 @@ public ref struct ByteReader(ReadOnlyMemory<byte> source)
         {
             throw new EncodingException($"{Remaining} bytes are left after the end of the encoded data.");
         }
+    }
+
+    private ulong LongVarint()
+    {
+        var value = 0UL;
+        for (var shift = 0; shift < 70; shift += 7)
+        {
+            var next = Byte();
+            if (shift == 63 && next > 1)
+            {
+                break;
+            }
+
+            value |= (ulong)(next & 0x7F) << shift;
+            if (next < 0x80)
+            {
+                return value;
+            }
+        }
+
+        throw new EncodingException("A variable-length number has more than 64 bits.");
     }
 
     private ReadOnlySpan<byte> Take(int length)

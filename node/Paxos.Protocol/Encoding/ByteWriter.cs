@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Buffers.Binary;
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 
 namespace Paxos.Protocol.Encoding;
 
@@ -12,11 +13,16 @@ namespace Paxos.Protocol.Encoding;
 /// <param name="capacity">Bytes that fit before the writer grows.</param>
 public sealed class ByteWriter(int capacity = 256)
 {
+    // Copying a shorter byte string costs less than referring to it.
+    private const int ReferencedBytesMin = 1 << 10;
+
     private byte[] buffer = ArrayPool<byte>.Shared.Rent(capacity);
     private int length;
+    private List<(int Offset, ReadOnlyMemory<byte> Bytes)>? references;
+    private int referencedBytes;
 
     /// <summary>The number of bytes written so far.</summary>
-    public int Length => length;
+    public int Length => length + referencedBytes;
 
     /// <summary>The bytes written so far; valid until the next write.</summary>
     public ReadOnlySpan<byte> Written => buffer.AsSpan(0, length);
@@ -24,11 +30,17 @@ public sealed class ByteWriter(int capacity = 256)
     /// <summary>The bytes written so far; valid until the next write.</summary>
     public ReadOnlyMemory<byte> Memory => buffer.AsMemory(0, length);
 
+    /// <summary>
+    /// Whether long byte strings are only referred to, so that they are copied once or not at all. Such a writer is for one encoding, and
+    /// <see cref="Written"/> and <see cref="Memory"/> lack those strings.
+    /// </summary>
+    internal bool Gathers { get; init; }
+
     /// <summary>A copy of the bytes written so far.</summary>
     public byte[] ToArray()
     {
-        var copy = GC.AllocateUninitializedArray<byte>(length);
-        Written.CopyTo(copy);
+        var copy = GC.AllocateUninitializedArray<byte>(Length);
+        CopyTo(copy);
         return copy;
     }
 
@@ -136,16 +148,58 @@ public sealed class ByteWriter(int capacity = 256)
         return this;
     }
 
-    /// <summary>Grows once for bytes that will follow, instead of copying at each doubling.</summary>
-    internal ByteWriter Reserve(int size)
+    /// <summary>Like <see cref="Bytes"/>, for a byte string that never changes.</summary>
+    internal ByteWriter ImmutableBytes(ReadOnlyMemory<byte> value) => Varint((ulong)value.Length).CopyOrReference(value);
+
+    /// <inheritdoc cref="ImmutableBytes(ReadOnlyMemory{byte})"/>
+    internal ByteWriter ImmutableBytes(in GatherList value)
     {
-        GetSpan(size);
+        Varint((ulong)value.Length);
+        foreach (var part in value.Parts)
+        {
+            CopyOrReference(part);
+        }
+
         return this;
+    }
+
+    /// <summary>Like <see cref="Finish"/>, without copying what the writer refers to.</summary>
+    internal GatherList Gather()
+    {
+        var own = Written.ToArray();
+        Release();
+        return references is null ? own : GatherList.Interleave(own, references);
+    }
+
+    internal void CopyTo(Span<byte> target)
+    {
+        var copied = 0;
+        foreach (var (offset, bytes) in CollectionsMarshal.AsSpan(references))
+        {
+            Written[copied..offset].CopyTo(target);
+            bytes.Span.CopyTo(target[(offset - copied)..]);
+            target = target[(offset - copied + bytes.Length)..];
+            copied = offset;
+        }
+
+        Written[copied..].CopyTo(target);
     }
 
     /// <summary>Writes the byte that says which fields follow.</summary>
     internal ByteWriter Kind<TKind>(TKind kind)
         where TKind : struct, Enum => Byte(Unsafe.BitCast<TKind, byte>(kind));
+
+    private ByteWriter CopyOrReference(ReadOnlyMemory<byte> value)
+    {
+        if (!Gathers || value.Length < ReferencedBytesMin)
+        {
+            return Raw(value.Span);
+        }
+
+        (references ??= []).Add((length, value));
+        referencedBytes = checked(referencedBytes + value.Length);
+        return this;
+    }
 
     private Span<byte> GetSpan(int size)
     {

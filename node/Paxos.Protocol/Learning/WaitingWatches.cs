@@ -44,13 +44,14 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
         var (operation, failure) = StateMachine.Decode(query.Operation);
 
         // The changes may include large values that must first be loaded from disk.
-        if (operation is not null && gate.MustWait(operation))
+        OperationResult? result = failure;
+        if (operation is not null && !gate.TryRead(operation, out result))
         {
             LoadValuesAndRespond(operation, [(client, query.RequestId)]);
             return;
         }
 
-        if ((failure ?? state.Machine.Store.TryReadInOneStep(operation!)) is not { } result)
+        if (result is null)
         {
             responder.RespondFromView(new(client, query.RequestId), operation!);
             return;
@@ -59,7 +60,7 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
         if (query.WaitMilliseconds <= 0 || operation is null || Caller.Unwrap(operation) is not (var caller, ChangesOperation changes)
             || !IsEmpty(changes, result))
         {
-            Respond(client, query.RequestId, OperationResultCodec.Encode(result));
+            Respond(client, query.RequestId, ToResponse(result));
             return;
         }
 
@@ -127,12 +128,16 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
         result is ChangesResult { Changes.Count: 0 } changes && changes.Next > changes.Revision
         && changes.AccessVersion <= operation.KnownAccessVersion;
 
+    private static QueryResponse ToResponse(OperationResult result) => result is ChangesResult changes
+        ? new(RequestId: 0, Result: default) { Changes = new(changes) }
+        : new(RequestId: 0, OperationResultCodec.Encode(result));
+
     private void Notify(IReadOnlyList<WaitingWatch> affected, long previousRevision)
     {
         var store = state.Machine.Store;
         var visitsMax = store.Budget.Meter.Visits + (NotifyingSteps * node.Options.StepVisitsMax);
         Operation? lastRead = null;
-        ReadOnlyMemory<byte> response = default;
+        QueryResponse? response = null;
         List<(Operation Read, List<(NodeId, ulong)> Watches)>? uncachedReads = null;
         foreach (var watch in affected)
         {
@@ -142,14 +147,14 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
             {
                 lastRead = read;
                 var result = store.Budget.Meter.Visits < visitsMax ? ReadCached(read) : Defer(read);
-                response = result is null || IsEmpty(watch.Operation, result) ? default : OperationResultCodec.Encode(result);
+                response = result is null || IsEmpty(watch.Operation, result) ? null : ToResponse(result);
                 if (result is null)
                 {
                     (uncachedReads ??= []).Add((read, []));
                 }
             }
 
-            if (!response.IsEmpty)
+            if (response is not null)
             {
                 watches.Remove(watch);
                 Respond(watch.Client, watch.RequestId, response);
@@ -165,8 +170,7 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
     }
 
     // Null if values must be loaded first.
-    private OperationResult? ReadCached(Operation read) =>
-        gate.MustWait(read) ? null : state.Machine.Store.TryReadInOneStep(read) ?? Defer(read);
+    private OperationResult? ReadCached(Operation read) => gate.TryRead(read, out var result) ? result ?? Defer(read) : null;
 
     // A result that ends before the new changes. The client node asks for them at once, and that read may go to the worker thread.
     private OperationResult Defer(Operation read)
@@ -184,7 +188,7 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
         watches.Remove(watch);
         var revision = state.Machine.Store.Revision;
         var empty = new ChangesResult(revision, Math.Max(watch.Operation.From, revision + 1), []) { AccessVersion = notifiedAuthVersion };
-        Respond(watch.Client, watch.RequestId, OperationResultCodec.Encode(empty));
+        Respond(watch.Client, watch.RequestId, ToResponse(empty));
     }
 
     private void LoadValuesAndRespond(Operation read, List<(NodeId Client, ulong RequestId)> identical)
@@ -205,12 +209,12 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
         {
             if (result is not null)
             {
-                var response = OperationResultCodec.Encode(result);
+                var response = ToResponse(result);
                 identical.ForEach(watch => Respond(watch.Client, watch.RequestId, response));
             }
         }
     }
 
-    private void Respond(NodeId client, ulong requestId, ReadOnlyMemory<byte> result) =>
-        node.SendAtOnce(client, new QueryResponse(requestId, result));
+    private void Respond(NodeId client, ulong requestId, QueryResponse response) =>
+        node.SendAtOnce(client, response with { RequestId = requestId });
 }

@@ -1,9 +1,11 @@
+using Paxos.Protocol.Encoding;
+
 namespace Paxos.Protocol.Links;
 
 /// <summary>An encoded message, or a part of one.</summary>
 /// <param name="Lane">The lane whose fragments it continues; <see cref="Lane.Control"/> for a whole message.</param>
 /// <param name="HasMore">Whether another fragment of the message follows.</param>
-internal readonly record struct Fragment(Role From, Role To, ReadOnlyMemory<byte> Bytes, Lane Lane = Lane.Control, bool HasMore = false);
+internal readonly record struct Fragment(Role From, Role To, GatherList Bytes, Lane Lane = Lane.Control, bool HasMore = false);
 
 /// <summary>What is written to a connection at once.</summary>
 internal sealed class LinkFrame(ulong clusterId, uint epoch)

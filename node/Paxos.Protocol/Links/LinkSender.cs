@@ -1,3 +1,5 @@
+using Paxos.Protocol.Encoding;
+
 namespace Paxos.Protocol.Links;
 
 /// <summary>
@@ -49,7 +51,7 @@ internal sealed class LinkSender
     }
 
     /// <returns>False if the message repeats one that is queued or under way.</returns>
-    public bool TryAdd(Lane lane, Envelope envelope, ReadOnlyMemory<byte> encoded, Instant now)
+    public bool TryAdd(Lane lane, Envelope envelope, GatherList encoded, Instant now)
     {
         var key = encoded.Length >= Lanes.LongBytes ? Lanes.KeyOf(envelope) : null;
         if (key is not null && !keysUnderWay.Add(key))
@@ -211,8 +213,7 @@ internal sealed class LinkSender
         }
     }
 
-    private readonly record struct Item(
-        Role From, Role To, ulong ClusterId, uint Epoch, ReadOnlyMemory<byte> Bytes, Instant QueuedAt, object? Key);
+    private readonly record struct Item(Role From, Role To, ulong ClusterId, uint Epoch, GatherList Bytes, Instant QueuedAt, object? Key);
 
     /// <summary>What a frame carries: when its oldest message was queued, its bytes of the window, and the long messages it ends.</summary>
     private record struct Load(Instant QueuedAt, int Bytes, List<object>? Keys);

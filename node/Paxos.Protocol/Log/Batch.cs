@@ -13,6 +13,8 @@ public sealed class Batch : IEquatable<Batch>
     /// <summary>The maximum number of commands; below 4,096, so that the index fits into a session id.</summary>
     public const int CommandsMax = 2_000;
 
+    private const int UsualCommandBytes = 320;
+
     private IReadOnlyList<Command>? commands;
     private ulong digest;
 
@@ -40,7 +42,7 @@ public sealed class Batch : IEquatable<Batch>
     /// <exception cref="EncodingException">The bytes are not a batch.</exception>
     public IReadOnlyList<Command> Commands => commands ??= DecodeCommands(Bytes);
 
-    /// <summary>The first 64 bits of the SHA-256 of the bytes, computed on first use.</summary>
+    /// <summary>The first 64 bits of the SHA-256 of the bytes, computed on first use by any thread.</summary>
     public ulong Digest => digest != 0 ? digest : digest = ComputeDigest(Bytes.Span);
 
     /// <summary>
@@ -76,10 +78,7 @@ public sealed class Batch : IEquatable<Batch>
     public static Batch Of(long clusterTime, IReadOnlyList<Command> commands)
     {
         ArgumentNullException.ThrowIfNull(commands);
-        Invariant.Check(commands.Count is > 0 and <= CommandsMax, $"B1: a batch holds 1 to {CommandsMax} commands, not {commands.Count}");
-        var writer = new ByteWriter(commands.Sum(command => 64 + ((command as Execute)?.Payload.Length ?? 0)));
-        writer.Kind(BatchKind.Commands).SignedVarint(clusterTime).List(commands, WriteCommand);
-        return new Batch(writer.Finish(), clusterTime, false, commands);
+        return new Batch(Write(clusterTime, commands).Finish(), clusterTime, false, commands);
     }
 
     /// <summary>Reads a batch; its commands are decoded when they are needed.</summary>
@@ -113,6 +112,14 @@ public sealed class Batch : IEquatable<Batch>
     /// <summary><c>noop</c>, or the size and digest; never the content.</summary>
     public override string ToString() => IsNoop ? "noop" : $"{Bytes.Length}B#{Digest:x16}";
 
+    /// <summary>Encodes a batch with a writer that <see cref="ByteWriter.Gathers"/>.</summary>
+    internal static ByteWriter Write(long clusterTime, IReadOnlyList<Command> commands)
+    {
+        Invariant.Check(commands.Count is > 0 and <= CommandsMax, $"B1: a batch holds 1 to {CommandsMax} commands, not {commands.Count}");
+        var writer = new ByteWriter(commands.Count * UsualCommandBytes) { Gathers = true };
+        return writer.Kind(BatchKind.Commands).SignedVarint(clusterTime).List(commands, WriteCommand);
+    }
+
     private static ulong ComputeDigest(ReadOnlySpan<byte> bytes)
     {
         Span<byte> hash = stackalloc byte[SHA256.HashSizeInBytes];
@@ -125,7 +132,7 @@ public sealed class Batch : IEquatable<Batch>
     {
         OpenSession it => writer.Kind(CommandKind.OpenSession).Fixed64(it.Nonce),
         Execute it => writer.Kind(it.ConcernsUsers ? CommandKind.ExecuteWithUsers : CommandKind.Execute)
-            .Session(it.Session).Varint(it.Sequence).Varint(it.AckedBelow).Bytes(it.Payload.Span),
+            .Session(it.Session).Varint(it.Sequence).Varint(it.AckedBelow).ImmutableBytes(it.Payload),
         KeepAlive it => writer.Kind(CommandKind.KeepAlive).Session(it.Session),
         // Timestamps and archiver messages are encoded as commands of impossible sessions, which older versions skip.
         CommitDate it => writer.Kind(CommandKind.KeepAlive).Session(it.Session),

@@ -56,7 +56,7 @@ internal static class LogFields
         return bytes.IsEmpty ? null : Log.Configuration.Decode(bytes);
     }
 
-    public static ByteWriter Batch(this ByteWriter writer, Batch batch) => writer.Bytes(batch.Bytes.Span);
+    public static ByteWriter Batch(this ByteWriter writer, Batch batch) => writer.ImmutableBytes(batch.Bytes);
 
     public static Batch Batch(this ref ByteReader reader) => Log.Batch.Decode(reader.Bytes());
 

@@ -1,5 +1,7 @@
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Snapshots;
+using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Codecs;
 
 namespace Paxos.Protocol.Messages;
 
@@ -68,9 +70,17 @@ public enum ClientResponseKind
 
 /// <summary>The response to a <see cref="ClientRequest"/>, from the client role to the host.</summary>
 /// <param name="RequestId">Copied from the request.</param>
-/// <param name="Result">The store's encoded result; empty unless done.</param>
 /// <param name="Reason">For users: why the request failed; empty if it did not.</param>
-public sealed record ClientResponse(ulong RequestId, ClientResponseKind Kind, ReadOnlyMemory<byte> Result, string Reason) : Message;
+public sealed record ClientResponse(ulong RequestId, ClientResponseKind Kind, ReadOnlyMemory<byte> Result, string Reason) : Message
+{
+    /// <summary>The store's encoded result; empty unless done.</summary>
+    public ReadOnlyMemory<byte> Result { get => Changes?.Encoded ?? field; init; } = Result;
+
+    /// <summary>Takes the place of the encoded result within a process.</summary>
+    internal StoredChanges? Changes { get; init; }
+
+    internal OperationResult ReadResult() => Changes?.Detached ?? OperationResultCodec.Decode(Result);
+}
 
 /// <summary>The connection to a process was closed or reset. Mere silence is not reported.</summary>
 public sealed record LinkLost(string Name) : Message;

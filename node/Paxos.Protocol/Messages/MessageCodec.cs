@@ -26,13 +26,7 @@ public static class MessageCodec
     public const uint ReconfiguredVersion = 2;
 
     /// <summary>The encoding of <paramref name="message"/>.</summary>
-    public static byte[] Encode(Message message)
-    {
-        var writer = new ByteWriter();
-        _ = WriteElection(writer, message) ?? WriteAgreement(writer, message) ?? WriteLearning(writer, message)
-            ?? WriteClient(writer, message) ?? WriteSnapshots(writer, message) ?? WriteGossip(writer, message);
-        return writer.Finish();
-    }
+    public static byte[] Encode(Message message) => Write(message).Finish();
 
     /// <summary>Reads one message that fills <paramref name="source"/>; byte strings in it are slices of the source.</summary>
     /// <exception cref="EncodingException">The bytes are not a message.</exception>
@@ -52,6 +46,17 @@ public static class MessageCodec
         } ?? throw new EncodingException($"Unknown message type {kind:D}.");
         reader.ExpectEnd();
         return message;
+    }
+
+    /// <summary>The encoding of <paramref name="message"/>, without copies of its batches.</summary>
+    internal static GatherList Gather(Message message) => Write(message).Gather();
+
+    private static ByteWriter Write(Message message)
+    {
+        var writer = new ByteWriter { Gathers = true };
+        _ = WriteElection(writer, message) ?? WriteAgreement(writer, message) ?? WriteLearning(writer, message)
+            ?? WriteClient(writer, message) ?? WriteSnapshots(writer, message) ?? WriteGossip(writer, message);
+        return writer;
     }
 
     private static ByteWriter? WriteElection(ByteWriter writer, Message message) => message switch
@@ -200,7 +205,7 @@ public static class MessageCodec
 
     private static ByteWriter? WriteClient(ByteWriter writer, Message message) => message switch
     {
-        Submit it => writer.Kind(MessageKind.Submit).Batch(Batch.Of(0, it.Commands)),
+        Submit it => writer.Kind(MessageKind.Submit).ImmutableBytes(Batch.Write(0, it.Commands).Gather()),
         Rejected it => writer.Kind(MessageKind.Rejected).Byte((byte)it.Reason).Text(it.Leader)
             .List(it.Commands, static (writer, command) => writer.Command(command)),
         RouteProbe it => writer.Kind(MessageKind.RouteProbe).Text(it.Client).SignedVarint(it.SentAt),
@@ -221,6 +226,7 @@ public static class MessageCodec
             writer.Kind(MessageKind.Query).Varint(it.RequestId).Byte((byte)it.Kind).SignedVarint(it.WaitMilliseconds)
                 .Bytes(it.Operation.Span),
         Query it => writer.Kind(MessageKind.Query).Varint(it.RequestId).Byte((byte)it.Kind).Bytes(it.Operation.Span),
+        QueryResponse { Changes: not null } it => writer.Kind(MessageKind.QueryResponse).Varint(it.RequestId).ImmutableBytes(it.Result),
         QueryResponse it => writer.Kind(MessageKind.QueryResponse).Varint(it.RequestId).Bytes(it.Result.Span),
         ReadIndexRequest { Confirmation: { } confirmation } it =>
             writer.Kind(MessageKind.ConfirmedReadIndexRequest).Fixed64(it.Nonce).Ballot(confirmation.Promised).Disk(confirmation.Acceptor),

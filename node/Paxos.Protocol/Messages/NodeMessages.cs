@@ -1,5 +1,6 @@
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Sessions;
+using Paxos.Protocol.Store.Codecs;
 
 namespace Paxos.Protocol.Messages;
 
@@ -316,8 +317,14 @@ public sealed record Query(ulong RequestId, RequestKind Kind, ReadOnlyMemory<byt
 
 /// <summary>The response to a <see cref="Query"/>.</summary>
 /// <param name="RequestId">That of the query.</param>
-/// <param name="Result">The store's encoded result.</param>
-public sealed record QueryResponse(ulong RequestId, ReadOnlyMemory<byte> Result) : Message;
+public sealed record QueryResponse(ulong RequestId, ReadOnlyMemory<byte> Result) : Message
+{
+    /// <summary>The store's encoded result.</summary>
+    public ReadOnlyMemory<byte> Result { get => Changes?.Encoded ?? field; init; } = Result;
+
+    /// <summary>Takes the place of the encoded result within a process.</summary>
+    internal StoredChanges? Changes { get; init; }
+}
 
 /// <summary>
 /// Asks the leader for the slot that a learner must have applied before it answers a read (Ongaro's thesis, section 6.4).

@@ -143,12 +143,14 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
             return Effects.None;
         }
 
-        var effects = new Effects([.. records], [.. afterDurable], [.. atOnce], [.. events]);
-        records.Clear();
-        afterDurable.Clear();
-        atOnce.Clear();
-        events.Clear();
-        return effects;
+        return new Effects(Take(records), Take(afterDurable), Take(atOnce), Take(events));
+
+        static T[] Take<T>(List<T> list)
+        {
+            var items = list.ToArray();
+            list.Clear();
+            return items;
+        }
     }
 
     /// <summary>One message for this role.</summary>

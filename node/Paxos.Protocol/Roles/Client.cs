@@ -202,7 +202,7 @@ public sealed class Client : AdoptingNode
         {
             Calls.Reads.Succeed(Now);
         }
-        else if (!queries.TryComplete(requestId, response.Result))
+        else if (!queries.TryComplete(requestId, response))
         {
             everyLearnerQueries.OnResponse(requestId, from, response.Result);
         }

@@ -1,6 +1,7 @@
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
+using Paxos.Protocol.Store.Codecs;
 
 namespace Paxos.Protocol.Routing;
 
@@ -51,10 +52,10 @@ internal sealed class ClientRoutes(BaseNode node)
     /// </summary>
     public ulong RequestIdOf(QueryResponse response) => response.RequestId ^ RequestIdMask;
 
-    public void Complete(ClientRequest request, ReadOnlyMemory<byte> result)
+    public void Complete(ClientRequest request, ReadOnlyMemory<byte> result, StoredChanges? changes = null)
     {
         LinearizableReads += request.Kind == RequestKind.LinearizableRead ? 1 : 0;
-        node.SendToHost(new ClientResponse(request.RequestId, ClientResponseKind.Done, result, string.Empty));
+        node.SendToHost(new ClientResponse(request.RequestId, ClientResponseKind.Done, result, string.Empty) { Changes = changes });
     }
 
     public void Fail(ClientRequest request, ClientResponseKind kind, string reason) =>

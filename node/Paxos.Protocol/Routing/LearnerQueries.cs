@@ -43,7 +43,7 @@ internal sealed class LearnerQueries(BaseNode node, ClientRoutes routes)
     }
 
     /// <summary>Handles the result of a read or a watch; returns false if the request is neither.</summary>
-    public bool TryComplete(ulong requestId, ReadOnlyMemory<byte> result)
+    public bool TryComplete(ulong requestId, QueryResponse response)
     {
         var read = RemoveRead(requestId);
         if (read is not null)
@@ -56,7 +56,7 @@ internal sealed class LearnerQueries(BaseNode node, ClientRoutes routes)
             return false;
         }
 
-        routes.Complete(query.Request, result);
+        routes.Complete(query.Request, response.Changes is null ? response.Result : default, response.Changes);
         return true;
     }
 

@@ -243,7 +243,7 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
 
     private void SubmitQueued()
     {
-        var commands = new List<Command>();
+        var commands = new List<Command>(sendQueue.Count);
         var bytes = 0;
         var wasUrgent = false;
         while (sendQueue.TryDequeue(out var next))

@@ -186,6 +186,9 @@ public sealed record ChangesOperation(ReadOnlyMemory<byte> Key, ReadOnlyMemory<b
     /// <summary>Whether each change contains the previous key, unless that is compacted.</summary>
     public bool ReturnsPrevious { get; init; }
 
+    /// <summary>How often the size limit of the result is doubled, from 0 to 3. A learner before 0.7.0 accepts only 0.</summary>
+    internal int SizeDoublings { get; init; }
+
     /// <summary>Whether puts are omitted.</summary>
     public bool SkipsPuts { get; init; }
 

@@ -106,6 +106,9 @@ public sealed record ChangesResult(long Revision, long Next, IReadOnlyList<Chang
 
     /// <summary>The version of users and roles, which each change of them raises; 0 while authentication is disabled.</summary>
     public long AccessVersion { get; init; }
+
+    /// <summary>What the arrays behind its values hold besides them. That memory lives as long as the result does.</summary>
+    internal long SlackBytes { get; init; }
 }
 
 /// <summary>A hash of the keys.</summary>

@@ -45,7 +45,7 @@ internal sealed class EventMemory(WatchLimits limits)
     /// </summary>
     public ResultBuffer BufferOf(ChangesResult result)
     {
-        var bytes = result.Changes.Sum(change => change.Bytes);
+        var bytes = result.Changes.Sum(change => change.Bytes) + result.SlackBytes;
         var isPlentiful = 4 * (Total.Bytes + bytes) < limits.CapacityBytes;
         return new(bytes, isPlentiful ? Math.Min(bytes / 2, limits.GuaranteedBytes) : bytes / 2);
     }

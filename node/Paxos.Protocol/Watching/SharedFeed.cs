@@ -21,6 +21,7 @@ internal sealed class SharedFeed(WatchHub hub)
     private const int PauseMicrosecondsPerReply = 60;
     private const int PauseMillisecondsMax = 25;
 
+    private readonly FeedWindow window = new(hub.Limits);
     private readonly WatchSet watches = new();
     private readonly List<ChangesOperation> polls = [];
     private readonly List<(long Revision, ProgressReporter Reporter)> waitingReporters = [];
@@ -136,17 +137,21 @@ internal sealed class SharedFeed(WatchHub hub)
         {
             ReturnsPrevious = watches.NeedsPrevious,
             KnownAccessVersion = hub.Rights.Version,
+            SizeDoublings = kind == RequestKind.Watch ? window.Doublings : 0,
         };
-        hub.ReadChanges(read, kind, new RevisionJoiner(hub, read, (result, omitted) => OnRead(read, kind, result, omitted)).OnResult);
+        var sentAt = hub.Timers.Now;
+        var joiner = new RevisionJoiner(hub, read, (result, omitted) => OnRead(read, kind, sentAt, result, omitted));
+        hub.ReadChanges(read, kind, joiner.OnResult);
         return read;
     }
 
     // omitted covers the keys of a revision that was too large to buffer. Watches on those keys must read it separately.
-    private void OnRead(ChangesOperation read, RequestKind kind, OperationResult? result, KeyRange? omitted)
+    private void OnRead(ChangesOperation read, RequestKind kind, Instant sentAt, OperationResult? result, KeyRange? omitted)
     {
         if (kind == RequestKind.Watch)
         {
             polls.Remove(read);
+            window.OnResult(read, result, sentAt, hub.Timers.Now);
         }
         else
         {
@@ -163,7 +168,13 @@ internal sealed class SharedFeed(WatchHub hub)
         }
         else if (watches.Count > 0 && changes.Next > position)
         {
-            var replies = Deliver(read, changes, omitted);
+            var buffer = hub.Memory.BufferOf(changes);
+            var replies = 0L;
+            foreach (var part in read.SizeDoublings > 0 ? window.Split(changes) : [changes])
+            {
+                replies += watches.Count > 0 && part.Next > position ? Deliver(read, part, buffer, omitted) : 0;
+            }
+
             if (replies > UnpacedRepliesMax && changes.Next > changes.Revision)
             {
                 Pause(Math.Min(PauseMillisecondsMax, replies * PauseMicrosecondsPerReply / 1_000));
@@ -172,10 +183,9 @@ internal sealed class SharedFeed(WatchHub hub)
     }
 
     /// <returns>How many watches have got events.</returns>
-    private long Deliver(ChangesOperation read, ChangesResult result, KeyRange? omitted)
+    private long Deliver(ChangesOperation read, ChangesResult result, ResultBuffer buffer, KeyRange? omitted)
     {
         var servesAll = ServesAll(read);
-        var buffer = hub.Memory.BufferOf(result);
         var lagging = watches.FindOverlapping(omitted);
         var replies = 0L;
         foreach (var (watchers, changes) in watches.Distribute(result.Changes.Where(change => change.Current.ModRevision >= position)))

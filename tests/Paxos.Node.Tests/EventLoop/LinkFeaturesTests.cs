@@ -1,7 +1,9 @@
+using System.Buffers;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Network.Peers;
 using Paxos.Node.Tests.Network.Peers;
 using Paxos.Protocol;
+using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 
@@ -87,7 +89,7 @@ public sealed class LinkFeaturesTests
     {
         public Message? Message { get; private set; }
 
-        public void Send(Envelope envelope, ReadOnlyMemory<byte> encoded) => Message = MessageCodec.Decode(encoded);
+        public void Send(Envelope envelope, GatherList encoded) => Message = MessageCodec.Decode(encoded.Parts.ToArray());
 
         public bool HasFeatures(string name) => hasFeatures;
 

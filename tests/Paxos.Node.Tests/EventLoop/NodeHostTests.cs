@@ -1,6 +1,8 @@
+using System.Buffers;
 using Microsoft.Extensions.Time.Testing;
 using Paxos.Node.EventLoop;
 using Paxos.Protocol;
+using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Gossip.Swim;
 using Paxos.Protocol.Log;
@@ -290,10 +292,10 @@ public sealed class NodeHostTests
         /// <summary>How many had been said when they were last let go.</summary>
         public int Flushed { get; private set; }
 
-        public void Send(Envelope envelope, ReadOnlyMemory<byte> encoded)
+        public void Send(Envelope envelope, GatherList encoded)
         {
-            Sent.Add(MessageCodec.Decode(encoded));
-            Encoded.Add(encoded);
+            Sent.Add(MessageCodec.Decode(encoded.Parts.ToArray()));
+            Encoded.Add(encoded.Parts.First);
         }
 
         public bool HasFeatures(string name) => false;

@@ -87,7 +87,7 @@ public sealed class OneProcessTests : IDisposable
 
     private sealed class NoPeers : IPeerSender
     {
-        public void Send(Envelope envelope, ReadOnlyMemory<byte> encoded) =>
+        public void Send(Envelope envelope, GatherList encoded) =>
             throw new InvalidOperationException($"Nobody else is there, and {envelope.Message} was sent to {envelope.To}.");
 
         public bool HasFeatures(string name) => false;

@@ -1,6 +1,7 @@
 using Google.Protobuf;
 using Paxos.Node.Network.Peers;
 using Paxos.Node.Protos;
+using Paxos.Node.Tests.Network.Peers;
 using Paxos.Parsers.Tests.Inputs;
 using Paxos.Protocol;
 using Paxos.Protocol.Messages;
@@ -38,7 +39,7 @@ internal sealed class FrameTarget : ParserTarget
 
         foreach (var (parcel, envelope) in frame.Parcels.Zip(envelopes))
         {
-            var again = WireMapping.ToParcel(new(envelope.From.Role, envelope.To.Role, MessageCodec.Encode(envelope.Message)));
+            var again = SentFrames.ToParcel(new(envelope.From.Role, envelope.To.Role, MessageCodec.Encode(envelope.Message)));
             Assert.Equal((parcel.FromRole, parcel.ToRole), (again.FromRole, again.ToRole));
             Assert.All([again.FromRole, again.ToRole], role => Assert.InRange(role, 0U, (uint)Role.Client));
             Assert.Equal((frame.Sender, frame.ClusterId, frame.Epoch), (envelope.From.Name, envelope.ClusterId, envelope.Epoch));

@@ -33,7 +33,7 @@ internal sealed class JournalTarget : ParserTarget
         {
             for (var number = 1; number <= Groups; number++)
             {
-                Assert.True(journal.TryAppend(RecordsOf(number), JournalBench.Summary(number), essential: false));
+                Assert.True(journal.TryAppend([.. RecordsOf(number)], JournalBench.Summary(number), essential: false));
             }
         }
 

@@ -123,7 +123,7 @@ public sealed class LinkSenderTests
     }
 
     private bool Add(Message message, int bytes) =>
-        sender.TryAdd(sender.LaneOf(message, bytes), new(default, default, 0, 0, message), Megabyte.AsMemory(0, bytes), new Instant(now));
+        sender.TryAdd(sender.LaneOf(message, bytes), new(default, default, 0, 0, message), new(new(Megabyte, 0, bytes)), new(now));
 
     private (long Bytes, double QueueMax) Run(int milliseconds, double bytesPerMillisecond, int roundTrip)
     {
@@ -159,7 +159,7 @@ public sealed class LinkSenderTests
 
         foreach (var fragment in frame.Fragments)
         {
-            if (fragments.TryComplete(fragment.Lane, fragment.HasMore, fragment.Bytes, out var message))
+            if (fragments.TryComplete(fragment.Lane, fragment.HasMore, fragment.Bytes.Parts.First, out var message))
             {
                 Assert.True(Megabyte.AsSpan().StartsWith(message.Span));
                 arrived.Add(message.Length);

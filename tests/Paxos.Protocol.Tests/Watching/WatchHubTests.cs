@@ -209,6 +209,37 @@ public sealed class WatchHubTests : IWatchHost
         Assert.InRange(checks, 3, 50);
     }
 
+    [Theory]
+    [InlineData(30, false, 21)]
+    [InlineData(2_000, false, 40)]
+    [InlineData(30, true, 41)]
+    public void A_busy_feed_needs_fewer_polls_where_link_and_learner_allow_it(int roundTrip, bool isOlder, int expected)
+    {
+        var session = Watch("a");
+        Put("a", times: 160, valueBytes: 60_000);
+        var responses = new List<long[]>();
+        var polls = 0;
+
+        for (; responses.Sum(revisions => revisions.Length) < 160; polls++)
+        {
+            var poll = Assert.Single(queries);
+            var isRefused = isOlder && poll.Operation is ChangesOperation { SizeDoublings: > 0 };
+            queries.Clear();
+            now = now.Plus(roundTrip);
+            hub.OnResult(poll, isRefused ? new FailedResult(StoreError.Malformed, "") : Read(poll), now);
+            now = now.Plus(WatchLimits.RetryMilliseconds);
+            hub.Tick(now);
+            while (hub.Take(session, now) is { Count: > 0 } replies)
+            {
+                responses.AddRange(replies.Select(RevisionsOf));
+            }
+        }
+
+        Assert.Equal(expected, polls);
+        Assert.Equal(Enumerable.Sequence(2L, 161, 1), responses.SelectMany(revisions => revisions));
+        Assert.Equal(4, responses.Max(revisions => revisions.Length));
+    }
+
     void IWatchHost.Send(WatchQuery query)
     {
         checks += query.Operation is AuthorizeOperation ? 1 : 0;
@@ -229,6 +260,9 @@ public sealed class WatchHubTests : IWatchHost
 
     private static string Describe(WatchReply reply) => $"{reply.Kind} {reply.Revision}{(reply.Batches.Count > 0 ? ":" : "")}"
         + string.Concat(reply.Batches.SelectMany(batch => batch.Changes, (_, change) => $" {change.Current.ModRevision}"));
+
+    private static long[] RevisionsOf(WatchReply reply) =>
+        [.. reply.Batches.SelectMany(it => it.Changes, (_, it) => it.Current.ModRevision)];
 
     private WatchSession Watch(string key, ulong connection = 1)
     {
@@ -281,9 +315,10 @@ public sealed class WatchHubTests : IWatchHost
 
     private OperationResult Read(WatchQuery query)
     {
-        if (OperationCodec.Decode(OperationCodec.Encode(query.Operation)) is not ViewOperation viewed)
+        var received = OperationCodec.Decode(OperationCodec.Encode(query.Operation));
+        if (received is not ViewOperation viewed)
         {
-            return store.Read(Caller.Wrap(query.Caller is null ? Caller.Node : new(CallerKind.Name, "ann"), query.Operation));
+            return store.Read(Caller.Wrap(query.Caller is null ? Caller.Node : new(CallerKind.Name, "ann"), received));
         }
 
         var (result, work) = views.Serve(store, default, caller: null, viewed, now);

@@ -61,6 +61,10 @@ internal sealed class WatchedLearner(WatchWorld world, bool isOlder)
         {
             respond(query.Operation is ViewOperation viewed ? Read(viewed) : store.Read(new CalledOperation(caller, query.Operation)));
         }
+        else if (isOlder && changes.SizeDoublings > 0)
+        {
+            respond(new FailedResult(StoreError.Malformed, "The option is unknown."));
+        }
         else if (new Poll(changes, respond) is var poll && !TryAnswer(poll, isDue: query.Kind != RequestKind.Watch))
         {
             polls.Add(poll);
@@ -90,7 +94,8 @@ internal sealed class WatchedLearner(WatchWorld world, bool isOlder)
 
     private bool TryAnswer(Poll poll, bool isDue)
     {
-        var result = new ChangeReader(store.KeySpace, poll.Rest, long.MaxValue) { BytesMax = (int)world.Limits.ResultBytes }.Read();
+        var bytesMax = (int)world.Limits.ResultBytes << poll.Rest.SizeDoublings;
+        var result = new ChangeReader(store.KeySpace, poll.Rest, long.MaxValue) { BytesMax = bytesMax }.Read();
         if (!isDue && result is ChangesResult { Changes.Count: 0 } none && store.AccessVersion <= poll.Rest.KnownAccessVersion)
         {
             poll.Rest = poll.Rest with { From = none.Next };

@@ -239,7 +239,7 @@ internal class StoreGateway(RequestStages stages, INodeStatusSource status, Time
     private OperationResult Receive(Credentials credentials, Operation withCaller, ClientResponse response)
     {
         var result = response.Kind == ClientResponseKind.Done
-            ? OperationResultCodec.Decode(response.Result)
+            ? response.ReadResult()
             : throw ((stages.Node.IsOpen ? null : FindModeRefusal(isAccessCheck: true))
                 ?? conventions.ToException(response, status.Last.Service));
         if (result is FailedResult { Error: StoreError.ReadOnlyReplica })

@@ -1,5 +1,6 @@
 using Paxos.Node.Disk.Segments;
 using Paxos.Protocol;
+using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Log;
 
 namespace Paxos.Node.Disk.Journals;
@@ -104,7 +105,7 @@ internal sealed class Journal : IDisposable
     /// <param name="essential">Whether the group may use the spare segment when the disk is full.</param>
     /// <returns>False, and nothing was written, when there is no space that this group may use.</returns>
     /// <exception cref="ArgumentException">There is no record, or the group is too large.</exception>
-    public bool TryAppend(IReadOnlyList<ReadOnlyMemory<byte>> records, GroupSummary summary, bool essential)
+    public bool TryAppend(IReadOnlyList<GatherList> records, GroupSummary summary, bool essential)
     {
         var bodyLength = GroupBody.Length(records);
         if (records.Count == 0 || bodyLength > BodyBytesMax)

@@ -14,7 +14,7 @@ internal sealed class JournalEntry
     public List<DurableRecord> Records { get; } = [];
 
     /// <summary>The records as bytes for the journal; none when the entry is for the superblock.</summary>
-    public List<ByteWriter> Encoded { get; } = [];
+    public List<GatherList> Encoded { get; } = [];
 
     public long Bytes { get; private set; }
 
@@ -44,8 +44,9 @@ internal sealed class JournalEntry
                 continue;
             }
 
-            var encoded = new ByteWriter();
-            RecordCodec.Write(encoded, record);
+            var writer = new ByteWriter { Gathers = true };
+            RecordCodec.Write(writer, record);
+            var encoded = writer.Gather();
             var bytes = GroupBody.RecordOverhead + encoded.Length;
             if (bytes > bytesMax)
             {
@@ -63,7 +64,7 @@ internal sealed class JournalEntry
         return entries;
     }
 
-    private void Add(DurableRecord record, ByteWriter encoded, int bytes)
+    private void Add(DurableRecord record, GatherList encoded, int bytes)
     {
         Records.Add(record);
         Encoded.Add(encoded);
@@ -73,10 +74,26 @@ internal sealed class JournalEntry
 }
 
 /// <summary>The entries of one group commit.</summary>
-/// <param name="Entries">The oldest entries that wait, as many as fit.</param>
-/// <param name="IsEssential">Whether the group may use the spare segment, because an essential entry is in or behind it.</param>
-internal sealed record JournalGroup(IReadOnlyList<JournalEntry> Entries, bool IsEssential)
+internal sealed class JournalGroup(bool isEssential)
 {
+    /// <summary>The oldest entries that wait, as many as fit.</summary>
+    public List<JournalEntry> Entries { get; } = [];
+
+    /// <summary>Whether the group may use the spare segment, because an essential entry is in or behind it.</summary>
+    public bool IsEssential => isEssential;
+
     /// <summary>The records that go into the journal, in order.</summary>
-    public IEnumerable<DurableRecord> JournalRecords => Entries.Where(entry => !entry.IsForSuperblock).SelectMany(entry => entry.Records);
+    public List<DurableRecord> JournalRecords { get; } = [];
+
+    public List<GatherList> Encoded { get; } = [];
+
+    public void Add(JournalEntry entry)
+    {
+        Entries.Add(entry);
+        for (var index = 0; index < entry.Encoded.Count; index++)
+        {
+            JournalRecords.Add(entry.Records[index]);
+            Encoded.Add(entry.Encoded[index]);
+        }
+    }
 }

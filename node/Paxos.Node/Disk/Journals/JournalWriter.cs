@@ -164,12 +164,21 @@ internal sealed class JournalWriter(
         lock (gate)
         {
             var bytes = 0L;
-            var entries = queue.TakeWhile(entry => (bytes += entry.Bytes) <= journal.BodyBytesMax).ToList();
+            var group = new JournalGroup(isEssential: essentialCount > 0);
+            foreach (var entry in queue)
+            {
+                // End the group at an identity (configuration) record. It goes to the superblock after the group's journal records, and a
+                // later promise must not become durable before its configuration (rule E6 in protocol.md).
+                bytes += entry.Bytes;
+                if (bytes > journal.BodyBytesMax || group.Entries is [.., { Records: [IdentityRecord] }])
+                {
+                    break;
+                }
 
-            // End the group at an identity (configuration) record. It goes to the superblock after the group's journal records, and a later
-            // promise must not become durable before its configuration (rule E6 in protocol.md).
-            var identityIndex = entries.FindIndex(entry => entry.Records[0] is IdentityRecord);
-            return new JournalGroup(identityIndex < 0 ? entries : entries[..(identityIndex + 1)], essentialCount > 0);
+                group.Add(entry);
+            }
+
+            return group;
         }
     }
 
@@ -177,12 +186,11 @@ internal sealed class JournalWriter(
     /// <returns>False, and nothing has happened, when the disk has no space.</returns>
     public bool TryWrite(JournalGroup group)
     {
-        var encoded = group.Entries.SelectMany(entry => entry.Encoded).ToList();
-        if (encoded.Count > 0)
+        if (group.Encoded.Count > 0)
         {
             var (slots, highestBallot) = RecordCodec.Summarise(group.JournalRecords);
             var start = timeProvider.GetTimestamp();
-            if (!journal.TryAppend(encoded.ConvertAll(record => record.Memory), new GroupSummary(slots, highestBallot), group.IsEssential))
+            if (!journal.TryAppend(group.Encoded, new GroupSummary(slots, highestBallot), group.IsEssential))
             {
                 isOutOfSpace = true;
                 wasEssentialTried = group.IsEssential;
@@ -190,8 +198,6 @@ internal sealed class JournalWriter(
                 return false;
             }
 
-            // The journal has copied the records.
-            encoded.ForEach(record => record.Release());
             lastGroupAt = timeProvider.GetTimestamp();
             isSealTried = false;
             var duration = timeProvider.GetElapsedTime(start, lastGroupAt);

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using Paxos.Protocol.Encoding;
 
 namespace Paxos.Node.Disk.Segments;
 
@@ -9,7 +10,7 @@ internal static class GroupBody
     public const int RecordOverhead = 4;
 
     /// <summary>Bytes of a body with these records.</summary>
-    public static long Length(IReadOnlyList<ReadOnlyMemory<byte>> records)
+    public static long Length(IReadOnlyList<GatherList> records)
     {
         var length = 0L;
         for (var index = 0; index < records.Count; index++)
@@ -21,11 +22,11 @@ internal static class GroupBody
     }
 
     /// <summary>Writes the records consecutively.</summary>
-    public static void Join(IReadOnlyList<ReadOnlyMemory<byte>> records, Span<byte> target)
+    public static void Join(IReadOnlyList<GatherList> records, Span<byte> target)
     {
         for (var index = 0; index < records.Count; index++)
         {
-            var record = records[index].Span;
+            var record = records[index];
             BinaryPrimitives.WriteInt32LittleEndian(target, record.Length);
             record.CopyTo(target[RecordOverhead..]);
             target = target[(RecordOverhead + record.Length)..];

@@ -1,4 +1,5 @@
 using System.IO.Hashing;
+using Paxos.Protocol.Encoding;
 
 namespace Paxos.Node.Disk.Segments;
 
@@ -93,7 +94,7 @@ internal sealed class JournalTail(IDisk disk, JournalOptions options, SegmentPre
 
     /// <summary>Writes records as one group, which must fit.</summary>
     /// <returns>False when the disk has no space for it; see <see cref="WriteError"/>.</returns>
-    public bool TryAppend(IReadOnlyList<ReadOnlyMemory<byte>> records, GroupSummary summary)
+    public bool TryAppend(IReadOnlyList<GatherList> records, GroupSummary summary)
     {
         var bodyLength = (int)GroupBody.Length(records);
         var block = GetBuffer(GroupHeader.Size + bodyLength);

@@ -8,7 +8,9 @@ internal sealed class SegmentPreparer : IDisposable
 {
     private const string ReadyPrefix = "prepared-";
     private const string UnfinishedName = "preparing";
-    private const int ZeroChunkBytes = 1024 * 1024;
+
+    // Linux caches a file in pieces as large as its writes were, and each later write and sync visits every block of its piece.
+    private const int ZeroChunkBytes = 32 << 10;
 
     // From this average group size on, zero-filling is skipped: writing every block twice costs more than syncing file metadata.
     private const int LargeGroupBytes = 32 << 10;

@@ -1,5 +1,6 @@
 using Paxos.Node.Protos;
 using Paxos.Protocol;
+using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Links;
 
 namespace Paxos.Node.Network.Peers;
@@ -36,7 +37,7 @@ internal sealed class FrameQueue(NodeIdentity self, LinkBudget budget, LinkClock
     public long? Window => Read(static (sender, clock) => sender.ReadWindow(clock.Now));
 
     /// <summary>Adds a message; returns false if the queue is full, or a copy of the message is on its way.</summary>
-    public bool TryAdd(Envelope envelope, ReadOnlyMemory<byte> encoded)
+    public bool TryAdd(Envelope envelope, GatherList encoded)
     {
         TaskCompletionSource? waiter;
         lock (gate)
@@ -89,7 +90,7 @@ internal sealed class FrameQueue(NodeIdentity self, LinkBudget budget, LinkClock
     }
 
     /// <inheritdoc cref="LinkSender.TakeFrame"/>
-    public Frame? TakeFrame(object? stream = null)
+    public OutgoingFrame? TakeFrame(object? stream = null)
     {
         LinkFrame? frame;
         lock (gate)
@@ -104,7 +105,7 @@ internal sealed class FrameQueue(NodeIdentity self, LinkBudget budget, LinkClock
             budget.Release(before - sender.Bytes);
         }
 
-        return frame is null ? null : WireMapping.ToFrame(frame, self);
+        return frame is null ? null : new OutgoingFrame(frame, self);
     }
 
     public void OnReceipt(object stream, Receipt receipt)

@@ -9,8 +9,14 @@ namespace Paxos.Node.Network.Peers;
 /// <param name="certificate">This node's certificate when the connection was opened.</param>
 internal sealed class PeerCall(PeerConnection connection, SslStreamCertificateContext? certificate, Metadata? headers) : IDisposable
 {
-    private AsyncDuplexStreamingCall<Frame, Receipt>? paced;
-    private AsyncClientStreamingCall<Frame, FramesEnd>? plain;
+    private static readonly Method<OutgoingFrame, Receipt> PacedMethod =
+        OutgoingFrame.MethodOf(MethodType.DuplexStreaming, nameof(Peer.PeerBase.PacedFrames), Receipt.Parser);
+
+    private static readonly Method<OutgoingFrame, FramesEnd> PlainMethod =
+        OutgoingFrame.MethodOf(MethodType.ClientStreaming, nameof(Peer.PeerBase.Frames), FramesEnd.Parser);
+
+    private AsyncDuplexStreamingCall<OutgoingFrame, Receipt>? paced;
+    private AsyncClientStreamingCall<OutgoingFrame, FramesEnd>? plain;
     private Task? opening;
 
     public PeerConnection Connection => connection;
@@ -24,7 +30,7 @@ internal sealed class PeerCall(PeerConnection connection, SslStreamCertificateCo
 
     public bool HasReceipts => plain is null;
 
-    public IClientStreamWriter<Frame> Frames => plain?.RequestStream ?? paced!.RequestStream;
+    public IClientStreamWriter<OutgoingFrame> Frames => plain?.RequestStream ?? paced!.RequestStream;
 
     public Action<Receipt>? OnReceipt { get; set; }
 
@@ -43,8 +49,9 @@ internal sealed class PeerCall(PeerConnection connection, SslStreamCertificateCo
 
     private async Task StartAsync(CancellationToken cancellationToken)
     {
-        var client = new Peer.PeerClient(connection.Channel);
-        paced = client.PacedFrames(headers, cancellationToken: cancellationToken);
+        var invoker = connection.Channel.CreateCallInvoker();
+        var options = new CallOptions(headers, cancellationToken: cancellationToken);
+        paced = invoker.AsyncDuplexStreamingCall(PacedMethod, host: null, options);
         Ended = ReadReceiptsAsync(paced.ResponseStream, cancellationToken);
         HasFeatures = (await paced.ResponseHeadersAsync).Get(LinkFeatures.Header) is not null;
         if (HasFeatures)
@@ -55,7 +62,7 @@ internal sealed class PeerCall(PeerConnection connection, SslStreamCertificateCo
         await Task.WhenAny(Ended);
         if (Ended.Exception?.InnerException is RpcException { StatusCode: StatusCode.Unimplemented })
         {
-            plain = client.Frames(headers, cancellationToken: cancellationToken);
+            plain = invoker.AsyncClientStreamingCall(PlainMethod, host: null, options);
             Ended = plain.ResponseAsync;
             HasFeatures = (await plain.ResponseHeadersAsync).Get(LinkFeatures.Header) is not null;
         }

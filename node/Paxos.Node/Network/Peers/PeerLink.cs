@@ -2,6 +2,7 @@ using Grpc.Core;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Telemetry.Metering;
 using Paxos.Protocol;
+using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Links;
 
 namespace Paxos.Node.Network.Peers;
@@ -69,7 +70,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
     public bool HasFeatures => openStream is { HasFeatures: true };
 
     /// <summary>Queues a message, or loses it when the queue is full.</summary>
-    public void Send(Envelope envelope, ReadOnlyMemory<byte> encoded) =>
+    public void Send(Envelope envelope, GatherList encoded) =>
         meter.OnSent(envelope.Message, Queue.TryAdd(envelope, encoded) ? encoded.Length : 0);
 
     /// <summary>Sends what is queued, if the stream is open.</summary>

@@ -4,6 +4,7 @@ using Paxos.Node.EventLoop;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Telemetry.Metering;
 using Paxos.Protocol;
+using Paxos.Protocol.Encoding;
 
 namespace Paxos.Node.Network.Peers;
 
@@ -37,7 +38,7 @@ internal sealed class PeerLinks(LinkContext context) : IPeerSender, IAsyncDispos
     private readonly ConcurrentDictionary<string, Lazy<PeerLink>> links = new(StringComparer.Ordinal);
     private ImmutableArray<PeerLink> activeLinks = [];
 
-    public void Send(Envelope envelope, ReadOnlyMemory<byte> encoded)
+    public void Send(Envelope envelope, GatherList encoded)
     {
         if (links.TryGetValue(envelope.To.Name, out var link))
         {

@@ -24,7 +24,7 @@ internal sealed class FrameException(StatusCode status, string message) : Except
 }
 
 /// <summary>
-/// Converts between frames of peer.proto and envelopes. Every field of a frame is checked here and nowhere else. A frame is a batch of
+/// Converts received frames of peer.proto to envelopes. Every field of a frame is checked here and nowhere else. A frame is a batch of
 /// parcels, each of which is an encoded message or a fragment of one.
 /// </summary>
 internal static class WireMapping
@@ -37,37 +37,6 @@ internal static class WireMapping
 
     /// <summary>Messages in one frame.</summary>
     public const int ParcelsMax = LinkFrame.FragmentsMax;
-
-    /// <summary>A frame of this process; the messages' bytes are not copied.</summary>
-    public static Frame ToFrame(LinkFrame content, NodeIdentity self)
-    {
-        var frame = new Frame
-        {
-            Version = content.Epoch == 0 ? MessageCodec.Version : MessageCodec.ReconfiguredVersion,
-            Sender = self.Name,
-            SenderAddress = self.PeerAddress,
-            ClusterId = content.ClusterId,
-            Epoch = content.Epoch,
-            Date = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds(),
-            WantsReceipt = content.WantsReceipt,
-            BacklogMilliseconds = uint.CreateSaturating(content.BacklogMilliseconds),
-        };
-        foreach (var fragment in content.Fragments)
-        {
-            frame.Parcels.Add(ToParcel(fragment));
-        }
-
-        return frame;
-    }
-
-    public static Parcel ToParcel(Fragment fragment) => new()
-    {
-        FromRole = (uint)fragment.From,
-        ToRole = (uint)fragment.To,
-        Message = UnsafeByteOperations.UnsafeWrap(fragment.Bytes),
-        Lane = (uint)fragment.Lane,
-        HasMore = fragment.HasMore,
-    };
 
     /// <summary>Leaves only whole messages in a frame: those that it had, and those whose last fragment it had.</summary>
     /// <exception cref="FrameException">A rule is broken.</exception>

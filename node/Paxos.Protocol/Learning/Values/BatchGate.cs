@@ -2,6 +2,7 @@ using Paxos.Protocol.Log;
 using Paxos.Protocol.Nodes;
 using Paxos.Protocol.Sessions;
 using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Codecs;
 using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Learning.Values;
@@ -129,7 +130,8 @@ internal sealed class BatchGate(BaseNode node, AppliedState state, ValueStorage 
     private List<ColdValue>? FindUncached(Slot slot, Batch batch) => !state.Machine.Store.Values.HasUncached || slot <= state.AppliedTo
         ? null
         : state.Machine.Store.FindUncached(
-            batch.Commands.OfType<Execute>().Select(command => StateMachine.Decode(command.Payload).Operation).OfType<Operation>(),
+            batch.Commands.OfType<Execute>().Where(command => !OperationCodec.ReadsNoValue(command.Payload))
+                .Select(command => StateMachine.Decode(command.Payload).Operation).OfType<Operation>(),
             changesUntil: long.MaxValue,
             PlanningSteps);
 

@@ -10,8 +10,16 @@ internal sealed class ReadGate(AppliedState state, ValueStorage values, Func<boo
     /// <summary>Whether every read can be served at once, because all values are in memory.</summary>
     public bool IsOpen => !state.Machine.Store.Values.HasUncached;
 
-    /// <summary>Whether a read needs values that are not cached.</summary>
-    public bool MustWait(Operation read) => !IsOpen && state.Machine.Store.FindUncached([read], long.MaxValue).Count > 0;
+    /// <summary>Reads from memory. The read is its own dry run, whose result counts if it has met no uncached value.</summary>
+    /// <param name="result">Null if the read takes more than one step.</param>
+    /// <returns>False if values must be loaded first.</returns>
+    public bool TryRead(Operation read, out OperationResult? result)
+    {
+        OperationResult? attempt = null;
+        var isCached = state.Machine.Store.Values.FindUncached(_ => attempt = state.Machine.Store.TryReadInOneStep(read)).Count == 0;
+        result = isCached ? attempt : null;
+        return isCached;
+    }
 
     /// <summary>Serves a read, at once or when its values are cached. Exactly one of the two callbacks runs to completion.</summary>
     /// <param name="respond">Receives the revision at which the read arrived. It must read all values before it has side effects.</param>

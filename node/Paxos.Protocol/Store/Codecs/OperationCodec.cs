@@ -13,23 +13,24 @@ namespace Paxos.Protocol.Store.Codecs;
 public static class OperationCodec
 {
     private const byte CaughtUpMark = 254;
+    private const int DoublingsShift = 6;
 
     /// <summary>The bytes of <paramref name="operation"/>.</summary>
-    public static ReadOnlyMemory<byte> Encode(Operation operation) => Encode(operation, new ByteWriter()).Finish();
+    public static ReadOnlyMemory<byte> Encode(Operation operation) => Encode(operation, new ByteWriter { Gathers = true }).Finish();
 
     /// <summary>Writes <paramref name="operation"/>.</summary>
     public static ByteWriter Encode(Operation operation, ByteWriter writer) => operation switch
     {
-        AppendOperation it => writer.Kind(OperationKind.Append).Bytes(it.Value.Span),
+        AppendOperation it => writer.Kind(OperationKind.Append).ImmutableBytes(it.Value),
         PutOperation { Lease: 0, ReturnsPrevious: false, KeepsValue: false, KeepsLease: false } it =>
-            writer.Kind(OperationKind.Put).Bytes(it.Key.Span).Bytes(it.Value.Span),
-        PutOperation it => writer.Kind(OperationKind.PutWithOptions).Bytes(it.Key.Span).Bytes(it.Value.Span).SignedVarint(it.Lease)
+            writer.Kind(OperationKind.Put).Bytes(it.Key.Span).ImmutableBytes(it.Value),
+        PutOperation it => writer.Kind(OperationKind.PutWithOptions).Bytes(it.Key.Span).ImmutableBytes(it.Value).SignedVarint(it.Lease)
             .Options(it.ReturnsPrevious, it.KeepsValue, it.KeepsLease),
         DeleteRangeOperation it =>
             writer.Kind(it.ReturnsPrevious ? OperationKind.DeleteRangeWithPrevious : OperationKind.DeleteRange)
                 .Bytes(it.Key.Span).Bytes(it.RangeEnd.Span),
         CompareAndSetOperation it =>
-            writer.Kind(OperationKind.CompareAndSet).Bytes(it.Key.Span).Bytes(it.Value.Span).SignedVarint(it.ExpectedModRevision),
+            writer.Kind(OperationKind.CompareAndSet).Bytes(it.Key.Span).ImmutableBytes(it.Value).SignedVarint(it.ExpectedModRevision),
         RangeOperation it => EncodeRange(it, writer),
         TransactionOperation it => writer.Kind(OperationKind.Transaction).List(it.Comparisons, EncodeComparison)
             .List(it.Then, static (writer, operation) => Encode(operation, writer))
@@ -92,6 +93,10 @@ public static class OperationCodec
 
     /// <summary>Whether the bytes begin as those of a <see cref="CalledOperation"/>.</summary>
     internal static bool HasCaller(ReadOnlyMemory<byte> source) => source.Span is [(byte)OperationKind.WithCaller, ..];
+
+    /// <summary>Whether the first byte shows that the operation needs no stored value.</summary>
+    internal static bool ReadsNoValue(ReadOnlyMemory<byte> source) =>
+        source.Span is [(byte)OperationKind.Put or (byte)OperationKind.RenewLease, ..];
 
     private static Operation Decode(ref ByteReader reader, int depth)
     {
@@ -187,7 +192,7 @@ public static class OperationCodec
     // From is the start revision, and FromOrder the number of that revision's events to skip.
     private static ByteWriter EncodeChanges(ChangesOperation changes, ByteWriter writer) =>
         writer.Bytes(changes.Key.Span).Bytes(changes.RangeEnd.Span).SignedVarint(changes.From).SignedVarint(changes.FromOrder)
-            .Options(changes.ReturnsPrevious, changes.SkipsPuts, changes.SkipsDeletions);
+            .Options(changes.ReturnsPrevious, changes.SkipsPuts, changes.SkipsDeletions, changes.SizeDoublings);
 
     private static ChangesOperation DecodeChanges(ref ByteReader reader)
     {
@@ -195,8 +200,15 @@ public static class OperationCodec
         {
             FromOrder = (int)Math.Clamp(reader.SignedVarint(), int.MinValue, int.MaxValue),
         };
-        var (returnsPrevious, skipsPuts, skipsDeletions) = reader.Options();
-        return changes with { ReturnsPrevious = returnsPrevious, SkipsPuts = skipsPuts, SkipsDeletions = skipsDeletions };
+        var options = reader.Byte();
+        var (returnsPrevious, skipsPuts, skipsDeletions) = ToFlags(options & ((1 << DoublingsShift) - 1));
+        return changes with
+        {
+            ReturnsPrevious = returnsPrevious,
+            SkipsPuts = skipsPuts,
+            SkipsDeletions = skipsDeletions,
+            SizeDoublings = options >> DoublingsShift,
+        };
     }
 
     private static ByteWriter EncodeComparison(ByteWriter writer, Comparison comparison) =>
@@ -222,14 +234,12 @@ public static class OperationCodec
                 $"Transactions are nested at most {StoreLimits.TransactionDepthMax} deep. These are deeper.");
 
     // Three flags share a byte. Unknown bits are rejected, because they would be options of a newer version.
-    private static ByteWriter Options(this ByteWriter writer, bool first, bool second, bool third) =>
-        writer.Byte((byte)((first ? 1 : 0) | (second ? 2 : 0) | (third ? 4 : 0)));
+    private static ByteWriter Options(this ByteWriter writer, bool first, bool second, bool third, int doublings = 0) =>
+        writer.Byte((byte)((first ? 1 : 0) | (second ? 2 : 0) | (third ? 4 : 0) | (doublings << DoublingsShift)));
 
-    private static (bool First, bool Second, bool Third) Options(this ref ByteReader reader)
-    {
-        var options = reader.Byte();
-        return options < 8
-            ? ((options & 1) != 0, (options & 2) != 0, (options & 4) != 0)
-            : throw new EncodingException($"Options must be below 8. They are {options}.");
-    }
+    private static (bool First, bool Second, bool Third) Options(this ref ByteReader reader) => ToFlags(reader.Byte());
+
+    private static (bool First, bool Second, bool Third) ToFlags(int options) => options < 8
+        ? ((options & 1) != 0, (options & 2) != 0, (options & 4) != 0)
+        : throw new EncodingException($"Options must be below 8. They are {options}.");
 }

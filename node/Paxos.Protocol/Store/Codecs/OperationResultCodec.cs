@@ -13,7 +13,7 @@ namespace Paxos.Protocol.Store.Codecs;
 public static class OperationResultCodec
 {
     /// <summary>The bytes of <paramref name="result"/>.</summary>
-    public static ReadOnlyMemory<byte> Encode(OperationResult result) => Encode(result, new ByteWriter()).Finish();
+    public static ReadOnlyMemory<byte> Encode(OperationResult result) => Encode(result, new ByteWriter { Gathers = true }).Finish();
 
     /// <summary>Writes <paramref name="result"/>.</summary>
     public static ByteWriter Encode(OperationResult result, ByteWriter writer) => result switch
@@ -154,7 +154,6 @@ public static class OperationResultCodec
     // Next and NextOrder are where the watch resumes: a revision, and an event index within it.
     private static ByteWriter EncodeChanges(ChangesResult result, ByteWriter writer) =>
         writer.SignedVarint(result.Revision).SignedVarint(result.Next).Varint((ulong)result.NextOrder)
-            .Reserve((int)result.Changes.Sum(change => change.Bytes))
             .List(result.Changes, static (writer, change) => writer.KeyValue(change.Current).OptionalKeyValue(change.Previous));
 
     private static ByteWriter EncodeStatistics(StatisticsResult result, ByteWriter writer) =>

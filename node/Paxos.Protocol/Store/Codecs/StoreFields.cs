@@ -11,7 +11,8 @@ internal static class StoreFields
     /// </summary>
     public static ByteWriter KeyValue(this ByteWriter writer, KeyValue keyValue)
     {
-        writer.Bytes(keyValue.Key.Span).Bytes(keyValue.Value.Span).SignedVarint(keyValue.CreateRevision).SignedVarint(keyValue.ModRevision);
+        writer.Bytes(keyValue.Key.Span).ImmutableBytes(keyValue.Value)
+            .SignedVarint(keyValue.CreateRevision).SignedVarint(keyValue.ModRevision);
         return keyValue.Lease == 0
             ? writer.SignedVarint(keyValue.Version)
             : writer.SignedVarint(-keyValue.Version).SignedVarint(keyValue.Lease);

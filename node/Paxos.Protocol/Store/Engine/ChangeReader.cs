@@ -26,7 +26,7 @@ internal sealed class ChangeReader(ChangeHistory keys, ChangesOperation request,
     }
 
     /// <summary>The maximum size of a result, unless its first change is larger.</summary>
-    public int BytesMax { get; init; } = StoreLimits.ChangesBytesMax;
+    public int BytesMax { get; init; } = StoreLimits.ChangesBytesMax << request.SizeDoublings;
 
     /// <summary>Set for a command of the Paxos log, whose result is replicated and must be the same in every release.</summary>
     public bool ScansLog { get; init; }

@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Paxos.Node.Network.Peers;
 using Paxos.Protocol;
 using Paxos.Protocol.Links;
@@ -11,6 +12,27 @@ public sealed class FrameQueueTests
     private static readonly NodeIdentity Self = new("p1", "127.0.0.1:7001");
     private static readonly LinkClock Clock = new(TimeProvider.System);
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1_023)]
+    [InlineData(1_024)]
+    [InlineData(70_000)]
+    public void Every_cut_of_a_gathered_message_arrives_as_its_bytes(int bytes)
+    {
+        var payloads = new[] { bytes, 3, bytes, bytes }.Select(RandomNumberGenerator.GetBytes).ToList();
+        var message = MessageCodec.Gather(new Submit([.. payloads.Select(it => new Execute(SessionId.Of(Slot.First, 0), 1, 1, it))]));
+
+        for (var cut = 0; cut < message.Length; cut += 1 + (bytes / 300))
+        {
+            var first = SentFrames.ToParcel(new(Role.Client, Role.Proposer, message.Slice(0, cut), Lane.Bulk, HasMore: true));
+            var last = SentFrames.ToParcel(new(Role.Client, Role.Proposer, message.Slice(cut, message.Length - cut), Lane.Bulk));
+            var received = (Submit)MessageCodec.Decode((byte[])[.. first.Message.Span, .. last.Message.Span]);
+
+            Assert.Equal((3u, true, false), (first.Lane, first.HasMore, last.HasMore));
+            Assert.All(payloads, (sent, index) => Assert.True(((Execute)received.Commands[index]).Payload.Span.SequenceEqual(sent)));
+        }
+    }
+
     [Fact]
     public void All_queued_messages_leave_in_one_frame_in_order()
     {
@@ -18,7 +40,7 @@ public sealed class FrameQueueTests
         queue.TryAdd(To(Role.Acceptor), new byte[] { 1 });
         queue.TryAdd(To(Role.Learner), new byte[] { 2 });
 
-        var frame = queue.TakeFrame()!;
+        var frame = queue.TakeFrame()!.Parse();
 
         Assert.Equal(("p1", "127.0.0.1:7001"), (frame.Sender, frame.SenderAddress));
         Assert.Equal([2u, 3u], frame.Parcels.Select(parcel => parcel.ToRole));
@@ -32,8 +54,8 @@ public sealed class FrameQueueTests
         queue.TryAdd(To(Role.Acceptor), new byte[] { 1 });
         queue.TryAdd(To(Role.Acceptor) with { ClusterId = 9 }, new byte[] { 2 });
 
-        var first = queue.TakeFrame()!;
-        var second = queue.TakeFrame()!;
+        var first = queue.TakeFrame()!.Parse();
+        var second = queue.TakeFrame()!.Parse();
 
         Assert.Equal((0ul, 9ul), (first.ClusterId, second.ClusterId));
     }
@@ -47,8 +69,8 @@ public sealed class FrameQueueTests
             queue.TryAdd(To(Role.Acceptor), new byte[(LinkFrame.BytesTarget / 2) - 1]);
         }
 
-        var first = queue.TakeFrame()!;
-        var second = queue.TakeFrame()!;
+        var first = queue.TakeFrame()!.Parse();
+        var second = queue.TakeFrame()!.Parse();
 
         Assert.Equal((2, 1), (first.Parcels.Count, second.Parcels.Count));
     }
@@ -96,7 +118,7 @@ public sealed class FrameQueueTests
         queue.TryAdd(To(Role.Acceptor), new byte[] { 1 });
         queue.TryAdd(To(Role.Acceptor) with { Epoch = 1 }, new byte[] { 2 });
 
-        Assert.Equal((1u, 2u), (queue.TakeFrame()!.Version, queue.TakeFrame()!.Version));
+        Assert.Equal((1u, 2u), (queue.TakeFrame()!.Parse().Version, queue.TakeFrame()!.Parse().Version));
     }
 
     [Fact]
@@ -128,7 +150,7 @@ public sealed class FrameQueueTests
         Assert.True(queue.TryAdd(To(Role.Acceptor), new byte[100]));
         Assert.True(queue.TryAdd(To(Role.Client) with { Message = new QueryResponse(1, default) }, new byte[100]));
 
-        Assert.Equal([Role.Acceptor, Role.Client, Role.Learner], queue.TakeFrame()!.Parcels.Take(3).Select(parcel => (Role)parcel.ToRole));
+        Assert.Equal([Role.Acceptor, Role.Client, Role.Learner], queue.TakeFrame()!.Parse().Parcels.Take(3).Select(it => (Role)it.ToRole));
     }
 
     [Fact]

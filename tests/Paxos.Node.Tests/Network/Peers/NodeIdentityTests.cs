@@ -238,7 +238,7 @@ public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
         Version = MessageCodec.Version,
         Sender = sender,
         SenderAddress = cluster["client1"].PeerAddress,
-        Parcels = { WireMapping.ToParcel(new(role, Role.Acceptor, MessageCodec.Encode(message))) },
+        Parcels = { SentFrames.ToParcel(new(role, Role.Acceptor, MessageCodec.Encode(message))) },
     };
 
     private Task<PeerConnection> DialAsync(string address)

@@ -105,7 +105,7 @@ public sealed class WireMappingTests
             ClusterId = envelope.ClusterId,
             Epoch = envelope.Epoch,
         };
-        frame.Parcels.Add(WireMapping.ToParcel(new(envelope.From.Role, envelope.To.Role, MessageCodec.Encode(envelope.Message))));
+        frame.Parcels.Add(SentFrames.ToParcel(new(envelope.From.Role, envelope.To.Role, MessageCodec.Encode(envelope.Message))));
         return frame;
     }
 }

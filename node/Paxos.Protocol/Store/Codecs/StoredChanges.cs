@@ -1,0 +1,56 @@
+using System.Runtime.InteropServices;
+
+namespace Paxos.Protocol.Store.Codecs;
+
+/// <summary>
+/// A watch's result whose keys and values are still the store's own. Only another process needs it encoded. Any thread may read it; at
+/// worst, two do the same work.
+/// </summary>
+internal sealed class StoredChanges(ChangesResult stored)
+{
+    // Smaller changes are cheaper to copy into one array than to look at singly.
+    private const int SharedChangeBytesMin = 1 << 10;
+
+    // A value lies in the batch that wrote it. A slow watcher must not keep a large batch alive for one small value.
+    private const int RetainedFactorMax = 3;
+
+    private byte[]? encoded;
+
+    public ReadOnlyMemory<byte> Encoded => encoded ??= OperationResultCodec.Encode(stored, new() { Gathers = true }).Finish();
+
+    /// <summary>The same changes, which keep at most three times their size alive.</summary>
+    public ChangesResult Detached => field ??= stored.Changes.Sum(change => change.Bytes - SharedChangeBytesMin) > 0
+        ? CopyScattered()
+        : (ChangesResult)OperationResultCodec.Decode(Encoded);
+
+    private static byte[] ArrayOf(KeyValue pair) => MemoryMarshal.TryGetArray(pair.Value, out var segment) ? segment.Array! : [];
+
+    private ChangesResult CopyScattered()
+    {
+        var usedBytes = new Dictionary<byte[], long>();
+        foreach (var change in stored.Changes)
+        {
+            Count(change.Current);
+            Count(change.Previous);
+        }
+
+        return stored with
+        {
+            Changes = [.. stored.Changes.Select(it => new Change(Detach(it.Current), it.Previous is null ? null : Detach(it.Previous)))],
+            SlackBytes = usedBytes.Sum(array => IsShared(array.Key) ? Math.Max(0, array.Key.Length - array.Value) : 0),
+        };
+
+        void Count(KeyValue? pair)
+        {
+            if (pair is not null)
+            {
+                CollectionsMarshal.GetValueRefOrAddDefault(usedBytes, ArrayOf(pair), out _) += pair.Value.Length;
+            }
+        }
+
+        bool IsShared(byte[] array) => array.Length <= RetainedFactorMax * usedBytes[array];
+
+        KeyValue Detach(KeyValue pair) =>
+            pair with { Key = pair.Key.ToArray(), Value = IsShared(ArrayOf(pair)) ? pair.Value : pair.Value.ToArray() };
+    }
+}

@@ -1,0 +1,33 @@
+using System.Runtime.InteropServices;
+using System.Security.Cryptography;
+using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Codecs;
+using Paxos.Protocol.Watching;
+
+namespace Paxos.Protocol.Tests.Watching;
+
+public sealed class StoredChangesTests
+{
+    [Theory]
+    [InlineData(0, 50, false)]
+    [InlineData(200, 50, false)]
+    [InlineData(16_000, 2, false)]
+    [InlineData(16_000, 30, true)]
+    public void Values_stay_in_their_batch_only_if_they_fill_much_of_it_and_all_that_they_retain_is_charged(int bytes, int count, bool stay)
+    {
+        var batch = RandomNumberGenerator.GetBytes(1 << 20);
+        var changes = Enumerable.Range(0, count).Select(index => new Change(
+            new KeyValue(batch.AsMemory(index, 8), batch.AsMemory(index * bytes, bytes), 2, 9 + index, 2),
+            new KeyValue(batch.AsMemory(index, 8), new byte[100_000].AsMemory(0, bytes), 2, 2, 1)));
+        var stored = new StoredChanges(new ChangesResult(99, 100, [.. changes]) { AccessVersion = 7 });
+
+        var result = stored.Detached;
+
+        var arrays = result.Changes.SelectMany(it => new[] { it.Current.Key, it.Current.Value, it.Previous!.Key, it.Previous.Value })
+            .Select(part => MemoryMarshal.TryGetArray(part, out var segment) ? segment.Array! : []).ToHashSet();
+        var charged = new EventMemory(new WatchLimits(1 << 30, 1)).BufferOf(result).Bytes;
+        Assert.Equal(stay, arrays.Contains(batch));
+        Assert.InRange(charged, arrays.Sum(array => array.Length), 3 * result.Changes.Sum(change => change.Bytes));
+        Assert.True(stored.Encoded.Span.SequenceEqual(OperationResultCodec.Encode(result, new()).Written));
+    }
+}
