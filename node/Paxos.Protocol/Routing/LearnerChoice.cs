@@ -81,7 +81,7 @@ internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSe
     {
         nextRebalance = node.Now.Plus(RebalanceMilliseconds);
         if (nearest.FindEquallyNear(routes.Learner) is [_, ..] equal && PickPreferred(equal) is var own
-            && own != routes.Learner && !IsCutOff(own))
+            && own != routes.Learner && !IsCutOff(own) && !nearest.HasWorseLink(own, routes.Learner))
         {
             SwitchTo(own);
         }

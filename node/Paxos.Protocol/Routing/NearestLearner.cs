@@ -23,6 +23,7 @@ internal sealed class NearestLearner(NodeContext context)
 
     // How long a failed learner is avoided. Gossip may still report it as ready although it does not serve this client node.
     private const long AvoidMilliseconds = 60_000;
+    private const int AvoidDoublingsMax = 6;
 
     // Above the jitter within a zone, and below the distance between zones.
     private static readonly TimeSpan ImprovementMin = TimeSpan.FromMicroseconds(400);
@@ -32,10 +33,10 @@ internal sealed class NearestLearner(NodeContext context)
     private int settledChecks;
     private Instant nextCheck;
 
-    /// <summary>Avoids a learner that stopped serving, for a minute or until it restarts.</summary>
+    /// <summary>Avoids a learner that stopped serving, for a while or until it restarts.</summary>
     public void OnFailed(string name, Instant now)
     {
-        learners.Find(learner => learner.Name == name)?.AvoidedUntil = now.Plus(AvoidMilliseconds);
+        Find(name)?.Avoid(now);
         settledChecks = 0;
         learners.ForEach(learner => learner.Score = 0);
     }
@@ -61,13 +62,19 @@ internal sealed class NearestLearner(NodeContext context)
     public IReadOnlyList<string> FindEquallyNear(string current) =>
         settledChecks >= ScoreToSwitch && equallyNear.Contains(current) ? equallyNear : [];
 
+    /// <summary>Whether the link to a learner is broken, or at present much slower than that to the current one.</summary>
+    public bool HasWorseLink(string name, string current) =>
+        context.Membership.Unreached.Contains(name) || IsMuchNearer(Find(current)?.RecentRoundTrip, Find(name)?.RecentRoundTrip);
+
     private static bool IsMuchNearer(TimeSpan? one, TimeSpan? other) => other - one >= ImprovementMin && one <= other * 2 / 3;
+
+    private Candidate? Find(string name) => learners.Find(learner => learner.Name == name);
 
     private string[] Check(string current, Instant now)
     {
         learners = [.. context.OthersWith(Role.Learner).Select(learner => Measure(context.Membership.Find(learner.Name)!, now))];
         FollowEquallyNear(now);
-        var baseline = learners.Find(learner => learner.Name == current)?.MinRoundTrip;
+        var baseline = Find(current)?.MinRoundTrip;
         var nearer = learners.FindAll(learner => now.HasReached(learner.AvoidedUntil) && IsMuchNearer(learner.RecentRoundTrip, baseline));
         foreach (var learner in learners)
         {
@@ -113,6 +120,7 @@ internal sealed class NearestLearner(NodeContext context)
     {
         private TimeSpan? shortestInPeriod;
         private Instant periodEnd;
+        private int? doublings;
 
         public string Name => name;
 
@@ -128,7 +136,19 @@ internal sealed class NearestLearner(NodeContext context)
         /// <summary>Incremented by each check that finds this learner much nearer, and decremented otherwise.</summary>
         public int Score { get; set; }
 
-        public Instant AvoidedUntil { get; set; }
+        public Instant AvoidedUntil { get; private set; }
+
+        // Each return to a learner that still fails costs the callers a second, so the pauses between them double.
+        public void Avoid(Instant now)
+        {
+            if (now.HasReached(AvoidedUntil))
+            {
+                var isRepeated = doublings is not null && now.Since(AvoidedUntil) < AvoidMilliseconds;
+                doublings = isRepeated ? Math.Min(doublings!.Value + 1, AvoidDoublingsMax) : 0;
+            }
+
+            AvoidedUntil = now.Plus(AvoidMilliseconds << (doublings ?? 0));
+        }
 
         public void Add(TimeSpan? roundTrip, Instant now)
         {

@@ -81,6 +81,18 @@ public sealed class NearestLearnerTests
         Assert.Equal(own, Run(seconds: 700, 0.2, 0.2, 0.2));
     }
 
+    [Theory]
+    [InlineData(0.2, "abababab")]
+    [InlineData(50, "ab")]
+    public void A_learner_that_stays_silent_is_tried_ever_less_often_and_not_over_a_slow_link(double roundTrip, string expected)
+    {
+        Start("client1");
+        var chosen = Run(seconds: 5, 0.2, 0.2, 0.2);
+        silent = "a";
+
+        Assert.Equal(expected, chosen + Run(seconds: 800, roundTrip, 0.2, 0.2));
+    }
+
     private void Start(string name)
     {
         var others = Learners.Select(learner => new NodeId(learner, Role.Learner))
