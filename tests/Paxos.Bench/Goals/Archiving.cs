@@ -70,7 +70,7 @@ internal sealed class Archiving(int rounds, TextWriter progress)
         var lost = killedAt - RestorePlan.Make(archive, new()).History.LastWrite!.Value;
         return
         [
-            new Figure("puts with an archive, of those without", shares.Order().ElementAt(rounds / 2), "", AtLeast: 0.97,
+            new Figure("rate of puts with an archive ÷ rate without", shares.Order().ElementAt(rounds / 2), "", AtLeast: 0.97,
                 Details: Table.Text($"median of {rounds} pairs of {Round.TotalSeconds} s, {shares.Min():0.00} to {shares.Max():0.00}")),
             new Figure("more resident memory of the node that uploads", extra.Order().ElementAt(rounds / 2), "MiB", AtMost: 64,
                 Details: Table.Text($"median of the rounds' peaks, {extra.Min():0} to {extra.Max():0}")),

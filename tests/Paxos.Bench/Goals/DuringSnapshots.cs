@@ -30,7 +30,7 @@ internal sealed class DuringSnapshots(int seconds)
         return
         [
             new Figure(
-                "writes while snapshots are made, of those without", share, "", AtLeast: ShareGoal,
+                "rate of writes during snapshots ÷ rate between them", share, "", AtLeast: ShareGoal,
                 Details: string.Create(
                     CultureInfo.InvariantCulture,
                     $"{beside.PerSecond:#,0}/s in {beside.Seconds:0.#} s, {without.PerSecond:#,0}/s in {without.Seconds:0.#} s; "

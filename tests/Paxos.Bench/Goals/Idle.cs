@@ -29,8 +29,8 @@ internal static class Idle
         var busiest = usage.MaxBy(node => node.Percent);
         return
         [
-            new("resident memory of an idle node, most", hungriest.Mebibytes, "MiB", AtMost: MebibytesGoal, Details: hungriest.Name),
-            new("processor of an idle node, most", busiest.Percent, "% of a core", AtMost: PercentGoal, Details: busiest.Name),
+            new("resident memory of the largest idle node", hungriest.Mebibytes, "MiB", AtMost: MebibytesGoal, Details: hungriest.Name),
+            new("CPU time of the busiest idle node", busiest.Percent, "% of a core", AtMost: PercentGoal, Details: busiest.Name),
         ];
     }
 

@@ -36,7 +36,7 @@ internal static class PageCosts
         var all = await MeasureLoadAsync(system, nodes) - idle;
         return
         [
-            new("the summary is on the screen after the first byte", times[Loads / 2], "ms", AtMost: 300,
+            new("time from the first byte to the visible summary", times[Loads / 2], "ms", AtMost: 300,
                 Details: Table.Text($"median of {Loads} new tabs, {times[0]:0} to {times[^1]:0}")),
             new($"{Pages} open pages at one node cost all nodes", one, "% of a core", AtMost: 2,
                 Details: Table.Text($"beside {idle:0.0}% without pages; programs that ask as the page does")),

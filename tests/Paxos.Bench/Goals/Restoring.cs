@@ -95,7 +95,7 @@ internal sealed class Restoring(int mebibytes, TextWriter progress)
         }
 
         var ours = await BeginFromAsync(file);
-        return new Figure("three nodes serve from a snapshot of etcd, in etcd's time", ours / theirs, "", AtMost: 1, Details: Table.Text(
+        return new Figure("time to restore a snapshot of etcd ÷ etcd's own time", ours / theirs, "", AtMost: 1, Details: Table.Text(
             $"{ours:0.0} s against {theirs:0.0} s with the restore; {new FileInfo(file).Length / 1e6:#,0} MB, values of 16 KiB"));
     }
 }

@@ -34,7 +34,7 @@ internal sealed class UsageCosts(int pairs, TextWriter progress)
             (await Task.WhenAll(cluster.Nodes.Select(node => node.LookAsync()))).All(facts => facts?.SnapshotState == "Idle"));
         return
         [
-            await TimeAsync("a level of a million keys' tree", async () => await Usage.ListKeysAsync(new() { Prefix = Text("t/") })),
+            await TimeAsync("listing a folder in a million keys", async () => await Usage.ListKeysAsync(new() { Prefix = Text("t/") })),
             await TimeAsync("a search through them", async () => await Usage.ListKeysAsync(new() { Search = Text("none") })),
             await TimeAsync("du over them", MeasureUsageAsync),
             await CompareWritersAsync(),
@@ -110,7 +110,7 @@ internal sealed class UsageCosts(int pairs, TextWriter progress)
             await Task.Delay(Round / 3);
             return writes.Answered / clock.Elapsed.TotalSeconds;
         });
-        return Median($"puts with {Quotas} quotas, of those without", "", ratios, "pairs of 1 s") with { AtLeast = 0.97 };
+        return Median($"puts with {Quotas} quotas ÷ puts without", "", ratios, "pairs of 1 s") with { AtLeast = 0.97 };
     }
 
     private async Task<Figure> CompareWritersAsync()
@@ -126,7 +126,7 @@ internal sealed class UsageCosts(int pairs, TextWriter progress)
             var times = (await writing).SelectMany(own => own).Order().ToList();
             return times[times.Count * 99 / 100];
         });
-        return Median($"p99 of {Writers} writers while du runs without a pause, of that before", "", ratios, "pairs of 3 s") with
+        return Median($"p99 of {Writers} writers beside a repeated du ÷ p99 without", "", ratios, "pairs of 3 s") with
         {
             AtMost = 2,
         };

@@ -17,6 +17,9 @@ internal sealed class Scaling(BenchArguments arguments, GoClient client, int sec
 
     private const int CoreParts = 7;
 
+    // Client nodes spread over the learners once they have measured the round trips.
+    private static readonly TimeSpan Spreading = TimeSpan.FromSeconds(12);
+
     private readonly List<ScalingPoint> points = [];
 
     /// <summary>Their goals are for four learners and client nodes, as a ratio to one of each.</summary>
@@ -76,6 +79,7 @@ internal sealed class Scaling(BenchArguments arguments, GoClient client, int sec
                 await Wait.UntilAsync($"port {endpoint.Port} answers", () => EtcdCluster.AnswersAsync(endpoint.Port));
             }
 
+            await Task.Delay(line == Separate ? Spreading : TimeSpan.Zero);
             points.Add(new(line, details, machines.Count, await RunLoadsAsync(system, $"{line}, {details}")));
         }
         finally

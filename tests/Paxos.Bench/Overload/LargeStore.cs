@@ -31,20 +31,20 @@ internal sealed class LargeStore(BenchArguments arguments, TextWriter progress)
         var large = await MeasureAsync(program, mebibytes, LimitMebibytes);
         List<Figure> figures =
         [
-            new($"updates with watchers on {mebibytes:#,0} MiB within {LimitMebibytes:#,0} MiB, of those with all cached",
+            new($"updates with watchers on {mebibytes:#,0} MiB within {LimitMebibytes:#,0} MiB ÷ those with all cached",
                 large.Updates / small.Updates, "", AtLeast: 0.7, Details: Text($"{large.Updates:#,0} and {small.Updates:#,0} a second")),
-            new("the member's memory at most, without page cache", large.Peak, "MiB", AtMost: LimitMebibytes),
-            new("from kill -9 to a linearizable read", large.Restart, "s", AtMost: 10,
-                Details: Text($"{large.Restart / small.Restart:0.0} times that of a tenth")),
-            new("an empty learner has everything after", large.CatchUp, "s", Details: Text($"{large.CatchUp / small.CatchUp:0.0} times")),
-            new("half of the disk is free again, from a compaction that leaves an eighth", large.Packing, "s",
-                Details: Text($"{large.Packing / small.Packing:0.0} times")),
+            new("peak memory, without page cache", large.Peak, "MiB", AtMost: LimitMebibytes),
+            new("restart time after a crash, until a read succeeds", large.Restart, "s", AtMost: 10,
+                Details: Text($"{large.Restart / small.Restart:0.0} times as long as with a tenth of the data")),
+            new("time to fill an empty learner", large.CatchUp, "s", Details: Text($"{large.CatchUp / small.CatchUp:0.0} times as long")),
+            new("time to free half of the disk, after seven eighths were compacted", large.Packing, "s",
+                Details: Text($"{large.Packing / small.Packing:0.0} times as long")),
             new("memory for each version, beyond key and cache", large.VersionBytes, "bytes", AtMost: 100),
             .. await MeasureDiskAsync(program),
         ];
         if (withEtcd && await MeasureEtcdAsync() is var (restart, updates, peak))
         {
-            figures.Add(new("from kill -9 to a read, of etcd's time", large.Restart / restart, "", AtMost: 0.5,
+            figures.Add(new("restart time after a crash ÷ etcd's restart time", large.Restart / restart, "", AtMost: 0.5,
                 Details: Text($"etcd, without a limit: {restart:0.0} s, {updates:#,0} updates a second, {peak:#,0} MiB")));
         }
 
@@ -146,7 +146,7 @@ internal sealed class LargeStore(BenchArguments arguments, TextWriter progress)
         return
         [
             new("bytes that a learner writes for each byte put", written, "", AtMost: 2.5, Details: "random updates, with compactions"),
-            new($"its disk after {mebibytes / 10:#,0} MiB were overwritten {Overwrites} times, of the live bytes",
+            new($"disk use after {mebibytes / 10:#,0} MiB were overwritten {Overwrites} times ÷ live data",
                 Sizing.MebibytesIn(learner.DataFolder) * (1 << 20) / load.Bytes, "", AtMost: 2.5,
                 Details: Text($"{3 * Span.TotalSeconds} s later; {busy:0.0} at the last write")),
         ];

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Paxos.Cli.CommandLine;
-using Paxos.Processes;
 
 namespace Paxos.Bench.Systems;
 
