@@ -39,8 +39,11 @@ internal sealed class IdleMembers(BenchArguments arguments, TextWriter progress)
         await probe.Leases.LeaseGrantAsync(new() { TTL = 3_600 });
         await Task.Delay(Settling);
         var fresh = system.Members.Max(MemoryWatch.MebibytesOf);
+
+        // Both counters overstate writes to files: the first includes some sockets, and the second whole pieces of the page cache.
         var rates = await Task.WhenAll(
-            MeasureRateAsync(system, id => ProcessUsage.WrittenBytes(id)),
+            MeasureRateAsync(system, id => ProcessUsage.ReadCounter(id, "wchar")),
+            MeasureRateAsync(system, id => ProcessUsage.ReadCounter(id, "write_bytes")),
             MeasureRateAsync(system, id => 100 * ProcessUsage.ProcessorTime(id).TotalSeconds));
 
         await progress.WriteLineAsync($"{system.Name} is filled and emptied, and idles for {Shrinking.TotalSeconds} s.");
@@ -52,8 +55,8 @@ internal sealed class IdleMembers(BenchArguments arguments, TextWriter progress)
         [
             new("memory when it is new", fresh, "MiB", AtMost: 30),
             new("memory 90 s after 200 MB were deleted and compacted", system.Members.Max(MemoryWatch.MebibytesOf), "MiB", AtMost: 100),
-            new("disk writes, with one lease of an hour", Math.Round(rates[0]), "bytes/s", AtMost: 2_500),
-            new("CPU time", rates[1], "% of a core"),
+            new("disk writes, with one lease of an hour", Math.Round(Math.Min(rates[0], rates[1])), "bytes/s", AtMost: 2_500),
+            new("CPU time", rates[2], "% of a core"),
         ];
     }
 }

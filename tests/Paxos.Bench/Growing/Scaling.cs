@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Paxos.Bench.Rounds;
 using Paxos.Bench.Systems;
 using Paxos.Processes;
@@ -13,21 +14,21 @@ internal sealed record ScalingPoint(string Line, string Details, int Machines, I
 internal sealed class Scaling(BenchArguments arguments, GoClient client, int seconds, TextWriter progress)
 {
     public const string Separate = "separate roles";
-    public const int Watchers = 1_000;
 
     private const int CoreParts = 7;
 
-    // Client nodes spread over the learners once they have measured the round trips.
-    private static readonly TimeSpan Spreading = TimeSpan.FromSeconds(12);
+    // Each connection gets the same load. With all of it on one, the smallest cluster would look worse than it is.
+    private const int CallersPerEndpoint = 250;
+    private const int CallersMax = 4 * CallersPerEndpoint;
 
     private readonly List<ScalingPoint> points = [];
 
-    /// <summary>Their goals are for four learners and client nodes, as a ratio to one of each.</summary>
+    /// <summary>Their goals are for four learners and client nodes, as a ratio to one of each. N is the callers.</summary>
     public static IReadOnlyList<UsualLoad> Loads { get; } =
     [
-        new("get", "linearizable gets", 3.8, "--load=get --keys=256 --workers=1024"),
-        new("put", "puts", 3.1, "--workers=1024"),
-        new("watched", "watch events", 3, $"--watchers={Watchers} --streams={Watchers} --workers=16"),
+        new("get", "linearizable gets", 3.8, "--load=get --keys=256 --workers=N"),
+        new("put", "puts", 3.1, "--workers=N"),
+        new("watched", "watch events", 3, "--watchers=N --streams=N --workers=16"),
     ];
 
     public async Task<IReadOnlyList<ScalingPoint>> MeasureAsync(IReadOnlyList<string> systems)
@@ -51,6 +52,20 @@ internal sealed class Scaling(BenchArguments arguments, GoClient client, int sec
         }
 
         return points;
+    }
+
+    // A learner that was slow to start is avoided for a minute.
+    private static async Task UntilSpreadAsync(ProcessCluster cluster)
+    {
+        using var http = new HttpClient();
+        await Wait.UntilAsync("each client node has a learner to itself", AreSpreadAsync, TimeSpan.FromMinutes(2), TimeSpan.FromSeconds(2));
+
+        async Task<bool> AreSpreadAsync()
+        {
+            var pages = await Task.WhenAll(
+                cluster.Of("client").Select(node => http.GetStringAsync(new Uri($"http://127.0.0.1:{node.WebPort}/status.json"))));
+            return pages.DistinctBy(page => (string?)JsonNode.Parse(page)!["client"]!["learner"]).Count() == pages.Length;
+        }
     }
 
     // 8 and 14 are the machines of the smallest and the largest cluster with separate roles.
@@ -79,7 +94,11 @@ internal sealed class Scaling(BenchArguments arguments, GoClient client, int sec
                 await Wait.UntilAsync($"port {endpoint.Port} answers", () => EtcdCluster.AnswersAsync(endpoint.Port));
             }
 
-            await Task.Delay(line == Separate ? Spreading : TimeSpan.Zero);
+            if (system is PaxosCluster ours)
+            {
+                await UntilSpreadAsync(ours.Cluster);
+            }
+
             points.Add(new(line, details, machines.Count, await RunLoadsAsync(system, $"{line}, {details}")));
         }
         finally
@@ -96,8 +115,9 @@ internal sealed class Scaling(BenchArguments arguments, GoClient client, int sec
 
     private async Task<List<Sample>> RunLoadsAsync(ISystem system, string title)
     {
+        var callers = Math.Min(CallersMax, CallersPerEndpoint * system.Endpoints.Count);
         var medians = new List<Sample>();
-        foreach (var load in Loads)
+        foreach (var load in Loads.Select(it => it with { Options = it.Options.Replace("=N", $"={callers}", StringComparison.Ordinal) }))
         {
             var samples = new List<Sample>();
             while (samples.Count < arguments.Rounds)
@@ -108,7 +128,8 @@ internal sealed class Scaling(BenchArguments arguments, GoClient client, int sec
                 await progress.WriteLineAsync($"{title}, {load.Title}: {samples[^1]}; ms of each process: {string.Join(' ', spent)}");
             }
 
-            medians.Add(Sample.MedianOf(samples));
+            var median = Sample.MedianOf(samples);
+            medians.Add(load.Name == "watched" ? median with { PerSecond = median.PerSecond * callers } : median);
         }
 
         return medians;

@@ -20,8 +20,7 @@ internal static class ScalingReport
         };
     }
 
-    private static double RateOf(ScalingPoint point, int load) =>
-        point.Samples[load].PerSecond * (Scaling.Loads[load].Name == "watched" ? Scaling.Watchers : 1);
+    private static double RateOf(ScalingPoint point, int load) => point.Samples[load].PerSecond;
 
     private static string[] ToRow(ScalingPoint point) =>
     [

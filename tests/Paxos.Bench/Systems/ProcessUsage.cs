@@ -13,9 +13,9 @@ internal static class ProcessUsage
         return process.TotalProcessorTime;
     }
 
-    /// <summary>The pages of files that it has changed since its start, in bytes.</summary>
-    public static long WrittenBytes(int id) => long.Parse(
-        File.ReadLines($"/proc/{id}/io").First(line => line.StartsWith("write_bytes:", StringComparison.Ordinal))["write_bytes:".Length..],
+    /// <summary>One of its counters of input and output.</summary>
+    public static long ReadCounter(int id, string counter) => long.Parse(
+        File.ReadLines($"/proc/{id}/io").Select(line => line.Split(": ")).First(line => line[0] == counter)[1],
         CultureInfo.InvariantCulture);
 
     /// <summary>Resident memory, shared pages included.</summary>
