@@ -73,7 +73,7 @@ public sealed class FairQueueingTests
         Send(Connection(), count: 1, bytes: 10);
         clock.Advance(TimeSpan.FromMilliseconds(loneMilliseconds));
         Answer(Assert.Single(Taken()));
-        Send(Connection(), count: 200, Large);
+        Send(Connection(), count: 1_000, Large);
 
         for (var round = 0; round < 10; round++)
         {
