@@ -22,7 +22,7 @@ internal sealed class Manual(string root)
 
         // The manual does not show every picture.
         var picture = Path.Combine(root, "docs", "figures", $"{part}.svg");
-        if (report.Panels.Count > 0 && File.Exists(picture))
+        if (part == "scaling")
         {
             File.WriteAllText(picture, new Plot(report.Panels).Draw());
         }
