@@ -121,6 +121,7 @@ internal sealed class NearestLearner(NodeContext context)
         private TimeSpan? shortestInPeriod;
         private Instant periodEnd;
         private int? doublings;
+        private bool wasReady;
 
         public string Name => name;
 
@@ -141,6 +142,12 @@ internal sealed class NearestLearner(NodeContext context)
         // Each return to a learner that still fails costs the callers a second, so the pauses between them double.
         public void Avoid(Instant now)
         {
+            // One that is still starting has not failed, and gossip will say when it is ready.
+            if (!wasReady)
+            {
+                return;
+            }
+
             if (now.HasReached(AvoidedUntil))
             {
                 var isRepeated = doublings is not null && now.Since(AvoidedUntil) < AvoidMilliseconds;
@@ -160,6 +167,7 @@ internal sealed class NearestLearner(NodeContext context)
             }
 
             SampleCount++;
+            wasReady |= roundTrip is not null;
             RecentRoundTrip = SampleCount > WarmUpSamples ? roundTrip : null;
             MinRoundTrip = Min(MinRoundTrip, RecentRoundTrip);
             shortestInPeriod = Min(shortestInPeriod, RecentRoundTrip);

@@ -47,14 +47,15 @@ internal sealed class Scaling(BenchArguments arguments, GoClient client, int sec
 
         foreach (var count in systems.Contains("apart") ? [1, 2, 4] : Array.Empty<int>())
         {
-            await MeasureAsync(Separate, $"{count} each of learners and client nodes", node, async next =>
+            var details = count == 1 ? "1 learner and 1 client node" : $"{count} learners and {count} client nodes";
+            await MeasureAsync(Separate, details, node, async next =>
                 await PaxosCluster.StartAsync("apart", new ClusterShape(Learners: count, Clients: count).Place(), _ => next()));
         }
 
         return points;
     }
 
-    // A learner that was slow to start is avoided for a minute.
+    // Client nodes spread only after they have measured their round trips for some seconds.
     private static async Task UntilSpreadAsync(ProcessCluster cluster)
     {
         using var http = new HttpClient();

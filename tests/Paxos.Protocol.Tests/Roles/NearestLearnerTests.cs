@@ -81,6 +81,17 @@ public sealed class NearestLearnerTests
         Assert.Equal(own, Run(seconds: 700, 0.2, 0.2, 0.2));
     }
 
+    [Fact]
+    public void A_learner_that_was_only_slow_to_start_gets_its_share_within_seconds()
+    {
+        Start("client1");
+        silent = "a";
+        Assert.Equal("ab", Run(seconds: 10, null, 0.2, 0.2));
+
+        silent = null;
+        Assert.Equal("a", Run(seconds: 10, 0.2, 0.2, 0.2));
+    }
+
     [Theory]
     [InlineData(0.2, "abababab")]
     [InlineData(50, "ab")]
