@@ -37,6 +37,6 @@ public sealed partial record ValueLimits
     /// <summary>The time in which all values are read once, to find damage before a caller does: a day.</summary>
     public int ScrubMilliseconds { get; init; } = 86_400_000;
 
-    /// <summary>How many bytes of overwritten values stay cached, for watches that lag slightly.</summary>
+    /// <summary>How many bytes of overwritten values stay cached at most, for watches that lag slightly.</summary>
     public long ReplacedBytes { get; init; } = 16 << 20;
 }

@@ -1,3 +1,4 @@
+using Paxos.Protocol.Store.Values;
 using Paxos.Protocol.Store.Versions;
 
 namespace Paxos.Protocol.Tests.Store;
@@ -58,6 +59,29 @@ public class VersionArenaTests
 
         AssertReads(arena.Pages, all);
         Assert.InRange(arena.HeldBytes, 0, OpenPageBytes);
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public void Evicting_replaced_values_frees_their_batches_and_copies_only_values_that_stay(int stayingOfFour)
+    {
+        const int valueBytes = 16_000;
+        const int keptBytes = 16 << 20;
+        arena.Values.Placing = new ValueLog(new MemoryValueFiles(), fileBytes: 16 << 20);
+        var all = Enumerable.Range(0, 500).SelectMany(_ => AddBatch(16, valueBytes, 8)).ToList();
+        var replaced = all.Where((_, index) => index % 4 >= stayingOfFour)
+            .OrderBy(added => added.Version.ModRevision + prng.Next(0, 500)).ToList();
+        var before = GC.GetAllocatedBytesForCurrentThread();
+
+        foreach (var old in replaced)
+        {
+            arena.Add(old.Key, KeyVersion.Tombstone(++revision, 0), old.Id);
+            arena.EvictReplaced(keptBytes, writtenTo: long.MaxValue);
+            Assert.InRange(arena.HeldBytes, 0, OpenPageBytes + (arena.Values.CachedBytes * 3 / 2));
+        }
+
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, ((all.Count - replaced.Count) * valueBytes) + (3 << 20));
     }
 
     [Fact]

@@ -30,4 +30,18 @@ public sealed class StoredChangesTests
         Assert.InRange(charged, arrays.Sum(array => array.Length), 3 * result.Changes.Sum(change => change.Bytes));
         Assert.True(stored.Encoded.Span.SequenceEqual(OperationResultCodec.Encode(result, new()).Written));
     }
+
+    [Fact]
+    public void Previous_values_may_retain_what_the_current_ones_leave_of_the_limit()
+    {
+        var changes = Enumerable.Range(0, 8).Select(index => new Change(
+            new KeyValue(new byte[8], new byte[16_000], 2, 9 + index, 2),
+            new KeyValue(new byte[8], new byte[index == 0 ? 500_000 : 80_000].AsMemory(0, 16_000), 2, 2, 1))).ToList();
+
+        var result = new StoredChanges(new ChangesResult(99, 100, changes)).Detached;
+
+        var areShared = changes.Zip(result.Changes, (stored, it) => stored.Previous!.Value.Equals(it.Previous!.Value));
+        Assert.Equal([false, .. Enumerable.Repeat(true, 7)], areShared);
+        Assert.Equal(7 * 64_000, result.SlackBytes);
+    }
 }

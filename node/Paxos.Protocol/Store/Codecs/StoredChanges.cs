@@ -25,32 +25,56 @@ internal sealed class StoredChanges(ChangesResult stored)
 
     private static byte[] ArrayOf(KeyValue pair) => MemoryMarshal.TryGetArray(pair.Value, out var segment) ? segment.Array! : [];
 
-    private ChangesResult CopyScattered()
+    // The limit is on the sum, and the arrays that are used best come first.
+    private (HashSet<byte[]> Arrays, long SlackBytes) ChooseShared()
     {
+        var arrays = new List<byte[]>();
         var usedBytes = new Dictionary<byte[], long>();
+        var slackMax = 0L;
         foreach (var change in stored.Changes)
         {
             Count(change.Current);
             Count(change.Previous);
         }
 
-        return stored with
+        var shared = new HashSet<byte[]>();
+        var slack = 0L;
+        foreach (var array in arrays.OrderBy(array => array.Length / usedBytes[array]))
         {
-            Changes = [.. stored.Changes.Select(it => new Change(Detach(it.Current), it.Previous is null ? null : Detach(it.Previous)))],
-            SlackBytes = usedBytes.Sum(array => IsShared(array.Key) ? Math.Max(0, array.Key.Length - array.Value) : 0),
-        };
-
-        void Count(KeyValue? pair)
-        {
-            if (pair is not null)
+            var unused = Math.Max(0, array.Length - usedBytes[array]);
+            if (slack + unused <= slackMax)
             {
-                CollectionsMarshal.GetValueRefOrAddDefault(usedBytes, ArrayOf(pair), out _) += pair.Value.Length;
+                slack += unused;
+                shared.Add(array);
             }
         }
 
-        bool IsShared(byte[] array) => array.Length <= RetainedFactorMax * usedBytes[array];
+        return (shared, slack);
+
+        void Count(KeyValue? pair)
+        {
+            if (pair is { Value.IsEmpty: false })
+            {
+                slackMax += (RetainedFactorMax - 1) * pair.Value.Length;
+                CollectionsMarshal.GetValueRefOrAddDefault(usedBytes, ArrayOf(pair), out var isKnown) += pair.Value.Length;
+                if (!isKnown)
+                {
+                    arrays.Add(ArrayOf(pair));
+                }
+            }
+        }
+    }
+
+    private ChangesResult CopyScattered()
+    {
+        var (shared, slack) = ChooseShared();
+        return stored with
+        {
+            Changes = [.. stored.Changes.Select(it => new Change(Detach(it.Current), it.Previous is null ? null : Detach(it.Previous)))],
+            SlackBytes = slack,
+        };
 
         KeyValue Detach(KeyValue pair) =>
-            pair with { Key = pair.Key.ToArray(), Value = IsShared(ArrayOf(pair)) ? pair.Value : pair.Value.ToArray() };
+            pair with { Key = pair.Key.ToArray(), Value = shared.Contains(ArrayOf(pair)) ? pair.Value : pair.Value.ToArray() };
     }
 }

@@ -192,9 +192,8 @@ internal sealed class VersionArena
         while (8 * replacedBytes > 7 * keptBytes && replaced.TryPeek(out var first) && first.Place.Address < writtenTo)
         {
             replacedBytes -= replaced.Dequeue().Place.Length;
-            if (FindCached(first.Id) == first.Place)
+            if (TryEvict(first.Id, first.Place))
             {
-                Values.Evict(pages[first.Id.Page]!.Slots!, ref Pages.SlotOf(first.Id));
                 affectedPages.Add(first.Id.Page);
             }
         }
@@ -202,8 +201,45 @@ internal sealed class VersionArena
         foreach (var number in affectedPages)
         {
             pages[number]!.RecountCached();
+        }
+
+        affectedPages.RemoveWhere(number => !pages[number]!.IsSparse);
+        EvictEarly(affectedPages, keptBytes / 4, writtenTo);
+        foreach (var number in affectedPages)
+        {
+            pages[number]!.RecountCached();
             DefragmentIfSparse(number);
         }
+    }
+
+    // Defragmenting would copy a page's other replaced values shortly before their own eviction.
+    private void EvictEarly(SortedSet<int> sparsePages, long keptBytes, long writtenTo)
+    {
+        var newerBytes = replacedBytes;
+        foreach (var (id, place) in replaced)
+        {
+            newerBytes -= place.Length;
+            if (sparsePages.Count == 0 || newerBytes < keptBytes)
+            {
+                return;
+            }
+
+            if (place.Address < writtenTo && sparsePages.Contains(id.Page))
+            {
+                TryEvict(id, place);
+            }
+        }
+    }
+
+    private bool TryEvict(VersionId id, ValuePlace place)
+    {
+        var isCached = FindCached(id) == place;
+        if (isCached)
+        {
+            Values.Evict(pages[id.Page]!.Slots!, ref Pages.SlotOf(id));
+        }
+
+        return isCached;
     }
 
     private ValuePlace? FindCached(VersionId id) =>
