@@ -14,6 +14,8 @@ namespace Paxos.Protocol.Accepting;
 /// </summary>
 internal sealed class RollbackDetection(BaseNode node, ClusterFormation formation)
 {
+    private const long IdleMilliseconds = 5_000;
+
     // The newest journal position of each other disk. Only disks of the known configurations are added, which bounds the size.
     private readonly SortedDictionary<DiskId, JournalPosition> positions = [];
 
@@ -189,6 +191,12 @@ internal sealed class RollbackDetection(BaseNode node, ClusterFormation formatio
                 ? position.NewestGroup > known.NewestGroup
                 : position.GroupAtStart >= known.NewestGroup))
         {
+            // An idle cluster commits its keep-alives in bursts. A write at the start of each would need a second one for the rest.
+            if (!hasUnsavedPositions && known?.IncarnationId == position.IncarnationId && node.Now.Since(nextSaveAt) >= IdleMilliseconds)
+            {
+                nextSaveAt = node.Now.Plus(node.Options.KnownPositionsMilliseconds / 10);
+            }
+
             positions[position.Disk] = position;
             hasUnsavedPositions = true;
         }

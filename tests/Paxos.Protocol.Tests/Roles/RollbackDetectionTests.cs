@@ -203,6 +203,25 @@ public sealed class RollbackDetectionTests
     }
 
     [Fact]
+    public void A_burst_of_commits_in_an_idle_cluster_costs_one_write()
+    {
+        var position = new JournalPosition(Disks[1], 5, 3, 3);
+        var writtenAt = new List<long>();
+        for (var now = 50L; now < 60_000; now += 50)
+        {
+            if (now == 50 || (now > 20_000 && now % 20_000 is 250 or 500))
+            {
+                acceptor.Receive(AcceptorNode(1), new JournalPositionReport(position with { NewestGroup = (ulong)now }));
+            }
+
+            acceptor.Tick(new Instant(now));
+            writtenAt.AddRange(Written().Select(_ => now));
+        }
+
+        Assert.Equal([50, 21_200, 41_200], writtenAt);
+    }
+
+    [Fact]
     public void Growth_is_reported_until_it_is_confirmed()
     {
         Answer(1);
