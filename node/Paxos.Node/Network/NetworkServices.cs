@@ -1,5 +1,8 @@
+using Grpc.AspNetCore.Server;
+using Grpc.AspNetCore.Server.Model;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Network.Connections;
@@ -35,6 +38,15 @@ internal static class NetworkServices
         services.AddSingleton<CallerLimits>();
         services.AddHook<IConnectionListenerFactory, HttpVersionRouter>();
         NodeServer.Register(services);
+    }
+
+    /// <summary>gRPC's server with a <see cref="GrpcMethodProvider{TService}"/>. It may be called more than once.</summary>
+    public static IGrpcServerBuilder AddGrpcServer(this IServiceCollection services)
+    {
+        var grpc = services.AddGrpc();
+        services.RemoveAll(typeof(IServiceMethodProvider<>));
+        services.AddSingleton(typeof(IServiceMethodProvider<>), typeof(GrpcMethodProvider<>));
+        return grpc;
     }
 
     public static void MapPeerApi(this WebApplication app)
@@ -81,7 +93,7 @@ internal static class NetworkServices
         // gRPC would create a service that is not registered once per call.
         services.AddSingleton<PeerService>();
         services.AddSingleton<AdminService>();
-        services.AddGrpc().AddServiceOptions<PeerService>(grpc => grpc.MaxReceiveMessageSize = WireMapping.FrameBytesMax);
+        services.AddGrpcServer().AddServiceOptions<PeerService>(grpc => grpc.MaxReceiveMessageSize = WireMapping.FrameBytesMax);
     }
 
     private static void AddPorts(IServiceCollection services)

@@ -1,3 +1,4 @@
+using Grpc.AspNetCore.Server;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Paxos.Node.ClientApi.Etcd.Compaction;
 using Paxos.Node.ClientApi.Etcd.Responses;
@@ -6,6 +7,7 @@ using Paxos.Node.ClientApi.Guarding;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.FlowControl.Admission;
+using Paxos.Node.Network;
 using Paxos.Node.Network.Connections;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry.Metering;
@@ -22,7 +24,8 @@ internal static class EtcdApi
     public static IServiceCollection AddEtcd(this IServiceCollection services, NodeOptions options)
     {
         var bytesMax = NodePorts.MessageBytesMax(options);
-        services.AddGrpc(grpc => grpc.MaxReceiveMessageSize = bytesMax);
+        services.AddGrpcServer();
+        services.Configure<GrpcServiceOptions>(grpc => grpc.MaxReceiveMessageSize = bytesMax);
         services.PostConfigure<KestrelServerOptions>(kestrel => kestrel.Limits.MaxRequestBodySize = bytesMax);
         services.AddSingleton<LeaderRequirement>();
         services.AddSingleton<WatchRegistry>();
