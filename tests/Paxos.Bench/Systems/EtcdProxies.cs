@@ -40,7 +40,12 @@ internal sealed class EtcdProxies : ISystem
 
     private static Process Start(string program, Endpoint own, Endpoint member)
     {
-        string[] arguments = ["grpc-proxy", "start", $"--listen-addr={own.Host}:{own.Port}", $"--endpoints={member.Host}:{member.Port}"];
+        // A proxy exits unless it reaches itself at the address that it advertises.
+        string[] arguments =
+        [
+            "grpc-proxy", "start", $"--listen-addr={own.Host}:{own.Port}", $"--advertise-client-url={own.Host}:{own.Port}",
+            $"--endpoints={member.Host}:{member.Port}",
+        ];
         var process = Process.Start(new ProcessStartInfo(program, arguments) { RedirectStandardError = true })!;
 
         // A proxy has no option for a quiet log.
