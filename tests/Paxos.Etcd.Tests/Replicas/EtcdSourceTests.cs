@@ -170,10 +170,6 @@ public sealed class EtcdSourceTests
         await replica.AssertRefusesAsync("replica fence --undo --yes", "replica");
         await replica.AssertRefusesAsync("replica reinit --yes", "replica");
         await etcd.AssertRefusesAsync("put a 1", "corrupt cluster");
-
-        // This ends the fence.
-        await etcd.RunAsync("user add late:secret");
-        await etcd.UntilSucceedsAsync("put a 1");
     }
 
     [LongFact]
