@@ -25,6 +25,7 @@ internal sealed class RollbackDetection(BaseNode node, ClusterFormation formatio
     private ulong groupAtStart;
     private Instant nextReportAt;
     private Instant nextSaveAt;
+    private Instant? changedAt;
 
     /// <summary>Whether a quorum of one of the two newest configurations has confirmed that this disk was not rolled back.</summary>
     public bool IsDiskConfirmed => IsConfirmedIn(node.Configuration) || IsConfirmedIn(node.Configurations?.Previous);
@@ -191,17 +192,25 @@ internal sealed class RollbackDetection(BaseNode node, ClusterFormation formatio
                 ? position.NewestGroup > known.NewestGroup
                 : position.GroupAtStart >= known.NewestGroup))
         {
-            // An idle cluster commits its keep-alives in bursts. A write at the start of each would need a second one for the rest.
-            if (!hasUnsavedPositions && known?.IncarnationId == position.IncarnationId && node.Now.Since(nextSaveAt) >= IdleMilliseconds)
-            {
-                nextSaveAt = node.Now.Plus(node.Options.KnownPositionsMilliseconds / 10);
-            }
-
+            DelaySaveIfIdle(isSameRun: known?.IncarnationId == position.IncarnationId);
             positions[position.Disk] = position;
             hasUnsavedPositions = true;
         }
 
         return true;
+    }
+
+    // An idle cluster commits its keep-alives in bursts. A write at the start of each would need a second one for the rest.
+    private void DelaySaveIfIdle(bool isSameRun)
+    {
+        var wasIdle = changedAt is { } last && node.Now.Since(last) >= IdleMilliseconds;
+        var burstEnd = node.Now.Plus(node.Options.KnownPositionsMilliseconds / 10);
+        if (isSameRun && !hasUnsavedPositions && wasIdle && burstEnd.HasReached(nextSaveAt))
+        {
+            nextSaveAt = burstEnd;
+        }
+
+        changedAt = node.Now;
     }
 
     // Sent to the acceptors that have not confirmed the newest group. That group is durable already, so this need not wait for the disk.

@@ -209,7 +209,7 @@ public sealed class RollbackDetectionTests
         var writtenAt = new List<long>();
         for (var now = 50L; now < 60_000; now += 50)
         {
-            if (now == 50 || (now > 20_000 && now % 20_000 is 250 or 500))
+            if (now % 20_000 is 250 or 500)
             {
                 acceptor.Receive(AcceptorNode(1), new JournalPositionReport(position with { NewestGroup = (ulong)now }));
             }
@@ -218,7 +218,7 @@ public sealed class RollbackDetectionTests
             writtenAt.AddRange(Written().Select(_ => now));
         }
 
-        Assert.Equal([50, 21_200, 41_200], writtenAt);
+        Assert.Equal([250, 10_250, 21_200, 41_200], writtenAt);
     }
 
     [Fact]
