@@ -61,14 +61,13 @@ public sealed class ZoneTests(ITestOutputHelper output)
     {
         await using var zones = new ZonedCluster(TimeSpan.Zero, Nodes);
         await zones.StartAsync();
-        await Task.Delay(TimeSpan.FromSeconds(3));
-        var before = await LearnersAsync(zones.Cluster);
-        output.WriteLine(string.Join(", ", before));
+        string?[] spread = ["learner1", "learner2", "learner3"];
+        await zones.Cluster.UntilAsync("client nodes have spread", async () => (await LearnersAsync(zones.Cluster)).SequenceEqual(spread));
 
         for (var clock = Stopwatch.StartNew(); clock.Elapsed < TimeSpan.FromSeconds(20);)
         {
             await ReadAsync(zones.Cluster, readsPerWorker: 50);
-            Assert.Equal(before, await LearnersAsync(zones.Cluster));
+            Assert.Equal(spread, await LearnersAsync(zones.Cluster));
         }
     }
 
