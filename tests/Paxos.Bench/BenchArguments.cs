@@ -206,6 +206,11 @@ internal sealed record BenchArguments
             throw new FormatException("Name what to measure.");
         }
 
+        if (WritesManual && Parts.Except(Bench.Parts.OfManual).FirstOrDefault() is { } unlisted)
+        {
+            throw new FormatException($"The manual has no table of the part {unlisted}. Run it without --manual.");
+        }
+
         var hasZooKeeper = Systems?.Contains(ZooKeeperCluster.SystemName) == true;
         if (hasZooKeeper && Workloads.Except([EtcdWorkload.Put, EtcdWorkload.Get]).Any())
         {

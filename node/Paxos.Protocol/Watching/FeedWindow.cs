@@ -13,7 +13,7 @@ internal sealed class FeedWindow(WatchLimits limits)
     // On a thin link, a larger result would not arrive within the poll's timeout.
     private const long SlowMilliseconds = WatchLimits.PollMilliseconds / 8;
 
-    // One result takes at most this part of the memory for events, and leaves a stream room for the next.
+    // One result takes at most this part of the memory for events, and of a stream's backlog.
     private const int CapacityDivisor = 16;
     private const int StreamDivisor = 2;
 

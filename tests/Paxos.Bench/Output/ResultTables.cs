@@ -10,7 +10,7 @@ namespace Paxos.Bench.Output;
 /// <summary>The results for people.</summary>
 internal static class ResultTables
 {
-    private static readonly string[] Details = ["p50 ms", "p99 ms", "p99.9 ms", "µs", "KiB"];
+    private static readonly string[] Details = ["p99 ms", "CPU µs"];
 
     public static Table Of(string part, IReadOnlyList<Figure> figures) => new(
         part,
@@ -75,8 +75,8 @@ internal static class ResultTables
             .. results.Changes.GroupBy(change => change.Kind, change => change.PauseMs).Select(kind => Spread($"… {kind.Key}", kind)),
             Spread("… until the new epoch has started", results.Changes.Select(change => change.SwitchPauseMs)),
             Spread("longest pause of writes, without a change", results.Changes.Select(change => change.PauseWithoutChangeMs)),
-            Spread("from the request to complete", results.Changes.Select(change => change.CompleteMs)),
-            Spread("from an emptied folder to a full voter, less replace-after", results.HealingMs),
+            Spread("time until the change is complete", results.Changes.Select(change => change.CompleteMs)),
+            Spread("time until an emptied acceptor votes, beyond the wait of `replace-after`", results.HealingMs),
         ],
         Text($"{results.Answered:#,0} writes were answered, and {results.Failed} failed."));
 
@@ -113,10 +113,7 @@ internal static class ResultTables
     private static string[] Cells(Sample sample) =>
     [
         Text($"{sample.PerSecond:#,0}") + (sample.Failed > 0 ? Text($", {sample.Failed} failed") : ""),
-        Text($"{sample.MedianMilliseconds:0.0}"),
         Text($"{sample.SlowMilliseconds:0.0}"),
-        Text($"{sample.TailMilliseconds:0.0}"),
         Text($"{sample.ProcessorMicroseconds:0}"),
-        Text($"{sample.AllocatedKibibytes:0.0}"),
     ];
 }

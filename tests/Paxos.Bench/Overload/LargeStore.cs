@@ -37,8 +37,8 @@ internal sealed class LargeStore(BenchArguments arguments, TextWriter progress)
             new("restart time after a crash, until a read succeeds", large.Restart, "s", AtMost: 10,
                 Details: Text($"{large.Restart / small.Restart:0.0} times as long as with a tenth of the data")),
             new("time to fill an empty learner", large.CatchUp, "s", Details: Text($"{large.CatchUp / small.CatchUp:0.0} times as long")),
-            new("time to free half of the disk, after seven eighths were compacted", large.Packing, "s",
-                Details: Text($"{large.Packing / small.Packing:0.0} times as long")),
+            new("time to free half of the disk, after seven eighths were compacted", large.Reclaim, "s",
+                Details: Text($"{large.Reclaim / small.Reclaim:0.0} times as long")),
             new("memory for each version, beyond key and cache", large.VersionBytes, "bytes", AtMost: 100),
             .. await MeasureDiskAsync(program),
         ];
@@ -163,5 +163,5 @@ internal sealed class LargeStore(BenchArguments arguments, TextWriter progress)
         return (await RestartAsync(system.Members[0], system.Endpoints[0].Uri), updates, memory.PeakOf(_ => true));
     }
 
-    private sealed record Measured(double Updates, double Peak, double Restart, double CatchUp, double Packing, double VersionBytes);
+    private sealed record Measured(double Updates, double Peak, double Restart, double CatchUp, double Reclaim, double VersionBytes);
 }

@@ -87,8 +87,8 @@ internal sealed class GrayFailures(BenchArguments arguments, TextWriter progress
 
     private IEnumerable<Trial> ListSicknesses(string system)
     {
-        yield return Sickness("stands for up to 3 s at a time", turn => (GrowingPauses[Math.Min(turn, GrowingPauses.Length - 1)], 300));
-        yield return Sickness("stands for 0.4 s at a time", _ => (400, 200));
+        yield return Sickness("pauses for up to 3 s at a time", turn => (GrowingPauses[Math.Min(turn, GrowingPauses.Length - 1)], 300));
+        yield return Sickness("pauses for 0.4 s at a time", _ => (400, 200));
         yield return Sickness("loses 35% of its packets", rhythm: null);
 
         Trial Sickness(string name, Func<int, (int, int)>? rhythm) =>
