@@ -74,6 +74,11 @@ func (r *run) clear() {
 	must(r.clients[0].Delete(r.ctx, prefix, clientv3.WithPrefix()))
 	revision := must(r.clients[0].Put(r.ctx, "/cleared", "")).Header.Revision
 	must(r.clients[0].Compact(r.ctx, revision, clientv3.WithCompactPhysical()))
+
+	// A watch at a member that lags would get the deletions.
+	for _, client := range r.clients {
+		must(client.Get(r.ctx, "/cleared"))
+	}
 }
 
 // A lone worker is faster at the leader, so it calls each endpoint in turn.

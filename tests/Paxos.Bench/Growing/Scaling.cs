@@ -7,7 +7,7 @@ namespace Paxos.Bench.Growing;
 
 /// <param name="Line">The kind of cluster, which is one line of the picture.</param>
 /// <param name="Details">What its machines do.</param>
-/// <param name="Samples">The median of each of <see cref="Scaling.Loads"/>.</param>
+/// <param name="Samples">The median of each of <see cref="Scaling.Loads"/>, as far as they were measured.</param>
 internal sealed record ScalingPoint(string Line, string Details, int Machines, IReadOnlyList<Sample> Samples);
 
 /// <summary>What more machines give. A process with a seventh of a core stands for a machine.</summary>
@@ -118,7 +118,10 @@ internal sealed class Scaling(BenchArguments arguments, GoClient client, int sec
     {
         var callers = Math.Min(CallersMax, CallersPerEndpoint * system.Endpoints.Count);
         var medians = new List<Sample>();
-        foreach (var load in Loads.Select(it => it with { Options = it.Options.Replace("=N", $"={callers}", StringComparison.Ordinal) }))
+
+        // With so little CPU time, etcd's proxies cancel their watch streams.
+        var loads = Loads.TakeWhile(load => load.Name != "watched" || system is not EtcdProxies);
+        foreach (var load in loads.Select(it => it with { Options = it.Options.Replace("=N", $"={callers}", StringComparison.Ordinal) }))
         {
             var samples = new List<Sample>();
             while (samples.Count < arguments.Rounds)

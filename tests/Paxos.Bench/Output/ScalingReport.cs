@@ -27,6 +27,7 @@ internal static class ScalingReport
         $"{point.Line}: {point.Details}",
         $"{point.Machines}",
         .. point.Samples.Select((it, load) => Text($"{RateOf(point, load):#,0}") + (it.Failed > 0 ? $", {it.Failed} failed" : "")),
+        .. Loads.Skip(point.Samples.Count).Select(_ => "not measured"),
     ];
 
     private static Figure ToFigure(ScalingPoint one, ScalingPoint four, int load) => new(
@@ -38,7 +39,8 @@ internal static class ScalingReport
     private static Panel ToPanel(IReadOnlyList<ScalingPoint> points, int load)
     {
         var steps = points.Select(point => point.Machines).Distinct().Order().ToList();
-        var lines = points.GroupBy(point => point.Line, point => ((double)steps.IndexOf(point.Machines), RateOf(point, load)));
+        var lines = points.Where(point => load < point.Samples.Count)
+            .GroupBy(point => point.Line, point => ((double)steps.IndexOf(point.Machines), RateOf(point, load)));
         return new(
             $"{Scaling.Loads[load].Title} a second, by machines",
             [.. lines.Select(line => (line.Key, line.ToArray()))],
