@@ -54,24 +54,26 @@ internal sealed class Plot(IReadOnlyList<Panel> panels)
             Add($"<text x='{left - 6}' y='{place + 4:0.#}' text-anchor='end'>{mark}</text>");
         }
 
-        foreach (var (index, (_, line)) in panel.Lines.Index())
+        foreach (var (name, line) in panel.Lines)
         {
             var points = string.Join(' ', line.Select(point => Text($"{across.At(point.X):0.#},{up.At(point.Y):0.#}")));
-            Add($"<polyline points='{points}' fill='none' stroke='{ColourOf(index)}' stroke-width='2'/>");
+            Add($"<polyline points='{points}' fill='none' stroke='{ColourOf(name)}' stroke-width='2'/>");
             foreach (var (x, y) in line)
             {
-                Add($"<circle cx='{across.At(x):0.#}' cy='{up.At(y):0.#}' r='4' fill='{ColourOf(index)}'/>");
+                Add($"<circle cx='{across.At(x):0.#}' cy='{up.At(y):0.#}' r='4' fill='{ColourOf(name)}'/>");
             }
         }
 
         // Above the lines, and white around, so that they can be read where a line passes.
         foreach (var (index, (name, _)) in panel.Lines.Index())
         {
-            Add($"<text x='{left + 8}' y='{top + 16 + (15 * index)}' fill='{ColourOf(index)}' {Halo}>{name}</text>");
+            Add($"<text x='{left + 8}' y='{top + 16 + (15 * index)}' fill='{ColourOf(name)}' {Halo}>{name}</text>");
         }
     }
 
-    private static string ColourOf(int line) => Colours[line % Colours.Length];
+    // A line keeps its colour in a panel that lacks another line.
+    private string ColourOf(string name) =>
+        Colours[panels.SelectMany(panel => panel.Lines, (_, line) => line.Name).Distinct().ToList().IndexOf(name) % Colours.Length];
 
     private void Add(FormattableString line) => text.AppendLine(Text(line));
 
