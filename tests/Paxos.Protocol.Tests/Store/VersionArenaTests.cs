@@ -77,11 +77,23 @@ public class VersionArenaTests
         foreach (var old in replaced)
         {
             arena.Add(old.Key, KeyVersion.Tombstone(++revision, 0), old.Id);
-            arena.EvictReplaced(keptBytes, writtenTo: long.MaxValue);
+            arena.EvictReplaced(keptBytes, writtenTo: long.MaxValue, evictsEarly: true);
             Assert.InRange(arena.HeldBytes, 0, OpenPageBytes + (arena.Values.CachedBytes * 3 / 2));
         }
 
         Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, ((all.Count - replaced.Count) * valueBytes) + (3 << 20));
+    }
+
+    [Fact]
+    public void Without_early_eviction_the_replaced_values_that_a_paused_batch_needs_stay_cached()
+    {
+        arena.Values.Placing = new ValueLog(new MemoryValueFiles(), fileBytes: 16 << 20);
+        var replaced = Enumerable.Range(0, 100).SelectMany(_ => AddBatch(16, 16_000, 8)).OrderBy(_ => prng.Next(0, 1_000)).ToList();
+        replaced.ForEach(old => arena.Add(old.Key, KeyVersion.Tombstone(++revision, 0), old.Id));
+
+        arena.EvictReplaced(keptBytes: 400 * 16_000, writtenTo: long.MaxValue, evictsEarly: false);
+
+        Assert.All(replaced.TakeLast(350), old => Assert.NotNull(arena.Pages.SlotOf(old.Id).Array));
     }
 
     [Fact]

@@ -173,11 +173,11 @@ internal sealed class ValueStorage
         if (state.IsApplying && store.Values.CachedBytes - (2L * ValueLimits.LoadedBytesMax) < CacheBytes)
         {
             // The paused batch still needs the values that were loaded for it.
-            store.Values.EvictReplaced(node.Options.Values.ReplacedBytes + ValueLimits.LoadedBytesMax);
+            store.Values.EvictReplaced(node.Options.Values.ReplacedBytes + ValueLimits.LoadedBytesMax, evictsEarly: false);
             return;
         }
 
-        store.Values.EvictReplaced(node.Options.Values.ReplacedBytes);
+        store.Values.EvictReplaced(node.Options.Values.ReplacedBytes, evictsEarly: true);
         // Values without a file cannot be evicted, and rescanning them after each message would be expensive.
         if (isTick || store.Values.UnplacedCount == 0)
         {

@@ -156,7 +156,7 @@ public sealed class StoreValues
     }
 
     /// <summary>Evicts overwritten values from the cache, except the most recent, which watches may still read.</summary>
-    internal void EvictReplaced(long keptBytes) => arena.EvictReplaced(keptBytes, Log!.WrittenTo);
+    internal void EvictReplaced(long keptBytes, bool evictsEarly) => arena.EvictReplaced(keptBytes, Log!.WrittenTo, evictsEarly);
 
     private VersionId? FindId(ValueName name) =>
         keys.WrittenKeys.Find(name.Key.Span)?.FindAt(name.Revision) is { Bits: not 0 } id

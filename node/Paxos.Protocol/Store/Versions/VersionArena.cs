@@ -180,7 +180,8 @@ internal sealed class VersionArena
 
     /// <summary>Evicts overwritten values, except the most recent, which watches may still read. So history takes little memory.</summary>
     /// <param name="writtenTo">Values from this address on are not in their files yet.</param>
-    public void EvictReplaced(long keptBytes, long writtenTo)
+    /// <param name="evictsEarly">Whether sparse pages keep only values within the newest quarter of the kept bytes.</param>
+    public void EvictReplaced(long keptBytes, long writtenTo, bool evictsEarly)
     {
         if (replacedBytes <= keptBytes)
         {
@@ -204,7 +205,7 @@ internal sealed class VersionArena
         }
 
         affectedPages.RemoveWhere(number => !pages[number]!.IsSparse);
-        EvictEarly(affectedPages, keptBytes / 4, writtenTo);
+        EvictEarly(affectedPages, evictsEarly ? keptBytes / 4 : keptBytes, writtenTo);
         foreach (var number in affectedPages)
         {
             pages[number]!.RecountCached();
