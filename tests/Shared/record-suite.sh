@@ -7,7 +7,8 @@ shift 2
 # A suite that is told to stop has not passed, whatever it returns. The shell runs this only after the suite has cleaned up.
 trap 'exit 143' HUP INT TERM
 date +%s > "$files.start"
-"$@"
+# A process that outlives the suite must not keep the lock of its queue.
+"$@" 9>&-
 status=$?
 echo "$status $fingerprint" > "$files.status"
 exit "$status"

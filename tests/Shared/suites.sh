@@ -11,9 +11,11 @@ result_files=()
 omissions=()
 # Precedes the command of each suite, such as 'nice'.
 priority=()
+# Suites that are started with the same queue run one after another.
+queue=
 # Identifies the sources, options and seed of this run. With $continues, a suite that has passed with the same is counted, not run.
 fingerprint=
-# Ends a suite that hangs. It includes the wait in a queue.
+# Ends a suite that hangs. The wait in a queue does not count, because a long run's seeds alone can take longer.
 SUITE_SECONDS_MAX=2400
 [[ ${PAXOS_LONG_TESTS:-} != 1 ]] || SUITE_SECONDS_MAX=7200
 
@@ -146,8 +148,13 @@ start() {
   say "Starting $name"
   rm -rf "${RESULTS:?}/$name" "$RESULTS/$name.status"
   : > "$RESULTS/$name.txt"
-  timeout --kill-after=30 "$SUITE_SECONDS_MAX" "${priority[@]}" tests/Shared/record-suite.sh "$RESULTS/$name" "$fingerprint" "$@" \
-    < /dev/null >> "$RESULTS/$name.txt" 2>&1 &
+  (
+    if [[ -n $queue ]]; then
+      exec 9> "$RESULTS/$queue.queue"
+      flock 9
+    fi
+    exec timeout --kill-after=30 "$SUITE_SECONDS_MAX" "${priority[@]}" tests/Shared/record-suite.sh "$RESULTS/$name" "$fingerprint" "$@"
+  ) < /dev/null >> "$RESULTS/$name.txt" 2>&1 &
   running[$name]=$!
 }
 

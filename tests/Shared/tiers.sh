@@ -129,7 +129,13 @@ run_chaos() {
 
 # The suites that are started next run at a low priority, one after another. Argument: the name of their queue.
 queue_in() {
-  priority=(flock --close "$RESULTS/$1.queue" nice -n 19 env "${FEW_COLLECTIONS[@]}")
+  queue=$1
+  priority=(nice -n 19 env "${FEW_COLLECTIONS[@]}")
+}
+
+leave_queue() {
+  queue=
+  priority=()
 }
 
 # Suites with servers mostly wait for timers, so those that only compute run beside them. Two queues leave no core idle.
@@ -142,7 +148,7 @@ test_quick() {
   queue_in second
   start_tests quick Paxos.Simulator.Tests "$WITHOUT_AREA"
   start_seeds 1 0 quick
-  priority=()
+  leave_queue
   run_chaos quick-chaos --duration 15s --topology combined --signals-only
   for name in Node Parsers Swarm Operator.Runtime; do
     run_tests quick "Paxos.$name.Tests" "$WITHOUT_AREA"
@@ -189,7 +195,7 @@ start_computing() {
     start mutations "$DOTNET" "$(assembly_of Paxos.Simulator.Planted)" --mutations --known-seeds tests/Paxos.Simulator/Caught.txt
     start_tests node Paxos.Simulator.Tests Area=node
   fi
-  priority=()
+  leave_queue
 }
 
 test_slow_with_servers() {
@@ -229,12 +235,12 @@ test_node_and_swarm() {
 
 test_etcd_and_kubernetes() {
   if has_tier kubernetes; then
-    priority=(flock --close "$RESULTS/first.queue")
+    queue=first
     start alerts tests/applications/alerts.sh
     start control-plane tests/applications/control-plane.sh
     start_tests kubernetes Paxos.Operator.Tests Area=kubernetes
     start_tests kubernetes Paxos.Operator.Runtime.Tests Area=kubernetes
-    priority=()
+    leave_queue
   fi
   wait_if_long
   if has_tier etcd; then
@@ -244,10 +250,10 @@ test_etcd_and_kubernetes() {
     # Its long test takes an hour.
     hang_timeout=100m start_tests owner Paxos.Etcd.Tests Suite=owner
     wait_if_long
-    priority=(flock --close "$RESULTS/first.queue")
+    queue=first
     start manual tests/applications/manual.sh
     start etcd-recovery tests/applications/etcd-recovery.sh
-    priority=()
+    leave_queue
   fi
 }
 

@@ -80,6 +80,17 @@ forgotten_suite_keeps_its_result() {
     report'
 }
 
+# This timeout starts its command only if the suite has the queue's lock by then. A server that outlives a suite must not keep the lock.
+time_limit_starts_after_the_queue() {
+  write_program queued/timeout 'shift 2; ! flock --nonblock "$RESULTS/only.queue" true && "$@"'
+  write_program queued/suite '! ls -l /proc/$$/fd | grep only.queue && echo "1 passed, 0 failed"'
+  PATH=$work/queued:$PATH RESULTS=$work bash -uc '
+    source tests/Shared/suites.sh
+    queue=only
+    run waiting suite
+    report'
+}
+
 check_scripts() {
   check "a launcher is called as dotnet" launcher_is_called_as_dotnet
   check "a dotnet without the SDK 10.0 is passed over" other_sdk_is_passed_over
@@ -87,4 +98,5 @@ check_scripts() {
   check "there, ./run.sh swarm and ./paxosctl use Docker" other_systems_use_docker
   check "a continued run skips only the suites that have passed" continued_run_skips_only_what_passed
   check "a suite that has long ended keeps its result" forgotten_suite_keeps_its_result
+  check "a suite's time limit leaves out its wait in a queue" time_limit_starts_after_the_queue
 }
