@@ -95,12 +95,12 @@ build() {
 }
 
 # Starts an xunit suite. One in which no test ends for ten minutes is ended, and the running tests are named.
-# Arguments: the tier, the project, and a filter if it has tests of other tiers.
+# Arguments: the tier, the project, a filter if it has tests of other tiers, and further options of 'dotnet test'.
 start_tests() {
   local name=$1-$2
   start "$name" "$DOTNET" test "$(assembly_of "$2")" --nologo ${3:+--filter "$3"} --logger 'console;verbosity=quiet' \
     --blame-hang-timeout "${hang_timeout:-10m}" --blame-hang-dump-type none \
-    --logger "trx;LogFileName=$name.trx" --results-directory "$RESULTS/$name"
+    --logger "trx;LogFileName=$name.trx" --results-directory "$RESULTS/$name" "${@:4}"
 }
 
 run_tests() {
@@ -259,6 +259,11 @@ test_etcd_and_kubernetes() {
 
 # Tests that lose hosts run one at a time and mostly wait, so they get their own Kubernetes beside the others'.
 test_end_to_end() {
+  local options=()
+  # A long run enforces limits on durations, which four clusters at once miss on few cores.
+  if is_long && (($(nproc) < 8)); then
+    options=(-- "xUnit.MaxParallelThreads=$((($(nproc) + 1) / 2))")
+  fi
   # Nothing can be built on the hosts, which have no route out.
   build_program "$PWD" paxos-operator > /dev/null || fail_suite "the operator's build"
   run hosts tests/hosts/check.sh
@@ -266,7 +271,7 @@ test_end_to_end() {
   start_tests exclusive Paxos.Operator.EndToEnd.Tests Hosts=exclusive
   wait_if_long
   # With != in place of !~, the runner would also leave out the tests that lack the trait.
-  run_tests kubernetes Paxos.Operator.EndToEnd.Tests 'Hosts!~exclusive&Hosts!~ipv6'
+  run_tests kubernetes Paxos.Operator.EndToEnd.Tests 'Hosts!~exclusive&Hosts!~ipv6' "${options[@]}"
   priority+=(--ipv6 --hosts 2)
   run_tests ipv6 Paxos.Operator.EndToEnd.Tests Hosts=ipv6
   priority=()
