@@ -25,14 +25,17 @@ internal sealed class OverloadParts(BenchArguments arguments, TextWriter progres
     }
 
     /// <inheritdoc cref="MeasureAbsenceAsync"/>
-    public async Task<Dictionary<string, FloodResult>> MeasureFloodAsync(IEnumerable<string> systems)
+    public async Task<Dictionary<string, FloodResult>> MeasureFloodAsync(IReadOnlyList<string> systems)
     {
+        // A client that is still compiling would slow down whichever system comes first.
+        await progress.WriteLineAsync("The client warms up.");
+        await FloodAsync(systems[0], SecondsOfFlood);
+
         var results = new Dictionary<string, FloodResult>();
         foreach (var name in systems)
         {
             await progress.WriteLineAsync($"{name}:");
-            await using var cluster = await StartAsync(name);
-            results[name] = await new Flood(options, arguments.Seconds ?? SecondsOfFlood).MeasureAsync(cluster);
+            results[name] = await FloodAsync(name, arguments.Seconds ?? SecondsOfFlood);
         }
 
         return results;
@@ -59,6 +62,12 @@ internal sealed class OverloadParts(BenchArguments arguments, TextWriter progres
                 await cluster.DisposeAsync();
             }
         }
+    }
+
+    private async Task<FloodResult> FloodAsync(string name, int seconds)
+    {
+        await using var cluster = await StartAsync(name);
+        return await new Flood(options, seconds).MeasureAsync(cluster);
     }
 
     private Task<LimitedCluster> StartAsync(string name) =>
