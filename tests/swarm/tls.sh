@@ -114,11 +114,11 @@ test_users() {
   check "the generated file deploys the stack, too" generated_stack_serves
 }
 
-# Nine nodes have two secrets each, and share five.
+# Nine nodes have two secrets each, and share five. The client nodes also have root's first password.
 renews() {
   local old
   all_report true && old=$(jq --slurp --compact-output '[.[].certificates[].serial]' "$work/reports") \
-    && control swarm renew -f "$resource" && all_report "[.certificates[].serial] - $old | length == 2" && has_secrets 23
+    && control swarm renew -f "$resource" && all_report "[.certificates[].serial] - $old | length == 2" && has_secrets 24
 }
 
 outlives_its_folder() {
