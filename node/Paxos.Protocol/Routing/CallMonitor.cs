@@ -23,6 +23,7 @@ internal sealed class CallMonitor(BaseNode node, ClientRoutes routes, ClientSess
         ProbeId, OperationCodec.Encode(new CalledOperation(Caller.Node, new StatisticsOperation())), RequestKind.LinearizableRead, 0);
 
     private (string Leader, string FirstHop, string Learner) route = ("", "", "");
+    private (string Leader, string FirstHop, string Learner) writeRoute = ("", "", "");
     private Instant? routeConfirmedAt;
     private Instant? learnerHeardAt;
     private Instant probedAt;
@@ -60,7 +61,7 @@ internal sealed class CallMonitor(BaseNode node, ClientRoutes routes, ClientSess
         if (isNewRoute)
         {
             Reads.OnRouteChanged(node.Now);
-            Writes.OnRouteChanged(node.Now);
+            OnWriteRouteChanged();
         }
 
         // Every learner has to apply the same long batch, so callers would gain nothing by leaving (rule J2).
@@ -91,6 +92,18 @@ internal sealed class CallMonitor(BaseNode node, ClientRoutes routes, ClientSess
 
         var isFresh = wait.SucceededAt is { } last && node.Now.Since(last) < ProbeMilliseconds + RetryMilliseconds;
         return isFresh && routes.Leader.Length > 0 ? CallOutcome.Succeeds : CallOutcome.Unknown;
+    }
+
+    // On a slow cluster a leader is often missed for a moment. That must not shorten the few waits for a write that an idle node measures.
+    private void OnWriteRouteChanged()
+    {
+        var present = route.Leader.Length > 0 ? route : route with { Leader = writeRoute.Leader };
+        if (present != writeRoute || Writes.IsOverdue(node.Now))
+        {
+            Writes.OnRouteChanged(node.Now);
+        }
+
+        writeRoute = present;
     }
 
     private void ProbeReads(bool isNewRoute)

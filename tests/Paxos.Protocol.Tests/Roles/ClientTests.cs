@@ -101,6 +101,29 @@ public sealed class ClientTests
         Assert.Equal(!isBusy, client.Calls.Writes.IsOverdue(client.Now));
     }
 
+    [Theory]
+    [Trait("Rule", "J2")]
+    [InlineData("proposer1", 8, 4_000)]
+    [InlineData("proposer1", 40, 3_000)]
+    [InlineData("proposer2", 8, 3_000)]
+    public void Patience_follows_slow_writes_while_the_same_leader_is_missed_only_briefly(string next, int missedTicks, long patience)
+    {
+        var client = Ready();
+        foreach (var leader in new[] { next, "proposer1" })
+        {
+            client.Calls.ExpectCommit();
+            foreach (var reported in Enumerable.Repeat("", missedTicks).Concat([leader, leader]))
+            {
+                client.Receive(LearnerNode, new SubscribeResponse(1, Slot.None, reported));
+                Pass(client, 100);
+            }
+
+            client.Calls.OnCommit();
+        }
+
+        Assert.Equal(patience, client.Calls.Writes.PatienceMilliseconds);
+    }
+
     [Fact]
     public void New_leader_gets_the_unanswered_writes_at_once()
     {
