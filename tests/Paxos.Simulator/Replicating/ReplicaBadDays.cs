@@ -109,7 +109,10 @@ internal sealed class ReplicaBadDays(ReplicaWorld world, ReplicaClients clients,
         var lost = world.Pick<Operation>(new DeleteRangeOperation(ReplicaClients.Bytes("x1"), default), clients.Put("x1"));
         var isWhole = world.Random.Chance(0.3);
         source.Run(isWhole ? lost : new TransactionOperation([], [lost, clients.Put("x2")], []));
-        var isChangedAgain = world.Random.Chance(0.4);
+
+        // In a chain, the creation of a key whose deletion was lost cannot be told from a key that etcd has changed twice in a revision.
+        var isAmbiguous = !isWhole && lost is DeleteRangeOperation && source.State.SourceId != 0;
+        var isChangedAgain = world.Random.Chance(0.4) && !isAmbiguous;
         source.Run(clients.Put(isChangedAgain ? "x1" : "x3"));
         if (world.Random.Chance(0.5))
         {
