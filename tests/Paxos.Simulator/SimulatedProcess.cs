@@ -298,7 +298,7 @@ internal sealed class SimulatedProcess
         if (world.Random.Chance(world.Faults.DeathAtStart))
         {
             var isAnywhere = world.Random.Chance(0.5);
-            blocks.DieAfter((int)world.Random.Next(0, isAnywhere ? 40 : 5), isAnywhere ? null : BlockDisk.SuperblockName);
+            blocks.DieAfter((int)world.Random.Next(0, isAnywhere ? 40 : 7), isAnywhere ? null : BlockDisk.SuperblockName);
         }
     }
 

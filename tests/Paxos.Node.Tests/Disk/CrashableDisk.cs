@@ -92,6 +92,16 @@ internal sealed class CrashableDisk : IDisk
         inode.Dirty.Clear();
     }
 
+    /// <summary>Tears the unsynced blocks, as a failed fdatasync may. They still read as whole, and no later sync writes them.</summary>
+    public void FailSync(int bytesKept)
+    {
+        foreach (var inode in AllInodes())
+        {
+            inode.Durable = inode.Surviving(_ => bytesKept);
+            inode.Dirty.Clear();
+        }
+    }
+
     /// <summary>
     /// The same disk again, everything on it durable: what a process finds that was killed, not unplugged.
     /// </summary>

@@ -10,6 +10,9 @@ public sealed class SuperblockFileTests
 {
     private const int PrefixBytes = 48;
 
+    // A disk of this capacity has no space for a second file, so even the first write after a start is in place.
+    private const long FileBytes = SuperblockFile.Copies * SuperblockFile.CopyBytes;
+
     [Fact]
     public void Every_field_comes_back()
     {
@@ -123,7 +126,7 @@ public sealed class SuperblockFileTests
     [Fact]
     public void A_power_loss_during_the_creation_leaves_nothing_or_a_valid_one()
     {
-        foreach (var disk in Crashes(new CrashableDisk(), disk => new SuperblockFile(disk).Create(Sample(1))))
+        foreach (var disk in Crashes(() => new CrashableDisk(), disk => new SuperblockFile(disk).Create(Sample(1))))
         {
             var reading = new SuperblockFile(disk).Read();
             Assert.True(reading is SuperblockReadResult.Missing or SuperblockReadResult.Found, reading.ToString());
@@ -135,20 +138,22 @@ public sealed class SuperblockFileTests
         }
     }
 
-    [Fact]
-    public void A_power_loss_during_a_write_leaves_the_old_state_or_the_new_one()
+    [Theory]
+    [InlineData(long.MaxValue)]
+    [InlineData(FileBytes)]
+    public void A_power_loss_during_a_write_leaves_the_old_state_or_the_new_one(long capacity)
     {
-        var start = new CrashableDisk();
+        var start = new CrashableDisk { Capacity = capacity };
         new SuperblockFile(start).Create(Sample(1));
         var news = 0;
-        foreach (var disk in Crashes(start, disk => ReadAndWrite(disk, Sample(2))))
+        foreach (var disk in Crashes(start.AfterKill, disk => ReadAndWrite(disk, Sample(2))))
         {
             var bootCount = Read(disk).Superblock.OpenCount;
             Assert.InRange(bootCount, 1UL, 2UL);
             news += (int)bootCount - 1;
 
             // A state that only one copy holds must not be confused with the next one written.
-            foreach (var again in Crashes(disk, other => ReadAndWrite(other, Sample(3))))
+            foreach (var again in Crashes(disk.AfterKill, other => ReadAndWrite(other, Sample(3))))
             {
                 Assert.Contains(Read(again).Superblock.OpenCount, new[] { bootCount, 3UL });
             }
@@ -168,14 +173,14 @@ public sealed class SuperblockFileTests
                 continue;
             }
 
-            var start = new CrashableDisk();
+            var start = new CrashableDisk { Capacity = FileBytes };
             new SuperblockFile(start).Create(Sample(1));
             foreach (var copy in Enumerable.Range(0, 4).Where(copy => (damaged & (1 << copy)) != 0))
             {
                 JournalBench.Flip(start, SuperblockFile.Name, (copy * SuperblockFile.CopyBytes) + 50);
             }
 
-            foreach (var disk in Crashes(start, other => ReadAndWrite(other, Sample(2))))
+            foreach (var disk in Crashes(start.AfterKill, other => ReadAndWrite(other, Sample(2))))
             {
                 Assert.InRange(Read(disk).Superblock.OpenCount, 1UL, 2UL);
             }
@@ -183,28 +188,78 @@ public sealed class SuperblockFileTests
     }
 
     /// <summary>What a killed process wrote can be read by the next one, although it is not durable.</summary>
-    [Fact]
+    [Theory]
     [Trait("Area", "slow")]
-    public void A_power_loss_during_a_write_that_follows_a_killed_one_leaves_a_good_pair()
+    [InlineData(long.MaxValue)]
+    [InlineData(FileBytes)]
+    public void A_power_loss_during_a_write_that_follows_a_killed_one_leaves_a_good_pair(long capacity)
     {
-        for (var attempt = 0; attempt < 6 * 6 * 16; attempt++)
+        var wasKilled = true;
+        for (var changes = 0; wasKilled; changes++)
+        {
+            Assert.All(
+                Crashes(() => KilledAfter(changes), disk => ReadAndWrite(disk, Sample(3))),
+                disk => Assert.InRange(Read(disk).Superblock.OpenCount, 1UL, 3UL));
+        }
+
+        CrashableDisk KilledAfter(int changes)
+        {
+            var disk = new CrashableDisk { Capacity = capacity };
+            var file = new SuperblockFile(disk);
+            file.Create(Sample(1));
+            disk.BeforeChange = (_, _) => _ = changes-- > 0 ? 0 : throw new PowerLossException();
+            wasKilled = Record.Exception(() => file.Write(Sample(2))) is PowerLossException;
+            return disk;
+        }
+    }
+
+    [Fact]
+    public void A_write_in_place_is_durable_in_a_file_that_a_killed_process_has_renamed()
+    {
+        var disk = new CrashableDisk();
+        new SuperblockFile(disk).Create(Sample(1));
+        disk.BeforeChange = (operation, _) =>
+        {
+            if (operation == "syncfolder")
+            {
+                throw new PowerLossException();
+            }
+        };
+        Assert.Throws<PowerLossException>(() => ReadAndWrite(disk, Sample(2)));
+        disk.BeforeChange = null;
+        disk.Capacity = FileBytes;
+
+        ReadAndWrite(disk, Sample(3));
+
+        Assert.Equal(3UL, Read(disk.AfterPowerLoss(_ => 0, folderChangesKept: 0)).Superblock.OpenCount);
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public void A_power_loss_during_a_write_that_follows_a_failed_sync_leaves_a_good_pair(int goodSyncs)
+    {
+        CrashableDisk AfterFailedSync()
         {
             var disk = new CrashableDisk();
-            var subset = attempt / 36;
-            new SuperblockFile(disk).Create(Sample(1));
-            WriteUntil(disk, Sample(2), changes: attempt % 6);
-            WriteUntil(disk, Sample(3), changes: attempt / 6 % 6);
-
-            var left = disk.AfterPowerLoss(block => ((subset >> block) & 1) == 0 ? 20 : Blocks.Size, folderChangesKept: 0);
-
-            Assert.InRange(Read(left).Superblock.OpenCount, 1UL, 3UL);
+            var file = new SuperblockFile(disk);
+            var syncs = 0;
+            file.Create(Sample(1));
+            disk.BeforeChange = (operation, name) =>
+            {
+                if (operation == "sync" && syncs++ == goodSyncs)
+                {
+                    disk.FailSync(bytesKept: 20);
+                    throw new DiskException("fdatasync", name, Errno.EIO, "injected");
+                }
+            };
+            Assert.Throws<DiskException>(() => file.Write(Sample(2)));
+            return disk;
         }
 
-        static void WriteUntil(CrashableDisk disk, Superblock superblock, int changes)
-        {
-            disk.BeforeChange = (_, _) => _ = changes-- > 0 ? 0 : throw new PowerLossException();
-            Assert.Throws<PowerLossException>(() => ReadAndWrite(disk, superblock));
-        }
+        Assert.All(
+            Crashes(AfterFailedSync, disk => ReadAndWrite(disk, Sample(3))),
+            disk => Assert.InRange(Read(disk).Superblock.OpenCount, 1UL, 3UL));
     }
 
     [Fact]
@@ -279,11 +334,11 @@ public sealed class SuperblockFileTests
     /// <summary>
     /// What is left after a power loss at each change of <paramref name="work"/>, with some subsets of blocks.
     /// </summary>
-    private static IEnumerable<CrashableDisk> Crashes(CrashableDisk start, Action<CrashableDisk> work)
+    private static IEnumerable<CrashableDisk> Crashes(Func<CrashableDisk> start, Action<CrashableDisk> work)
     {
         for (var crashAt = 0; ; crashAt++)
         {
-            var disk = start.AfterKill();
+            var disk = start();
             var changes = 0;
             disk.BeforeChange = (_, _) =>
             {

@@ -61,7 +61,7 @@ internal sealed class BlockDisk(string path) : IDisk
 
     /// <summary>From now on the process dies at the call after that many more; null for never.</summary>
     /// <param name="calls">How many.</param>
-    /// <param name="file">Only calls about this file count; null for all.</param>
+    /// <param name="file">Only calls about files whose names start with this count; null for all.</param>
     public void DieAfter(int? calls, string? file = null)
     {
         callsLeft = calls;
@@ -169,7 +169,7 @@ internal sealed class BlockDisk(string path) : IDisk
     /// <summary>Counts a call that changes something, and fails it where it must fail.</summary>
     internal void BeforeChange(string operation, string name)
     {
-        if (callsLeft is { } left && (lastFile is null || lastFile == name))
+        if (callsLeft is { } left && (lastFile is null || name.StartsWith(lastFile, StringComparison.Ordinal)))
         {
             if (left == 0)
             {

@@ -78,29 +78,7 @@ internal sealed class SuperblockFile(IDisk disk)
     /// </summary>
     public void Create(Superblock superblock)
     {
-        try
-        {
-            using (var file = disk.Create(NewName))
-            {
-                file.Allocate(Copies * CopyBytes);
-                lastWriteNumber = 1;
-                var body = Encode(superblock);
-                for (var number = 0; number < Copies; number++)
-                {
-                    WriteCopy(file, number, body, superblock.IsReconfigured);
-                }
-
-                file.Sync();
-            }
-
-            disk.Rename(NewName, Name);
-        }
-        catch (DiskException failure) when (failure.IsTransient)
-        {
-            disk.DeleteIfPossible(NewName);
-            throw;
-        }
-
+        WriteNewFile(superblock);
         disk.SyncFolder();
         isSynced = true;
     }
@@ -112,7 +90,18 @@ internal sealed class SuperblockFile(IDisk disk)
     /// <exception cref="DiskException">The disk fails: the process must exit, unless the call can be tried again.</exception>
     public void Write(Superblock superblock)
     {
-        SyncWhatWasRead();
+        if (!isSynced)
+        {
+            var isReplaced = TryReplace(superblock);
+
+            // Either way, because an earlier process may have been killed just after its own rename.
+            disk.SyncFolder();
+            isSynced = true;
+            if (isReplaced)
+            {
+                return;
+            }
+        }
 
         // The number is above every one that was read, even in a single copy, so that two different states never have the same number.
         lastWriteNumber++;
@@ -224,14 +213,47 @@ internal sealed class SuperblockFile(IDisk disk)
         return hash.GetCurrentHashAsUInt128();
     }
 
-    // The copies that were read may exist only in the page cache, left by a killed process. Sync them before overwriting the other pair.
-    private void SyncWhatWasRead()
+    private void WriteNewFile(Superblock superblock)
     {
-        if (!isSynced)
+        try
         {
+            using (var file = disk.Create(NewName))
+            {
+                file.Allocate(Copies * CopyBytes);
+                lastWriteNumber++;
+                var body = Encode(superblock);
+                for (var number = 0; number < Copies; number++)
+                {
+                    WriteCopy(file, number, body, superblock.IsReconfigured);
+                }
+
+                file.Sync();
+            }
+
+            disk.Rename(NewName, Name);
+        }
+        catch (DiskException failure) when (failure.IsTransient)
+        {
+            disk.DeleteIfPossible(NewName);
+            throw;
+        }
+    }
+
+    // The copies that were read may exist only in the page cache, and after a failed fdatasync no later one writes them. So no pair is
+    // known to survive while the other is overwritten, and the first write goes to a new file.
+    private bool TryReplace(Superblock superblock)
+    {
+        try
+        {
+            WriteNewFile(superblock);
+            return true;
+        }
+        catch (DiskException failure) when (failure.IsTransient)
+        {
+            // A node must start on a full disk. A sync at least saves the copies that a killed process has left.
             using var file = disk.Open(Name);
             file.Sync();
-            isSynced = true;
+            return false;
         }
     }
 
