@@ -9,6 +9,7 @@ namespace Paxos.Node.Tests.Disk;
 public sealed class SuperblockFileTests
 {
     private const int PrefixBytes = 48;
+    private const int TornBytes = 20;
 
     // A disk of this capacity has no space for a second file, so even the first write after a start is in place.
     private const long FileBytes = SuperblockFile.Copies * SuperblockFile.CopyBytes;
@@ -145,21 +146,32 @@ public sealed class SuperblockFileTests
     {
         var start = new CrashableDisk { Capacity = capacity };
         new SuperblockFile(start).Create(Sample(1));
-        var news = 0;
-        foreach (var disk in Crashes(start.AfterKill, disk => ReadAndWrite(disk, Sample(2))))
+
+        var counts = Crashes(start.AfterKill, disk => ReadAndWrite(disk, Sample(2))).Select(disk => Read(disk).Superblock.OpenCount);
+
+        Assert.Equal([1UL, 2UL], counts.Distinct().Order());
+    }
+
+    /// <summary>A state that only one copy holds must not be confused with the next one written.</summary>
+    [Theory]
+    [Trait("Area", "slow")]
+    [InlineData(long.MaxValue)]
+    [InlineData(FileBytes)]
+    public void A_second_power_loss_leaves_the_state_that_was_read_or_the_new_one(long capacity)
+    {
+        var start = new CrashableDisk { Capacity = capacity };
+        new SuperblockFile(start).Create(Sample(1));
+
+        // Most disks differ only in the content of the unfinished file, which the next write truncates.
+        var disks = Crashes(start.AfterKill, disk => ReadAndWrite(disk, Sample(2)))
+            .DistinctBy(disk => (disk.List().Count, disk.UsedBytes, XxHash128.HashToUInt128(disk.ContentOf(SuperblockFile.Name))));
+        foreach (var disk in disks)
         {
-            var bootCount = Read(disk).Superblock.OpenCount;
-            Assert.InRange(bootCount, 1UL, 2UL);
-            news += (int)bootCount - 1;
-
-            // A state that only one copy holds must not be confused with the next one written.
-            foreach (var again in Crashes(disk.AfterKill, other => ReadAndWrite(other, Sample(3))))
-            {
-                Assert.Contains(Read(again).Superblock.OpenCount, new[] { bootCount, 3UL });
-            }
+            ulong[] allowed = [Read(disk).Superblock.OpenCount, 3];
+            Assert.All(
+                Crashes(disk.AfterKill, other => ReadAndWrite(other, Sample(3))),
+                again => Assert.Contains(Read(again).Superblock.OpenCount, allowed));
         }
-
-        Assert.True(news > 0);
     }
 
     /// <summary>Two rotten copies and then a crash: the write begins with the copies that hold nothing.</summary>
@@ -249,7 +261,7 @@ public sealed class SuperblockFileTests
             {
                 if (operation == "sync" && syncs++ == goodSyncs)
                 {
-                    disk.FailSync(bytesKept: 20);
+                    disk.FailSync(TornBytes);
                     throw new DiskException("fdatasync", name, Errno.EIO, "injected");
                 }
             };
@@ -332,7 +344,7 @@ public sealed class SuperblockFileTests
     }
 
     /// <summary>
-    /// What is left after a power loss at each change of <paramref name="work"/>, with some subsets of blocks.
+    /// What is left after a power loss at each change of <paramref name="work"/>, with subsets of blocks whole, torn or lost.
     /// </summary>
     private static IEnumerable<CrashableDisk> Crashes(Func<CrashableDisk> start, Action<CrashableDisk> work)
     {
@@ -361,8 +373,10 @@ public sealed class SuperblockFileTests
             {
                 for (var folder = 0; folder <= disk.UnsyncedFolderChanges; folder++)
                 {
-                    yield return disk.AfterPowerLoss(block => ((subset >> (block % 4)) & 1) * Blocks.Size, folder);
-                    yield return disk.AfterPowerLoss(block => ((subset >> (block % 4)) & 1) * 20, folder);
+                    foreach (var (inside, outside) in new[] { (Blocks.Size, 0), (TornBytes, 0), (Blocks.Size, TornBytes) })
+                    {
+                        yield return disk.AfterPowerLoss(block => ((subset >> (block % 4)) & 1) == 1 ? inside : outside, folder);
+                    }
                 }
             }
         }
