@@ -98,8 +98,10 @@ password_locks() {
     && [[ $(on etcd etcdctl --user root:hunter2 get '' --prefix --keys-only) == colour ]] && ! docker logs "$RUN-etcd" 2>&1 | grep hunter2
 }
 
+# A store that is locked already serves while the node still compares the passwords.
 other_password_is_reported() {
-  start_locked other && has_data on etcd etcdctl --user root:hunter2 && prints 'differs from ETCD_ROOT_PASSWORD' docker logs "$RUN-etcd"
+  start_locked other && has_data on etcd etcdctl --user root:hunter2 \
+    && within 60 prints 'differs from ETCD_ROOT_PASSWORD' docker logs "$RUN-etcd"
 }
 
 etcdutl_restores() {
