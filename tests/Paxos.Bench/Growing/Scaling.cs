@@ -72,6 +72,10 @@ internal sealed class Scaling(BenchArguments arguments, GoClient client, int sec
     // 8 and 14 are the machines of the smallest and the largest cluster with separate roles.
     private async Task MeasureEtcdAsync(string etcd)
     {
+        // A server without a proxy is refused before minutes of measurements would be lost.
+        var trial = await EtcdProxies.StartAsync(count: 1, () => etcd);
+        await trial.DisposeAsync();
+
         foreach (var members in new[] { 3, 8, 14 })
         {
             await MeasureAsync("etcd", $"{members} members", etcd, async next => await EtcdCluster.StartAsync(members, next));
@@ -80,7 +84,7 @@ internal sealed class Scaling(BenchArguments arguments, GoClient client, int sec
         foreach (var proxies in new[] { 8 - 3, 14 - 3 })
         {
             await MeasureAsync("etcd with proxies", $"3 members and {proxies} proxies", etcd, async next =>
-                new EtcdProxies(await EtcdCluster.StartAsync(next), proxies, next));
+                await EtcdProxies.StartAsync(proxies, next));
         }
     }
 

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using Paxos.Cli.CommandLine;
 
@@ -8,8 +9,9 @@ internal sealed class EtcdProxies : ISystem
 {
     private readonly EtcdCluster members;
     private readonly Process[] proxies;
+    private readonly ConcurrentDictionary<Endpoint, string> lastLogLines = [];
 
-    public EtcdProxies(EtcdCluster members, int count, Func<string> nextProgram)
+    private EtcdProxies(EtcdCluster members, int count, Func<string> nextProgram)
     {
         this.members = members;
         Endpoints = [.. Enumerable.Range(0, count).Select(_ => new Endpoint("127.0.0.1", FreePorts.Take()))];
@@ -21,6 +23,28 @@ internal sealed class EtcdProxies : ISystem
     public IReadOnlyList<Endpoint> Endpoints { get; }
 
     public IReadOnlyList<int> ProcessIds => [.. members.ProcessIds, .. proxies.Select(proxy => proxy.Id)];
+
+    /// <summary>Starts three members and the proxies, and returns when each answers.</summary>
+    /// <exception cref="NotSupportedException">A proxy exits, or does not answer.</exception>
+    public static async Task<EtcdProxies> StartAsync(int count, Func<string> nextProgram)
+    {
+        var system = new EtcdProxies(await EtcdCluster.StartAsync(nextProgram), count, nextProgram);
+        foreach (var (proxy, endpoint) in system.proxies.Zip(system.Endpoints))
+        {
+            if (await FindFaultAsync(proxy, endpoint) is { } fault)
+            {
+                var program = proxy.StartInfo.FileName;
+
+                // The log is read to its end only when the proxy has exited.
+                await system.DisposeAsync();
+                throw new NotSupportedException(
+                    $"'{program} grpc-proxy start' {fault}. Give --etcd a server that has this command, or leave etcd out of --systems.\n"
+                    + $"Its last log line: {system.lastLogLines.GetValueOrDefault(endpoint, "none")}");
+            }
+        }
+
+        return system;
+    }
 
     public Task<double> AllocatedBytesAsync() => Task.FromResult(double.NaN);
 
@@ -38,7 +62,20 @@ internal sealed class EtcdProxies : ISystem
         await members.DisposeAsync();
     }
 
-    private static Process Start(string program, Endpoint own, Endpoint member)
+    private static async Task<string?> FindFaultAsync(Process proxy, Endpoint endpoint)
+    {
+        try
+        {
+            await Wait.UntilAsync("the proxy answers", async () => proxy.HasExited || await EtcdCluster.AnswersAsync(endpoint.Port));
+            return proxy.HasExited ? $"exited with code {proxy.ExitCode}" : null;
+        }
+        catch (TimeoutException)
+        {
+            return $"did not answer on port {endpoint.Port} within {TimeLimits.Process.TotalSeconds} s";
+        }
+    }
+
+    private Process Start(string program, Endpoint own, Endpoint member)
     {
         // A proxy exits unless it reaches itself at the address that it advertises.
         string[] arguments =
@@ -49,6 +86,13 @@ internal sealed class EtcdProxies : ISystem
         var process = Process.Start(new ProcessStartInfo(program, arguments) { RedirectStandardError = true })!;
 
         // A proxy has no option for a quiet log.
+        process.ErrorDataReceived += (_, line) =>
+        {
+            if (!string.IsNullOrWhiteSpace(line.Data))
+            {
+                lastLogLines[own] = line.Data;
+            }
+        };
         process.BeginErrorReadLine();
         return process;
     }
