@@ -104,6 +104,33 @@ public sealed class NearestLearnerTests
         Assert.Equal(expected, chosen + Run(seconds: 800, roundTrip, 0.2, 0.2));
     }
 
+    [Theory]
+    [InlineData("client1", "a")]
+    [InlineData("client2", "b")]
+    [InlineData("client3", "c")]
+    [InlineData("client4", "a")]
+    public void After_random_faults_a_client_node_returns_to_its_own_learner_and_stays(string name, string own)
+    {
+        double?[] roundTrips = [null, 0.1, 0.3, 2, 50];
+        for (var seed = 1; seed <= 10; seed++)
+        {
+            var random = new Random(seed);
+            Start(name);
+            for (var phase = 0; phase < 10; phase++)
+            {
+                silent = Learners.ElementAtOrDefault(random.Next(Learners.Length + 1));
+                Run(random.Next(1, 30), random.GetItems(roundTrips, Learners.Length));
+            }
+
+            // Round trips are remembered for up to ten minutes.
+            silent = null;
+            Run(seconds: 620, 1, 1.2, 1.1);
+
+            Assert.Equal((seed, own), (seed, client.LearnerName));
+            Assert.Equal((seed, ""), (seed, Run(seconds: 310, 1.2, 1, 1.1)));
+        }
+    }
+
     private void Start(string name)
     {
         var others = Learners.Select(learner => new NodeId(learner, Role.Learner))
