@@ -13,7 +13,7 @@ public sealed class WholeClusterTests(ITestOutputHelper output) : RealHostsTests
     private const string ClientPort = "6001";
 
     /// <summary>
-    /// A roll rests ten seconds after each pod. So usually a change of memory rolls those that have votes and the office;
+    /// A roll rests ten seconds after each pod. So usually a change of memory rolls the acceptors and the proposers;
     /// PAXOS_WHOLE_ROLL=1 in the environment: a new version rolls all ten nodes of the documentation.
     /// </summary>
     private static readonly bool IsWhole = Environment.GetEnvironmentVariable("PAXOS_WHOLE_ROLL") == "1";
@@ -103,23 +103,30 @@ public sealed class WholeClusterTests(ITestOutputHelper output) : RealHostsTests
     private async Task RollsAsync(TestCluster cluster, JsonObject formed)
     {
         var before = (await cluster.PodsAsync()).Select(pod => pod.Uid).ToHashSet();
-        var leader = (string)formed["status"]!["leader"]!["name"]!;
         var majority = (Replicas(formed, "acceptors") / 2) + 1;
-        var fewest = int.MaxValue;
+        var history = await StatusHistory.StartAsync(cluster);
 
         await cluster.PatchAsync(Change);
-        var rolled = await cluster.UntilAsync("all pods are rolled", resource =>
-        {
-            fewest = Math.Min(fewest, (int)resource["status"]!["acceptors"]!["voting"]!);
-            return TestCluster.Is(resource, "Ready");
-        });
+        var generation = (long)formed["metadata"]!["generation"]! + 1;
+        var statuses = await history.ReadUntilAsync("all pods are rolled", resource =>
+            (long)resource["metadata"]!["generation"]! == generation && TestCluster.Is(resource, "Ready"));
 
-        Assert.InRange(fewest, majority, int.MaxValue);
-        Assert.Null(rolled["status"]!["rollout"]);
+        Assert.InRange(statuses.Min(status => (int)status["acceptors"]!["voting"]!), majority, int.MaxValue);
+        Assert.Null(statuses[^1]["rollout"]);
         var replaced = (await cluster.PodsAsync()).Where(pod => !before.Contains(pod.Uid)).ToList();
         Assert.Equal(Rolled.SelectMany(role => Enumerable.Repeat(role, Replicas(formed, $"{role}s"))), replaced.Select(pod => pod.Role));
-        Assert.Equal($"{cluster.Name}-{leader.Insert("proposer".Length, "-")}", replaced.Last(pod => pod.Role == "proposer").Name);
+        Assert.All(replaced.Where(pod => pod.Role == "proposer"), pod => AssertStoppedAsStandby(pod, statuses));
         Assert.All(replaced, pod => Assert.EndsWith($":{Wanted}", pod.Image, StringComparison.Ordinal));
+    }
+
+    // A busy machine may cause an election at any time, so the leader that counts is the one in the status that announces the restart.
+    private static void AssertStoppedAsStandby(TestPod pod, IEnumerable<JsonNode> statuses)
+    {
+        var stopped = statuses.FirstOrDefault(status => (bool?)MemberIn(status)["restarting"] == true);
+        Assert.True(stopped is not null, $"No status shows the restart of {pod.Name}.");
+        Assert.True((string?)stopped["leader"]!["name"] != (string?)MemberIn(stopped)["id"], $"{pod.Name} was stopped while it led.");
+
+        JsonNode MemberIn(JsonNode status) => status["members"]!.AsArray().Single(member => (string?)member!["pod"] == pod.Name)!;
     }
 
     private string Wanted => IsWhole ? Versions.Second : Versions.First;
