@@ -115,19 +115,33 @@ public sealed class WholeClusterTests(ITestOutputHelper output) : RealHostsTests
         Assert.Null(statuses[^1]["rollout"]);
         var replaced = (await cluster.PodsAsync()).Where(pod => !before.Contains(pod.Uid)).ToList();
         Assert.Equal(Rolled.SelectMany(role => Enumerable.Repeat(role, Replicas(formed, $"{role}s"))), replaced.Select(pod => pod.Role));
-        Assert.All(replaced.Where(pod => pod.Role == "proposer"), pod => AssertStoppedAsStandby(pod, statuses));
+        var proposers = replaced.Where(pod => pod.Role == "proposer").ToList();
+        Assert.All(proposers, pod => AssertStoppedAsStandby(pod, statuses));
+        Assert.All(proposers.SkipLast(1), pod => AssertChosenAsStandby(pod, statuses));
         Assert.All(replaced, pod => Assert.EndsWith($":{Wanted}", pod.Image, StringComparison.Ordinal));
     }
 
     // A busy machine may cause an election at any time, so the leader that counts is the one in the status that announces the restart.
     private static void AssertStoppedAsStandby(TestPod pod, IEnumerable<JsonNode> statuses)
     {
-        var stopped = statuses.FirstOrDefault(status => (bool?)MemberIn(status)["restarting"] == true);
+        var stopped = statuses.FirstOrDefault(status => (bool?)MemberOf(pod, status)["restarting"] == true);
         Assert.True(stopped is not null, $"No status shows the restart of {pod.Name}.");
-        Assert.True((string?)stopped["leader"]!["name"] != (string?)MemberIn(stopped)["id"], $"{pod.Name} was stopped while it led.");
-
-        JsonNode MemberIn(JsonNode status) => status["members"]!.AsArray().Single(member => (string?)member!["pod"] == pod.Name)!;
+        Assert.False(Leads(pod, stopped), $"{pod.Name} was stopped while it led.");
     }
+
+    // The first step that names a leader's pod is the leadership transfer, which must wait for all other proposers.
+    private static void AssertChosenAsStandby(TestPod pod, IEnumerable<JsonNode> statuses)
+    {
+        var chosen = statuses.FirstOrDefault(status => status["conditions"]!.AsArray().Any(
+            condition => ((string)condition!["message"]!).Contains($"TemplateChanged: Pod/{pod.Name}.", StringComparison.Ordinal)));
+        Assert.True(chosen is not null, $"No status names a step for {pod.Name}.");
+        Assert.False(Leads(pod, chosen), $"The leader {pod.Name} was updated before a standby proposer.");
+    }
+
+    private static bool Leads(TestPod pod, JsonNode status) => (string?)status["leader"]!["name"] == (string?)MemberOf(pod, status)["id"];
+
+    private static JsonNode MemberOf(TestPod pod, JsonNode status) =>
+        status["members"]!.AsArray().Single(member => (string?)member!["pod"] == pod.Name)!;
 
     private string Wanted => IsWhole ? Versions.Second : Versions.First;
 
