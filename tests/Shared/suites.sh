@@ -13,6 +13,10 @@ omissions=()
 priority=()
 # Suites that are started with the same queue run one after another.
 queue=
+# Suites that are started while this is set run at idle priority. Other suites can starve them for any length of time, so they are awaited
+# last, and their time limit starts only then.
+idle=
+declare -A is_idle=()
 # Identifies the sources, options and seed of this run. With $continues, a suite that has passed with the same is counted, not run.
 fingerprint=
 # Ends a suite that hangs. The wait in a queue does not count, because a long run's seeds alone can take longer.
@@ -138,8 +142,9 @@ has_passed() {
 
 # Starts a suite. Arguments: its name and its command.
 start() {
-  local name=$1
+  local name=$1 seconds=$SUITE_SECONDS_MAX prefix=("${priority[@]}")
   shift
+  is_idle[$name]=$idle
   if [[ -n ${continues:-} ]] && has_passed "$name"; then
     say "$name has passed before"
     running[$name]=
@@ -148,12 +153,17 @@ start() {
   say "Starting $name"
   rm -rf "${RESULTS:?}/$name" "$RESULTS/$name.status"
   : > "$RESULTS/$name.txt"
+  if [[ -n $idle ]]; then
+    # Without a limit, timeout still passes a signal on to all processes of the suite.
+    seconds=0
+    prefix+=(chrt --idle 0)
+  fi
   (
     if [[ -n $queue ]]; then
       exec 9> "$RESULTS/$queue.queue"
       flock 9
     fi
-    exec timeout --kill-after=30 "$SUITE_SECONDS_MAX" "${priority[@]}" tests/Shared/record-suite.sh "$RESULTS/$name" "$fingerprint" "$@"
+    exec timeout --kill-after=30 "$seconds" "${prefix[@]}" tests/Shared/record-suite.sh "$RESULTS/$name" "$fingerprint" "$@"
   ) < /dev/null >> "$RESULTS/$name.txt" 2>&1 &
   running[$name]=$!
 }
@@ -162,7 +172,19 @@ end_suites() {
   jobs -pr | xargs --no-run-if-empty kill 2> /dev/null
 }
 
-# Shows the output of a suite until it ends, and counts its result.
+# Shows the output of a running suite until it ends, and returns its exit code.
+follow() {
+  local name=$1 process=${running[$1]} limit=()
+  [[ -z ${is_idle[$name]} ]] || limit=(timeout --foreground "$SUITE_SECONDS_MAX")
+  "${limit[@]}" tail --lines=+1 --follow --sleep-interval=0.2 --pid="$process" "$RESULTS/$name.txt"
+  if [[ $? -eq 124 ]]; then
+    say "Ending $name, which still runs $SUITE_SECONDS_MAX s after the other suites"
+    kill "$process"
+  fi
+  wait "$process"
+}
+
+# Shows the output of a suite, and counts its result.
 finish() {
   local name=$1 status failed_before=$failed
   # The process id of a suite that has ended may be another's by now, and bash then forgets its exit code.
@@ -170,8 +192,7 @@ finish() {
     cat "$RESULTS/$name.txt"
     read -r status _ < "$RESULTS/$name.status"
   else
-    tail --lines=+1 --follow --sleep-interval=0.2 --pid="${running[$name]}" "$RESULTS/$name.txt"
-    wait "${running[$name]}"
+    follow "$name"
     status=$?
   fi
   unset "running[$name]"
@@ -189,8 +210,15 @@ finish() {
 }
 
 finish_all_but() {
-  local name
+  local name ordinary=() last=()
   for name in $(printf '%s\n' "${!running[@]}" | sort); do
+    if [[ -n ${is_idle[$name]} ]]; then
+      last+=("$name")
+    else
+      ordinary+=("$name")
+    fi
+  done
+  for name in "${ordinary[@]}" "${last[@]}"; do
     [[ $name == "$1" ]] || finish "$name"
   done
 }

@@ -176,11 +176,13 @@ suites_with_slow_tests() {
 start_computing() {
   local name seeds=2
   ! is_long || seeds=300
-  priority=(chrt --idle 0 env "${FEW_COLLECTIONS[@]}")
+  priority=(env "${FEW_COLLECTIONS[@]}")
+  idle=true
   ! has_tier packages || start packaging tests/packages/prepare.sh
   ! has_tier node || start_last_release node
   ! { has_tier kubernetes && is_long; } || start_last_release native
   ! { has_tier kubernetes && is_long; } || start_last_release operator
+  idle=
   queue_in first
   if has_tier slow; then
     start released-api tests/api/check.sh

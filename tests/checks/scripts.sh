@@ -91,6 +91,39 @@ time_limit_starts_after_the_queue() {
     report'
 }
 
+# The suite is held up for longer than its limit, as it is while other suites take every core.
+idle_suite_outlasts_a_busy_machine() {
+  mkfifo "$work/free-core"
+  write_program starved.sh 'read -r _ < "$RESULTS/free-core"; echo "1 passed, 0 failed"'
+  RESULTS=$work bash -uc '
+    source tests/Shared/suites.sh
+    exec 8<> "$RESULTS/free-core"
+    SUITE_SECONDS_MAX=1 idle=true start starved "$RESULTS/starved.sh"
+    run busy sh -c "sleep 2; echo 1 passed, 0 failed"
+    echo >&8
+    finish_all
+    report'
+}
+
+idle_suite_is_awaited_last() {
+  RESULTS=$work bash -uc '
+    source tests/Shared/suites.sh
+    idle=true start a echo "1 passed, 0 failed"
+    start b echo "1 passed, 0 failed"
+    finish_all' | sed -nE 's/.*\] (.): .*/\1/p' | xargs | diff - <(echo b a)
+}
+
+hung_idle_suite_is_ended() {
+  mkfifo "$work/started"
+  write_program hung.sh 'echo > "$RESULTS/started"; sleep 60; echo "1 passed, 0 failed"'
+  RESULTS=$work bash -uc '
+    source tests/Shared/suites.sh
+    idle=true start hung "$RESULTS/hung.sh"
+    read -r -t 60 _ <> "$RESULTS/started" || exit
+    SUITE_SECONDS_MAX=1 finish_all
+    [[ $passed -eq 0 && $failed -eq 1 ]]'
+}
+
 check_scripts() {
   check "a launcher is called as dotnet" launcher_is_called_as_dotnet
   check "a dotnet without the SDK 10.0 is passed over" other_sdk_is_passed_over
@@ -99,4 +132,7 @@ check_scripts() {
   check "a continued run skips only the suites that have passed" continued_run_skips_only_what_passed
   check "a suite that has long ended keeps its result" forgotten_suite_keeps_its_result
   check "a suite's time limit leaves out its wait in a queue" time_limit_starts_after_the_queue
+  check "an idle-priority suite's time limit leaves out its wait for a core" idle_suite_outlasts_a_busy_machine
+  check "such a suite is awaited after the others" idle_suite_is_awaited_last
+  check "and is ended if it hangs" hung_idle_suite_is_ended
 }
