@@ -15,8 +15,8 @@ priority=()
 queue=
 # Suites that are started while this is set run at idle priority. Other suites can starve them for any length of time, so they are awaited
 # last, and their time limit starts only then.
-idle=
-declare -A is_idle=()
+idle_priority=
+declare -A has_idle_priority=()
 # Identifies the sources, options and seed of this run. With $continues, a suite that has passed with the same is counted, not run.
 fingerprint=
 # Ends a suite that hangs. The wait in a queue does not count, because a long run's seeds alone can take longer.
@@ -144,7 +144,7 @@ has_passed() {
 start() {
   local name=$1 seconds=$SUITE_SECONDS_MAX prefix=("${priority[@]}")
   shift
-  is_idle[$name]=$idle
+  has_idle_priority[$name]=$idle_priority
   if [[ -n ${continues:-} ]] && has_passed "$name"; then
     say "$name has passed before"
     running[$name]=
@@ -153,7 +153,7 @@ start() {
   say "Starting $name"
   rm -rf "${RESULTS:?}/$name" "$RESULTS/$name.status"
   : > "$RESULTS/$name.txt"
-  if [[ -n $idle ]]; then
+  if [[ -n $idle_priority ]]; then
     # Without a limit, timeout still passes a signal on to all processes of the suite.
     seconds=0
     prefix+=(chrt --idle 0)
@@ -175,7 +175,7 @@ end_suites() {
 # Shows the output of a running suite until it ends, and returns its exit code.
 follow() {
   local name=$1 process=${running[$1]} limit=()
-  [[ -z ${is_idle[$name]} ]] || limit=(timeout --foreground "$SUITE_SECONDS_MAX")
+  [[ -z ${has_idle_priority[$name]} ]] || limit=(timeout --foreground "$SUITE_SECONDS_MAX")
   "${limit[@]}" tail --lines=+1 --follow --sleep-interval=0.2 --pid="$process" "$RESULTS/$name.txt"
   if [[ $? -eq 124 ]]; then
     say "Ending $name, which still runs $SUITE_SECONDS_MAX s after the other suites"
@@ -212,7 +212,7 @@ finish() {
 finish_all_but() {
   local name ordinary=() last=()
   for name in $(printf '%s\n' "${!running[@]}" | sort); do
-    if [[ -n ${is_idle[$name]} ]]; then
+    if [[ -n ${has_idle_priority[$name]} ]]; then
       last+=("$name")
     else
       ordinary+=("$name")

@@ -177,12 +177,12 @@ start_computing() {
   local name seeds=2
   ! is_long || seeds=300
   priority=(env "${FEW_COLLECTIONS[@]}")
-  idle=true
+  idle_priority=true
   ! has_tier packages || start packaging tests/packages/prepare.sh
   ! has_tier node || start_last_release node
   ! { has_tier kubernetes && is_long; } || start_last_release native
   ! { has_tier kubernetes && is_long; } || start_last_release operator
-  idle=
+  idle_priority=
   queue_in first
   if has_tier slow; then
     start released-api tests/api/check.sh

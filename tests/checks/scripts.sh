@@ -98,7 +98,7 @@ idle_suite_outlasts_a_busy_machine() {
   RESULTS=$work bash -uc '
     source tests/Shared/suites.sh
     exec 8<> "$RESULTS/free-core"
-    SUITE_SECONDS_MAX=1 idle=true start starved "$RESULTS/starved.sh"
+    SUITE_SECONDS_MAX=1 idle_priority=true start starved "$RESULTS/starved.sh"
     run busy sh -c "sleep 2; echo 1 passed, 0 failed"
     echo >&8
     finish_all
@@ -108,7 +108,7 @@ idle_suite_outlasts_a_busy_machine() {
 idle_suite_is_awaited_last() {
   RESULTS=$work bash -uc '
     source tests/Shared/suites.sh
-    idle=true start a echo "1 passed, 0 failed"
+    idle_priority=true start a echo "1 passed, 0 failed"
     start b echo "1 passed, 0 failed"
     finish_all' | sed -nE 's/.*\] (.): .*/\1/p' | xargs | diff - <(echo b a)
 }
@@ -118,7 +118,7 @@ hung_idle_suite_is_ended() {
   write_program hung.sh 'echo > "$RESULTS/started"; sleep 60; echo "1 passed, 0 failed"'
   RESULTS=$work bash -uc '
     source tests/Shared/suites.sh
-    idle=true start hung "$RESULTS/hung.sh"
+    idle_priority=true start hung "$RESULTS/hung.sh"
     read -r -t 60 _ <> "$RESULTS/started" || exit
     SUITE_SECONDS_MAX=1 finish_all
     [[ $passed -eq 0 && $failed -eq 1 ]]'
