@@ -27,7 +27,7 @@ internal sealed record BenchArguments
           [--output FOLDER]                for the samples and the picture of each part (default: artifacts/bench)
           [--systems etcd,combined,apart]  three etcd members, three nodes with all roles, ten nodes with one; ratios are to the first.
                                            zones and regions also take zoned, the ten nodes spread over three zones.
-                                           requests also takes answers, a server that only answers, and Debian's zookeeper
+                                           requests also takes answers, a server that only answers
           [--other PROGRAM]                three nodes with all roles of another build of paxos-node, too
           [--etcd PROGRAM]                 the server of the system etcd (default: Debian's)
           [--client PROGRAM]               a build of tests/Paxos.Bench/GoClient for loads (default: with Debian's client)
@@ -65,8 +65,7 @@ internal sealed record BenchArguments
         [.. Bench.Parts.OfManual, "requests", "paired", "slow", "slow-member", "leases", "gray", "strain"];
 
     /// <summary>The systems.</summary>
-    public static IReadOnlyList<string> AllSystems { get; } =
-        ["etcd", "combined", "zoned", "apart", AnswerOnly.SystemName, ZooKeeperCluster.SystemName];
+    public static IReadOnlyList<string> AllSystems { get; } = ["etcd", "combined", "zoned", "apart", AnswerOnly.SystemName];
 
     /// <summary>The loads of the part <c>loads</c>.</summary>
     public static IReadOnlyList<string> AllLoads { get; } = [.. UsualLoad.All.Select(load => load.Name)];
@@ -209,17 +208,6 @@ internal sealed record BenchArguments
         if (WritesManual && Parts.Except(Bench.Parts.OfManual).FirstOrDefault() is { } unlisted)
         {
             throw new FormatException($"The manual has no table of the part {unlisted}. Run it without --manual.");
-        }
-
-        var hasZooKeeper = Systems?.Contains(ZooKeeperCluster.SystemName) == true;
-        if (hasZooKeeper && Workloads.Except([EtcdWorkload.Put, EtcdWorkload.Get]).Any())
-        {
-            throw new FormatException("The system zookeeper takes only the workloads put and get. Leave it out for others.");
-        }
-
-        if (hasZooKeeper && !ZooKeeperCluster.IsInstalled)
-        {
-            throw new FormatException("The system zookeeper is not installed. Run: apt-get install zookeeper libzookeeper-mt2");
         }
 
         if (Steps is not null && Curves.Count > 1)

@@ -39,7 +39,6 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
         var systems = Comparing.Contains(part) ? SystemsOf(part) : [];
         var goClient = part is "loads" or "zones" or "regions" or "scaling" ? await GoClient.FindAsync(arguments.Client) : null;
         return (systems.Contains("etcd") ? $"; {await EtcdCluster.ReadVersionAsync(arguments.Etcd)}" : "")
-            + (systems.Contains(ZooKeeperCluster.SystemName) ? $"; {ZooKeeperCluster.Version} with its C client" : "")
             + (part is "requests" or "memory" ? $"; client: {BuiltInClient.Name}" : "")
             + (goClient is not null ? $"; client: {await goClient.ReadNameAsync()}" : "");
     }

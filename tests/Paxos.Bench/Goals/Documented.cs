@@ -18,11 +18,10 @@ internal sealed class Documented(int seconds, int kills, TextWriter progress)
         var waits = await new Failover(kills, progress).MeasureAsync(async () => await PaxosCluster.StartApartAsync(new ClusterShape()));
         await using var system = await PaxosCluster.StartApartAsync(new ClusterShape());
         var idle = await Idle.MeasureAsync(system.Cluster);
-        var client = new BuiltInClient();
-        await client.FillAsync(system);
-        var writes = await client.RunAsync(system, new Run(EtcdWorkload.Put, Load.Writers), seconds);
-        var reads = await client.RunAsync(system, new Run(EtcdWorkload.Get, Load.Writers), seconds);
-        var lone = await client.RunAsync(system, new Run(EtcdWorkload.Put, 1), seconds);
+        await BuiltInClient.FillAsync(system);
+        var writes = await BuiltInClient.RunAsync(system, new Run(EtcdWorkload.Put, Load.Writers), seconds);
+        var reads = await BuiltInClient.RunAsync(system, new Run(EtcdWorkload.Get, Load.Writers), seconds);
+        var lone = await BuiltInClient.RunAsync(system, new Run(EtcdWorkload.Put, 1), seconds);
         var failover = ResultTables.Percentile(waits, 0.95);
         return
         [

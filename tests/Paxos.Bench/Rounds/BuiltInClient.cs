@@ -7,11 +7,12 @@ using Paxos.Node.Protos.Etcd;
 namespace Paxos.Bench.Rounds;
 
 /// <summary>The client of <c>paxosctl bench</c>, in this process.</summary>
-internal sealed class BuiltInClient : IRequestClient
+internal static class BuiltInClient
 {
     public const string Name = "gRPC for .NET";
 
-    public async Task FillAsync(ISystem system)
+    /// <summary>Writes the keys that gets read.</summary>
+    public static async Task FillAsync(ISystem system)
     {
         await Load.On(system).FillAsync(CancellationToken.None);
 
@@ -19,7 +20,7 @@ internal sealed class BuiltInClient : IRequestClient
         await RunAsync(system, new Run(EtcdWorkload.Get, Load.Writers), seconds: 5);
     }
 
-    public Task<Sample> RunAsync(ISystem system, Run run, int seconds) =>
+    public static Task<Sample> RunAsync(ISystem system, Run run, int seconds) =>
         Sampling.RunAsync(system, Load.On(system), run, seconds, CancellationToken.None);
 
     /// <summary>Puts each of so many keys in turn, with <see cref="Load.Writers"/> workers.</summary>

@@ -9,8 +9,8 @@ internal sealed record RunSamples(Run Run, string System, List<Sample> Samples)
 }
 
 /// <summary>
-/// Repeats every run on every system in turn, so that a machine that becomes slower or busier affects all of them. All that speak
-/// etcd's API have the same client, and the others are idle meanwhile.
+/// Repeats every run on every system in turn, so that a machine that becomes slower or busier affects all of them. All have the same
+/// client, and the others are idle meanwhile.
 /// </summary>
 /// <param name="arguments">Which runs, and how often.</param>
 /// <param name="seconds">How long each is measured.</param>
@@ -24,7 +24,7 @@ internal sealed class Requests(BenchArguments arguments, int seconds, TextWriter
         RunSamples[] results = [.. runs.SelectMany(run => systems.Select(system => new RunSamples(run, system.Name, [])))];
         foreach (var system in systems)
         {
-            await ClientOf(system).FillAsync(system);
+            await BuiltInClient.FillAsync(system);
         }
 
         for (var round = 0; round < arguments.Rounds; round++)
@@ -33,7 +33,7 @@ internal sealed class Requests(BenchArguments arguments, int seconds, TextWriter
             {
                 foreach (var system in Sampling.InTurn(systems, round))
                 {
-                    var sample = await ClientOf(system).RunAsync(system, run, seconds);
+                    var sample = await BuiltInClient.RunAsync(system, run, seconds);
                     results.First(result => result.Run == run && result.System == system.Name).Samples.Add(sample);
                     await progress.WriteLineAsync($"Round {round + 1} of {arguments.Rounds}, {run}, {system.Name}: {sample}");
                 }
@@ -42,6 +42,4 @@ internal sealed class Requests(BenchArguments arguments, int seconds, TextWriter
 
         return results;
     }
-
-    private static IRequestClient ClientOf(ISystem system) => system is ZooKeeperCluster ? new ZooKeeperClient() : new BuiltInClient();
 }

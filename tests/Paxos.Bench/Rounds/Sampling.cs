@@ -14,15 +14,12 @@ internal static class Sampling
         systems.Skip(round % systems.Count).Concat(systems.Take(round % systems.Count));
 
     /// <summary>Measures for some seconds, after one that does not count.</summary>
-    public static Task<Sample> RunAsync(ISystem system, EtcdMeasurement load, Run run, int seconds, CancellationToken cancellationToken) =>
-        RunAsync(system, () => load.RunAsync(run.Workload, run.Workers, Warmup, TimeSpan.FromSeconds(seconds), cancellationToken));
-
-    /// <summary>Measures a load that returns what it has counted, and for how long.</summary>
-    public static async Task<Sample> RunAsync(ISystem system, Func<Task<(BenchCounters Counters, TimeSpan Elapsed)>> load)
+    public static async Task<Sample> RunAsync(
+        ISystem system, EtcdMeasurement load, Run run, int seconds, CancellationToken cancellationToken)
     {
         var start = Stopwatch.GetTimestamp();
         var before = await SpentAsync(system);
-        var (counters, elapsed) = await load();
+        var (counters, elapsed) = await load.RunAsync(run.Workload, run.Workers, Warmup, TimeSpan.FromSeconds(seconds), cancellationToken);
 
         // The warm-up costs processor time too, but its requests are not counted. So the cost of a second is divided by the requests of a
         // second.

@@ -23,7 +23,6 @@ internal static class SystemStart
         "combined" => await PaxosCluster.StartCombinedAsync(name, await PaxosCluster.FindNodeAsync()),
         Other => await PaxosCluster.StartCombinedAsync(name, otherNode!),
         "apart" => await PaxosCluster.StartApartAsync(new ClusterShape()),
-        ZooKeeperCluster.SystemName => new ZooKeeperCluster(),
         AnswerOnly.SystemName => await AnswerOnly.StartAsync(),
         _ => throw new System.Diagnostics.UnreachableException($"A system named {name}."),
     };
