@@ -63,11 +63,11 @@ internal sealed class NodeNetwork(string name, string address, string gateway)
         "tc", "qdisc", "add", "dev", Interface, "root", "tbf", "rate", $"{kilobitsPerSecond}kbit", "burst", "32kbit", "latency", "400ms");
 
     /// <summary>Redirects connections to a peer to this program; open ones are reset.</summary>
-    public async Task RedirectAsync(string peer, int peerPort, int relayPort)
+    public async Task RedirectAsync(string peer, int peerPort, int proxyPort)
     {
         string[] match = ["-p", "tcp", "-d", peer, "--dport", $"{peerPort}"];
         await RunAsync(
-            ["iptables", "-w", "-t", "nat", "-A", "OUTPUT", .. match, "-j", "DNAT", "--to-destination", $"{gateway}:{relayPort}"]);
+            ["iptables", "-w", "-t", "nat", "-A", "OUTPUT", .. match, "-j", "DNAT", "--to-destination", $"{gateway}:{proxyPort}"]);
         await TablesAsync(["-A", "OUTPUT", .. match, "-j", "REJECT", "--reject-with", "tcp-reset"]);
     }
 
