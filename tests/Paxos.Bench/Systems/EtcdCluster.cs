@@ -17,39 +17,29 @@ internal sealed class EtcdCluster : IMemberSystem
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(50);
 
     private readonly string folder = SystemStart.NewFolder();
-    private readonly int[] clientPorts;
-    private readonly int[] peerPorts;
-    private readonly Process[] processes;
-    private readonly string[] programs;
+    private readonly EtcdMember[] all;
     private readonly string[] flags;
-    private readonly Place? place;
     private readonly DelayingProxy[] proxies;
 
     private EtcdCluster(string[] programs, string[] flags, Place? place = null)
     {
-        this.place = place;
-        this.programs = programs;
         this.flags = flags;
-        clientPorts = [.. programs.Select(_ => FreePorts.Take())];
-        peerPorts = [.. programs.Select(_ => FreePorts.Take())];
-        proxies = place is null ? [] : [.. peerPorts.Select(port => OpenProxy(port, place.RoundTrip))];
-        processes = new Process[programs.Length];
-        Members = [.. Enumerable.Range(0, programs.Length).Select(index => new Member(this, index))];
+        all = [.. programs.Select((program, index) => CreateMember($"member{index}", program, isDistant: place is not null))];
+        proxies = place is null ? [] : [.. all.Select(member => OpenProxy(member.PeerPort, place.RoundTrip))];
+        Members = [.. all.Select(member => new Member(this, member))];
     }
 
     /// <inheritdoc/>
     public string Name => "etcd";
 
     /// <inheritdoc/>
-    public IReadOnlyList<Endpoint> Endpoints => [.. clientPorts.Select(At)];
+    public IReadOnlyList<Endpoint> Endpoints => [.. all.Select(member => At(member.ClientPort))];
 
     /// <inheritdoc/>
-    public IReadOnlyList<int> ProcessIds => [.. processes.Select(process => process.Id)];
+    public IReadOnlyList<int> ProcessIds => [.. all.Select(member => member.ProcessId)];
 
     /// <inheritdoc/>
     public IReadOnlyList<IMember> Members { get; }
-
-    private string PeerHost => place is null ? "127.0.0.1" : SlowLinks.Host;
 
     public static async Task<string?> ReadVersionAsync(string? program)
     {
@@ -72,7 +62,7 @@ internal sealed class EtcdCluster : IMemberSystem
 
     private static async Task<EtcdCluster> StartAsync(EtcdCluster cluster)
     {
-        for (var member = 0; member < cluster.Members.Count; member++)
+        foreach (var member in cluster.all)
         {
             cluster.Start(member, state: "new");
         }
@@ -90,15 +80,15 @@ internal sealed class EtcdCluster : IMemberSystem
     }
 
     /// <inheritdoc/>
-    public Task<double> AllocatedBytesAsync() => Metrics.SumAsync("go_memstats_alloc_bytes_total", clientPorts);
+    public Task<double> AllocatedBytesAsync() => Metrics.SumAsync("go_memstats_alloc_bytes_total", [.. all.Select(it => it.ClientPort)]);
 
     /// <inheritdoc/>
     public async Task WithoutLeaderAsync(Func<IReadOnlyList<Endpoint>, Task> meanwhile)
     {
         var leader = await FindLeaderAsync();
-        processes[leader].Kill();
-        await meanwhile([.. clientPorts.Where((_, member) => member != leader).Select(At)]);
-        await processes[leader].WaitForExitAsync();
+        var killing = leader.KillAsync();
+        await meanwhile([.. all.Where(member => member != leader).Select(member => At(member.ClientPort))]);
+        await killing;
         Start(leader, state: "existing");
         await UntilAllAnswerAsync();
     }
@@ -106,12 +96,8 @@ internal sealed class EtcdCluster : IMemberSystem
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        foreach (var process in processes.Where(process => !process.HasExited))
-        {
-            process.Kill();
-            await process.WaitForExitAsync();
-        }
-
+        await Task.WhenAll(all.Select(member => member.KillAsync()));
+        Array.ForEach(all, member => member.Dispose());
         Parallel.ForEach(proxies, proxy => proxy.Dispose());
         Directory.Delete(folder, recursive: true);
     }
@@ -123,53 +109,36 @@ internal sealed class EtcdCluster : IMemberSystem
         await Task.WhenAll(Members.Select(member => member.KillAsync()));
         Array.ForEach(Directory.GetDirectories(folder), data => Directory.Delete(data, recursive: true));
         var clock = Stopwatch.StartNew();
-        await Task.WhenAll(Enumerable.Range(0, programs.Length).Select(async member =>
+        await Task.WhenAll(all.Select(async member =>
         {
-            await Command.RunAsync(folder, EtcdPrograms.Client, ["snapshot", "restore", snapshot, .. IdentityOf(member)]);
+            string[] identity = [$"--name={member.Name}", $"--data-dir={member.DataFolder}", .. member.MembershipFlags(all)];
+            await Command.RunAsync(folder, EtcdPrograms.Client, ["snapshot", "restore", snapshot, .. identity]);
             Start(member, state: "new");
         }));
         await UntilAllAnswerAsync();
         return clock.Elapsed;
     }
 
-    private string[] IdentityOf(int member) =>
-    [
-        "--name", $"member{member}", "--data-dir", Path.Combine(folder, $"member{member}"),
-        "--initial-advertise-peer-urls", $"http://{PeerHost}:{peerPorts[member]}",
-        "--initial-cluster", string.Join(',', peerPorts.Select((port, other) => $"member{other}=http://{PeerHost}:{port}")),
-    ];
-
     private static Endpoint At(int port) => new("127.0.0.1", port);
 
     private static DelayingProxy OpenProxy(int port, TimeSpan roundTrip) =>
         new(new IPEndPoint(IPAddress.Parse(SlowLinks.Host), port), new IPEndPoint(IPAddress.Loopback, port), _ => () => roundTrip);
 
-    private void Start(int member, string state)
-    {
-        var (client, peer) = ($"http://127.0.0.1:{clientPorts[member]}", $"http://127.0.0.1:{peerPorts[member]}");
-        var start = new ProcessStartInfo(
-            programs[member],
-            [
-                .. IdentityOf(member), "--log-level", "error", "--listen-client-urls", client, "--advertise-client-urls", client,
-                "--listen-peer-urls", peer, "--initial-cluster-state", state, .. flags,
-            ]);
-        if (place is not null)
+    private EtcdMember CreateMember(string name, string program, bool isDistant) =>
+        new(name, Path.Combine(folder, name), isDistant ? SlowSyncs.Launcher : program)
         {
-            start.FileName = SlowSyncs.Launcher;
-            foreach (var (name, value) in SlowSyncs.Variables(programs[member], Place.SyncDelay))
-            {
-                start.Environment[name] = value;
-            }
-        }
+            ProxyHost = isDistant ? SlowLinks.Host : null,
+            Variables = isDistant ? [.. SlowSyncs.Variables(program, Place.SyncDelay)] : [],
+        };
 
-        processes[member] = Process.Start(start)!;
-    }
+    private void Start(EtcdMember member, string state) =>
+        member.StartIn(all, ["--log-level=error", $"--initial-cluster-state={state}", .. flags]);
 
-    private async Task<int> FindLeaderAsync()
+    private async Task<EtcdMember> FindLeaderAsync()
     {
-        for (var member = 0; member < programs.Length; member++)
+        foreach (var member in all)
         {
-            using var channel = new EndpointChannel(At(clientPorts[member]), TimeLimits.Process);
+            using var channel = new EndpointChannel(At(member.ClientPort), TimeLimits.Process);
             var status = await channel.Etcd.Maintenance.StatusAsync(new StatusRequest());
             if (status.Header.MemberId == status.Leader)
             {
@@ -182,9 +151,13 @@ internal sealed class EtcdCluster : IMemberSystem
 
     private async Task UntilAllAnswerAsync()
     {
-        foreach (var port in clientPorts)
+        foreach (var member in all)
         {
-            await Wait.UntilAsync($"etcd answers on port {port}", () => AnswersAsync(port), interval: LookInterval);
+            await Wait.UntilAsync(
+                $"etcd answers at {member.Endpoint}",
+                () => AnswersAsync(member.ClientPort),
+                interval: LookInterval,
+                evidence: () => Task.FromResult(member.Evidence));
         }
     }
 
@@ -204,24 +177,20 @@ internal sealed class EtcdCluster : IMemberSystem
         }
     }
 
-    private sealed class Member(EtcdCluster cluster, int index) : IMember
+    private sealed class Member(EtcdCluster cluster, EtcdMember member) : IMember
     {
-        public string Name => $"member{index}";
+        public string Name => member.Name;
 
         public bool Votes => true;
 
         public bool Stores => true;
 
-        public int? ProcessId => cluster.processes[index] is { HasExited: false } process ? process.Id : null;
+        public int? ProcessId => member.IsRunning ? member.ProcessId : null;
 
-        public void Start() => cluster.Start(index, state: "existing");
+        public void Start() => cluster.Start(member, state: "existing");
 
-        public Task KillAsync()
-        {
-            cluster.processes[index].Kill();
-            return cluster.processes[index].WaitForExitAsync();
-        }
+        public Task KillAsync() => member.KillAsync();
 
-        public Task<bool> IsReadyAsync() => AnswersAsync(cluster.clientPorts[index]);
+        public Task<bool> IsReadyAsync() => AnswersAsync(member.ClientPort);
     }
 }

@@ -79,7 +79,7 @@ public sealed class SnapshotTests : IDisposable
         await FillAsync(source);
         var data = await RestoreFolderAsync(source.Endpoint);
 
-        await using var node = await EtcdServer.StartAsync(data, [NodeUnderTest.Path, "etcd", "--election-timeout=500"]);
+        await using var node = await EtcdServer.StartAsync(data, [.. EtcdMember.NodeCommand, "--election-timeout=500"]);
 
         // etcdctl repeats a read until the node serves.
         await EtcdctlAsync("--endpoints", node.Endpoint, "--command-timeout=60s", "get", "leased");

@@ -191,10 +191,7 @@ public sealed class EtcdSourceTests
     public async Task Members_with_the_command_line_of_etcd_replicate_by_a_variable()
     {
         await using var etcd = new EtcdSite();
-        await using var replica = new EtcdSite(members: 3)
-        {
-            Program = ["env", $"PAXOS_REPLICA_OF={etcd.Urls}", NodeUnderTest.Path, "etcd"],
-        };
+        await using var replica = new EtcdSite(members: 3, command: ["env", $"PAXOS_REPLICA_OF={etcd.Urls}", .. EtcdMember.NodeCommand]);
         await etcd.StartAsync();
         await etcd.RunAsync("put colour green");
 

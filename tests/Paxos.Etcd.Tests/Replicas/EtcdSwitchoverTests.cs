@@ -72,7 +72,7 @@ public sealed class EtcdSwitchoverTests : ReplicaOfEtcd
     [Fact]
     public async Task A_learner_must_respond_before_the_fence_and_stop_before_the_promotion()
     {
-        await using var learner = new EtcdSite();
+        await using var learner = new EtcdSite(prefix: "learner");
         await learner.JoinAsLearnerAsync(Source);
         await Replica.ReplicateAsync(Source);
         await learner.KillAsync();

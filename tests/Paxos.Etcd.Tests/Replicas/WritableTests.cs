@@ -104,7 +104,7 @@ public sealed class WritableTests
     public async Task HAProxy_moves_a_watch_from_etcd_to_a_node_with_its_command_line()
     {
         await using var etcd = new EtcdSite();
-        await using var replica = new EtcdSite { Program = ["env", $"PAXOS_REPLICA_OF={etcd.Urls}", NodeUnderTest.Path, "etcd"] };
+        await using var replica = new EtcdSite(command: ["env", $"PAXOS_REPLICA_OF={etcd.Urls}", .. EtcdMember.NodeCommand]);
         await etcd.StartAsync();
         await replica.StartAsync();
         await replica.RunAsync("replica status --wait 50s");

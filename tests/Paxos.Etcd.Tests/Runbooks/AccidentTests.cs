@@ -21,12 +21,12 @@ public sealed class AccidentTests : IDisposable
     {
         await members.ServeAsync(All, members.InitialCluster(All));
         await members.EtcdctlAsync(0, "put", "colour", "green");
-        members.Empty(0);
+        await members.EmptyAsync(0);
 
         // The second start finds the folder of the first.
         for (var start = 0; start < 2; start++)
         {
-            members.Kill(0);
+            await members.KillAsync(0);
             members.Start(0, members.InitialCluster(0));
             await members.UntilLogAsync(0, "has formed a cluster of its own");
             Assert.Equal(503, (await members.ReadAsync(0, "/readyz")).Status);
@@ -34,7 +34,7 @@ public sealed class AccidentTests : IDisposable
         }
 
         var advice = Regex.Matches(members.LogOf(0), "start with ([^;]+);")[^1].Groups[1].Value.Split(' ');
-        members.Empty(0);
+        await members.EmptyAsync(0);
         await members.ServeAsync([0], advice);
         Assert.Equal("green", await members.GetAsync(0, "colour"));
     }
@@ -44,7 +44,7 @@ public sealed class AccidentTests : IDisposable
     {
         await members.ServeAsync([0]);
         await members.EtcdctlAsync(0, "put", "colour", "green");
-        members.Kill(0);
+        await members.KillAsync(0);
 
         var etcd = await NodeRun.ToEndAsync(
             EtcdPrograms.Server,
@@ -71,7 +71,7 @@ public sealed class AccidentTests : IDisposable
         bool IsSaved() => File.Exists(file) && File.ReadAllText(file).Contains(members.Endpoint(2), StringComparison.Ordinal);
         await Wait.UntilAsync("the members are saved", () => IsSaved() && File.Exists($"{members.DataOf(1)}/members.txt"));
 
-        members.Kill(All);
+        await members.KillAsync(All);
         await members.ServeAsync([0, 1]);
 
         Assert.Equal(before, await members.EtcdctlAsync(0, "member", "list"));
@@ -88,7 +88,7 @@ public sealed class AccidentTests : IDisposable
         await members.ServeAsync(All, flags);
         await members.EtcdctlAsync(0, "put", "colour", "green");
 
-        members.Kill(All);
+        await members.KillAsync(All);
         await members.ServeAsync(All, flags);
 
         Assert.Equal("green", await members.GetAsync(1, "colour"));
@@ -111,7 +111,7 @@ public sealed class AccidentTests : IDisposable
             renewals.Add(client.LeaseKeepAlive(lease.ID, CancellationToken.None));
         }
 
-        using var signal = Process.Start("kill", [$"{node.Id}"]);
+        using var signal = Process.Start("kill", [$"{node.ProcessId}"]);
         await Task.WhenAll(renewals).WaitAsync(ProcessCluster.Timeout).ConfigureAwait(
             ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
 

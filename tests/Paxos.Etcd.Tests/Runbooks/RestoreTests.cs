@@ -53,7 +53,7 @@ public sealed class RestoreTests : IDisposable
     public async Task A_folder_that_contradicts_the_flags_or_the_data_beside_it_is_refused()
     {
         await SaveAsync([0]);
-        members.Kill(0);
+        await members.KillAsync(0);
 
         await members.RestoreAsync(1, 1);
         Assert.Contains("restored for m1 alone", await members.RefusalOfAsync(1, members.InitialCluster(All)), StringComparison.Ordinal);
@@ -102,7 +102,7 @@ public sealed class RestoreTests : IDisposable
         // Without the second member nothing is decided, so the first is killed before its store has begun.
         members.Start(0);
         var first = await ReadAsync();
-        members.Kill(0);
+        await members.KillAsync(0);
         members.Start(0);
         members.Variables.Clear();
         members.Start(1);

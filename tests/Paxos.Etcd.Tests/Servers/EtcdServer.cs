@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Net.Sockets;
 using Paxos.Processes;
 
@@ -10,33 +9,16 @@ internal sealed class EtcdServer : IServer
     // The name of this product's node in the transcripts, so that both lists of members are equal.
     public const string Name = "node1";
 
-    private const int LogLines = 12;
+    private readonly EtcdMember member;
 
-    private readonly string folder;
-    private readonly Process process;
-    private readonly Queue<string> log = new();
-
-    private EtcdServer(string[] command, string folder, int clientPort, int peerPort)
+    private EtcdServer(string[] command, string folder)
     {
-        this.folder = folder;
-        Endpoint = $"127.0.0.1:{clientPort}";
-        var peer = $"http://127.0.0.1:{peerPort}";
-        process = NodeRun.Start(new ProcessStartInfo(
-            command[0],
-            [
-                .. command[1..], "--name", Name, "--data-dir", folder, "--log-level", "warn",
-                "--listen-client-urls", $"http://{Endpoint}", "--advertise-client-urls", $"http://{Endpoint}",
-                "--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer, "--initial-cluster", $"{Name}={peer}",
-            ])
-        {
-            RedirectStandardError = true,
-        });
-        process.ErrorDataReceived += (_, line) => Keep(line.Data);
-        process.BeginErrorReadLine();
+        member = new EtcdMember(Name, folder, command);
+        member.StartIn([member], "--log-level=warn");
     }
 
     /// <inheritdoc/>
-    public string Endpoint { get; }
+    public string Endpoint => member.Endpoint;
 
     /// <summary>Starts one and waits until it takes connections.</summary>
     /// <exception cref="InvalidOperationException">It ended, or accepts no connection in time.</exception>
@@ -48,7 +30,7 @@ internal sealed class EtcdServer : IServer
     /// <summary>Starts etcd or a node in its place, with cheap hashes and tokens that outlast a test, and waits until it serves.</summary>
     public static Task<EtcdServer> StartForUsersAsync(bool isNode, string? dataFolder = null)
     {
-        string[] program = isNode ? [NodeUnderTest.Path, "etcd"] : [EtcdPrograms.Server];
+        var program = isNode ? EtcdMember.NodeCommand : [EtcdPrograms.Server];
         return StartAsync(
             dataFolder,
             [.. program, "--bcrypt-cost=4", "--auth-token-ttl=86400", "--election-timeout=500"],
@@ -57,15 +39,12 @@ internal sealed class EtcdServer : IServer
 
     private static async Task<EtcdServer> StartAsync(string? dataFolder, string[]? command, Func<EtcdServer, Task<bool>> hasStarted)
     {
-        var server = new EtcdServer(
-            command ?? [EtcdPrograms.Server], dataFolder ?? ServerFolder.Create(), FreePorts.Take(), FreePorts.Take());
+        var server = new EtcdServer(command ?? [EtcdPrograms.Server], dataFolder ?? ServerFolder.Create());
         try
         {
             await Wait.UntilAsync(
-                "etcd starts", async () => server.process.HasExited || await hasStarted(server), evidence: server.EvidenceAsync);
-            return server.process.HasExited
-                ? throw new InvalidOperationException($"etcd did not start. {await server.EvidenceAsync()}")
-                : server;
+                "etcd starts", async () => !server.member.IsRunning || await hasStarted(server), evidence: server.EvidenceAsync);
+            return server.member.IsRunning ? server : throw new InvalidOperationException($"etcd did not start.{server.member.Evidence}");
         }
         catch
         {
@@ -75,26 +54,16 @@ internal sealed class EtcdServer : IServer
     }
 
     /// <inheritdoc/>
-    public Task<string> EvidenceAsync()
-    {
-        lock (log)
-        {
-            return Task.FromResult($"etcd at {Endpoint}:\n{string.Join('\n', log)}");
-        }
-    }
+    public Task<string> EvidenceAsync() => Task.FromResult(member.Evidence);
 
-    public Task KillAsync()
-    {
-        process.Kill();
-        return process.WaitForExitAsync();
-    }
+    public Task KillAsync() => member.KillAsync();
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         await KillAsync();
-        process.Dispose();
-        Directory.Delete(folder, recursive: true);
+        member.Dispose();
+        Directory.Delete(member.DataFolder, recursive: true);
     }
 
     private async Task<bool> IsReadyAsync()
@@ -110,28 +79,12 @@ internal sealed class EtcdServer : IServer
         try
         {
             // It listens only once it has a leader.
-            await socket.ConnectAsync("127.0.0.1", int.Parse(Endpoint.Split(':')[1], System.Globalization.CultureInfo.InvariantCulture));
+            await socket.ConnectAsync(member.Host, member.ClientPort);
             return true;
         }
         catch (SocketException)
         {
             return false;
-        }
-    }
-
-    private void Keep(string? line)
-    {
-        lock (log)
-        {
-            if (line is not null)
-            {
-                log.Enqueue(line);
-            }
-
-            if (log.Count > LogLines)
-            {
-                log.Dequeue();
-            }
         }
     }
 }

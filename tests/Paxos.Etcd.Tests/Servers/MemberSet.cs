@@ -1,5 +1,3 @@
-using System.Collections.Concurrent;
-using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Paxos.Etcd.Tests.Transcripts;
 using Paxos.Processes;
@@ -10,10 +8,11 @@ namespace Paxos.Etcd.Tests.Servers;
 internal sealed class MemberSet : IDisposable
 {
     private readonly string folder = ServerFolder.Create();
-    private readonly (int Client, int Peer)[] ports = [.. All.Select(_ => (FreePorts.Take(), FreePorts.Take()))];
-    private readonly Process?[] processes = new Process?[All.Length];
-    private readonly ConcurrentQueue<string>[] logs = [.. All.Select(_ => new ConcurrentQueue<string>())];
+    private readonly EtcdMember[] members;
     private readonly HttpClient http = new(new SocketsHttpHandler { UseProxy = false, PooledConnectionLifetime = TimeSpan.Zero });
+
+    public MemberSet() => members =
+        [.. All.Select(index => new EtcdMember($"m{index}", $"{folder}/m{index}", EtcdMember.NodeCommand) { Variables = Variables })];
 
     public static int[] All { get; } = [0, 1, 2];
 
@@ -22,31 +21,20 @@ internal sealed class MemberSet : IDisposable
 
     public string Backup => $"{folder}/backup.db";
 
-    public string DataOf(int index) => $"{folder}/m{index}";
+    public string DataOf(int index) => members[index].DataFolder;
 
-    public string Endpoint(int index) => $"127.0.0.1:{ports[index].Client}";
+    public string Endpoint(int index) => members[index].Endpoint;
 
-    public string PeerUrl(int index) => $"http://127.0.0.1:{ports[index].Peer}";
+    public string PeerUrl(int index) => members[index].PeerUrl;
 
-    public string InitialCluster(params int[] indexes) =>
-        $"--initial-cluster={string.Join(',', indexes.Select(index => $"m{index}={PeerUrl(index)}"))}";
+    public string InitialCluster(params int[] indexes) => EtcdMember.InitialClusterFlag(At(indexes));
 
-    public string LogOf(int index) => string.Join('\n', logs[index]);
+    public string LogOf(int index) => members[index].Log;
 
-    public Process Start(int index, params string[] flags)
+    public EtcdMember Start(int index, params string[] flags)
     {
-        string[] arguments =
-        [
-            "etcd", $"--name=m{index}", $"--data-dir={DataOf(index)}", $"--listen-client-urls=http://{Endpoint(index)}",
-            $"--listen-peer-urls={PeerUrl(index)}", "--bcrypt-cost=4", "--log-format=console", .. flags,
-        ];
-        var start = new ProcessStartInfo(NodeUnderTest.Path, arguments) { RedirectStandardError = true };
-        Variables.ToList().ForEach(variable => start.Environment[variable.Key] = variable.Value);
-        logs[index].Clear();
-        var process = processes[index] = NodeRun.Start(start);
-        process.ErrorDataReceived += (_, line) => logs[index].Enqueue(line.Data ?? "");
-        process.BeginErrorReadLine();
-        return process;
+        members[index].Start(["--bcrypt-cost=4", "--log-format=console", .. flags]);
+        return members[index];
     }
 
     /// <summary>Starts members with the same flags, and waits until they serve.</summary>
@@ -66,37 +54,24 @@ internal sealed class MemberSet : IDisposable
     /// <summary>Starts a member that must end as misconfigured, and returns its log.</summary>
     public async Task<string> RefusalOfAsync(int index, params string[] flags)
     {
-        var process = Start(index, flags);
-        await process.WaitForExitAsync().WaitAsync(ProcessCluster.Timeout);
-        Assert.Equal(2, process.ExitCode);
+        Assert.Equal(2, await Start(index, flags).UntilEndedAsync());
         return LogOf(index);
     }
 
-    public void Kill(params int[] indexes)
-    {
-        foreach (var index in indexes)
-        {
-            processes[index]?.Kill();
-            processes[index]?.WaitForExit();
-            processes[index]?.Dispose();
-            processes[index] = null;
-        }
-    }
+    public Task KillAsync(params int[] indexes) => Task.WhenAll(At(indexes).Select(member => member.KillAsync()));
 
     /// <summary>Ends a member, and gives it a new folder from <see cref="Backup"/>.</summary>
-    /// <param name="members">Those that are named to the restore.</param>
-    public async Task RestoreAsync(int index, params int[] members)
+    /// <param name="cluster">Those that are named to the restore.</param>
+    public async Task RestoreAsync(int index, params int[] cluster)
     {
-        Empty(index);
-        string[] named = members is []
-            ? []
-            : [$"--name=m{index}", $"--initial-advertise-peer-urls={PeerUrl(index)}", InitialCluster(members)];
+        await EmptyAsync(index);
+        string[] named = cluster is [] ? [] : [$"--name={members[index].Name}", .. members[index].MembershipFlags(At(cluster))];
         await EtcdctlAsync(index, ["snapshot", "restore", Backup, $"--data-dir={DataOf(index)}", .. named]);
     }
 
-    public void Empty(int index)
+    public async Task EmptyAsync(int index)
     {
-        Kill(index);
+        await KillAsync(index);
         if (Directory.Exists(DataOf(index)))
         {
             Directory.Delete(DataOf(index), recursive: true);
@@ -139,8 +114,10 @@ internal sealed class MemberSet : IDisposable
 
     public void Dispose()
     {
-        Kill(All);
+        Array.ForEach(members, member => member.Dispose());
         http.Dispose();
         Directory.Delete(folder, recursive: true);
     }
+
+    private IEnumerable<EtcdMember> At(int[] indexes) => indexes.Select(index => members[index]);
 }

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Grpc.Core;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Processes.Isolation;
@@ -14,9 +13,6 @@ internal sealed record IsolatedMember(
 /// <summary>A running cluster of ours or of etcd with the default timings, each process in a network namespace of its own.</summary>
 internal sealed class IsolatedCluster : IAsyncDisposable
 {
-    private const int EtcdClientPort = 2379;
-    private const int EtcdPeerPort = 2380;
-
     private readonly Undo undo = new(new Progress(Console.Error));
     private readonly string folder = Directory.CreateTempSubdirectory("paxos-isolated-").FullName;
     private readonly List<IsolatedMember> members = [];
@@ -57,18 +53,16 @@ internal sealed class IsolatedCluster : IAsyncDisposable
     public async Task StartEtcdAsync(string program)
     {
         var networks = await Networks.MakeAsync(3, undo);
-        var peers = string.Join(',', networks.Select((network, index) => $"member{index}=http://{network.Address}:{EtcdPeerPort}"));
-        foreach (var (index, network) in networks.Index())
+        var cluster = networks
+            .Select((network, index) =>
+                new EtcdMember($"member{index}", $"{folder}/member{index}", [.. network.Enter, program]) { Host = network.Address })
+            .ToArray();
+        foreach (var (etcd, network) in cluster.Zip(networks))
         {
-            var name = $"member{index}";
-            var clientUrl = $"http://{network.Address}:{EtcdClientPort}";
-            var peerUrl = $"http://{network.Address}:{EtcdPeerPort}";
-            var flags = $"--name {name} --data-dir '{folder}/{name}' --initial-cluster {peers} --listen-peer-urls {peerUrl} "
-                + $"--initial-advertise-peer-urls {peerUrl} --listen-client-urls {clientUrl} --advertise-client-urls {clientUrl}";
-            var process = Process.Start(await WriteLauncherAsync(network, program, $"{flags} >/dev/null 2>&1"));
-            var client = new StoreClient(network.Address, EtcdClientPort, StoreClient.LongTimeout);
-            undo.Add(name, () => StopAsync(process, client));
-            members.Add(new IsolatedMember(name, network, EtcdPeerPort, process.Id, client, () => EtcdLeadsAsync(client)));
+            etcd.StartIn(cluster);
+            var client = new StoreClient(etcd.Host, etcd.ClientPort, StoreClient.LongTimeout);
+            undo.Add(etcd.Name, () => StopAsync(etcd, client));
+            members.Add(new IsolatedMember(etcd.Name, network, etcd.PeerPort, etcd.ProcessId, client, () => EtcdLeadsAsync(client)));
         }
 
         foreach (var member in members)
@@ -121,12 +115,11 @@ internal sealed class IsolatedCluster : IAsyncDisposable
         return status.Leader == status.Header.MemberId;
     }
 
-    private static async Task StopAsync(Process process, StoreClient client)
+    private static async Task StopAsync(EtcdMember etcd, StoreClient client)
     {
         client.Dispose();
-        process.Kill();
-        await process.WaitForExitAsync();
-        process.Dispose();
+        await etcd.KillAsync();
+        etcd.Dispose();
     }
 
     private string MakeFolder(string name) => Directory.CreateDirectory(Path.Combine(folder, name)).FullName;
