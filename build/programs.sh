@@ -66,6 +66,19 @@ check_linker() {
   fi
 }
 
+# Prints the version that releases are compiled with. Arguments: the root of the sources, and SDK or RUNTIME.
+pinned_version() {
+  sed -nE "s/^ARG $2=.*:([0-9.]+).*/\1/p" "$1/node/Dockerfile"
+}
+
+# Each SDK brings its own native compiler, whose private symbols background-gc.c binds. Argument: the root of the sources.
+warn_of_other_sdk() {
+  local pinned found
+  pinned=$(pinned_version "$1" SDK)
+  found=$(cd "$1" && "$DOTNET" --version)
+  [[ $found == "$pinned"* ]] || echo "This is the SDK $found. Releases are compiled with $pinned: use that if the node fails to link." >&2
+}
+
 # Prints .NET's name for a processor as 'uname -m' names it.
 runtime_identifier() {
   local system=linux machine
@@ -161,6 +174,7 @@ publish_programs() {
   if [[ $machine != managed ]]; then
     check_linker && identifier=$(runtime_identifier "$machine") || return 1
     [[ $machine == "$(uname -m)" ]] || prefix=$machine-linux-gnu-
+    warn_of_other_sdk "$root"
   fi
   echo "Building $*${identifier:+ for $identifier}, once for each change of the sources." >&2
   (

@@ -12,8 +12,9 @@
 # The engine's classic builder builds every stage that stands before its target. So 'local' comes first, and its patterns find something
 # in the sources, too: a copy of nothing would be an error there.
 ARG BASE=scratch
-ARG SDK=mcr.microsoft.com/dotnet/sdk:10.0
-ARG RUNTIME=mcr.microsoft.com/dotnet/runtime-deps:10.0-noble-chiseled
+# These two pin the native compiler and its runtime; see docs/internals/packaging.md#the-pinned-compiler.
+ARG SDK=mcr.microsoft.com/dotnet/sdk:10.0.401-noble
+ARG RUNTIME=mcr.microsoft.com/dotnet/runtime-deps:10.0.12-noble-chiseled
 
 FROM ${BASE} AS local
 COPY roo[t] node/Dockerfil[e] /

@@ -1,6 +1,6 @@
 # paxosctl with Docker's client, which its commands for Swarm call. build/in-docker.sh builds and runs it.
 ARG PROGRAMS=paxos-etcd
-ARG CLIENT=docker:28-cli
+ARG CLIENT=docker:28.5.2-cli
 
 FROM ${CLIENT} AS client
 

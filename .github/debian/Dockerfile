@@ -2,7 +2,7 @@
 # Microsoft has no image of this SDK on Debian.
 ARG SDK
 FROM $SDK AS sdk
-FROM debian:12
+FROM debian:12.12
 RUN apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
     ca-certificates curl git iproute2 jq kmod libicu72 mount netbase openssl procps xz-utils
 COPY --from=sdk /usr/share/dotnet /usr/share/dotnet

@@ -7,6 +7,7 @@ source build/kubernetes-tools.sh
 source tests/Shared/checks.sh
 source tests/Shared/npm.sh
 source tests/checks/chart.sh
+source tests/checks/pins.sh
 source tests/checks/scripts.sh
 trap 'rm -rf "$work"' EXIT
 
@@ -44,6 +45,7 @@ has() {
 }
 
 check_scripts
+check_pins
 if has python3 python3; then
   check "the limits of the code, and the protocol's rules" python3 -B "$HERE/tidy.py"
   check "the manual's links, indexes and excerpts" python3 -B "$HERE/manual.py"

@@ -41,6 +41,12 @@ refuses_incomplete_packages() {
     && sed -i "/$OTHER_PLATFORM.tar$/d" "$folder/SHA256SUMS" && release_is_refused 'a release has every platform' --packages "$folder"
 }
 
+refuses_other_compiler() {
+  local folder=$work/unpinned
+  cp -r "$CANDIDATE" "$folder" && tests/packages/stand-ins/packages "$folder" "$OTHER_PLATFORM" "$revision" 10.0.0 \
+    && release_is_refused 'compiled with .NET 10.0.0' --packages "$folder"
+}
+
 refuses_foreign_release() {
   mkdir "$ASSETS" && release_is_refused 'did not make' && rmdir "$ASSETS"
 }
@@ -105,6 +111,7 @@ test_release() {
   check "packages of another commit are refused" release_is_refused "$TAG is 0123abc"
   echo "$revision" > "$FORGE/tags/$TAG"
   check "incomplete packages are refused" refuses_incomplete_packages
+  check "so are those of another compiler" refuses_other_compiler
   check "a release that was made by hand is left alone" refuses_foreign_release
   check "nothing is published if the releases cannot be listed" release_fails list 1 ''
   check "nor if an upload breaks off" release_fails upload 1 'run the same command again'
