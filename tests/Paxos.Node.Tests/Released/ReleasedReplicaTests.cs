@@ -1,7 +1,4 @@
-using Grpc.Core;
-using Paxos.Node.Tests.Archiving;
 using Paxos.Node.Tests.Processes;
-using Paxos.Processes;
 
 namespace Paxos.Node.Tests.Released;
 
@@ -27,73 +24,56 @@ public sealed class ReleasedReplicaTests
         }
 
         var contents = await File.ReadAllTextAsync(ReleasedVersion.PathOf(version, ContentsFile));
-        await using var promoted = Place();
-        await using var standby = Place(ReplicaOf(promoted));
-        await DataTarball.ExtractAsync(ReleasedVersion.PathOf(version, PromotedFile), promoted);
-        await DataTarball.ExtractAsync(ReleasedVersion.PathOf(version, StandbyFile), standby);
+        await using var promoted = new SampleSite();
+        await using var standby = new SampleSite();
+        await DataTarball.ExtractAsync(ReleasedVersion.PathOf(version, PromotedFile), promoted.Cluster);
+        await DataTarball.ExtractAsync(ReleasedVersion.PathOf(version, StandbyFile), standby.Cluster);
 
         // Its source is still down, so the standby can have these only from its own disk.
-        await StartAsync(standby);
-        Assert.Equal("19\n", (await standby.ControlAsync("get", "counter", "--consistency=s", "--print-value-only")).Output);
-        var refusal = await Assert.ThrowsAsync<RpcException>(StoreOf(standby).FillAsync);
-        Assert.Equal(StatusCode.FailedPrecondition, refusal.StatusCode);
+        await standby.StartWithSourceAsync(promoted.Endpoint);
+        Assert.Equal("19\n", await standby.RunAsync("get counter --consistency=s --print-value-only"));
+        await standby.AssertRefusesWritesAsync();
 
-        await StartAsync(promoted);
-        await UntilStreamingAsync(standby);
-        Assert.Equal(contents, await StoreOf(promoted).DescribeAsync());
-        Assert.Equal(contents, await StoreOf(standby).DescribeAsync());
+        await promoted.StartAsync();
+        await standby.UntilStreamingAsync();
+        Assert.Equal(contents, await promoted.Store.DescribeAsync());
+        Assert.Equal(contents, await standby.Store.DescribeAsync());
 
-        await StoreOf(promoted).FillAsync();
-        var beforeSwitch = await StoreOf(promoted).DescribeAsync();
+        await promoted.Store.FillAsync();
+        var beforeSwitch = await promoted.Store.DescribeAsync();
         await SwitchToAsync(standby);
-        Assert.Equal(beforeSwitch, await StoreOf(standby).DescribeAsync());
-        await StoreOf(standby).FillAsync();
+        Assert.Equal(beforeSwitch, await standby.Store.DescribeAsync());
+        await standby.Store.FillAsync();
     }
 
     // Only the promoted replica has value files, so the two have different formats of snapshots.
     private static async Task WriteAsync(string version)
     {
-        await using var source = Place();
-        await using var promoted = Place(ReplicaOf(source), "valueCacheMebibytes: 0");
-        await using var standby = Place(ReplicaOf(promoted));
-        await StartAsync(source);
-        await StoreOf(source).FillAsync();
-        await source.ControlAsync("quota", "set", "user/", "1MiB");
-        await StartAsync(promoted);
+        await using var source = new SampleSite();
+        await using var promoted = new SampleSite("valueCacheMebibytes: 0");
+        await using var standby = new SampleSite();
+        await source.StartAsync();
+        await source.Store.FillAsync();
+        await source.RunAsync("quota set user/ 1MiB");
+        await promoted.StartWithSourceAsync(source.Endpoint);
         await SwitchToAsync(promoted);
-        await StoreOf(promoted).FillAsync();
-        await StartAsync(standby);
-        await UntilStreamingAsync(standby);
-        await LargeValues.UntilSavedAsync(promoted, promoted.Nodes[0]);
-        await StoreOf(promoted).FillAsync();
+        await promoted.Store.FillAsync();
+        await standby.ReplicateAsync(promoted);
+        await LargeValues.UntilSavedAsync(promoted.Cluster, promoted.Node);
+        await promoted.Store.FillAsync();
 
-        var contents = await StoreOf(promoted).DescribeAsync();
-        await standby.UntilAsync("the standby has everything", async () => await StoreOf(standby).DescribeAsync() == contents);
-        await Task.WhenAll(standby.Nodes[0].KillAsync(), promoted.Nodes[0].KillAsync());
+        var contents = await promoted.Store.DescribeAsync();
+        await standby.Cluster.UntilAsync("the standby has everything", async () => await standby.Store.DescribeAsync() == contents);
+        await Task.WhenAll(standby.Node.KillAsync(), promoted.Node.KillAsync());
         await File.WriteAllTextAsync(ReleasedVersion.PathOf(version, ContentsFile), contents);
-        await DataTarball.CreateAsync(ReleasedVersion.PathOf(version, PromotedFile), promoted);
-        await DataTarball.CreateAsync(ReleasedVersion.PathOf(version, StandbyFile), standby);
+        await DataTarball.CreateAsync(ReleasedVersion.PathOf(version, PromotedFile), promoted.Cluster);
+        await DataTarball.CreateAsync(ReleasedVersion.PathOf(version, StandbyFile), standby.Cluster);
     }
 
-    private static ProcessCluster Place(params string[] settings) =>
-        CombinedCluster.Place(1, RuntimeVariables.ManyWorkers, ["journalSegmentMebibytes: 4", "snapshotMebibytes: 1", .. settings]);
-
-    private static string ReplicaOf(ProcessCluster source) => $"replicaOf: http://{source.Clients[0].Endpoint}";
-
-    private static SampleStore StoreOf(ProcessCluster cluster) => new(cluster.Clients[0].Channel);
-
-    private static Task StartAsync(ProcessCluster cluster)
+    private static async Task SwitchToAsync(SampleSite replica)
     {
-        cluster.StartMissing();
-        return cluster.UntilReadyAsync();
-    }
-
-    private static async Task UntilStreamingAsync(ProcessCluster replica) => await replica.ControlAsync("replica", "status", "--wait=2m");
-
-    private static async Task SwitchToAsync(ProcessCluster replica)
-    {
-        await UntilStreamingAsync(replica);
-        await replica.ControlAsync("replica", "fence", "--yes");
-        await replica.ControlAsync("replica", "promote", "--yes");
+        await replica.UntilStreamingAsync();
+        await replica.RunAsync("replica fence --yes");
+        await replica.RunAsync("replica promote --yes");
     }
 }
