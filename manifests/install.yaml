@@ -15,9 +15,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.7.0
+    helm.sh/chart: paxos-operator-0.8.0
 ---
 # Source: paxos-operator/templates/crd.yaml
 # Generated from operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 regenerates it.
@@ -7364,9 +7364,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.7.0
+    helm.sh/chart: paxos-operator-0.8.0
 rules:
   - apiGroups: [paxos.dev]
     resources: [paxosclusters]
@@ -7433,9 +7433,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.7.0
+    helm.sh/chart: paxos-operator-0.8.0
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
@@ -7462,9 +7462,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.7.0
+    helm.sh/chart: paxos-operator-0.8.0
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
 - apiGroups: [paxos.dev]
@@ -7487,9 +7487,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.7.0
+    helm.sh/chart: paxos-operator-0.8.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -7509,9 +7509,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.7.0
+    helm.sh/chart: paxos-operator-0.8.0
 rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
@@ -7530,9 +7530,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.7.0
+    helm.sh/chart: paxos-operator-0.8.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -7552,9 +7552,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.7.0
+    helm.sh/chart: paxos-operator-0.8.0
 spec:
   selector:
     app.kubernetes.io/name: paxos-operator
@@ -7574,9 +7574,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.7.0
+    helm.sh/chart: paxos-operator-0.8.0
 spec:
   replicas: 2
   # An upgrade needs no room for another pod. The lease keeps two versions from acting at once.
@@ -7594,9 +7594,9 @@ spec:
       labels:
         app.kubernetes.io/name: paxos-operator
         app.kubernetes.io/instance: paxos-operator
-        app.kubernetes.io/version: "0.7.0"
+        app.kubernetes.io/version: "0.8.0"
         app.kubernetes.io/managed-by: Helm
-        helm.sh/chart: paxos-operator-0.7.0
+        helm.sh/chart: paxos-operator-0.8.0
       # The volume has nothing that must be kept, so it does not keep the autoscaler from removing a host.
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
@@ -7613,7 +7613,7 @@ spec:
           type: RuntimeDefault
       containers:
       - name: operator
-        image: "paxos-operator:0.7.0"
+        image: "paxos-operator:0.8.0"
         imagePullPolicy: IfNotPresent
         env:
         - name: POD_NAME

@@ -9,9 +9,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.7.0
+    helm.sh/chart: paxos-operator-0.8.0
 ---
 # Source: paxos-operator/templates/rbac.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -21,9 +21,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.7.0
+    helm.sh/chart: paxos-operator-0.8.0
 rules:
   - apiGroups: [paxos.dev]
     resources: [paxosclusters]
@@ -90,9 +90,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.7.0
+    helm.sh/chart: paxos-operator-0.8.0
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
@@ -119,9 +119,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.7.0
+    helm.sh/chart: paxos-operator-0.8.0
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
 - apiGroups: [paxos.dev]
@@ -144,9 +144,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.7.0
+    helm.sh/chart: paxos-operator-0.8.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -166,9 +166,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.7.0
+    helm.sh/chart: paxos-operator-0.8.0
 rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
@@ -187,9 +187,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.7.0
+    helm.sh/chart: paxos-operator-0.8.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -209,9 +209,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.7.0
+    helm.sh/chart: paxos-operator-0.8.0
 spec:
   selector:
     app.kubernetes.io/name: paxos-operator
@@ -231,9 +231,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.7.0
+    helm.sh/chart: paxos-operator-0.8.0
 spec:
   replicas: 2
   # An upgrade needs no room for another pod. The lease keeps two versions from acting at once.
@@ -251,9 +251,9 @@ spec:
       labels:
         app.kubernetes.io/name: paxos-operator
         app.kubernetes.io/instance: paxos-operator
-        app.kubernetes.io/version: "0.7.0"
+        app.kubernetes.io/version: "0.8.0"
         app.kubernetes.io/managed-by: Helm
-        helm.sh/chart: paxos-operator-0.7.0
+        helm.sh/chart: paxos-operator-0.8.0
       # The volume has nothing that must be kept, so it does not keep the autoscaler from removing a host.
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
@@ -270,7 +270,7 @@ spec:
           type: RuntimeDefault
       containers:
       - name: operator
-        image: "paxos-operator:0.7.0"
+        image: "paxos-operator:0.8.0"
         imagePullPolicy: IfNotPresent
         env:
         - name: POD_NAME

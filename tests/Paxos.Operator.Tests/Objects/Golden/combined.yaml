@@ -265,7 +265,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: c5e8d186fc4dea05
+    paxos.dev/applied-hash: "175a0f073e3d994f"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: combined
@@ -297,7 +297,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "9e7eca2019eb6e65"
+        paxos.dev/template-hash: "258a67ec730c2430"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: combined
@@ -306,7 +306,7 @@ spec:
         paxos.dev/cluster: combined
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor1
-        paxos.dev/version: "0.7.0"
+        paxos.dev/version: "0.8.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -378,7 +378,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: combined
-        image: "paxos-node:0.7.0"
+        image: "paxos-node:0.8.0"
         imagePullPolicy: IfNotPresent
         lifecycle:
           preStop:
@@ -464,7 +464,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "9e676602c7e296c2"
+    paxos.dev/applied-hash: fedcd74e57d1ee5d
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: combined
@@ -496,7 +496,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "83242b3da63ea76b"
+        paxos.dev/template-hash: "9fbfcd724191e94a"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: combined
@@ -505,7 +505,7 @@ spec:
         paxos.dev/cluster: combined
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor2
-        paxos.dev/version: "0.7.0"
+        paxos.dev/version: "0.8.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -577,7 +577,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: combined
-        image: "paxos-node:0.7.0"
+        image: "paxos-node:0.8.0"
         imagePullPolicy: IfNotPresent
         lifecycle:
           preStop:
@@ -663,7 +663,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "47dd4a75692529c6"
+    paxos.dev/applied-hash: f54dafb3ced89d72
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: combined
@@ -695,7 +695,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "43f80674c38d7e86"
+        paxos.dev/template-hash: "0faaae4e8b21192b"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: combined
@@ -704,7 +704,7 @@ spec:
         paxos.dev/cluster: combined
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor3
-        paxos.dev/version: "0.7.0"
+        paxos.dev/version: "0.8.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -776,7 +776,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: combined
-        image: "paxos-node:0.7.0"
+        image: "paxos-node:0.8.0"
         imagePullPolicy: IfNotPresent
         lifecycle:
           preStop:

@@ -388,7 +388,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: cc5d2afebb32cad4
+    paxos.dev/applied-hash: "0ab09d551aa01242"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -420,7 +420,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: fc9818ef29faa6ff
+        paxos.dev/template-hash: "7b8c5123a22eb76a"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -429,7 +429,7 @@ spec:
         paxos.dev/cluster: paxos
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor1
-        paxos.dev/version: "0.7.0"
+        paxos.dev/version: "0.8.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -496,7 +496,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: paxos
-        image: "paxos-node:0.7.0"
+        image: "paxos-node:0.8.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -575,7 +575,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "2aa95c87e8ecd21c"
+    paxos.dev/applied-hash: "8f0233a92f6ab642"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -607,7 +607,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: e50ff04222ad35f7
+        paxos.dev/template-hash: eb2f7cbcd198cd63
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -616,7 +616,7 @@ spec:
         paxos.dev/cluster: paxos
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor2
-        paxos.dev/version: "0.7.0"
+        paxos.dev/version: "0.8.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -683,7 +683,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: paxos
-        image: "paxos-node:0.7.0"
+        image: "paxos-node:0.8.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -762,7 +762,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: c463f8ff4a61470f
+    paxos.dev/applied-hash: e9a1dc218551553a
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -794,7 +794,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "6ff76e8c294ead21"
+        paxos.dev/template-hash: ffb567df62faf400
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -803,7 +803,7 @@ spec:
         paxos.dev/cluster: paxos
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor3
-        paxos.dev/version: "0.7.0"
+        paxos.dev/version: "0.8.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -870,7 +870,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: paxos
-        image: "paxos-node:0.7.0"
+        image: "paxos-node:0.8.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -949,7 +949,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: fbfed3aeefc89227
+    paxos.dev/applied-hash: e1093df2d95fc63a
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -981,7 +981,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "57827c2f7ad9e05a"
+        paxos.dev/template-hash: be1071b128c68680
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -989,7 +989,7 @@ spec:
         app.kubernetes.io/component: proposer
         paxos.dev/cluster: paxos
         paxos.dev/role: proposer
-        paxos.dev/version: "0.7.0"
+        paxos.dev/version: "0.8.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1049,7 +1049,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: paxos
-        image: "paxos-node:0.7.0"
+        image: "paxos-node:0.8.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -1131,7 +1131,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "103773b8c7795084"
+    paxos.dev/applied-hash: "28075e8b9c876502"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -1163,7 +1163,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: a6d79117e0384c68
+        paxos.dev/template-hash: "0ecf49b3feeb69fd"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -1171,7 +1171,7 @@ spec:
         app.kubernetes.io/component: learner
         paxos.dev/cluster: paxos
         paxos.dev/role: learner
-        paxos.dev/version: "0.7.0"
+        paxos.dev/version: "0.8.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1233,7 +1233,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: paxos
-        image: "paxos-node:0.7.0"
+        image: "paxos-node:0.8.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -1326,7 +1326,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "8a4863b6794333ee"
+    paxos.dev/applied-hash: "0ebdb86509f682c6"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -1358,7 +1358,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "6eb50df011d8f200"
+        paxos.dev/template-hash: "0b368ad5cb6f76d2"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -1366,7 +1366,7 @@ spec:
         app.kubernetes.io/component: client
         paxos.dev/cluster: paxos
         paxos.dev/role: client
-        paxos.dev/version: "0.7.0"
+        paxos.dev/version: "0.8.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1431,7 +1431,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: paxos
-        image: "paxos-node:0.7.0"
+        image: "paxos-node:0.8.0"
         imagePullPolicy: IfNotPresent
         lifecycle:
           preStop:

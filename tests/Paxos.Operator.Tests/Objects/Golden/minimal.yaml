@@ -388,7 +388,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "3f67511d402cac29"
+    paxos.dev/applied-hash: e9b02a6dd4743b41
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -420,7 +420,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "14aed28f09a76ee3"
+        paxos.dev/template-hash: "0e392300935a4035"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -429,7 +429,7 @@ spec:
         paxos.dev/cluster: minimal
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor1
-        paxos.dev/version: "0.7.0"
+        paxos.dev/version: "0.8.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -496,7 +496,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: minimal
-        image: "paxos-node:0.7.0"
+        image: "paxos-node:0.8.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -573,7 +573,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: ee0babe3eb2dce31
+    paxos.dev/applied-hash: "34fa268a26925deb"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -605,7 +605,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: cca71281b2c1561c
+        paxos.dev/template-hash: "4fb7e09963ba0015"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -614,7 +614,7 @@ spec:
         paxos.dev/cluster: minimal
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor2
-        paxos.dev/version: "0.7.0"
+        paxos.dev/version: "0.8.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -681,7 +681,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: minimal
-        image: "paxos-node:0.7.0"
+        image: "paxos-node:0.8.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -758,7 +758,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "4402ad679f677d6c"
+    paxos.dev/applied-hash: c3985d3b85f46e20
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -790,7 +790,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "1e0b6af59ff46563"
+        paxos.dev/template-hash: "52d61a7bea4d5291"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -799,7 +799,7 @@ spec:
         paxos.dev/cluster: minimal
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor3
-        paxos.dev/version: "0.7.0"
+        paxos.dev/version: "0.8.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -866,7 +866,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: minimal
-        image: "paxos-node:0.7.0"
+        image: "paxos-node:0.8.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -943,7 +943,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "094adac70dbd59cc"
+    paxos.dev/applied-hash: "38968462233113da"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -975,7 +975,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: cb3075638de9b64f
+        paxos.dev/template-hash: "21b8f9cf23fd46e4"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -983,7 +983,7 @@ spec:
         app.kubernetes.io/component: proposer
         paxos.dev/cluster: minimal
         paxos.dev/role: proposer
-        paxos.dev/version: "0.7.0"
+        paxos.dev/version: "0.8.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1043,7 +1043,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: minimal
-        image: "paxos-node:0.7.0"
+        image: "paxos-node:0.8.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -1123,7 +1123,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: aea28b6c1d5077fc
+    paxos.dev/applied-hash: a833e5534dee4ab0
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -1155,7 +1155,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "9a2be807aeb6aed3"
+        paxos.dev/template-hash: d5596efe24410d17
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -1163,7 +1163,7 @@ spec:
         app.kubernetes.io/component: learner
         paxos.dev/cluster: minimal
         paxos.dev/role: learner
-        paxos.dev/version: "0.7.0"
+        paxos.dev/version: "0.8.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1225,7 +1225,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: minimal
-        image: "paxos-node:0.7.0"
+        image: "paxos-node:0.8.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -1316,7 +1316,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "73dafca352856fc0"
+    paxos.dev/applied-hash: "35b7b7ddb95e2b7f"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -1348,7 +1348,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: eee99e415a2a3b97
+        paxos.dev/template-hash: "1527ba6acd0abd45"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -1356,7 +1356,7 @@ spec:
         app.kubernetes.io/component: client
         paxos.dev/cluster: minimal
         paxos.dev/role: client
-        paxos.dev/version: "0.7.0"
+        paxos.dev/version: "0.8.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1421,7 +1421,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: minimal
-        image: "paxos-node:0.7.0"
+        image: "paxos-node:0.8.0"
         imagePullPolicy: IfNotPresent
         lifecycle:
           preStop:
