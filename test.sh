@@ -9,6 +9,7 @@ Without a tier it runs text and quick, which need only the .NET SDK. It stops af
   text              linters, the limits of the code, and the links of the manual; builds nothing
   quick             a build, the tests within one process, simulated clusters, and real nodes under kills
   slow              the tests within one process that take seconds each, and the C# API of the releases; needs only the SDK
+  core              what the gate runs of the tiers below: releases, processes, the API of etcd, one story on kubelets and one on Swarm
   node              real processes, disks, memory limits and networks; the web page in a browser; chaos; a rolling upgrade
   etcd              the same requests and commands to a real etcd and to this store; the samples, the README and the tutorial
   kubernetes        the operator, the chart and the plugin on a real control plane and real kubelets
@@ -40,7 +41,7 @@ for word in "$@"; do
   elif [[ $word == --help || $word == -h ]]; then
     echo "$USAGE"
     exit
-  elif [[ $word != *' '* && " text quick slow ${AREAS[*]} " == *" $word "* ]]; then
+  elif [[ $word != *' '* && " text quick slow core ${AREAS[*]} " == *" $word "* ]]; then
     tiers+=("$word")
   else
     printf "'%s' is no tier and no option.\n%s\n" "$word" "$USAGE" >&2
@@ -59,11 +60,12 @@ source build/programs.sh
 source tests/Shared/suites.sh
 source tests/Shared/needs.sh
 source tests/Shared/tiers.sh
+source tests/Shared/areas.sh
 
 : "${HOME:=$PWD/artifacts/home}"
 export HOME
 mkdir -p "$RESULTS" "$HOME"
-trap 'end_suites; end_compiler "$COMPILER"' EXIT
+trap end_suites EXIT
 [[ -z $installs ]] || install_needs "${tiers[@]}"
 check_needs "${tiers[@]}" && run_tiers
 goes_on || say "A tier has failed, so no later one was started."

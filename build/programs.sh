@@ -236,6 +236,31 @@ build_programs() {
   find_dotnet && export_dotnet_root && PROGRAMS=$(build_once "$1" publish "$(uname -m)" paxos-node paxosctl)
 }
 
+# Gives programs of a larger build the folder that a build of their own would have. Arguments: both folders, and the programs.
+link_programs() {
+  local from=$1 folder=$2 building=${2%/*}/building
+  shift 2
+  {
+    flock 9
+    [[ ! -d $folder ]] || return 0
+    rm -rf "$building" && mkdir -p "$building" && env --chdir "$from" cp --recursive --link "$@" "$building" \
+      && mv "$building" "$folder" && remove_other_builds "$folder"
+  } 9> "${folder%/*}.lock"
+}
+
+# Builds the native operator too. If all three programs are missing, one build compiles the libraries that they share only once.
+build_all_programs() {
+  local programs operator all
+  find_dotnet && export_dotnet_root || return 1
+  programs=$(build_folder "$1" publish paxos-node paxosctl)
+  operator=$(build_folder "$1" publish-operator paxos-operator)
+  if [[ ! -d $programs && ! -d $operator ]]; then
+    all=$(build_once "$1" publish-all "$(uname -m)" paxos-node paxosctl paxos-operator) || return 1
+    link_programs "$all" "$programs" paxos-node paxosctl && link_programs "$all" "$operator" paxos-operator || return 1
+  fi
+  build_programs "$1" && build_program "$1" paxos-operator > /dev/null
+}
+
 # Sets PROGRAMS to the native programs while they are current, and otherwise to managed ones.
 find_or_build_programs() {
   find_dotnet && export_dotnet_root || return 1

@@ -14,4 +14,20 @@ concurrency:
 
 jobs:
   test:
-    uses: ./.github/workflows/tiers.yml
+    runs-on: ubuntu-24.04
+    timeout-minutes: 70
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          # The rolling upgrade builds the last release.
+          fetch-depth: 0
+          persist-credentials: false
+      - run: .github/debian/run .ci/run
+        # Below the job's limit, so that the results of a run that hangs are kept.
+        timeout-minutes: 60
+      - if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: results-${{ github.run_attempt }}
+          path: artifacts/test-results
+          retention-days: 14

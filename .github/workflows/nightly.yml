@@ -18,6 +18,17 @@ jobs:
     with:
       long: true
 
+  budget:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 70
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          # The rolling upgrade builds the last release.
+          fetch-depth: 0
+          persist-credentials: false
+      - run: .github/debian/run taskset --cpu-list 0,1 .ci/run --enforce-budget
+
   fuzz:
     runs-on: ubuntu-24.04
     timeout-minutes: 180

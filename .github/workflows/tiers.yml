@@ -1,4 +1,4 @@
-# Every tier of ./test.sh, side by side. The other workflows call this one.
+# Every tier of ./test.sh, side by side. The nightly run and the release call this one.
 name: Tiers
 
 "on":

@@ -9,10 +9,18 @@ needs_of() {
       printf '%s\n' 'shellcheck shellcheck' 'yamllint yamllint' 'python3 python3' 'mypy mypy' 'flake8 flake8' 'node nodejs' 'npm npm' \
         {helm,actionlint}' artifacts'
       ;;
+    core)
+      needs_of processes
+      needs_of hosts
+      printf '%s\n' "${engine[@]}" 'etcd artifacts'
+      ;;
+    processes)
+      printf '%s\n' "$linker" 'perl perl' 'setsid util-linux' 'iptables iptables' 'tc iproute2' 'mkfs.ext4 e2fsprogs' 'curl curl' \
+        'openssl openssl' 'strace strace' 'gcc gcc libc6-dev'
+      ;;
     node)
-      printf '%s\n' "$linker" 'chromium|chromium-browser|google-chrome chromium' 'perl perl' 'setsid util-linux' 'iptables iptables' \
-        'tc iproute2' 'mkfs.ext4 e2fsprogs' 'curl curl' 'openssl openssl' {weed,minio}' artifacts' 'node nodejs' 'npm npm' \
-        'strace strace' 'spin spin' 'gcc gcc libc6-dev'
+      needs_of processes
+      printf '%s\n' 'chromium|chromium-browser|google-chrome chromium' {weed,minio}' artifacts' 'node nodejs' 'npm npm' 'spin spin'
       ;;
     etcd)
       printf '%s\n' "$linker" 'ip iproute2' 'curl curl' 'patroni patroni python3-etcd' {etcd,haproxy,minio,pg_controldata}' artifacts' \
@@ -89,8 +97,8 @@ check_needs() {
   for tier in "$@"; do
     [[ $tier == text || $tier == quick ]] || areas+=("$tier")
   done
-  if [[ $(id -u) -ne 0 && " ${areas[*]} " =~ \ (node|kubernetes|swarm|packages)\  ]]; then
-    fail_suite "the area ${BASH_REMATCH[1]} makes network namespaces and control groups; run it as root"
+  if [[ $(id -u) -ne 0 && " ${areas[*]} " =~ \ (core|node|kubernetes|swarm|packages)\  ]]; then
+    fail_suite "the tier ${BASH_REMATCH[1]} makes network namespaces and control groups; run it as root"
     status=1
   fi
   while read -r programs packages; do
@@ -133,7 +141,7 @@ install_needs() {
     bounded 900 build/install-kubernetes.sh
   fi
   # The comparisons expect the answers of Debian's version, whatever the machine has.
-  if [[ " $* " =~ \ (etcd|kubernetes)\  ]]; then
+  if [[ " $* " =~ \ (core|etcd|kubernetes)\  ]]; then
     unpack_server etcd etcd-server etcd-client
   fi
   if grep -q '^docker-registry ' <<< "$missing"; then

@@ -1,25 +1,22 @@
 # Sourced by test.sh: runs suites, one after another or beside each other, and counts their results.
+source tests/Shared/times.sh
 passed=0
 failed=0
 failures=()
 # The process of each suite that runs, by the suite's name.
 declare -A running=()
-# Each suite's seconds and name, and the result files of xunit's suites.
-times=()
+# The suites in the order of their starts, and the result files of xunit's suites.
+started=()
 result_files=()
 # What was left out for want of a program, which is a failure in continuous integration.
 omissions=()
-# Precedes the command of each suite, such as 'nice'.
-priority=()
-# Suites that are started with the same queue run one after another.
-queue=
-# Suites that are started while this is set run at idle priority. Other suites can starve them for any length of time, so they are awaited
-# last, and their time limit starts only then.
-idle_priority=
-declare -A has_idle_priority=()
+# Precedes the command of each suite, such as 'env' or 'unshare'.
+wrapper=()
+# A suite starts only when fewer than so many others run.
+at_once=1
 # Identifies the sources, options and seed of this run. With $continues, a suite that has passed with the same is counted, not run.
 fingerprint=
-# Ends a suite that hangs. The wait in a queue does not count, because a long run's seeds alone can take longer.
+# Ends a suite that hangs.
 SUITE_SECONDS_MAX=2400
 [[ ${PAXOS_LONG_TESTS:-} != 1 ]] || SUITE_SECONDS_MAX=7200
 
@@ -44,9 +41,8 @@ report() {
     echo "The slowest tests:"
     slowest_tests
   fi
-  if [[ ${#times[@]} -gt 0 ]]; then
-    echo "The suites, some beside each other, in $SECONDS s with the build:"
-    printf '%5d s  %s\n' "${times[@]}"
+  if [[ ${#started[@]} -gt 0 ]]; then
+    print_times "$RESULTS" "${started[@]}"
   fi
   if [[ ${#omissions[@]} -gt 0 ]]; then
     printf '%s\n' "${omissions[@]}"
@@ -140,48 +136,49 @@ has_passed() {
   [[ -n $fingerprint ]] && grep -qsxF "0 $fingerprint" "$RESULTS/$1.status"
 }
 
-# Starts a suite. Arguments: its name and its command.
+has_ended() {
+  [[ -s $RESULTS/$1.status ]] || ! kill -0 "${running[$1]}" 2> /dev/null
+}
+
+# Finishes suites as they end, until at most so many run. The output of the last one is shown as it comes.
+finish_all_but() {
+  local name
+  while [[ ${#running[@]} -gt $1 ]]; do
+    for name in "${!running[@]}"; do
+      if has_ended "$name" || [[ ${#running[@]} -eq 1 ]]; then
+        finish "$name"
+        continue 2
+      fi
+    done
+    sleep 0.2
+  done
+}
+
+finish_all() {
+  finish_all_but 0
+}
+
+# Starts a suite when it has its turn. Arguments: its name and its command.
 start() {
-  local name=$1 seconds=$SUITE_SECONDS_MAX prefix=("${priority[@]}")
+  local name=$1
   shift
-  has_idle_priority[$name]=$idle_priority
+  finish_all_but $((at_once - 1))
+  started+=("$name")
   if [[ -n ${continues:-} ]] && has_passed "$name"; then
     say "$name has passed before"
     running[$name]=
     return
   fi
   say "Starting $name"
-  rm -rf "${RESULTS:?}/$name" "$RESULTS/$name.status"
+  rm -rf "${RESULTS:?}/$name" "$RESULTS/$name".{status,times}
   : > "$RESULTS/$name.txt"
-  if [[ -n $idle_priority ]]; then
-    # Without a limit, timeout still passes a signal on to all processes of the suite.
-    seconds=0
-    prefix+=(chrt --idle 0)
-  fi
-  (
-    if [[ -n $queue ]]; then
-      exec 9> "$RESULTS/$queue.queue"
-      flock 9
-    fi
-    exec timeout --kill-after=30 "$seconds" "${prefix[@]}" tests/Shared/record-suite.sh "$RESULTS/$name" "$fingerprint" "$@"
-  ) < /dev/null >> "$RESULTS/$name.txt" 2>&1 &
+  timeout --kill-after=30 "$SUITE_SECONDS_MAX" tests/Shared/record-suite.sh "$RESULTS/$name" "$fingerprint" "${wrapper[@]}" "$@" \
+    < /dev/null >> "$RESULTS/$name.txt" 2>&1 &
   running[$name]=$!
 }
 
 end_suites() {
   jobs -pr | xargs --no-run-if-empty kill 2> /dev/null
-}
-
-# Shows the output of a running suite until it ends, and returns its exit code.
-follow() {
-  local name=$1 process=${running[$1]} limit=()
-  [[ -z ${has_idle_priority[$name]} ]] || limit=(timeout --foreground "$SUITE_SECONDS_MAX")
-  "${limit[@]}" tail --lines=+1 --follow --sleep-interval=0.2 --pid="$process" "$RESULTS/$name.txt"
-  if [[ $? -eq 124 ]]; then
-    say "Ending $name, which still runs $SUITE_SECONDS_MAX s after the other suites"
-    kill "$process"
-  fi
-  wait "$process"
 }
 
 # Shows the output of a suite, and counts its result.
@@ -192,12 +189,11 @@ finish() {
     cat "$RESULTS/$name.txt"
     read -r status _ < "$RESULTS/$name.status"
   else
-    follow "$name"
+    tail --lines=+1 --follow --sleep-interval=0.2 --pid="${running[$name]}" "$RESULTS/$name.txt"
+    wait "${running[$name]}"
     status=$?
   fi
   unset "running[$name]"
-  # One that ran beside others may have ended long before, with its last line.
-  times+=($(($(stat --format %Y "$RESULTS/$name.txt") - $(< "$RESULTS/$name.start"))) "$name")
   if [[ $name == *.Tests ]]; then
     count_tests "$name" "$status"
   else
@@ -207,24 +203,6 @@ finish() {
   if [[ $failed -ne $failed_before ]] || grep -q '^skipped:' "$RESULTS/$name.txt"; then
     rm -f "$RESULTS/$name.status"
   fi
-}
-
-finish_all_but() {
-  local name ordinary=() last=()
-  for name in $(printf '%s\n' "${!running[@]}" | sort); do
-    if [[ -n ${has_idle_priority[$name]} ]]; then
-      last+=("$name")
-    else
-      ordinary+=("$name")
-    fi
-  done
-  for name in "${ordinary[@]}" "${last[@]}"; do
-    [[ $name == "$1" ]] || finish "$name"
-  done
-}
-
-finish_all() {
-  finish_all_but ''
 }
 
 run() {

@@ -6,6 +6,7 @@ load_status=
 client_options=()
 
 build_writers() {
+  [[ -z ${TESTS_ARE_BUILT:-} ]] || return 0
   "$DOTNET" build tests/Paxos.Bench --configuration Release --nologo -v quiet > "$work/writers.log" && return
   cat "$work/writers.log"
   return 1

@@ -80,48 +80,43 @@ forgotten_suite_keeps_its_result() {
     report'
 }
 
-# This timeout starts its command only if the suite has the queue's lock by then. A server that outlives a suite must not keep the lock.
-time_limit_starts_after_the_queue() {
-  write_program queued/timeout 'shift 2; ! flock --nonblock "$RESULTS/only.queue" true && "$@"'
-  write_program queued/suite '! ls -l /proc/$$/fd | grep only.queue && echo "1 passed, 0 failed"'
-  PATH=$work/queued:$PATH RESULTS=$work bash -uc '
-    source tests/Shared/suites.sh
-    queue=only
-    run waiting suite
-    report'
-}
-
-# The suite is held up for longer than its limit, as it is while other suites take every core.
-idle_suite_outlasts_a_busy_machine() {
-  mkfifo "$work/free-core"
-  write_program starved.sh 'read -r _ < "$RESULTS/free-core"; echo "1 passed, 0 failed"'
+# The first suite ends only when the third has started, which therefore must take the place of the second.
+suite_takes_the_first_free_place() {
+  mkfifo "$work/third-runs"
+  write_program first.sh 'read -r _ < "$RESULTS/third-runs" && echo "1 passed, 0 failed"'
+  write_program third.sh 'echo > "$RESULTS/third-runs" && echo "1 passed, 0 failed"'
   RESULTS=$work bash -uc '
     source tests/Shared/suites.sh
-    exec 8<> "$RESULTS/free-core"
-    SUITE_SECONDS_MAX=1 idle_priority=true start starved "$RESULTS/starved.sh"
-    run busy sh -c "sleep 2; echo 1 passed, 0 failed"
-    echo >&8
+    SUITE_SECONDS_MAX=60
+    at_once=2
+    start first "$RESULTS/first.sh"
+    start second echo "1 passed, 0 failed"
+    start third "$RESULTS/third.sh"
+    [[ $passed -eq 1 ]] || exit
     finish_all
     report'
 }
 
-idle_suite_is_awaited_last() {
+hung_suite_is_ended() {
   RESULTS=$work bash -uc '
     source tests/Shared/suites.sh
-    idle_priority=true start a echo "1 passed, 0 failed"
-    start b echo "1 passed, 0 failed"
-    finish_all' | sed -nE 's/.*\] (.): .*/\1/p' | xargs | diff - <(echo b a)
+    SUITE_SECONDS_MAX=1
+    at_once=2
+    start hung sh -c "sleep 60; echo 1 passed, 0 failed"
+    start also-hung sh -c "sleep 60; echo 1 passed, 0 failed"
+    finish_all
+    [[ $passed -eq 0 && $failed -eq 2 ]]'
 }
 
-hung_idle_suite_is_ended() {
-  mkfifo "$work/started"
-  write_program hung.sh 'echo > "$RESULTS/started"; sleep 60; echo "1 passed, 0 failed"'
+# The kernel ends the loop after one second of CPU, however busy the machine is.
+table_tells_computing_from_waiting() {
   RESULTS=$work bash -uc '
     source tests/Shared/suites.sh
-    idle_priority=true start hung "$RESULTS/hung.sh"
-    read -r -t 60 _ <> "$RESULTS/started" || exit
-    SUITE_SECONDS_MAX=1 finish_all
-    [[ $passed -eq 0 && $failed -eq 1 ]]'
+    at_once=2
+    start computing sh -c "(ulimit -t 1; while :; do :; done); echo 1 passed, 0 failed"
+    start waiting sh -c "sleep 1; echo 1 passed, 0 failed"
+    finish_all
+    report' | sed -nE 's/^ +[1-9][0-9]* +([0-9]+) +[0-9]+  /\1 /p' | xargs | diff - <(echo 1 computing 0 waiting)
 }
 
 check_scripts() {
@@ -131,8 +126,7 @@ check_scripts() {
   check "there, ./run.sh swarm and ./paxosctl use Docker" other_systems_use_docker
   check "a continued run skips only the suites that have passed" continued_run_skips_only_what_passed
   check "a suite that has long ended keeps its result" forgotten_suite_keeps_its_result
-  check "a suite's time limit leaves out its wait in a queue" time_limit_starts_after_the_queue
-  check "an idle-priority suite's time limit leaves out its wait for a core" idle_suite_outlasts_a_busy_machine
-  check "such a suite is awaited after the others" idle_suite_is_awaited_last
-  check "and is ended if it hangs" hung_idle_suite_is_ended
+  check "a suite waits for a free place, and takes the first" suite_takes_the_first_free_place
+  check "a suite that hangs is ended, and has failed" hung_suite_is_ended
+  check "the table has each suite's wall and CPU seconds" table_tells_computing_from_waiting
 }
