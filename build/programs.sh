@@ -143,6 +143,8 @@ end_compiler() {
 # Turns MSBuild's output into a line for each step, and one for every ten seconds without a step.
 show_progress() {
   local line step status started=$SECONDS doing='fetching packages'
+  # MSBuild names a program again when it publishes it.
+  local -A is_compiled=()
   while true; do
     status=0
     read -r -t 10 line || status=$?
@@ -153,7 +155,8 @@ show_progress() {
     elif [[ $line == 'Packages are restored' ]]; then
       step='fetched the packages'
       doing=compiling
-    elif [[ $line == *' -> '*.dll ]]; then
+    elif [[ $line == *' -> '*.dll && -z ${is_compiled[$line]:-} ]]; then
+      is_compiled[$line]=true
       step="compiled ${line%% *}"
     elif [[ $line == 'Generating native code' ]]; then
       doing='generating machine code'

@@ -92,6 +92,7 @@ start_builds() {
   fi
   start_build tests managed "$(projects_to_build)"
   finish build-tests
+  ! has_tier slow core || start released-api tests/api/check.sh
   ! has_tier node || start_build planted-bugs managed tests/Paxos.Simulator.Planted
   # A test that had to wait for these could be taken for hung.
   ! has_tier core node || start_build last-node last-release node
@@ -168,7 +169,7 @@ test_slow() {
 }
 
 run_tiers() {
-  local failed_before
+  local name
   choose_seed
   take_fingerprint
   ! has_tier text || run text tests/checks/checks.sh
@@ -178,12 +179,12 @@ run_tiers() {
     fail_suite "the build"
     return
   fi
-  failed_before=$failed
   compute start_builds
-  [[ $failed -eq $failed_before ]] || return 0
+  for name in "${started[@]}"; do
+    [[ $name != build-* ]] || grep -qs '^0 ' "$RESULTS/$name.status" || return 0
+  done
   export TESTS_ARE_BUILT=true
   ! has_tier quick || test_quick
-  ! { has_tier slow core && goes_on; } || run released-api tests/api/check.sh
   ! { has_tier slow && goes_on; } || test_slow
   ! { has_area && goes_on; } || test_areas
 }
