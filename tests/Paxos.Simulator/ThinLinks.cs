@@ -51,7 +51,7 @@ internal sealed class ThinLinks
         }
 
         var connection = connections[parcel.Source, parcel.Target] ??= new Connection(parcel.Source, parcel.Target);
-        var lane = connection.Sender.LaneOf(parcel.Envelope.Message, parcel.Bytes.Length);
+        var lane = Lanes.Of(parcel.Envelope.Message, parcel.Bytes.Length);
         var isAdded = connection.Sender.TryAdd(lane, parcel.Envelope, parcel.Bytes, NowAt(parcel.Source));
         world.Counters.RepetitionsDropped += isAdded ? 0 : 1;
         if (parcel.Envelope.Message is Confirm or Heartbeat)
@@ -137,7 +137,7 @@ internal sealed class ThinLinks
         {
             From = from;
             To = to;
-            Sender.Reconnect(hasReceipts: true);
+            Sender.Reconnect(isOpen: true);
         }
 
         public int From { get; }

@@ -42,7 +42,7 @@ internal sealed class MessageRouter(string ownName, Inbox inbox, IPeerSender pee
                 continue;
             }
 
-            var adapted = LinkFeatures.Adapt(envelopes, index, peers);
+            var adapted = OmitRepeatedBatches(envelopes, index);
             if (!ReferenceEquals(adapted, lastEncoded))
             {
                 lastEncoded = adapted;
@@ -72,6 +72,31 @@ internal sealed class MessageRouter(string ownName, Inbox inbox, IPeerSender pee
         }
     }
 
+    // A process that votes and learns needs a batch only once. The messages of one proposal are adjacent.
+    private static Message OmitRepeatedBatches(IReadOnlyList<Envelope> envelopes, int index)
+    {
+        if (envelopes[index].Message is not Learn { Batches.Count: > 0 } learn)
+        {
+            return envelopes[index].Message;
+        }
+
+        for (var earlier = index - 1; earlier >= 0; earlier--)
+        {
+            var hasSameBatches = envelopes[earlier].Message is Accept accept && ReferenceEquals(accept.Batches, learn.Batches);
+            if (hasSameBatches && string.Equals(envelopes[earlier].To.Name, envelopes[index].To.Name, StringComparison.Ordinal))
+            {
+                return learn with { Batches = [] };
+            }
+
+            if (!hasSameBatches && !ReferenceEquals(envelopes[earlier].Message, learn))
+            {
+                break;
+            }
+        }
+
+        return learn;
+    }
+
     private void OnHostMessage(NodeId from, Message message, RoleDisk? disk)
     {
         foreach (var handler in handlers)
@@ -99,9 +124,6 @@ internal interface IPeerSender
     /// <param name="envelope">The message with its sender and receiver.</param>
     /// <param name="encoded">Its encoding, adapted to the receiver; not changed afterwards.</param>
     public void Send(Envelope envelope, GatherList encoded);
-
-    /// <summary>Whether the stream to that process is open, and the process knows the <see cref="LinkFeatures"/>.</summary>
-    public bool HasFeatures(string name);
 
     /// <summary>Sends the queued messages; to be called at the end of a step, so that all of them go into one frame.</summary>
     public void Flush();

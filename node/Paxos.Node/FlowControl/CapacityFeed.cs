@@ -28,14 +28,10 @@ internal sealed class CapacityFeed(NodeOptions options, WriteGate writes) : ITic
 
     public void AfterTick(HostedRoles roles, Instant now)
     {
-        if (roles.Find<Learner>() is { } learner)
+        if (now.Since(measuredAt) >= MeasureIntervalMilliseconds && roles.Find<Learner>() is { } learner)
         {
-            space.AfterTick(learner, roles.Membership, now);
-            if (now.Since(measuredAt) >= MeasureIntervalMilliseconds)
-            {
-                measuredAt = now;
-                space.MeasureDisk(learner);
-            }
+            measuredAt = now;
+            space.MeasureDisk(learner);
         }
 
         if (now.Since(observedAt) >= ObserveIntervalMilliseconds)

@@ -6,7 +6,6 @@ using Paxos.Node.EventLoop;
 using Paxos.Node.FlowControl;
 using Paxos.Node.Replication.Source;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Replicating;
 using Paxos.Protocol.Store;
@@ -41,7 +40,7 @@ internal sealed class FeederHost(
             }
 
             feeder.ClusterId = status.Last.ClusterNumber;
-            UpdateMembers();
+            UpdateCapacity();
             var routines = feeder.Use(it => it.Routines).Select(routine => RunAsync(routine, stoppingToken));
             await await Task.WhenAny([.. routines, RefreshAsync(stoppingToken), barrier.RunAsync(stoppingToken)]);
         }
@@ -63,7 +62,7 @@ internal sealed class FeederHost(
         {
             if (feeder.Use(it => it.Mode) != ClusterMode.Primary)
             {
-                UpdateMembers();
+                UpdateCapacity();
             }
 
             if (slot != status.Last.AppliedSlot || feeder.Use(it => it.Known) is null)
@@ -75,11 +74,10 @@ internal sealed class FeederHost(
         }
     }
 
-    private void UpdateMembers()
+    private void UpdateCapacity()
     {
-        var older = store.FindOlderMembers(FeatureVersions.Resync).FirstOrDefault()?.Name;
         var capacity = writes.Capacity;
-        feeder.Use(it => it.UpdateMembers(older, capacity));
+        feeder.Use(it => it.Capacity = capacity);
     }
 
     // A node without callers must know of users before it loses its learners, or it would then show its status and log to anybody.
@@ -123,30 +121,11 @@ internal sealed class FeederHost(
     private async Task RunAsync(StoreCall call, CancellationToken cancellationToken)
     {
         var isQuery = call.Operation is ReplicaQuery;
-        var needed = call.Operation switch
-        {
-            StartReplica => FeatureVersions.Replicas,
-            StageDifference or ApplyDifference => FeatureVersions.Resync,
-            _ => null,
-        };
-        if (needed is not null && store.FindOlderMembers(needed).FirstOrDefault() is { } older)
-        {
-            call.Failure = new(ReplicaCondition.NoFeeder, $"{older.Name} must be upgraded from version {older.Version}");
-            return;
-        }
-
         try
         {
             var kind = isQuery ? RequestKind.LinearizableRead : RequestKind.Write;
             var deadline = RequestTimeouts.Maximum + store.Timeouts.AllowanceFor(kind);
             call.Outcome = await store.TryRunAsync(Credentials.Node, call.Operation, kind, deadline, cancellationToken);
-
-            // An older learner cannot hold a replica, so the setting must not keep its cluster from writing.
-            if (call is { Operation: ReadReplicaState, Outcome: FailedResult { Error: StoreError.Malformed } })
-            {
-                var old = await store.RunAsync<StatisticsResult>(Credentials.Node, new StatisticsOperation(), kind, cancellationToken);
-                call.Outcome = new ReplicaResult(old.Revision, old.Keys, ReplicaState.Initial, true, IsBlank: old.Revision == 1, false);
-            }
         }
         catch (RpcException error)
         {

@@ -113,7 +113,6 @@ internal sealed class ReplicaService(
         var root = new AuthorizeOperation(Right.Root);
         store.Cast<OperationResult>(await store.AuthorizeAsync(
             Credentials.Of(context), root, RequestKind.LinearizableRead, store.DeadlineOf(context), context.CancellationToken));
-        RefuseIfOlder(StatusCode.Unimplemented);
         return Encode(await RunAsync(Decode(request.Payload), Credentials.Of(context), context));
 
         ReplicaMessage Encode(OperationResult result) =>
@@ -141,14 +140,6 @@ internal sealed class ReplicaService(
     {
         var known = await ReadAsync(context);
         var order = ReplicaRequests.ToOrder(request, await FindOwnUrlsAsync(request.ClientUrls)) with { Promotes = promotes };
-        if (!order.IsPlain && store.FindOlderMembers(FeatureVersions.Switchover).FirstOrDefault() is { } older)
-        {
-            throw new RpcException(new Status(
-                StatusCode.FailedPrecondition,
-                $"this needs version {FeatureVersions.Switchover} on every node: upgrade {older.Name} from {older.Version}, or run "
-                + "'paxosctl replica fence' without --deadline and --allow-unreachable"));
-        }
-
         var probe = await Inquire(known).ProbeAsync(MemberChecks.Timeout);
         var plan = ReplicaPlans.Fence(known, feeder.Use(it => it.Health), probe, order);
 
@@ -179,24 +170,11 @@ internal sealed class ReplicaService(
 
     private SourceIdentity TargetOf(ReplicaResult known) => new(known.State.Source, known.State.SourceId, store.Cluster.Id);
 
-    private void RefuseIfOlder(StatusCode code)
-    {
-        if (store.FindOlderMembers(FeatureVersions.Replicas).FirstOrDefault() is { } older)
-        {
-            throw new RpcException(new Status(
-                code, $"replicas need version {FeatureVersions.Replicas} on every node: upgrade {older.Name} from {older.Version}"));
-        }
-    }
-
-    private async Task<ReplicaResult> ReadAsync(ServerCallContext context)
-    {
-        RefuseIfOlder(StatusCode.FailedPrecondition);
-        return (ReplicaResult)await RunAsync(new ReadReplicaState(), Credentials.Of(context), context);
-    }
+    private async Task<ReplicaResult> ReadAsync(ServerCallContext context) =>
+        (ReplicaResult)await RunAsync(new ReadReplicaState(), Credentials.Of(context), context);
 
     private async Task<(ReplicaResult Known, AccessResult Root)> ReadAsNodeAsync(ServerCallContext context)
     {
-        RefuseIfOlder(StatusCode.FailedPrecondition);
         var known = (ReplicaResult)await RunAsync(new ReadReplicaState(), Credentials.Node, context);
         var access = await store.ReadSecretsAsync(
             AccessTable.Root, RequestKind.LinearizableRead, store.DeadlineOf(context), context.CancellationToken);

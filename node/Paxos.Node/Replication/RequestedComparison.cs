@@ -42,9 +42,7 @@ internal sealed class RequestedComparison(SharedFeeder feeder, SourceInquiry sou
         ? "no such key"
         : $"version {key.Version} (create revision {key.CreateRevision}, mod revision {key.ModRevision}, lease {key.Lease:x})";
 
-    private string? FindRefusal(ReplicaState state) => state switch
-    {
-        { IsReplica: false } or { IsCopying: true } => "only a replica with a complete copy is compared: see 'paxosctl replica status'",
-        _ => feeder.Use(it => it.OlderNode) is { } older ? $"this comparison needs version 0.7.0 on every node: upgrade {older}" : null,
-    };
+    private static string? FindRefusal(ReplicaState state) => state is { IsReplica: false } or { IsCopying: true }
+        ? "only a replica with a complete copy is compared: see 'paxosctl replica status'"
+        : null;
 }

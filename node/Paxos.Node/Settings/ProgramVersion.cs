@@ -9,7 +9,4 @@ internal static class ProgramVersion
     public static string Text { get; } =
         typeof(ProgramVersion).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!
             .InformationalVersion.Split('+')[0];
-
-    /// <summary>Whether the version in <paramref name="text"/> is below <paramref name="than"/>; false if it cannot be parsed.</summary>
-    public static bool IsOlder(string text, Version than) => Version.TryParse(text.Split('-', '+')[0], out var parsed) && parsed < than;
 }

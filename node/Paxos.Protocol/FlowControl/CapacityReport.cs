@@ -45,7 +45,7 @@ public sealed record SizeLimit(LimitKind Kind, string Node, long Bytes, string S
     };
 }
 
-/// <summary>The capacity that a node reports to the others. Older versions omit the fields that they do not know.</summary>
+/// <summary>The capacity that a node reports to the others.</summary>
 public sealed record CapacityReport(string Node, RoleSet Roles)
 {
     /// <summary>For how long it has been dead or stopped; null while it runs.</summary>

@@ -1,8 +1,8 @@
 namespace Paxos.Protocol.Gossip;
 
 /// <summary>
-/// The first version that has each feature. During a rolling upgrade, a feature stays off while gossip reports an older member.
-/// The operator compiles this file too, so that it gives a node only the settings that its version knows.
+/// The first version that has each feature. The operator compiles this file, so that it gives a node only the settings that its version
+/// knows. Nodes ask the cluster version instead.
 /// </summary>
 #if OPERATOR_API
 internal static class FeatureVersions
@@ -63,15 +63,6 @@ public static class FeatureVersions
 
     /// <summary>The setting <c>--initial-root-password-file</c>, and learners that prefer a source to a restore.</summary>
     internal static readonly Version Modes = new(0, 7, 0);
-
-    /// <summary>The question whether the leader has a client node's commands.</summary>
-    internal static readonly Version Inquiries = new(0, 7, 0);
-
-    /// <summary>A replica's resynchronization, and its comparisons key by key.</summary>
-    internal static readonly Version Resync = new(0, 7, 0);
-
-    /// <summary>The messages by which client nodes go around a broken link to the leader.</summary>
-    internal static readonly Version Relays = new(0, 7, 0);
 
     /// <summary>The options of a fence, and a feeder that promotes its cluster.</summary>
     internal static readonly Version Switchover = new(0, 7, 0);

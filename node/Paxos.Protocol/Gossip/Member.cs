@@ -44,11 +44,8 @@ public sealed record Member(
     /// <summary>How many living peers it reaches only through others, up to <see cref="UnreachedPeers.CountMax"/>.</summary>
     internal int UnreachedCount => UnreachedPeers.Count(Hints.Condition);
 
-    /// <summary>False if it reports that its link to a living peer is down, in either direction. Versions before 0.7.0 never do.</summary>
+    /// <summary>False if it reports that its link to a living peer is down, in either direction.</summary>
     internal bool Reaches(string name) => !UnreachedPeers.Contains(Hints.Condition, name);
-
-    /// <summary>Compares versions. An unparsable version is a development build, which counts as current.</summary>
-    internal bool IsOlderThan(Version minimum) => System.Version.TryParse(Version.Split('-')[0], out var version) && version < minimum;
 }
 
 /// <summary>What a process reports of itself when it starts.</summary>

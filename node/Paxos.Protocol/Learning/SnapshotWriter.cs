@@ -30,7 +30,6 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     private bool hasFailed;
     private Slot requestedSlot;
     private Slot deletedBefore;
-    private long replicaBaseRevision;
 
     /// <summary>The journal keeps the slots after this one, whatever the snapshots hold; null if nothing else needs them.</summary>
     public Slot? KeepsLogAfter { get; set; }
@@ -83,13 +82,6 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     public void CountSlot(Batch batch, bool isRecovering)
     {
         var store = state.Machine.Store;
-        if (store.Replica.IsResynchronized && store.Replica.BaseRevision != replicaBaseRevision)
-        {
-            // After a downgrade, version 0.6.0 can load the result of a resynchronization, but cannot replay it.
-            replicaBaseRevision = store.Replica.BaseRevision;
-            Request(state.AppliedTo);
-        }
-
         if (store.SeparatesValues && attempt.Encoder is { HasSeparatedValues: false })
         {
             // Values can be evicted from now on, so this snapshot would have to read them from disk in the event loop.
@@ -112,11 +104,7 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     /// </summary>
     public void Request(Slot minimumSlot) => requestedSlot = Slot.Max(requestedSlot, minimumSlot);
 
-    public void Restart(RestoredState restored)
-    {
-        schedule.Restart(restored.Growth, state.Machine.Store.Bytes);
-        replicaBaseRevision = state.Machine.Store.Replica.BaseRevision;
-    }
+    public void Restart(RestoredState restored) => schedule.Restart(restored.Growth, state.Machine.Store.Bytes);
 
     /// <summary>The state was recovered from this snapshot on the learner's own disk.</summary>
     public void Recover(SnapshotManifest manifest, SnapshotAddresses? addresses)

@@ -32,8 +32,7 @@ internal sealed class ValueSeparationPolicy(BaseNode node, AppliedState state, V
     // How many more snapshots to take until none of the retained ones dates from before the store shrank.
     private int snapshotsToReplace;
 
-    /// <summary>Whether all known nodes support the <see cref="KeepValuesApart"/> command.</summary>
-    public bool MayPropose { get; set; }
+    public bool MayPropose { get; set; } = true;
 
     /// <summary>Whether key-value separation is off although the store's large values exceed the threshold.</summary>
     public bool IsWanted =>

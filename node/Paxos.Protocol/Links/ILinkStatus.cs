@@ -12,7 +12,7 @@ internal interface ILinkStatus
     /// <summary>The same for its messages to this process. It falls to 0 soon after that process falls silent.</summary>
     public long DelayFrom(string name);
 
-    /// <summary>The bytes that may be in flight to a process; null unless a connection with receipts is open.</summary>
+    /// <summary>The bytes that may be in flight to a process; null unless a connection is open.</summary>
     public long? WindowTo(string name);
 }
 

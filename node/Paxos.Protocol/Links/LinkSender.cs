@@ -32,16 +32,12 @@ internal sealed class LinkSender
     /// <summary>Whether something may leave now.</summary>
     public bool HasFrame => Count > 0 && Array.Exists(lanes, lane => lane.Items.Count > 0 && Grant(lane, taken: 0).Bytes > 0);
 
-    /// <summary>A peer without receipts does not know that batches are on their way, so no watermark may overtake them.</summary>
-    public Lane LaneOf(Message message, int bytes) => window is null && message is Messages.Learn ? Lane.Log : Lanes.Of(message, bytes);
-
     public (int Count, long Bytes) SizeOf(Lane lane) => (lanes[(int)lane].Items.Count, lanes[(int)lane].Bytes);
 
     /// <summary>A connection has opened or closed. A message that has left in part starts again.</summary>
-    /// <param name="hasReceipts">Whether one is open now, to a peer that sends receipts and joins fragments.</param>
-    public void Reconnect(bool hasReceipts)
+    public void Reconnect(bool isOpen)
     {
-        window = hasReceipts ? new SendWindow() : null;
+        window = isOpen ? new SendWindow() : null;
         recentDelay = new(DelayMemoryMilliseconds);
         Array.ForEach(lanes, lane => lane.Offset = 0);
         while (awaited.TryDequeue(out var load))

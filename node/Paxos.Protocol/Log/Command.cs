@@ -29,10 +29,7 @@ public sealed record KeepAlive(SessionId Session) : Command;
 /// </summary>
 public sealed record PassTime : Command;
 
-/// <summary>
-/// Enables key-value separation: from this slot on, large values are stored in value files instead of snapshots. A learner before 0.5.0
-/// stops at it, so it is proposed only while no such node is known (rule U3).
-/// </summary>
+/// <summary>Enables key-value separation: from this slot on, large values are stored in value files instead of snapshots.</summary>
 public sealed record KeepValuesApart : Command;
 
 /// <summary>Names one command of one session.</summary>

@@ -39,10 +39,7 @@ public enum RequestKind
     /// </summary>
     Watch = 4,
 
-    /// <summary>
-    /// It goes to all learners that gossip believes to be alive, and ends with the first rejection or when all have responded. Only after
-    /// such a request may an operation that older versions do not know be written to the log.
-    /// </summary>
+    /// <summary>It goes to all learners that gossip believes to be alive, and ends with the first rejection or the last response.</summary>
     EveryLearner = 5,
 }
 

@@ -4,7 +4,7 @@ namespace Paxos.Protocol.Messages;
 
 /// <summary>
 /// Asks the leader whether it has these commands, which would cost much to send again (rule Q8 in protocol.md). It takes the commands' own
-/// route, and is sent only to version 0.7.0 or later.
+/// route.
 /// </summary>
 /// <param name="Client">The name of the client node that asks.</param>
 internal sealed record CommandsInquiry(string Client, IReadOnlyList<CommandKey> Commands) : Message;

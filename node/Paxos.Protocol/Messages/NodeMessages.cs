@@ -199,8 +199,7 @@ public sealed record Heartbeat(Ballot Ballot, Slot ChosenTo) : Message;
 public sealed record NominateSuccessor(Ballot Ballot, ulong Successor) : Message
 {
     /// <summary>
-    /// Whether a user chose the successor, which then keeps the leadership even if another proposer is nearer. Sent only to the successor,
-    /// and only if it has version 0.6.0 or later.
+    /// Whether a user chose the successor, which then keeps the leadership even if another proposer is nearer. Sent only to the successor.
     /// </summary>
     public bool IsPinned { get; init; }
 }
@@ -215,9 +214,7 @@ public sealed record NominateSuccessor(Ballot Ballot, ulong Successor) : Message
 public sealed record Learn(
     Ballot Ballot, Slot First, IReadOnlyList<Batch> Batches, Slot Base, Slot ChosenTo, ChainHash Hash) : Message;
 
-/// <summary>
-/// The durable votes of the acceptor in the leader's process, in consecutive slots (rule L6). Sent only to version 0.6.0 or later.
-/// </summary>
+/// <summary>The durable votes of the acceptor in the leader's process, in consecutive slots (rule L6).</summary>
 /// <param name="Ballot">The leader's ballot, and that of the votes.</param>
 /// <param name="Hashes">For each slot, the <see cref="Learn.Hash"/> of the log up to and including that slot.</param>
 public sealed record ForwardedVotes(Ballot Ballot, DiskId Acceptor, Slot First, IReadOnlyList<ChainHash> Hashes) : Message;

@@ -1,6 +1,6 @@
 namespace Paxos.Protocol.Messages;
 
-// A leader that is far from the acceptors looks for a nearer proposer, among those of version 0.6.0 or later
+// A leader that is far from the acceptors looks for a nearer proposer
 //   leader    -RoundTripRequest->        proposers
 //   proposer  -PreElectionRequest->      acceptors
 //   proposer <-PreElectionResponse-      acceptors

@@ -1,6 +1,6 @@
 namespace Paxos.Protocol.Messages;
 
-// A client node goes around a broken link to the leader, among nodes of version 0.7.0 or later
+// A client node goes around a broken link to the leader
 //   client  -RouteProbe->          leader                                     no response
 //   client  -RouteProbe->          proposer  -RouteProbe->           leader
 //   client <-RouteProbeResponse-   proposer <-RouteProbeResponse-    leader

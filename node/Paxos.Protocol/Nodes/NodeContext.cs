@@ -63,7 +63,4 @@ public sealed record NodeContext(
 
         return ((ulong)(ushort)(hash ^ (hash >> 16)) << 48) | (incarnationId & 0xFFFF_FFFF_FFFFUL);
     }
-
-    /// <summary>Whether gossip knows the member, and with at least this version.</summary>
-    internal bool Supports(string name, Version feature) => Membership.Find(name)?.IsOlderThan(feature) == false;
 }

@@ -38,9 +38,6 @@ internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool i
 
     private long Baseline => isPinned ? Heartbeats.ShortestEver : 0;
 
-    /// <summary>Whether a member's version supports the leader placement messages. An older one would close the connection.</summary>
-    public static bool IsSupportedBy(BaseNode node, string name) => node.Context.Supports(name, FeatureVersions.LeaderPlacement);
-
     /// <summary>How many living nodes a proposer does not reach, and so could not serve directly as the leader.</summary>
     public static int CountUnreached(BaseNode node, string name) => node.Membership.Find(name)?.UnreachedCount ?? 0;
 
@@ -93,8 +90,8 @@ internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool i
     private bool Outranks(string name) => !isPinned && !IsPreferred && preferred.Contains(name);
 
     // A preferred leader transfers only to another preferred proposer, because any other would hand the leadership back.
-    private bool IsEligible(string name) => IsSupportedBy(node, name) && (!IsPreferred || preferred.Contains(name))
-        && CountUnreached(node, name) <= CountUnreached(node, node.Id.Name);
+    private bool IsEligible(string name) =>
+        (!IsPreferred || preferred.Contains(name)) && CountUnreached(node, name) <= CountUnreached(node, node.Id.Name);
 
     // Beside a full or stalled disk, the acceptor behind a cut link is needed for a quorum (rule Q6).
     private string? FindBetterConnected()

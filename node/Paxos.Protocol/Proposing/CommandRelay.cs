@@ -1,4 +1,3 @@
-using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
 
@@ -62,12 +61,11 @@ internal sealed class CommandRelay(BaseNode node)
 
     private bool TrySend(string leader, Message message)
     {
-        var isSupported = node.Context.Supports(leader, FeatureVersions.Relays);
-        if (isSupported)
+        if (leader.Length > 0)
         {
             node.SendAtOnce(new NodeId(leader, Role.Proposer), message);
         }
 
-        return isSupported;
+        return leader.Length > 0;
     }
 }

@@ -42,7 +42,7 @@ internal sealed class LeadershipTransfer(BaseNode node, Ballot ballot)
 
         node.Report(new HandOverStarted(candidate));
         successorName = candidate;
-        pinsSuccessor = isPinned && LeaderPlacement.IsSupportedBy(node, candidate);
+        pinsSuccessor = isPinned;
         successorId = NodeContext.ToBallotOwner(candidate, member.IncarnationId);
         endsAt = node.Now.Plus(FindTimeout(node, candidate));
         Nominate();

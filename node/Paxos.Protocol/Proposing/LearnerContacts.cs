@@ -1,4 +1,3 @@
-using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
@@ -50,8 +49,7 @@ internal sealed class LearnerContacts(BaseNode node)
         {
             var learner = new NodeId(name, Role.Learner);
             var heardAt = reports.TryGetValue(learner, out var report) ? report.ReceivedAt : start;
-            if (node.Now.Since(heardAt) >= timeout + node.Membership.RoundTripTo(name)
-                && node.Context.Supports(name, FeatureVersions.Relays))
+            if (node.Now.Since(heardAt) >= timeout + node.Membership.RoundTripTo(name))
             {
                 node.SendAtOnce(learner, new ReportsMissing());
             }

@@ -62,7 +62,6 @@ internal sealed class VoteForwarding(BaseNode node, Ballot ballot, Configuration
             return [];
         }
 
-        var upgradedNames = members.Where(member => !member.IsOlderThan(FeatureVersions.VoteForwarding)).Select(member => member.Name);
-        return [.. node.Context.OthersWith(Role.Learner).IntersectBy(upgradedNames, learner => learner.Name)];
+        return [.. node.Context.OthersWith(Role.Learner).IntersectBy(members.Select(member => member.Name), learner => learner.Name)];
     }
 }

@@ -1,7 +1,5 @@
-using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
-using Paxos.Protocol.Nodes;
 
 namespace Paxos.Protocol.Reconfiguring;
 
@@ -9,15 +7,8 @@ namespace Paxos.Protocol.Reconfiguring;
 /// Rejects changes of the set of acceptors that could make the cluster unavailable. Safety does not depend on these checks.
 /// </summary>
 /// <param name="probes">The leader's latest information on each acceptor's disk. A blank disk is an empty data folder.</param>
-internal sealed class ChangeGuards(BaseNode node, Configuration current, AcceptorProbes probes)
+internal sealed class ChangeGuards(Configuration current, AcceptorProbes probes)
 {
-    /// <summary>The running nodes whose version does not support reconfiguration.</summary>
-    public IReadOnlyList<Member> OlderNodes =>
-    [
-        .. node.Membership.Members.Where(member => member.State is MemberState.Alive or MemberState.Suspect
-            && member.IsOlderThan(FeatureVersions.Reconfiguration)),
-    ];
-
     /// <summary>Validates the list of names, independently of the cluster's state.</summary>
     public static ChangeRefusal? CheckNames(IReadOnlyList<string> names)
     {
@@ -31,11 +22,6 @@ internal sealed class ChangeGuards(BaseNode node, Configuration current, Accepto
             ? new(ChangeRule.ValidNames, $"The acceptor {duplicate} is named more than once. Remove the duplicate.")
             : null;
     }
-
-    public ChangeRefusal? CheckVersions() => OlderNodes is { Count: > 0 } older
-        ? new(ChangeRule.AllUpgraded, $"The acceptors change only when every node has version {FeatureVersions.Reconfiguration} or later: "
-            + $"{string.Join(", ", older.Select(member => $"{member.Name} has {member.Version}"))}. Finish the upgrade first.")
-        : null;
 
     /// <summary>
     /// Validates a change to the acceptors <paramref name="names"/>, of which <paramref name="replaced"/> get a new disk. Returns null if
@@ -56,8 +42,7 @@ internal sealed class ChangeGuards(BaseNode node, Configuration current, Accepto
         }
 
         var joining = names.Except(staying.Select(member => member.Name)).ToArray();
-        return CheckVersions()
-            ?? joining.Select(name => CheckJoining(name, joining)).FirstOrDefault(refusal => refusal is not null)
+        return joining.Select(name => CheckJoining(name, joining)).FirstOrDefault(refusal => refusal is not null)
             ?? CheckQuorum(names.Count, staying);
     }
 

@@ -43,7 +43,7 @@ internal sealed class Reconfiguration
         this.trimming = trimming;
         this.propose = propose;
         Probes = new AcceptorProbes(node, ballot, own);
-        guards = new ChangeGuards(node, own, Probes);
+        guards = new ChangeGuards(own, Probes);
         automatic = new AutomaticChanges(node, own, Probes, guards);
         mustApplyTo = phase2.NextSlot.Previous;
     }
@@ -172,7 +172,7 @@ internal sealed class Reconfiguration
     }
 
     public AcceptorsReport CreateReport() => new(
-        node.Configuration!, Phase, DescribeWait(), ListDisks(), applied.Expected, [.. guards.OlderNodes.Select(member => member.Name)]);
+        node.Configuration!, Phase, DescribeWait(), ListDisks(), applied.Expected, OlderNodes: []);
 
     private bool IsReady(ConfiguredAcceptor acceptor) => Probes.Find(acceptor.Name) is { MayVote: true } identity
         && identity.Disk == acceptor.Disk && identity.Configuration?.Epoch == node.Configuration!.Epoch;
@@ -191,15 +191,13 @@ internal sealed class Reconfiguration
 
     private ChangeRefusal? Take(ExpectMembers expected)
     {
-        var refusal = appliedTo < mustApplyTo || expected.Version != applied.Expected.Version + 1
-            ? new ChangeRefusal(ChangeRule.OneAtATime, "The members were changed concurrently. List them again, and retry.")
-            : guards.CheckVersions();
-        if (refusal is null)
+        if (appliedTo < mustApplyTo || expected.Version != applied.Expected.Version + 1)
         {
-            Propose(expected);
+            return new(ChangeRule.OneAtATime, "The members were changed concurrently. List them again, and retry.");
         }
 
-        return refusal;
+        Propose(expected);
+        return null;
     }
 
     private ChangeRefusal? CheckEpoch(uint epoch) => node.Configuration is { } newest && newest.Epoch != epoch

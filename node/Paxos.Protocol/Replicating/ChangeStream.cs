@@ -155,7 +155,7 @@ internal sealed class ChangeStream(FeederContext context) : FeederWorker(context
 
     private IEnumerable<FeederCall> ExpandAndWrite(ApplyChanges command)
     {
-        if (isChained && Context.OlderNode is null && CollapsedChanges.ListKeys(command.Changes) is { Count: > 0 } keys)
+        if (isChained && CollapsedChanges.ListKeys(command.Changes) is { Count: > 0 } keys)
         {
             var own = new StoreCall(new ReadExistingKeys(keys));
             yield return own;

@@ -38,8 +38,8 @@ public sealed partial class Feeder
 
     internal bool IsResynchronizing => ResyncRules.IsRunning(context);
 
-    /// <inheritdoc cref="FeederContext.OlderNode"/>
-    internal string? OlderNode => context.OlderNode;
+    /// <summary>What the own cluster can hold, by gossip.</summary>
+    internal StoreCapacity Capacity { get => context.Capacity; set => context.Capacity = value; }
 
     /// <summary>What a waiting cluster waits for; null in other modes.</summary>
     internal StartDecision? Start => Mode == ClusterMode.Waiting ? election.Start.Decision : null;
@@ -72,13 +72,6 @@ public sealed partial class Feeder
 
     /// <summary>Says that the cluster may have been fenced. A cluster that accepts writes does not poll, so that it can be idle.</summary>
     public void Refresh() => election.IsStale = true;
-
-    /// <summary>Sets what gossip says of the own cluster.</summary>
-    internal void UpdateMembers(string? olderNode, StoreCapacity capacity)
-    {
-        context.OlderNode = olderNode;
-        context.Capacity = capacity;
-    }
 
     internal ReplicaPlan PlanResync(ProbeSource probe) => ResyncRules.Plan(context, probe);
 

@@ -19,9 +19,6 @@ internal sealed class FeederContext(FeederOptions options)
 
     public ulong ClusterId { get; set; }
 
-    /// <summary>A node of this cluster that is older than version 0.7.0; null if there is none.</summary>
-    public string? OlderNode { get; set; }
-
     public StoreCapacity Capacity { get; set; } = StoreCapacity.Unknown;
 
     /// <summary>The newest result of the store; null before the first.</summary>

@@ -30,8 +30,7 @@ internal sealed class HistoryCheck(FeederContext context, FeederWorker worker)
 
     public IEnumerable<FeederCall> Run()
     {
-        // An older learner cannot list the keys. The watch still compares the last revision then.
-        HasPassed = context.OlderNode is not null || context.State.Stage == ReplicaStage.Copying;
+        HasPassed = context.State.Stage == ReplicaStage.Copying;
         if (HasPassed)
         {
             yield break;

@@ -13,7 +13,7 @@ internal static class ResyncRules
 
     /// <summary>Whether the feeder should try, as far as the replicated state tells.</summary>
     public static bool IsWanted(FeederContext context) =>
-        context.State is { MayResynchronize: true, Fault.Condition: ReplicaCondition.SourceCompacted } && context.OlderNode is null
+        context.State is { MayResynchronize: true, Fault.Condition: ReplicaCondition.SourceCompacted }
         && FindDoubt(context, source: null) is null;
 
     /// <summary>Whether the replica will stream again without an administrator, if its source can be read.</summary>
@@ -63,7 +63,6 @@ internal static class ResyncRules
         { Mode: ClusterMode.Standby, Fault: null } => new(Command: null),
         { MayResynchronize: false } =>
             new(null, "only a replica in the state SourceCompacted with a complete copy is resynchronized: see 'paxosctl replica status'"),
-        _ when context.OlderNode is { } older => new(null, $"a resynchronization needs version 0.7.0 on every node: upgrade {older}"),
         _ when probe.Failure is { } failure => new(null, $"the source cannot be read ({failure.Detail}): make it available first"),
         _ when IsRunning(context) && FindDoubt(context, probe.Result) is null => new(Command: null),
         _ => new(new RequestResync(context.Revision, probe.Result.Revision)),
@@ -87,7 +86,6 @@ internal static class ResyncRules
         {
             { State.Fault.Condition: ReplicaCondition.NoSpace } => (
                 $"The difference does not fit: {detail ?? "it exceeds the replica's quota, memory or disk"}", $"make room and {Resync}"),
-            { OlderNode: { } older } => ($"{older} is older than version 0.7.0", $"upgrade it and {Resync}"),
             _ => (FindDoubt(context, source: null) ?? detail, $"{Resync} to copy the keys that differ"),
         };
         return $"{finding}. {reason}. {kept}: {step}, or 'paxosctl replica reinit' to copy the source again, "

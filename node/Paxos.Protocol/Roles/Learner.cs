@@ -113,7 +113,7 @@ public sealed partial class Learner : AdoptingNode
     /// </summary>
     public bool WantsValueSeparation => separation.IsWanted;
 
-    /// <summary>Whether it may propose key-value separation. The host sets this when all nodes support it.</summary>
+    /// <summary>Whether it may propose key-value separation; true unless the host clears it.</summary>
     public bool MayProposeValueSeparation { get => separation.MayPropose; set => separation.MayPropose = value; }
 
     /// <summary>Whether it reclaims space as if its disk were nearly full, regardless of the measured free space.</summary>

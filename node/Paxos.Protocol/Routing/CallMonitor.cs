@@ -136,13 +136,6 @@ internal sealed class CallMonitor(BaseNode node, ClientRoutes routes, ClientSess
         {
             routeConfirmedAt = confirmed.HasReached(routeConfirmedAt.Value) ? confirmed : routeConfirmedAt;
         }
-
-        // For an older leader, gossip's pings stand in for the probes.
-        if (MillisecondsSince(routeConfirmedAt) >= ProbeMilliseconds && routes.Leader.Length > 0 && !routes.LeaderRoute.CanBeProbed
-            && !node.Membership.Unreached.Contains(routes.Leader))
-        {
-            routeConfirmedAt = node.Now;
-        }
     }
 
     private void ProbeCommits(bool isDue)

@@ -1,4 +1,3 @@
-using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
 
@@ -28,11 +27,8 @@ internal sealed class LeaderRoute(BaseNode node)
     /// <summary>The process to which writes are sent.</summary>
     public string FirstHop => Relay.Length > 0 ? Relay : leader;
 
-    /// <summary>When the present leader last responded on this route; null if it has not, as one before version 0.7.0 never does.</summary>
+    /// <summary>When the present leader last responded on this route; null if it has not.</summary>
     public Instant? ConfirmedAt { get; private set; }
-
-    /// <summary>Whether the leader's version responds to probes.</summary>
-    public bool CanBeProbed => node.Context.Supports(leader, FeatureVersions.Relays);
 
     private long TimeoutMilliseconds => (3L * node.Options.ResendMilliseconds) + (2 * node.Membership.RoundTripTo(leader));
 
@@ -64,7 +60,7 @@ internal sealed class LeaderRoute(BaseNode node)
             return true;
         }
 
-        if (node.Now.HasReached(nextProbe) && CanBeProbed)
+        if (node.Now.HasReached(nextProbe) && leader.Length > 0)
         {
             Probe();
         }
@@ -115,7 +111,7 @@ internal sealed class LeaderRoute(BaseNode node)
         node.SendAtOnce(new NodeId(leader, Role.Proposer), probe);
         foreach (var other in IsCutOff(leader) ? node.Context.OthersWith(Role.Proposer) : [])
         {
-            if (other.Name != leader && (IsSilent || other.Name == Relay) && node.Context.Supports(other.Name, FeatureVersions.Relays))
+            if (other.Name != leader && (IsSilent || other.Name == Relay))
             {
                 node.SendAtOnce(other, probe);
             }

@@ -1,4 +1,3 @@
-using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
@@ -15,8 +14,7 @@ internal sealed class WriteInquiries(BaseNode node, ClientRoutes routes, ClientS
     private bool hasAbsentWrites;
 
     /// <summary>Whether to ask first. A few short writes cost no more than the question.</summary>
-    public bool AreWorthwhile(long pendingBytes) =>
-        pendingBytes >= node.Options.InquiryBytesMin && node.Context.Supports(routes.Leader, FeatureVersions.Inquiries);
+    public bool AreWorthwhile(long pendingBytes) => pendingBytes >= node.Options.InquiryBytesMin && routes.Leader.Length > 0;
 
     /// <summary>Asks about the late writes that are not known to be lost, and restarts their timers.</summary>
     public void Ask(Func<PendingRequest, bool> isLate)

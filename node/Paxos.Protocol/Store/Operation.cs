@@ -60,8 +60,7 @@ public sealed record CompactOperation(long Revision) : Operation;
 
 /// <summary>
 /// Bumps the revision without changing a key, and compacts everything before it, so that a restored store never reuses revisions that
-/// clients have seen. Sent as a read, it changes nothing and only tests that a learner supports it. Learners of version 0.1.0 do not, and
-/// would diverge.
+/// clients have seen. Sent as a read, as client nodes of 0.7.0 do first, it changes nothing.
 /// </summary>
 /// <param name="Revision">
 /// The new revision, 1 to <see cref="StoreLimits.RevisionMax"/>. Ignored unless it is above the current revision.
@@ -71,7 +70,6 @@ public sealed record AdvanceOperation(long Revision) : Operation;
 /// <summary>
 /// Loads a part of a backup with its own revisions and versions, and returns <see cref="StatisticsResult"/>. It changes only a store that
 /// was never written to or is loading this backup, and repeating it is harmless. So several nodes may each send all parts, in their order.
-/// Learners support it from version 0.3.0 on.
 /// </summary>
 /// <param name="Revision">The backup's revision, at which the store is compacted.</param>
 /// <param name="Leases">Leases, which must not come after their keys.</param>
@@ -81,13 +79,13 @@ public sealed record LoadBackupOperation(
 {
     /// <summary>
     /// Some of the backup's roles and users; a role must not come after its users. Such parts come first, so that authentication is
-    /// enabled before there is a key. Learners support them from version 0.4.0 on.
+    /// enabled before there is a key.
     /// </summary>
     public BackupAccess? Access { get; init; }
 
     /// <summary>
-    /// Each lease's remaining seconds, or 0 for its full time to live. Empty unless the backup has a lease checkpoint, because learners
-    /// before 0.5.0 do not support it. A part has either this or <see cref="Access"/>.
+    /// Each lease's remaining seconds, or 0 for its full time to live. Empty unless the backup has a lease checkpoint. A part has
+    /// either this or <see cref="Access"/>.
     /// </summary>
     public IReadOnlyList<long> SecondsLeft { get; init; } = [];
 }
@@ -186,7 +184,7 @@ public sealed record ChangesOperation(ReadOnlyMemory<byte> Key, ReadOnlyMemory<b
     /// <summary>Whether each change contains the previous key, unless that is compacted.</summary>
     public bool ReturnsPrevious { get; init; }
 
-    /// <summary>How often the size limit of the result is doubled, from 0 to 3. A learner before 0.7.0 accepts only 0.</summary>
+    /// <summary>How often the size limit of the result is doubled, from 0 to 3.</summary>
     internal int SizeDoublings { get; init; }
 
     /// <summary>Whether puts are omitted.</summary>
@@ -206,7 +204,5 @@ public sealed record ChangesOperation(ReadOnlyMemory<byte> Key, ReadOnlyMemory<b
 public sealed record HashOperation(long Revision) : Operation;
 
 /// <summary>Reads the store's size, revisions and alarms.</summary>
-/// <param name="OmitsHistory">
-/// Whether the size is what would remain if all history were compacted. Only for reads: learners before 0.5.0 reject it as malformed.
-/// </param>
+/// <param name="OmitsHistory">Whether the size is what would remain if all history were compacted.</param>
 public sealed record StatisticsOperation(bool OmitsHistory = false) : Operation;

@@ -9,9 +9,7 @@ namespace Paxos.Protocol.Store;
 /// </param>
 public sealed record OperationLimits(int KeyBytesMax, int ValueBytesMax, int TransactionOperationsMax)
 {
-    /// <summary>
-    /// The legacy limits, which learners of every version accept. A learner before 0.3.0 rejects larger operations, and would diverge.
-    /// </summary>
+    /// <summary>The limits of the node's own API.</summary>
     public static OperationLimits Basic { get; } = new(KeyBytesMax: 4096, ValueBytesMax: 1_572_864, TransactionOperationsMax: 128);
 
     /// <summary>

@@ -24,7 +24,7 @@ public sealed record PrefixQuota(ReadOnlyMemory<byte> Prefix, long BytesMax)
 /// <summary>A quota with the bytes that its keys take.</summary>
 public sealed record QuotaUse(PrefixQuota Quota, long Bytes);
 
-/// <summary>Sets, changes or removes a quota, without raising the revision. Requires learners of version 0.5.0 or later.</summary>
+/// <summary>Sets, changes or removes a quota, without raising the revision.</summary>
 public sealed record SetQuotaOperation(PrefixQuota Quota) : Operation;
 
 /// <summary>Lists the quotas of those prefixes that the caller may read entirely.</summary>

@@ -1,6 +1,6 @@
 namespace Paxos.Protocol.Store;
 
-/// <summary>An operation of replication between clusters. It returns <see cref="ReplicaResult"/>, and needs version 0.6.0.</summary>
+/// <summary>An operation of replication between clusters. It returns <see cref="ReplicaResult"/>.</summary>
 public abstract record ReplicaOperation : Operation;
 
 /// <summary>A <see cref="ReplicaOperation"/> that changes nothing.</summary>

@@ -1,6 +1,6 @@
 namespace Paxos.Protocol.Store;
 
-/// <summary>Reads keys without their values, as <see cref="ReplicaResult.Summaries"/>. It needs version 0.7.0.</summary>
+/// <summary>Reads keys without their values, as <see cref="ReplicaResult.Summaries"/>.</summary>
 internal abstract record SummaryQuery : ReplicaQuery;
 
 /// <summary>Reads a page of the current keys, from a key on.</summary>
@@ -12,16 +12,16 @@ internal sealed record ReadRecentKeys : SummaryQuery;
 /// <summary>Reads those of the given keys that exist, without hashes.</summary>
 internal sealed record ReadExistingKeys(IReadOnlyList<ReadOnlyMemory<byte>> Keys) : SummaryQuery;
 
-/// <summary>Asks the feeder to resynchronize a replica that a compaction has stopped. It needs version 0.7.0.</summary>
+/// <summary>Asks the feeder to resynchronize a replica that a compaction has stopped.</summary>
 /// <param name="Revision">The replica's revision. A late request is ignored at another.</param>
 /// <param name="SourceRevision">The source's revision that the administrator has seen.</param>
 internal sealed record RequestResync(long Revision, long SourceRevision) : ReplicaOperation;
 
-/// <summary>Stages keys and deletions in which the source differs. It needs version 0.7.0.</summary>
+/// <summary>Stages keys and deletions in which the source differs.</summary>
 /// <param name="Part">Counts from 0, which discards all earlier parts.</param>
 internal sealed record StageDifference(long Part, IReadOnlyList<KeyValue> Changes) : FeederCommand;
 
-/// <summary>Applies all staged parts, moves the store to the source's revision, and compacts it there. It needs version 0.7.0.</summary>
+/// <summary>Applies all staged parts, moves the store to the source's revision, and compacts it there.</summary>
 internal sealed record ApplyDifference(long Parts, long Revision) : FeederCommand;
 
 /// <summary>A key without its value.</summary>

@@ -12,8 +12,8 @@ namespace Paxos.Protocol.Store;
 // slice: scans name their revisions, so they give the same bytes everywhere.
 
 /// <summary>
-/// A read that never enters the log. Learners before 0.5.0 reject it as malformed. A view is an immutable copy of the store, from which a
-/// large response is streamed in chunks called slices.
+/// A read that never enters the log. A view is an immutable copy of the store, from which a large response is streamed in chunks called
+/// slices.
 /// </summary>
 public abstract record ViewOperation : Operation
 {
@@ -38,7 +38,7 @@ public sealed record OpenViewOperation(IReadOnlyList<Scan> Scans, int SliceBytes
 
 /// <summary>
 /// Reads changes for a watch that had started before they were compacted, from the history that a learner retains for
-/// <see cref="ViewLimits.RetainedMilliseconds"/>. Learners before 0.6.0 reject it as malformed.
+/// <see cref="ViewLimits.RetainedMilliseconds"/>.
 /// </summary>
 public sealed record RetainedChangesOperation(ChangesOperation Changes) : ViewOperation;
 

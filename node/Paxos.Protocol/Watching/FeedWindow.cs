@@ -17,10 +17,6 @@ internal sealed class FeedWindow(WatchLimits limits)
     private const int CapacityDivisor = 16;
     private const int StreamDivisor = 2;
 
-    private const long OlderLearnerMilliseconds = 60_000;
-
-    private Instant growsFrom;
-
     public int Doublings { get; private set; }
 
     public void OnResult(ChangesOperation poll, OperationResult? result, Instant sentAt, Instant now)
@@ -28,7 +24,6 @@ internal sealed class FeedWindow(WatchLimits limits)
         if (result is not ChangesResult changes)
         {
             Doublings = 0;
-            growsFrom = result is FailedResult { Error: StoreError.Malformed } ? now.Plus(OlderLearnerMilliseconds) : growsFrom;
             return;
         }
 
@@ -39,7 +34,7 @@ internal sealed class FeedWindow(WatchLimits limits)
         {
             Doublings = Math.Max(0, poll.SizeDoublings - 1);
         }
-        else if (changes.Next <= changes.Revision && hasMemory && now.HasReached(growsFrom))
+        else if (changes.Next <= changes.Revision && hasMemory)
         {
             Doublings = Math.Min(DoublingsMax, poll.SizeDoublings + 1);
         }

@@ -140,9 +140,7 @@ public sealed class WatchHub
                 return;
             }
 
-            // A learner before 0.6.0 rejects this operation as malformed. The original Compacted error is then reported.
-            var retained = new WatchQuery(new RetainedChangesOperation(read), RequestKind.SerializableRead);
-            Query(retained, retry => Deliver(retry is FailedResult { Error: StoreError.Malformed } ? result : retry));
+            Query(new WatchQuery(new RetainedChangesOperation(read), RequestKind.SerializableRead), Deliver);
         });
 
         void Deliver(OperationResult? result)

@@ -77,14 +77,16 @@ public sealed class SnapshotUsersTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task A_cluster_with_an_older_node_gets_the_keys_only_when_users_are_left_out()
+    public async Task A_cluster_that_refuses_the_users_gets_the_keys_only_when_they_are_left_out()
     {
         await SaveSampleAsync();
-        target.Reports.Current = target.Reports.Current with { Members = [target.Reports.Current.Members[0] with { Version = "0.3.0" }] };
+        var refusal = OperationResultCodec.Encode(new FailedResult(StoreError.Malformed, "Users are not supported."));
+        target.Role.Instead = (request, operation) =>
+            operation is AddRoleOperation or AddUserOperation ? new(request.RequestId, ClientResponseKind.Done, refusal, "") : null;
 
         var refused = await RunAsync(target, "restore");
 
-        Assert.Matches("has 0.3.0.*No key was written.*--without-users", refused.Error);
+        Assert.Matches("not supported.*No key was written.*--without-users", refused.Error);
         Assert.Equal((1, 1), (refused.ExitCode, target.Role.Revision));
         var open = await SucceedAsync(target, "restore", "--without-users");
         Assert.Contains("3 users and 1 roles are not restored", open.Error, StringComparison.Ordinal);
@@ -111,19 +113,6 @@ public sealed class SnapshotUsersTests : IAsyncLifetime, IDisposable
         await SucceedAsync(source, "save");
 
         Assert.Equal("The snapshot has 1 users and 0 roles; authentication is disabled.\n", (await SucceedAsync(source, "status")).Error);
-    }
-
-    [Fact]
-    public async Task A_learner_that_knows_no_users_is_saved()
-    {
-        var malformed = OperationResultCodec.Encode(new FailedResult(StoreError.Malformed, "An unknown kind."));
-        source.Role.Instead = (asked, operation) => operation is CalledOperation or AccessOperation
-            ? new ClientResponse(asked.RequestId, ClientResponseKind.Done, malformed, string.Empty)
-            : null;
-
-        await SucceedAsync(source, "save");
-
-        Assert.Empty((await SucceedAsync(source, "status")).Error);
     }
 
     [Fact]

@@ -298,8 +298,6 @@ public sealed class NodeHostTests
             Encoded.Add(encoded.Parts.First);
         }
 
-        public bool HasFeatures(string name) => false;
-
         public void Flush() => Flushed = Sent.Count;
     }
 }

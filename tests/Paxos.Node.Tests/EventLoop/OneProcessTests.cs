@@ -90,8 +90,6 @@ public sealed class OneProcessTests : IDisposable
         public void Send(Envelope envelope, GatherList encoded) =>
             throw new InvalidOperationException($"Nobody else is there, and {envelope.Message} was sent to {envelope.To}.");
 
-        public bool HasFeatures(string name) => false;
-
         public void Flush()
         {
         }

@@ -89,18 +89,6 @@ public sealed class CapacityTests
         Assert.Equal((long)expected << 20, CapacityOf(members).Disk!.Bytes);
     }
 
-    [Theory]
-    [InlineData("0.5.0", 0, true)]
-    [InlineData("0.4.0", 60, false)]
-    [InlineData("", 1, false)]
-    [InlineData("", 10, true)]
-    public void Values_are_not_separated_while_an_older_node_runs_or_may_not_have_been_heard_yet(string other, int seconds, bool expected)
-    {
-        var versions = new Dictionary<string, string> { ["own"] = "0.5.0", ["other"] = other };
-
-        Assert.Equal(expected, LearnerSpace.KnowsNoOlderNode(versions, ["own", "other"], TimeSpan.FromSeconds(seconds)));
-    }
-
     private static StoreCapacity CapacityOf(IEnumerable<Member> members) => StoreCapacity.Of([.. members.Select(CapacityText.Parse)]);
 
     private static ReportedCondition[] EntriesOf(SizeLimit memory) => EntriesOf(new CapacityReport("", RoleSet.None) { Memory = memory });

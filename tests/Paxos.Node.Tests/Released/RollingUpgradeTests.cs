@@ -13,10 +13,7 @@ namespace Paxos.Node.Tests.Released;
 [Trait("Area", "node")]
 public sealed class RollingUpgradeTests(ITestOutputHelper output)
 {
-    private const string First = "0.1.0";
     private const string LastWithoutValueFiles = "0.4.0";
-
-    private static readonly string[] Moved = ["acceptor1", "acceptor2", "acceptor4"];
 
     [Fact]
     public async Task An_upgrade_from_the_last_release_fails_no_call_and_can_be_undone()
@@ -62,21 +59,23 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
     }
 
     [LongFact]
-    public async Task A_large_store_is_converted_after_the_last_node_was_upgraded_and_a_kill_meanwhile_loses_nothing()
+    public async Task A_large_store_is_converted_after_an_upgrade_and_a_kill_meanwhile_loses_nothing()
     {
         const int Count = 6_000;
         await using var cluster = new ProcessCluster(await ReleasedVersion.BuildNodeAsync(LastWithoutValueFiles), new ClusterShape());
         cluster.StartMissing();
         await cluster.UntilReadyAsync();
         await LargeValues.WriteAsync(cluster.Clients[0], Count, round: 1);
-        string[] rest = [.. cluster.Nodes.Select(node => node.Name).Where(name => name is not ("client1" or "acceptor1"))];
 
-        await RollBesideLoadAsync(cluster, "first", cluster.Clients[1], NodeUnderTest.Path, ["client1"]);
-        await RollBesideLoadAsync(cluster, "most", cluster.Clients[0], NodeUnderTest.Path, rest);
-        Assert.Empty(cluster.Of("learner").SelectMany(LargeValues.FilesOf));
-        var killing = KillWhileConvertingAsync(cluster["learner2"]);
-        await RollBesideLoadAsync(cluster, "last", cluster.Clients[0], NodeUnderTest.Path, ["acceptor1"]);
-        await killing;
+        foreach (var node in cluster.Nodes)
+        {
+            await node.StopAsync();
+            node.Program = NodeUnderTest.Path;
+        }
+
+        cluster.StartMissing();
+        await KillWhileConvertingAsync(cluster["learner2"]);
+        await cluster.UntilReadyAsync();
 
         await LargeValues.CheckAsync(cluster.Clients[0], Count, round: 1);
         await cluster["learner1"].KillAsync();
@@ -92,52 +91,9 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
     }
 
     [LongFact]
-    public async Task An_upgrade_under_load_loses_nothing_and_can_be_undone_until_the_acceptors_change()
-    {
-        var older = await ReleasedVersion.BuildNodeAsync(First);
-        await using var cluster = new ProcessCluster(older, new ClusterShape(), "journalSegmentMebibytes: 4");
-        cluster.StartMissing();
-        await cluster.UntilReadyAsync();
-        await using var load = ClientLoad.Start("load", cluster.Clients, writers: 4, readers: 2, TimeSpan.FromMilliseconds(10));
-        using var admin = new AcceptorsAdmin(cluster, cluster["client1"]);
-        await load.UntilAcknowledgedAsync(100, TimeSpan.Zero);
-
-        // Each loop of the load knows one client node, so its calls fail while that one is away.
-        await RollAsync(cluster, load, NodeUnderTest.Path, "client1", "client2");
-        await cluster.UntilAsync("every loop is connected again", () => Task.FromResult(
-            load.Recorder.Calls.GroupBy(call => call.Process).All(calls => calls.Last().IsAnswered)));
-        var failed = load.Recorder.Failures.Values.Sum();
-        await AssertRefusedAsync(admin, $"The leader {(await cluster.LeaderAsync()).Name} has a version");
-
-        await RollAsync(cluster, load, NodeUnderTest.Path, "acceptor1", "learner1", "proposer1", "proposer2", "proposer3");
-        await RollAsync(cluster, load, NodeUnderTest.Path, "acceptor2", "acceptor3", "learner2");
-        await RollAsync(cluster, load, older, "acceptor1", "learner1");
-        var fourth = cluster.NewAcceptor("acceptor4");
-        fourth.Program = NodeUnderTest.Path;
-        fourth.Start();
-        await admin.UntilBlankAsync("acceptor4");
-        await admin.UntilAsync("two nodes are older", state => state.OlderNodes.Count == 2);
-        await AssertRefusedAsync(admin, "acceptor1 has 0.*learner1 has 0");
-
-        await RollAsync(cluster, load, NodeUnderTest.Path, "acceptor1", "learner1");
-        await admin.UntilAsync("no node is older", state => state.OlderNodes.Count == 0);
-        await admin.ChangeAsync(0, Moved);
-        await admin.UntilCompleteAsync(1);
-        await AssertOlderRefusesAsync(older, cluster, cluster["acceptor1"]);
-        await AssertOlderRefusesAsync(older, cluster, cluster["learner1"]);
-
-        await load.UntilAcknowledgedAsync(50, load.Now);
-        await load.FinishAsync();
-        var verdict = await Audit.CheckAsync(load, cluster.Clients[0]);
-        output.WriteLine($"{load.Writes.Count(write => write.IsAcknowledged)} acknowledged writes: {verdict.Kind}");
-        Assert.True(verdict.IsLinearizable, verdict.ToString());
-        Assert.Equal(failed, load.Recorder.Failures.Values.Sum());
-    }
-
-    [LongFact]
     public async Task A_cluster_of_an_older_version_moves_to_tls_without_a_failed_request()
     {
-        var older = await ReleasedVersion.BuildNodeAsync(First);
+        var older = await ReleasedVersion.BuildNodeAsync(ReleasedVersion.Last);
         await using var cluster = new ProcessCluster(older, new ClusterShape(), hasTls: true, "journalSegmentMebibytes: 4");
         cluster.Nodes.ToList().ForEach(node => cluster.Configure(node, certificates: null));
         cluster.StartMissing();
@@ -205,29 +161,5 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
             await cluster.UntilReadyAsync(node);
             await load.UntilAcknowledgedAsync(50, load.Now);
         }
-    }
-
-    private async Task AssertRefusedAsync(AcceptorsAdmin admin, string pattern)
-    {
-        var refusal = await Assert.ThrowsAsync<RpcException>(() => admin.ChangeAsync(0, Moved));
-        output.WriteLine(refusal.Status.Detail);
-        Assert.Matches(pattern, refusal.Status.Detail);
-        Assert.Equal("AllUpgraded", refusal.Trailers.GetValue("paxos-rule"));
-    }
-
-    private async Task AssertOlderRefusesAsync(string older, ProcessCluster cluster, ClusterNode node)
-    {
-        await node.StopAsync();
-        node.Program = older;
-        node.Start();
-
-        var exitCode = await node.UntilEndedAsync();
-        output.WriteLine(node.LogTail(1));
-        Assert.Equal(2, exitCode);
-        Assert.Matches("format (version )?3", node.Log);
-
-        node.Program = NodeUnderTest.Path;
-        node.Start();
-        await cluster.UntilReadyAsync(node);
     }
 }

@@ -16,7 +16,7 @@ public sealed class LinkSenderTests
     private double busyUntil;
     private long now;
 
-    public LinkSenderTests() => sender.Reconnect(hasReceipts: true);
+    public LinkSenderTests() => sender.Reconnect(isOpen: true);
 
     [Theory]
     [Trait("Rule", "Q9")]
@@ -87,7 +87,7 @@ public sealed class LinkSenderTests
         AddBacklog(1);
         Run(500, 1_000, 0);
 
-        sender.Reconnect(hasReceipts: true);
+        sender.Reconnect(isOpen: true);
         underWay.Clear();
         fragments = new(Megabyte.Length);
         Run(1_200, 1_000, 0);
@@ -123,7 +123,7 @@ public sealed class LinkSenderTests
     }
 
     private bool Add(Message message, int bytes) =>
-        sender.TryAdd(sender.LaneOf(message, bytes), new(default, default, 0, 0, message), new(new(Megabyte, 0, bytes)), new(now));
+        sender.TryAdd(Lanes.Of(message, bytes), new(default, default, 0, 0, message), new(new(Megabyte, 0, bytes)), new(now));
 
     private (long Bytes, double QueueMax) Run(int milliseconds, double bytesPerMillisecond, int roundTrip)
     {

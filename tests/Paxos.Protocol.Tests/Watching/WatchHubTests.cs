@@ -210,10 +210,9 @@ public sealed class WatchHubTests : IWatchHost
     }
 
     [Theory]
-    [InlineData(30, false, 21)]
-    [InlineData(2_000, false, 40)]
-    [InlineData(30, true, 41)]
-    public void A_busy_feed_needs_fewer_polls_where_link_and_learner_allow_it(int roundTrip, bool isOlder, int expected)
+    [InlineData(30, 21)]
+    [InlineData(2_000, 40)]
+    public void A_busy_feed_needs_fewer_polls_where_the_link_allows_it(int roundTrip, int expected)
     {
         var session = Watch("a");
         Put("a", times: 160, valueBytes: 60_000);
@@ -223,10 +222,9 @@ public sealed class WatchHubTests : IWatchHost
         for (; responses.Sum(revisions => revisions.Length) < 160; polls++)
         {
             var poll = Assert.Single(queries);
-            var isRefused = isOlder && poll.Operation is ChangesOperation { SizeDoublings: > 0 };
             queries.Clear();
             now = now.Plus(roundTrip);
-            hub.OnResult(poll, isRefused ? new FailedResult(StoreError.Malformed, "") : Read(poll), now);
+            hub.OnResult(poll, Read(poll), now);
             now = now.Plus(WatchLimits.RetryMilliseconds);
             hub.Tick(now);
             while (hub.Take(session, now) is { Count: > 0 } replies)

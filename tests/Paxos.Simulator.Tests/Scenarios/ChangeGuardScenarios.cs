@@ -1,4 +1,3 @@
-using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Roles;
@@ -54,24 +53,6 @@ public sealed class ChangeGuardScenarios
 
         Assert.Equal(ChangeRule.NewestEpoch, cluster.Ask(request)?.Rule);
         Assert.Contains("of acceptor3 has been used", cluster.Ask(First)?.Sentence, StringComparison.Ordinal);
-    }
-
-    [Theory]
-    [InlineData("0.1.0", true)]
-    [InlineData("0.2.10-rc.1", true)]
-    [InlineData("0.3.0-rc.1", false)]
-    [InlineData("0.10.0", false)]
-    public void Nothing_changes_while_an_older_node_runs(string version, bool isOlder)
-    {
-        using var cluster = Start();
-        var gossip = cluster.World.Find(cluster.Leader()!.Id.Name)!.Membership!;
-        gossip.Receive("other", new ExchangeResponse(
-            gossip.Self with { Name = "other", Details = gossip.Self.Details with { Version = version } }, []));
-
-        ChangeRefusal?[] refusals = [cluster.Ask(Spares, isDryRun: true), cluster.Ask(new ExpectationRequest(1, new ExpectMembers(1, [])))];
-
-        Assert.All(refusals, refusal => Assert.Equal(
-            isOlder ? true : null, refusal?.Sentence.Contains($"other has {version}", StringComparison.Ordinal)));
     }
 
     [Fact]

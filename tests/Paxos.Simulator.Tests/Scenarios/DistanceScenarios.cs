@@ -96,19 +96,6 @@ public sealed class DistanceScenarios : IDisposable
     }
 
     [Fact]
-    public void An_older_member_gets_no_votes_and_the_other_still_does()
-    {
-        var older = cluster.World.Find(Followers[0])!;
-        older.Crash();
-        older.Version = "0.5.0";
-        older.Start();
-        WarmUp();
-
-        Assert.Equal(2, CountRoundTrips(older.Name));
-        Assert.Equal(1, CountRoundTrips(Followers[1]));
-    }
-
-    [Fact]
     public void Steady_writes_do_not_wait_for_earlier_batches()
     {
         const long Interval = 2;

@@ -95,33 +95,9 @@ public sealed class GrayScenarios : IDisposable
     public void A_member_that_starts_behind_a_cut_link_serves()
     {
         Cut(leader, follower);
-        Restart(follower, "simulated");
+        Restart(follower);
 
         Assert.Contains((third, leader), Write(follower));
-    }
-
-    [Theory]
-    [Trait("Rule", "Q6")]
-    [InlineData(true)]
-    [InlineData(false)]
-    public void An_older_member_gets_no_message_that_it_cannot_read(bool leads)
-    {
-        Restart(third, "0.6.0");
-        cluster.Run(3_000);
-        if (leads)
-        {
-            cluster.World.Find(leader)!.Tell(Role.Proposer, new TransferLeadership(third));
-            cluster.Run(1_000);
-        }
-
-        var first = cluster.Sent.Count;
-        Cut(cluster.Leaders().Single(), follower);
-        cluster.Write("lost", follower);
-        cluster.Run(5_000);
-
-        Assert.DoesNotContain(
-            cluster.Sent.Skip(first).Where(envelope => envelope.To.Name == third),
-            envelope => envelope is { Message: RouteProbe or ReportsMissing } or { Message: Submit, From.Role: Role.Proposer });
     }
 
     [Fact]
@@ -193,11 +169,10 @@ public sealed class GrayScenarios : IDisposable
     private void Cut(string one, string other) =>
         cluster.Lose(envelope => (envelope.From.Name, envelope.To.Name) is var link && (link == (one, other) || link == (other, one)));
 
-    private void Restart(string name, string version)
+    private void Restart(string name)
     {
         var process = cluster.World.Find(name)!;
         process.Crash();
-        process.Version = version;
         process.Start();
     }
 

@@ -125,25 +125,6 @@ public sealed class PlacementScenarios : IDisposable
         Assert.NotEqual(chosen, Leader);
     }
 
-    [Fact]
-    public void An_older_member_gets_no_message_that_it_cannot_read()
-    {
-        var far = Start();
-        var older = cluster.World.Find(Follower)!;
-        older.Crash();
-        older.Version = "0.5.0";
-        older.Start();
-
-        MoveAway(far, roundTrip: 100);
-        cluster.Run(MoveMilliseconds);
-        Assert.NotEqual(far, Leader);
-        Transfer(older.Name, isPinned: true);
-
-        Assert.DoesNotContain(
-            cluster.Sent.Where(envelope => envelope.To.Name == older.Name),
-            envelope => envelope.Message is RoundTripRequest or RoundTripResponse or NominateSuccessor { IsPinned: true });
-    }
-
     private static bool Touches(Envelope envelope, string name) => envelope.From.Name == name || envelope.To.Name == name;
 
     // Returns the leader.

@@ -38,13 +38,13 @@ internal sealed class BrokenHistories(ReplicaWorld world, ReplicaClients clients
 
     private void LackRoom()
     {
-        Tell(olderNode: null, new(new(LimitKind.Memory, "learner", replica.Store.IndexBytes + 300), null, 1));
+        SetCapacity(new(new(LimitKind.Memory, "learner", replica.Store.IndexBytes + 300), null, 1));
         CompactPast();
         world.RunUntil("the fault", 60, () => replica.State.Fault is not null);
         RequestResync();
         AwaitUnchanged(ReplicaCondition.NoSpace);
         ReplicaWorld.Expect(!IsStaging, "replica-resync", () => "a difference that does not fit stays in memory.");
-        Tell(olderNode: null);
+        SetCapacity(StoreCapacity.Unknown);
         RequestResync();
         Step("the resynchronization", () => replica.State.Fault is null);
         AwaitNewFeeder();
@@ -62,12 +62,10 @@ internal sealed class BrokenHistories(ReplicaWorld world, ReplicaClients clients
     {
         var heartbeats = world.Pick(0, 20);
         Write("owner");
-        Tell(olderNode: "learner");
         Fork(() => WriteBefore(heartbeats));
         WriteBefore(heartbeats);
         CompactPast(writes: 12);
-        AwaitUnchanged(ReplicaCondition.SourceCompacted);
-        Tell(olderNode: null);
+        world.RunUntil("the fault", 60, () => replica.State.Fault is not null);
         RequestResync();
         AwaitUnchanged(ReplicaCondition.SourceRestored);
     }
@@ -156,8 +154,7 @@ internal sealed class BrokenHistories(ReplicaWorld world, ReplicaClients clients
         source.Run(new CompactOperation(source.Store.Revision - world.Pick(0, 2)));
     }
 
-    private void Tell(string? olderNode, StoreCapacity? capacity = null) =>
-        replica.Nodes.ForEach(node => node.UpdateMembers(olderNode, capacity ?? StoreCapacity.Unknown));
+    private void SetCapacity(StoreCapacity capacity) => replica.Nodes.ForEach(node => node.SetCapacity(capacity));
 
     private void RequestResync()
     {

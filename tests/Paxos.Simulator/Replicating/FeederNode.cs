@@ -43,7 +43,7 @@ internal sealed class FeederNode(ReplicaWorld world, StoreCluster cluster, Feede
 
     public void Refresh() => loop!.Refresh();
 
-    public void UpdateMembers(string? olderNode, StoreCapacity capacity) => loop!.Feeder.UpdateMembers(olderNode, capacity);
+    public void SetCapacity(StoreCapacity capacity) => loop!.Feeder.Capacity = capacity;
 
     public ReplicaPlan PlanResync() => loop!.Feeder.PlanResync(Probe(ReadState().State.SourceId));
 

@@ -1,4 +1,3 @@
-using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Simulator.Replicating;
@@ -78,8 +77,6 @@ internal sealed class ReplicaBadDays(ReplicaWorld world, ReplicaClients clients,
     // The restored source stays behind the replica, or passes it with the same versions and other values.
     private void Restore()
     {
-        var olderNode = world.Pick(null, "learner");
-        replica.Nodes.ForEach(node => node.UpdateMembers(olderNode, StoreCapacity.Unknown));
         Write(1);
         var backup = source.Clone();
         Write(4);

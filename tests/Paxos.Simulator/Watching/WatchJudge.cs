@@ -67,7 +67,7 @@ internal sealed class WatchJudge(WatchWorld world, string client, CreateWatch fi
         Expect(IsCompaction(revision) && revision > next, "watch-compaction", $"is compacted at {revision}");
         var age = world.Agenda.Now - history.Compactions.Find(it => it.Revision > next).At;
         Expect(
-            beganCompacted || world.HasOlderLearner || (world.IsHarsh && age >= ViewLimits.UsualRetainedMilliseconds),
+            beganCompacted || (world.IsHarsh && age >= ViewLimits.UsualRetainedMilliseconds),
             "watch-compaction",
             $"had begun, and is cancelled {age} ms after a compaction");
     }

@@ -21,7 +21,7 @@ internal sealed class WatchRun : ISeededRun
     {
         this.options = options;
         world = new WatchWorld(new Prng(seed), trace);
-        world.Learners.AddRange(new WatchedLearner(world, isOlder: false), new WatchedLearner(world, world.HasOlderLearner));
+        world.Learners.AddRange(new WatchedLearner(world), new WatchedLearner(world));
         world.Nodes.AddRange(Enumerable.Range(1, world.Pick(1, 2)).Select(number => new WatchNode(world, $"node{number}")));
         clients.AddRange(Enumerable.Range(1, world.Pick(2, 3, 6))
             .Select(number => new WatchClient(world, $"caller{number}", (ulong)world.Random.Next(1, 4))));

@@ -14,7 +14,6 @@ internal sealed class WatchWorld
         Random = random;
         IsHarsh = random.Chance(0.5);
         HasUsers = random.Chance(0.3);
-        HasOlderLearner = IsHarsh && random.Chance(0.2);
         LatencyMax = Pick(2, 30, IsHarsh ? 300 : 60);
         LossRate = Pick(0, 0.02, 0.1);
         Limits = new WatchLimits(IsHarsh ? Pick(6_000, 20_000, 1 << 20) : 1 << 20, Pick(300, 4_000))
@@ -47,9 +46,6 @@ internal sealed class WatchWorld
     public bool IsHarsh { get; }
 
     public bool HasUsers { get; }
-
-    /// <summary>Whether one learner retains nothing, as those before 0.6.0.</summary>
-    public bool HasOlderLearner { get; }
 
     public double LossRate { get; set; }
 

@@ -8,12 +8,12 @@ using Paxos.Protocol.Watching;
 namespace Paxos.Simulator.Watching;
 
 /// <summary>The real store and views, as a learner serves them. It lags behind the log, pauses, and cuts its answers short.</summary>
-internal sealed class WatchedLearner(WatchWorld world, bool isOlder)
+internal sealed class WatchedLearner(WatchWorld world)
 {
     private readonly KeyValueStore store = new();
     private readonly List<Poll> polls = [];
     private readonly ViewTable views = new(
-        ViewLimits.Default with { RetainedMilliseconds = isOlder ? 0 : ViewLimits.UsualRetainedMilliseconds }, world.Random);
+        ViewLimits.Default with { RetainedMilliseconds = ViewLimits.UsualRetainedMilliseconds }, world.Random);
 
     private long pausedUntil;
     private int applied;
@@ -61,10 +61,6 @@ internal sealed class WatchedLearner(WatchWorld world, bool isOlder)
         {
             respond(query.Operation is ViewOperation viewed ? Read(viewed) : store.Read(new CalledOperation(caller, query.Operation)));
         }
-        else if (isOlder && changes.SizeDoublings > 0)
-        {
-            respond(new FailedResult(StoreError.Malformed, "The option is unknown."));
-        }
         else if (new Poll(changes, respond) is var poll && !TryAnswer(poll, isDue: query.Kind != RequestKind.Watch))
         {
             polls.Add(poll);
@@ -75,11 +71,6 @@ internal sealed class WatchedLearner(WatchWorld world, bool isOlder)
 
     private OperationResult Read(ViewOperation operation)
     {
-        if (isOlder)
-        {
-            return new FailedResult(StoreError.Malformed, "The operation is unknown.");
-        }
-
         views.Tick(store, world.Now);
         var (result, work) = views.Serve(store, default, Caller.Node, operation, world.Now);
         if (work?.Run() is not { } done)

@@ -57,7 +57,7 @@ internal sealed partial class ArchiveThread(
         };
         var archiver = new Archiver(host, archive.Options);
         Archiver = archiver;
-        link = new LearnerLink(learner, archiver, meters.Clock, time);
+        link = new LearnerLink(learner, archiver, meters.Clock);
         new Thread(() => Upload(archiver, archive)) { Name = "archive", IsBackground = true }.Start();
         new Thread(() => DeleteExpired(archiver, archive)) { Name = "retention", IsBackground = true }.Start();
     }

@@ -1,5 +1,4 @@
 using Google.Protobuf;
-using Grpc.Core;
 using Paxos.Node.ClientApi.Etcd;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos;
@@ -139,16 +138,6 @@ internal sealed class StoreBrowser(EtcdStore store) : IDisposable
         {
             // Linearizable, because users expect to see their own writes. That costs little compared with a step.
             return await store.RunAsync<TResult>(caller, operation, RequestKind.LinearizableRead, cancellationToken);
-        }
-        catch (RpcException failure) when (EtcdStatus.IsUnknownOperation(failure.Status))
-        {
-            throw new RpcException(new Status(StatusCode.FailedPrecondition,
-                "Browsing the store needs version 0.5.0 on the learners. Upgrade them."));
-        }
-        catch (RpcException failure) when (failure.Status.Detail.Contains("kind of a view's operation", StringComparison.Ordinal))
-        {
-            throw new RpcException(new Status(StatusCode.FailedPrecondition,
-                "Listing leases needs version 0.7.0 on the learners. Upgrade them."));
         }
         finally
         {

@@ -6,7 +6,6 @@ using Paxos.Node.ClientApi.Users;
 using Paxos.Node.FlowControl;
 using Paxos.Node.Protos;
 using Paxos.Node.Settings;
-using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
@@ -66,15 +65,6 @@ internal sealed class UsageService(
         if (OperationRules.Check(change) is { } violation)
         {
             throw new RpcException(new Status(StatusCode.InvalidArgument, violation.Message));
-        }
-
-        // Older learners would reject the operation and diverge, and older client nodes cannot decode quota errors (rule U3 in
-        // protocol.md).
-        if (store.FindOlderMembers(FeatureVersions.Quotas).FirstOrDefault() is { } older)
-        {
-            throw new RpcException(new Status(
-                StatusCode.FailedPrecondition,
-                $"Quotas need version {FeatureVersions.Quotas} on every node, and {older.Name} has {older.Version}. Upgrade it first."));
         }
 
         var current = await store.ReadQuotasAsync(caller, context.CancellationToken);

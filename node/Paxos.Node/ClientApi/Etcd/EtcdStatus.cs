@@ -78,10 +78,6 @@ internal static class EtcdStatus
         _ => null,
     };
 
-    /// <summary>Whether a learner rejected an operation that is newer than its own version. Every version uses this error text.</summary>
-    public static bool IsUnknownOperation(Status status) =>
-        status.Detail.StartsWith("etcdserver: An operation's kind must be", StringComparison.Ordinal);
-
     private static Status From(ClientResponse response) => response.Kind switch
     {
         ClientResponseKind.Overloaded => RequestBudget.TooManyRequests,

@@ -4,7 +4,6 @@ using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
@@ -23,14 +22,7 @@ internal sealed class EtcdStore(
     private static readonly TimeSpan RecentPutWindow = TimeSpan.FromMilliseconds(100);
 
     private readonly TimeProvider clock = timeProvider;
-
-    // Request size limits: Full is what this version accepts, and Basic is the lower set that older versions enforce.
-    private readonly OperationLimits currentLimits = OperationLimits.Full with { TransactionOperationsMax = options.MaxTxnOps };
-    private readonly OperationLimits legacyLimits = OperationLimits.Basic with
-    {
-        TransactionOperationsMax = Math.Min(options.MaxTxnOps, OperationLimits.Basic.TransactionOperationsMax),
-    };
-
+    private readonly OperationLimits limits = OperationLimits.Full with { TransactionOperationsMax = options.MaxTxnOps };
     private CachedCluster? cachedCluster;
     private long lastPutAt;
 
@@ -58,22 +50,14 @@ internal sealed class EtcdStore(
     /// <summary>A header for a response at a revision.</summary>
     public ResponseHeader HeaderAt(long revision) => Cluster.HeaderAt(revision);
 
-    /// <summary>The members older than a version, including those that are down, because they read the log when they return.</summary>
-    public IEnumerable<ClusterMember> FindOlderMembers(Version version) =>
-        StatusSource.Current.Members.Where(member => ProgramVersion.IsOlder(member.Version, version));
-
-    /// <summary>The quotas that a caller may see. Empty if the learner predates quotas.</summary>
+    /// <summary>The quotas that a caller may see.</summary>
     /// <exception cref="RpcException">The store does not respond, or refuses the caller.</exception>
     public async Task<IReadOnlyList<QuotaUse>> ReadQuotasAsync(Credentials credentials, CancellationToken cancellationToken) =>
-        await TryRunAsync(credentials, new QuotasOperation(), RequestKind.LinearizableRead, RequestTimeouts.Maximum, cancellationToken)
-            is not FailedResult { Error: StoreError.Malformed } and var result ? Cast<QuotasResult>(result).Quotas : [];
+        (await RunAsync<QuotasResult>(credentials, new QuotasOperation(), RequestKind.LinearizableRead, cancellationToken)).Quotas;
 
     protected override void CheckCaller(ServerCallContext context) => leaderRequirement.Check(context, StatusSource);
 
-    // A write above the legacy limits is allowed only once every learner is upgraded, or the replicas would diverge.
-    protected override FailedResult? CheckOperation(Operation operation, RequestKind kind) =>
-        OperationRules.Check(operation, legacyLimits) is not { } legacyLimitError ? null
-        : OperationRules.Check(operation, currentLimits) ?? (kind == RequestKind.Write ? RejectIfLearnerIsOlder(legacyLimitError) : null);
+    protected override FailedResult? CheckOperation(Operation operation) => OperationRules.Check(operation, limits);
 
     protected override void OnResult(OperationResult result)
     {
@@ -86,12 +70,6 @@ internal sealed class EtcdStore(
             Volatile.Write(ref lastPutAt, 0);
         }
     }
-
-    private FailedResult? RejectIfLearnerIsOlder(FailedResult legacyLimitError) =>
-        FindOlderMembers(FeatureVersions.FullLimits).FirstOrDefault(member => member.Roles.Contains("learner")) is { } older
-        ? new FailedResult(
-                StoreError.Malformed, $"{legacyLimitError.Message} To raise the limit, upgrade {older.Name} from version {older.Version}.")
-        : null;
 
     private sealed record CachedCluster(NodeStatus Status, EtcdCluster Cluster);
 }

@@ -67,7 +67,6 @@ internal static class AcceptorsMapping
         WaitsFor = report.WaitsFor,
         Disks = { report.Disks.Select(ToWire) },
         Expected = new ExpectedMemberList { Version = report.Expected.Version, Members = { report.Expected.Members.Select(ToWire) } },
-        OlderNodes = { report.OlderNodes },
     };
 
     public static RpcException ToException(ChangeRefusal refusal) => new(

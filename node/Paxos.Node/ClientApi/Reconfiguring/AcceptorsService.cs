@@ -88,12 +88,6 @@ internal sealed class AcceptorsService(AcceptorsRequests proposer, AdminRelay re
                 throw AcceptorsMapping.ToException(new(rule, failure.Status.Detail));
             }
 
-            if (failure.StatusCode == StatusCode.Unimplemented)
-            {
-                throw AcceptorsMapping.ToException(new(
-                    ChangeRule.AllUpgraded, $"The leader {leader} has a version that cannot change acceptors. Finish the upgrade first."));
-            }
-
             throw Unavailable(failure.Status.Detail);
         }
     }

@@ -84,7 +84,7 @@ internal class StoreGateway(RequestStages stages, INodeStatusSource status, Time
             left = TimeLeft(deadline, start);
         }
 
-        if (CheckOperation(operation, kind) is { } violation)
+        if (CheckOperation(operation) is { } violation)
         {
             return violation;
         }
@@ -156,7 +156,7 @@ internal class StoreGateway(RequestStages stages, INodeStatusSource status, Time
     {
         using var clusterWait = credentials.Trace?.Measure(CallWait.Cluster);
 
-        // If auth is disabled, the check is not sent, because a learner that predates auth would reject it.
+        // If auth is disabled, everybody has every permission.
         var isClosed = stages.Mode.Closure is not null;
         var state = KnowsUsers ? null : await ReadSecretsAsync(string.Empty, kind, deadline, cancellationToken);
         return state is { State.IsEnabled: false } && !isClosed
@@ -177,12 +177,8 @@ internal class StoreGateway(RequestStages stages, INodeStatusSource status, Time
             deadline = TimeLeft(deadline, start);
         }
 
-        // A learner that predates auth has no user: users can be added only once all nodes support them (rule U3 in protocol.md).
-        return await ReadAsync(secrets) as AccessResult ?? new AccessResult(
-            Cast<StatisticsResult>(await ReadAsync(new StatisticsOperation())).Revision, AccessState.Initial, ClusterTime: 0);
-
-        async Task<OperationResult> ReadAsync(Operation read) =>
-            Receive(Credentials.Node, read, await SendAsync(Credentials.Node, read, kind, Remedies.None, deadline, cancellationToken));
+        var response = await SendAsync(Credentials.Node, secrets, kind, Remedies.None, deadline, cancellationToken);
+        return Cast<AccessResult>(Receive(Credentials.Node, secrets, response));
     }
 
     /// <exception cref="RpcException">The result is a failure.</exception>
@@ -203,8 +199,7 @@ internal class StoreGateway(RequestStages stages, INodeStatusSource status, Time
     }
 
     /// <summary>The rule that an operation breaks in this API, or null.</summary>
-    protected virtual FailedResult? CheckOperation(Operation operation, RequestKind kind) =>
-        OperationRules.Check(operation, OperationLimits.Basic);
+    protected virtual FailedResult? CheckOperation(Operation operation) => OperationRules.Check(operation, OperationLimits.Basic);
 
     /// <summary>Called with each result of the store.</summary>
     protected virtual void OnResult(OperationResult result)

@@ -71,9 +71,7 @@ internal sealed class Credentials
         };
     }
 
-    /// <summary>
-    /// The identity to attach to store operations. Null if it is unknown, or not needed: older learners cannot decode identities.
-    /// </summary>
+    /// <summary>The identity to attach to store operations. Null if it is unknown, or not needed.</summary>
     public Caller? Identify(KnownAccess access)
     {
         var signer = access.Signer;

@@ -217,10 +217,6 @@ internal sealed class RescueService(
             // Expired certificates look like a lost quorum, and a rescue would give up the votes on healthy disks.
             throw Refusal($"{name} may still be running. Correct the certificates, or stop that process. {refusal.Status.Detail}");
         }
-        catch (RpcException failure) when (failure.StatusCode == StatusCode.Unimplemented)
-        {
-            throw Refusal($"{name} runs a version that cannot report what its disk holds. Start it with version {ProgramVersion.Text}.");
-        }
         catch (RpcException failure) when (failure.StatusCode is StatusCode.Unavailable or StatusCode.NotFound)
         {
             return new InspectResponse();

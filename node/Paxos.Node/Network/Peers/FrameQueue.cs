@@ -42,7 +42,7 @@ internal sealed class FrameQueue(NodeIdentity self, LinkBudget budget, LinkClock
         TaskCompletionSource? waiter;
         lock (gate)
         {
-            var lane = sender.LaneOf(envelope.Message, encoded.Length);
+            var lane = Lanes.Of(envelope.Message, encoded.Length);
             var (count, bytes) = sender.SizeOf(lane);
             if (encoded.Length > WireMapping.MessageBytesMax || count >= MessagesMax || !budget.TryTake(encoded.Length, bytes))
             {
@@ -80,12 +80,12 @@ internal sealed class FrameQueue(NodeIdentity self, LinkBudget budget, LinkClock
     }
 
     /// <summary>Gives the queue to another stream, or to none.</summary>
-    public void Attach(object? stream, bool hasReceipts)
+    public void Attach(object? stream)
     {
         lock (gate)
         {
             owner = stream;
-            sender.Reconnect(hasReceipts);
+            sender.Reconnect(isOpen: stream is not null);
         }
     }
 

@@ -13,9 +13,6 @@ internal sealed class FrameStream(PeerCall call, FrameQueue queue)
     private volatile bool isOpen;
     private volatile bool isEnding;
 
-    /// <summary>Whether the receiver supports the optional message optimizations in <see cref="EventLoop.LinkFeatures"/>.</summary>
-    public bool HasFeatures => call.HasFeatures;
-
     /// <summary>Whether nothing waits and nothing is being written.</summary>
     public bool IsIdle => queue.IsEmpty && Volatile.Read(ref isWriting) == 0;
 
@@ -23,7 +20,7 @@ internal sealed class FrameStream(PeerCall call, FrameQueue queue)
     public void Open()
     {
         call.OnReceipt = OnReceipt;
-        queue.Attach(this, call.HasReceipts);
+        queue.Attach(this);
         isOpen = true;
         Flush();
     }
@@ -32,7 +29,7 @@ internal sealed class FrameStream(PeerCall call, FrameQueue queue)
     public void Close()
     {
         isOpen = false;
-        queue.Attach(stream: null, hasReceipts: false);
+        queue.Attach(stream: null);
     }
 
     /// <summary>Writes what may leave, unless another thread is writing already.</summary>

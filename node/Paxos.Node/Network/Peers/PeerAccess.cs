@@ -61,7 +61,6 @@ internal sealed class PeerAccess(NodeOptions options, AuditLog audit) : IStartup
         var cluster = options.Tls.ClusterName;
         if (!Rules.TryGetValue(method, out var roles))
         {
-            // Newer nodes interpret Unimplemented as "this node runs an older version".
             return new Status(StatusCode.Unimplemented, $"The peer port of {options.Name} does not serve {method}. Try a client port.");
         }
 

@@ -1,22 +1,17 @@
 using System.Net.Security;
 using Grpc.Core;
-using Paxos.Node.EventLoop;
 using Paxos.Node.Protos;
 
 namespace Paxos.Node.Network.Peers;
 
-/// <summary>A connection to a peer, and the call on it that carries frames: with receipts if the peer's version has them.</summary>
+/// <summary>A connection to a peer, and the call on it that carries frames and their receipts.</summary>
 /// <param name="certificate">This node's certificate when the connection was opened.</param>
 internal sealed class PeerCall(PeerConnection connection, SslStreamCertificateContext? certificate, Metadata? headers) : IDisposable
 {
     private static readonly Method<OutgoingFrame, Receipt> PacedMethod =
         OutgoingFrame.MethodOf(MethodType.DuplexStreaming, nameof(Peer.PeerBase.PacedFrames), Receipt.Parser);
 
-    private static readonly Method<OutgoingFrame, FramesEnd> PlainMethod =
-        OutgoingFrame.MethodOf(MethodType.ClientStreaming, nameof(Peer.PeerBase.Frames), FramesEnd.Parser);
-
     private AsyncDuplexStreamingCall<OutgoingFrame, Receipt>? paced;
-    private AsyncClientStreamingCall<OutgoingFrame, FramesEnd>? plain;
     private Task? opening;
 
     public PeerConnection Connection => connection;
@@ -25,12 +20,7 @@ internal sealed class PeerCall(PeerConnection connection, SslStreamCertificateCo
 
     public bool IsDistrusted => connection.Identity is { Distrusted.IsCancellationRequested: true };
 
-    /// <summary>Whether the peer knows the <see cref="LinkFeatures"/>.</summary>
-    public bool HasFeatures { get; private set; }
-
-    public bool HasReceipts => plain is null;
-
-    public IClientStreamWriter<OutgoingFrame> Frames => plain?.RequestStream ?? paced!.RequestStream;
+    public IClientStreamWriter<OutgoingFrame> Frames => paced!.RequestStream;
 
     public Action<Receipt>? OnReceipt { get; set; }
 
@@ -43,7 +33,6 @@ internal sealed class PeerCall(PeerConnection connection, SslStreamCertificateCo
     public void Dispose()
     {
         paced?.Dispose();
-        plain?.Dispose();
         connection.Dispose();
     }
 
@@ -53,19 +42,7 @@ internal sealed class PeerCall(PeerConnection connection, SslStreamCertificateCo
         var options = new CallOptions(headers, cancellationToken: cancellationToken);
         paced = invoker.AsyncDuplexStreamingCall(PacedMethod, host: null, options);
         Ended = ReadReceiptsAsync(paced.ResponseStream, cancellationToken);
-        HasFeatures = (await paced.ResponseHeadersAsync).Get(LinkFeatures.Header) is not null;
-        if (HasFeatures)
-        {
-            return;
-        }
-
-        await Task.WhenAny(Ended);
-        if (Ended.Exception?.InnerException is RpcException { StatusCode: StatusCode.Unimplemented })
-        {
-            plain = invoker.AsyncClientStreamingCall(PlainMethod, host: null, options);
-            Ended = plain.ResponseAsync;
-            HasFeatures = (await plain.ResponseHeadersAsync).Get(LinkFeatures.Header) is not null;
-        }
+        await paced.ResponseHeadersAsync;
     }
 
     private async Task ReadReceiptsAsync(IAsyncStreamReader<Receipt> receipts, CancellationToken cancellationToken)

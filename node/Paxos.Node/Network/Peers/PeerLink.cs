@@ -1,5 +1,4 @@
 using Grpc.Core;
-using Paxos.Node.EventLoop;
 using Paxos.Node.Telemetry.Metering;
 using Paxos.Protocol;
 using Paxos.Protocol.Encoding;
@@ -65,9 +64,6 @@ internal sealed partial class PeerLink : IAsyncDisposable
 
     /// <summary>Whether nothing waits and nothing is being written.</summary>
     public bool IsIdle => openStream?.IsIdle ?? Queue.IsEmpty;
-
-    /// <summary>Whether the stream is open, and its receiver knows the <see cref="LinkFeatures"/>.</summary>
-    public bool HasFeatures => openStream is { HasFeatures: true };
 
     /// <summary>Queues a message, or loses it when the queue is full.</summary>
     public void Send(Envelope envelope, GatherList encoded) =>

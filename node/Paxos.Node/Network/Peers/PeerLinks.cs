@@ -55,8 +55,6 @@ internal sealed class PeerLinks(LinkContext context) : IPeerSender, IAsyncDispos
         links.GetOrAdd(envelope.To.Name, name => new Lazy<PeerLink>(() => Open(name))).Value.Send(envelope, encoded);
     }
 
-    public bool HasFeatures(string name) => links.TryGetValue(name, out var link) && link.Value.HasFeatures;
-
     public FrameQueue? FindQueue(string name) => links.TryGetValue(name, out var link) ? link.Value.Queue : null;
 
     public void Flush()

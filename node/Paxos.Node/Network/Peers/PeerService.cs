@@ -56,8 +56,8 @@ internal sealed partial class PeerService(
             context.CancellationToken, lifetime.ApplicationStopping, distrusted);
         try
         {
-            // The sender considers the stream open when it receives these.
-            await context.WriteResponseHeadersAsync(new Metadata { { LinkFeatures.Header, "1" } });
+            // The sender considers the stream open when it receives these. Without this one, 0.7.0 would wait for the stream's end.
+            await context.WriteResponseHeadersAsync(new Metadata { { "paxos-features", "1" } });
             var hasOtherToken = CheckToken(context);
             while (await frames.MoveNext(cancellation.Token))
             {

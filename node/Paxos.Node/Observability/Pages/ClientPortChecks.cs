@@ -69,11 +69,9 @@ internal sealed class ClientPortChecks(EtcdStore store, INodeStatusSource status
         {
             var result = await store.TryRunAsync(
                 Credentials.Node, new ReadReplicaState(), RequestKind.LinearizableRead, RequestTimeouts.Maximum, cancellationToken);
-
-            // A learner before 0.6.0 does not know the query, and cannot be a replica.
-            var known = result is FailedResult { Error: StoreError.Malformed } ? null : store.Cast<ReplicaResult>(result);
-            var alarms = known is { HasAlarm: false } ? [] : await QueryAlarmsAsync(RequestTimeouts.Maximum, cancellationToken);
-            return (Assessment with { Mode = known?.State.Mode }).FindWriteObstacle(allowsFull) ?? Describe(alarms, allowsFull);
+            var known = store.Cast<ReplicaResult>(result);
+            var alarms = known.HasAlarm ? await QueryAlarmsAsync(RequestTimeouts.Maximum, cancellationToken) : [];
+            return (Assessment with { Mode = known.State.Mode }).FindWriteObstacle(allowsFull) ?? Describe(alarms, allowsFull);
         }
         catch (RpcException error)
         {

@@ -55,7 +55,7 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
     private static EventMessage? ForValueFiles(NodeId role, Event roleEvent) => roleEvent switch
     {
         ValuesGoApart separation => new(
-            Information, 1601, "{Role}: moving {Count} large values, {Mebibytes} MiB, into value files, which need version 0.5.0 or later.",
+            Information, 1601, "{Role}: moving {Count} large values, {Mebibytes} MiB, into value files.",
             role, separation.Count, separation.Bytes >> 20),
         ValuesDamaged damaged => new(
             Warning, 1602,

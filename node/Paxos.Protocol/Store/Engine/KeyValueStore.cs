@@ -174,7 +174,7 @@ public sealed partial class KeyValueStore
             return Run(operation, readBudget, long.MaxValue).GetResult();
         }
 
-        // As a read, a revision bump changes nothing. It only tests that this learner supports the operation.
+        // As a read, a revision bump changes nothing. Client nodes of 0.7.0 send it to test that a learner supports it.
         if (Caller.Unwrap(operation) is (var caller, AdvanceOperation advance))
         {
             return OperationRules.Check(advance) ?? access.FindRefusal(caller, advance, ClusterTime)

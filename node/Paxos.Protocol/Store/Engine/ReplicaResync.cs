@@ -6,13 +6,13 @@ namespace Paxos.Protocol.Store.Engine;
 /// Moves a stopped replica across revisions that its source has compacted. No key changes before all differences are staged (rule Y11 in
 /// protocol.md). Each method returns the next state, or null to ignore its command.
 /// </summary>
-/// <param name="changes">Holds the staged parts, so that snapshots keep the format of 0.6.0.</param>
+/// <param name="changes">Holds the staged parts.</param>
 internal sealed class ReplicaResync(KeyValueStore store, ReplicaChanges changes, ReplicaLeases leases)
 {
     /// <summary>The largest difference. It is held in memory, and later commands wait while it is applied.</summary>
     public const long StagedBytesMax = 1L << 30;
 
-    /// <summary>Whether a resynchronization has begun. No command of 0.6.0 leads to this state.</summary>
+    /// <summary>Whether a resynchronization has begun.</summary>
     public bool IsStaging => State.Fault is not null && changes.Staged.Count > 0;
 
     private ReplicaState State => store.Replica;

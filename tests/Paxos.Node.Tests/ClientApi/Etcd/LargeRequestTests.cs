@@ -14,7 +14,7 @@ public sealed class LargeRequestTests
     [InlineData(1_500_000)]
     public async Task A_key_is_limited_only_by_its_request(int length)
     {
-        await using var port = await StartAsync("0.3.0");
+        await using var port = await StartAsync();
         var key = new string('k', length);
         await using var watch = port.Watch();
         await watch.CreateAsync(key);
@@ -31,7 +31,7 @@ public sealed class LargeRequestTests
     [InlineData(10_000)]
     public async Task A_transaction_has_as_many_operations_as_the_setting_allows(int limit)
     {
-        await using var port = await StartAsync("0.3.0", "--max-txn-ops", $"{limit}");
+        await using var port = await StartAsync(settings: ["--max-txn-ops", $"{limit}"]);
 
         Assert.Equal(limit, (await port.Kv.TxnAsync(Puts(limit))).Responses.Count);
         Assert.Equal("etcdserver: too many operations in txn request", await RefusalAsync(port.Kv.TxnAsync(Puts(limit + 1))));
@@ -42,28 +42,12 @@ public sealed class LargeRequestTests
     [InlineData(4_000_000)]
     public async Task A_write_is_as_large_as_the_setting_allows(int limit)
     {
-        await using var port = await StartAsync("0.3.0", "--max-request-bytes", $"{limit}");
+        await using var port = await StartAsync(settings: ["--max-request-bytes", $"{limit}"]);
 
         await port.Kv.PutAsync(Put("k", limit - 8));
 
         Assert.Equal(limit - 8, (await port.Kv.RangeAsync(new() { Key = Bytes("k") })).Kvs[0].Value.Length);
         Assert.Equal("etcdserver: request is too large", await RefusalAsync(port.Kv.PutAsync(Put("k", limit))));
-    }
-
-    [Fact]
-    public async Task What_an_older_learner_would_reject_does_not_reach_the_log()
-    {
-        await using var port = await StartAsync("0.2.0", "--max-txn-ops", "200", "--max-request-bytes", "3000000");
-
-        string[] refusals =
-        [
-            await RefusalAsync(port.Kv.TxnAsync(Puts(129))),
-            await RefusalAsync(port.Kv.PutAsync(Put("k", 2_000_000))),
-            await RefusalAsync(port.Kv.PutAsync(Put(new string('k', 4_097), 0))),
-        ];
-
-        Assert.All(refusals, refusal => Assert.EndsWith("upgrade learner1 from version 0.2.0.", refusal, StringComparison.Ordinal));
-        Assert.Equal(1, port.Role.Revision);
     }
 
     [Theory]
@@ -98,14 +82,6 @@ public sealed class LargeRequestTests
         var refusal = await RefusalAsync(port.Kv.TxnAsync(Parse(operations)));
 
         Assert.StartsWith($"etcdserver: the request was executed at revision {port.Role.Revision},", refusal, StringComparison.Ordinal);
-    }
-
-    private static async Task<EtcdPort> StartAsync(string version, params string[] settings)
-    {
-        var port = await EtcdPort.StartAsync(settings: settings);
-        var status = port.Reports.Current;
-        port.Reports.Current = status with { Members = [.. status.Members.Select(member => member with { Version = version })] };
-        return port;
     }
 
     private static async Task<EtcdPort> FillAsync(int valueBytes)

@@ -17,20 +17,15 @@ public sealed class LargeResponseTests
 
     private static RangeRequest All => new() { Key = Bytes("k"), RangeEnd = Bytes("l") };
 
-    public static TheoryData<string, bool> Ways { get; } = new()
-    {
-        { "fast", false }, { "compressed", false }, { "json", false }, { "stream", false }, { "txn", false },
-        { "fast", true }, { "stream", true }, { "txn", true },
-    };
+    public static TheoryData<string> Ways { get; } = ["fast", "compressed", "json", "stream", "txn"];
 
     [Theory]
     [MemberData(nameof(Ways))]
     [Trait("Area", "slow")]
-    public async Task A_large_range_has_what_was_written(string way, bool isLearnerOlder)
+    public async Task A_large_range_has_what_was_written(string way)
     {
         await using var port = await StartAsync();
         var written = await FillAsync(port);
-        port.Role.IsOlder = isLearnerOlder;
         var most = All;
         most.Limit = Keys - 1;
 
@@ -75,10 +70,8 @@ public sealed class LargeResponseTests
         Assert.Equal("etcdserver: mvcc: required revision has been compacted", failure.Status.Detail);
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task A_read_continues_at_another_learner(bool isOtherOlder)
+    [Fact]
+    public async Task A_read_continues_at_another_learner()
     {
         await using var port = await StartAsync();
         var written = await FillAsync(port);
@@ -87,7 +80,6 @@ public sealed class LargeResponseTests
             if (operation is ReadSliceOperation { Index: 17 })
             {
                 port.Role.Instead = null;
-                port.Role.IsOlder = isOtherOlder;
                 port.Role.LoseViews();
             }
 
@@ -133,14 +125,12 @@ public sealed class LargeResponseTests
     }
 
     [Theory]
-    [InlineData(false, false)]
-    [InlineData(true, false)]
-    [InlineData(false, true)]
-    public async Task The_events_of_a_large_deletion_are_streamed_to_the_watches_that_it_concerns(bool inFragments, bool isLearnerOlder)
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_events_of_a_large_deletion_are_streamed_to_the_watches_that_it_concerns(bool inFragments)
     {
         await using var port = await StartAsync();
         var written = await FillAsync(port);
-        port.Role.IsOlder = isLearnerOlder;
         await using var watch = port.Watch();
         await using var other = port.Watch();
         await watch.SendAsync(new() { Key = All.Key, RangeEnd = All.RangeEnd, PrevKv = true, Fragment = inFragments });
@@ -164,7 +154,7 @@ public sealed class LargeResponseTests
             it => Assert.Equal((Event.Types.EventType.Delete, Keys + 2), (it.Type, it.Kv.ModRevision)));
         Assert.Equal([$"{Keys + 4} k"], await watch.EventsAsync(1));
         Assert.Equal([$"{Keys + 3} other"], await other.EventsAsync(1));
-        Assert.Equal(isLearnerOlder, port.Role.SlicesRead == 0);
+        Assert.NotEqual(0, port.Role.SlicesRead);
     }
 
     [Fact]

@@ -141,20 +141,6 @@ public sealed class ResponseBudgetTests
         await Wait.UntilAsync("the watches hold no bytes", () => watches.HeldBytes == 0);
     }
 
-    [Fact]
-    public void Only_an_unused_budget_can_be_exceeded()
-    {
-        var budget = new ByteBudget(10);
-        Assert.True(budget.TryTake(6));
-        Assert.False(budget.TryTake(5));
-        Assert.True(budget.TryTake(4));
-
-        budget.Release(10);
-
-        Assert.True(budget.TryTake(99));
-        Assert.Equal(99, budget.Used);
-    }
-
     // With a fixed window the client takes no more than that ahead of the test.
     private static GrpcChannel Connect(EtcdPort port) => GrpcChannel.ForAddress(
         port.Address, new GrpcChannelOptions { HttpHandler = new SocketsHttpHandler(), DisposeHttpClient = true });

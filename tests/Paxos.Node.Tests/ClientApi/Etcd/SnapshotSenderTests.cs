@@ -53,17 +53,6 @@ public sealed class SnapshotSenderTests
         Assert.Equal((await SaveAsync(port))[^1], disturbed[^1]);
     }
 
-    [Fact]
-    public async Task A_learner_without_views_gives_the_same_snapshot()
-    {
-        await using var port = await StartFilledAsync();
-        await port.Kv.DeleteRangeAsync(new() { Key = EtcdPort.Bytes("k1"), RangeEnd = EtcdPort.Bytes("k3") });
-        var expected = await SaveAsync(port);
-        port.Role.IsOlder = true;
-
-        Assert.Equal(expected[^1], (await SaveAsync(port))[^1]);
-    }
-
     private static async Task<EtcdPort> StartFilledAsync()
     {
         var port = await EtcdPort.StartAsync();

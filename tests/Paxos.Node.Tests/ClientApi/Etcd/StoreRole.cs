@@ -20,9 +20,6 @@ internal sealed class StoreRole
     /// <summary>Returns the test's own response to a request, or null for the store's.</summary>
     public Func<ClientRequest, Operation, ClientResponse?>? Instead { get; set; }
 
-    /// <summary>Whether it responds as a learner before version 0.5.0, which has no views.</summary>
-    public bool IsOlder { get; set; }
-
     public int ViewCount => views.Count;
 
     public int SlicesRead { get; private set; }
@@ -74,11 +71,6 @@ internal sealed class StoreRole
 
     private ClientResponse Serve(ClientRequest request, Caller? caller, ViewOperation operation)
     {
-        if (IsOlder)
-        {
-            return Answer(request, new FailedResult(StoreError.Malformed, "An operation's kind must be 1 to 25. It is 27."));
-        }
-
         SlicesRead += operation is ReadSliceOperation ? 1 : 0;
         var (result, work) = views.Serve(store, new ViewQuery(default, request.RequestId), caller, operation, default);
         if (work?.Run() is not { } done)

@@ -2,9 +2,7 @@ using System.Net;
 using System.Text;
 using Grpc.Core;
 using Paxos.Node.ClientApi.Users;
-using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
 using static Paxos.Node.Tests.ClientApi.Users.SampleUsers;
 
 namespace Paxos.Node.Tests.ClientApi.Users;
@@ -14,29 +12,16 @@ public sealed class AuthServiceTests
     private const string Failed = "etcdserver: authentication failed, invalid user ID or password";
 
     [Fact]
-    public async Task While_a_node_is_older_no_call_about_users_reaches_the_log()
+    public async Task A_store_that_never_had_users_responds_to_calls_about_them()
     {
         await using var port = await StartPortAsync();
         var auth = new SampleUsers(port.Channel).Auth;
-        var older = port.Reports.Current.Members[0] with { Name = "x", Version = "0.3.0" };
-        port.Reports.Current = port.Reports.Current with { Members = [older] };
-        var writes = 0;
-        var malformed = OperationResultCodec.Encode(new FailedResult(StoreError.Malformed, "An unknown kind."));
-        port.Role.Instead = (request, operation) =>
-        {
-            writes += request.Kind == RequestKind.Write ? 1 : 0;
-            return operation is CalledOperation or AccessOperation ? new(request.RequestId, ClientResponseKind.Done, malformed, "") : null;
-        };
 
         await auth.AuthDisableAsync(new());
 
         Assert.False((await auth.AuthStatusAsync(new())).Enabled);
         Assert.Empty((await auth.UserListAsync(new())).Users);
         Assert.Equal("etcdserver: root user does not exist", await RefusalOfAsync(auth.AuthEnableAsync(new())));
-        Assert.Equal(
-            "etcdserver: users need version 0.4.0 on every node; x has 0.3.0. Upgrade it first",
-            await RefusalOfAsync(auth.RoleAddAsync(new() { Name = "app" })));
-        Assert.Equal(0, writes);
     }
 
     [Fact]

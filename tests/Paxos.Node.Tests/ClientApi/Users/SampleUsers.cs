@@ -22,7 +22,6 @@ internal sealed class SampleUsers(ChannelBase channel)
     public static async Task<EtcdPort> StartPortAsync(params string[] settings)
     {
         var port = await StartAsync(0, ["--bcrypt-cost", "4", .. settings]);
-        port.Reports.Current = port.Reports.Current with { Members = [port.Reports.Current.Members[0] with { Version = "0.4.0" }] };
         return port;
     }
 

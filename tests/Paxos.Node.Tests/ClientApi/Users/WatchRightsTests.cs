@@ -118,7 +118,6 @@ public sealed class WatchRightsTests
         using var log = new LogRing(new LogRingOptions(), TimeProvider.System);
         await using var port = await StartAsync(services =>
             services.AddLogging(logging => logging.AddProvider(log).AddFilter<LogRing>(null, LogLevel.Information)));
-        port.Reports.Current = port.Reports.Current with { Members = [port.Reports.Current.Members[0] with { Version = "0.4.0" }] };
         var users = await EnableAsync(port.Channel);
         await users.Auth.RoleGrantPermissionAsync(new() { Name = "app", Perm = new() { Key = Bytes("z") } }, users.Root);
         await using var first = users.Watch(users.Alice);

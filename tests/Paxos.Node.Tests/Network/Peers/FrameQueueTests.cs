@@ -159,7 +159,7 @@ public sealed class FrameQueueTests
         var budget = new LinkBudget();
         var queue = new FrameQueue(Self, budget, Clock);
         var response = To(Role.Client) with { Message = new QueryResponse(1, default) };
-        queue.Attach("second", hasReceipts: true);
+        queue.Attach("second");
 
         Assert.True(queue.TryAdd(response, new byte[10_000]));
         Assert.False(queue.TryAdd(response, new byte[10_000]));
@@ -169,20 +169,17 @@ public sealed class FrameQueueTests
         Assert.NotNull(queue.TakeFrame("second"));
     }
 
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task A_long_message_arrives_whole_at_a_peer_with_or_without_receipts(bool hasReceipts)
+    [Fact]
+    public async Task A_long_message_arrives_whole()
     {
-        await using var port = await PeerPort.StartAsync(hasReceipts: hasReceipts);
+        await using var port = await PeerPort.StartAsync();
         await using var links = port.LinksOf("p1");
         var response = new QueryResponse(1, System.Security.Cryptography.RandomNumberGenerator.GetBytes(3 << 20));
 
         links.Send(To(Role.Client) with { To = new NodeId("a1", Role.Client), Message = response }, MessageCodec.Encode(response));
 
         Assert.True(response.Result.Span.SequenceEqual(((QueryResponse)port.Take().Single().Message).Result.Span));
-        Assert.Equal(hasReceipts, links.FindQueue("a1")!.Window.HasValue);
-        Assert.True(links.HasFeatures("a1"));
+        Assert.NotNull(links.FindQueue("a1")!.Window);
     }
 
     private static Envelope To(Role role) =>

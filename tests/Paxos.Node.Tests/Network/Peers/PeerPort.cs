@@ -44,7 +44,7 @@ internal sealed class PeerPort : IAsyncDisposable
 
     public PeerEvents Events => app.Services.GetRequiredService<PeerEvents>();
 
-    public static async Task<PeerPort> StartAsync(int envelopesMax = 1_000, bool hasReceipts = true)
+    public static async Task<PeerPort> StartAsync(int envelopesMax = 1_000)
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         var inbox = new Inbox(envelopesMax, Inbox.BytesMax);
@@ -68,12 +68,6 @@ internal sealed class PeerPort : IAsyncDisposable
         builder.Services.AddSingleton<LinkClock>().AddSingleton<PeerBacklogs>();
         builder.Services.AddSingleton<PeerService>();
         var app = builder.Build();
-        app.Use((http, next) =>
-        {
-            // An older version does not know the method.
-            http.Request.Path = hasReceipts ? http.Request.Path.Value : http.Request.Path.Value!.Replace("Paced", "Unknown");
-            return next(http);
-        });
         app.UseRouting();
         app.MapGrpcService<PeerService>();
         await app.StartAsync();

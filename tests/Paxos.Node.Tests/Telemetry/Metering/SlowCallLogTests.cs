@@ -165,7 +165,6 @@ public sealed class SlowCallLogTests : IDisposable
     public async Task The_line_has_the_user_and_the_time_for_checking_its_rights()
     {
         await using var port = await StartAsync("--bcrypt-cost", "4");
-        port.Reports.Current = port.Reports.Current with { Members = [port.Reports.Current.Members[0] with { Version = "0.4.0" }] };
         var users = await SampleUsers.EnableAsync(port.Channel);
         DelayEachRequest(port, Slow);
 
@@ -173,7 +172,7 @@ public sealed class SlowCallLogTests : IDisposable
         await users.Auth.UserListAsync(new(), users.Root);
 
         Assert.EndsWith("user=\"alice\" prefix=\"a/b/\"", await WaitForLineAsync("/Put"), StringComparison.Ordinal);
-        Assert.Matches(@"took (\d{4}) ms: .* cluster=\1 .* user=""root""", await WaitForLineAsync("/UserList"));
+        Assert.Matches(@"took 800 ms: .* cluster=800 .* user=""root""", await WaitForLineAsync("/UserList"));
     }
 
     [Fact]

@@ -134,7 +134,6 @@ internal sealed partial class StoreCompactor(
 
     private async Task<StatisticsResult> KeepBelowQuotaAsync(StatisticsResult statistics, CancellationToken cancellationToken)
     {
-        // Learners before 0.5.0 do not report the size without history. It is then known only after a full compaction.
         var withoutHistory = options.CompactsForQuota && (quota.NeedsMinimum(statistics.Bytes) || credit.NeedsAlarm)
             ? await ReadLiveStatisticsAsync(cancellationToken)
             : null;
@@ -216,12 +215,8 @@ internal sealed partial class StoreCompactor(
         return statistics;
     }
 
-    private async Task<StatisticsResult?> ReadLiveStatisticsAsync(CancellationToken cancellationToken) => await store.TryRunAsync(
-        Credentials.Node,
-        new StatisticsOperation(OmitsHistory: true),
-        RequestKind.SerializableRead,
-        RequestTimeouts.Maximum,
-        cancellationToken) as StatisticsResult;
+    private Task<StatisticsResult> ReadLiveStatisticsAsync(CancellationToken cancellationToken) => store.RunAsync<StatisticsResult>(
+        Credentials.Node, new StatisticsOperation(OmitsHistory: true), RequestKind.SerializableRead, cancellationToken);
 
     private Task<CompactedResult> CompactAsync(long revision, CancellationToken cancellationToken) =>
         store.RunAsync<CompactedResult>(Credentials.Node, new CompactOperation(revision), RequestKind.Write, cancellationToken);

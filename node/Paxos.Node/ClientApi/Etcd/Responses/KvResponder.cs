@@ -23,11 +23,6 @@ namespace Paxos.Node.ClientApi.Etcd.Responses;
 /// </remarks>
 internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBudget budget, SlowCallers slowCallers)
 {
-    /// <summary>How long reads avoid views after a learner turned out not to support them.</summary>
-    private static readonly TimeSpan ViewRetryDelay = TimeSpan.FromSeconds(5);
-
-    private long olderLearnerSeenAt;
-
     /// <summary>Serves a call.</summary>
     /// <param name="toResponse">Makes the response of a result.</param>
     /// <returns>The response; null if it was already written (see <see cref="ResponseWriter.EndCall"/>).</returns>
@@ -44,16 +39,7 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
         using var reservation = kind == RequestKind.Write
             ? await budget.ReserveBufferedAsync(operation, StoreLimits.WriteResponseBytesMax, store, context)
             : null;
-        OperationResult result;
-        try
-        {
-            result = await RunAsync(operation, kind, summary, context);
-        }
-        catch (RpcException failure) when (kind != RequestKind.Write && EtcdStatus.IsUnknownOperation(failure.Status))
-        {
-            result = await RunAtOlderLearnerAsync(operation, kind, summary, context);
-        }
-
+        var result = await RunAsync(operation, kind, summary, context);
         var header = store.HeaderAt(ResultRevision.Of(result));
 
         // Settle resizes the reservation to the result, and returns false if that exceeds the connection's share of memory.
@@ -86,16 +72,7 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
         RangeOperation range, RequestKind kind, IServerStreamWriter<RangeStreamResponse> target, ServerCallContext context)
     {
         var summary = new RequestSummary("read", range.Key);
-        OperationResult result;
-        try
-        {
-            result = await RunAsync(range, kind, summary, context);
-        }
-        catch (RpcException failure) when (EtcdStatus.IsUnknownOperation(failure.Status))
-        {
-            result = await RunAtOlderLearnerAsync(range, kind, summary, context);
-        }
-
+        var result = await RunAsync(range, kind, summary, context);
         var header = store.HeaderAt(ResultRevision.Of(result));
         if (result is RangeResult small && !CutAnswer.IsTruncated(range, small))
         {
@@ -118,18 +95,10 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
     // Not async, to keep small reads cheap. A bounded read returns a small result directly, and opens a view for a large one.
     private Task<OperationResult> RunAsync(Operation operation, RequestKind kind, RequestSummary summary, ServerCallContext context)
     {
-        var seenAt = Volatile.Read(ref olderLearnerSeenAt);
-        var isBounded = kind != RequestKind.Write && (seenAt == 0 || slowCallers.Clock.GetElapsedTime(seenAt) >= ViewRetryDelay);
-        var sent =
-            isBounded ? new BoundedReadOperation(operation, ResponseBudget.SmallResponseBytesMax, ResponseBudget.SliceBytes) : operation;
+        var sent = kind == RequestKind.Write
+            ? operation
+            : new BoundedReadOperation(operation, ResponseBudget.SmallResponseBytesMax, ResponseBudget.SliceBytes);
         return store.RunAsync<OperationResult>(sent, kind, summary, context);
-    }
-
-    private Task<OperationResult> RunAtOlderLearnerAsync(
-        Operation operation, RequestKind kind, RequestSummary summary, ServerCallContext context)
-    {
-        Volatile.Write(ref olderLearnerSeenAt, slowCallers.Clock.GetTimestamp());
-        return store.RunAsync<OperationResult>(operation, kind, summary, context);
     }
 
     // Reopens a write's result as a stream. Null if its keys cannot be reread, as after a compaction; the buffered result is then sent.

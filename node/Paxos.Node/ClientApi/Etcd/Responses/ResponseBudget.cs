@@ -47,14 +47,11 @@ internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvi
     private readonly ResponsePool streamed = new(shares.ResponseBytes / 2, timeProvider);
     private readonly ResponsePool buffered = new(shares.ResponseBytes / 2, timeProvider);
 
-    /// <summary>The budget for responses from older learners, which cannot stream, so their responses are buffered here.</summary>
-    public ByteBudget Gathered { get; } = new(Math.Min(shares.Limit.HeapBytes / 4, 512L << 20));
-
     /// <summary>Whether a call is waiting for streaming memory, or was recently denied it.</summary>
     public bool IsShort => streamed.IsShort;
 
     /// <summary>The bytes that responses hold now.</summary>
-    public long UsedBytes => streamed.UsedBytes + Gathered.Used + buffered.UsedBytes;
+    public long UsedBytes => streamed.UsedBytes + buffered.UsedBytes;
 
     private string ShortageMessage =>
         $"large responses have used up this node's {shares.ResponseBytes >> 20} MiB of response memory, or this connection's share of it; "
@@ -135,20 +132,11 @@ internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvi
 /// <summary>The memory that one response has reserved.</summary>
 internal sealed class StreamingReservation : IDisposable
 {
-    private readonly List<(ByteBudget Budget, long Bytes)> charges = [];
-
     /// <summary>The number of slices that the response may prefetch.</summary>
     public int Ahead { get; set; } = 1;
 
     /// <summary>A streamed response's allocation from the memory pool.</summary>
     public ResponsePool.Grant? Memory { get; init; }
 
-    public void Add(ByteBudget budget, long bytes) => charges.Add((budget, bytes));
-
-    public void Dispose()
-    {
-        charges.ForEach(part => part.Budget.Release(part.Bytes));
-        charges.Clear();
-        Memory?.Dispose();
-    }
+    public void Dispose() => Memory?.Dispose();
 }

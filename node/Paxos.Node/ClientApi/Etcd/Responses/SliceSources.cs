@@ -1,11 +1,8 @@
 using Grpc.Core;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.ClientApi.Users;
-using Paxos.Node.EventLoop;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
-using Paxos.Protocol.Store.Views;
 
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 
@@ -54,26 +51,4 @@ internal sealed class LearnerView(StoreGateway store, Credentials credentials, V
 
     private Task<OperationResult> RunOnLearnerAsync(ViewStep operation, CancellationToken cancellationToken) =>
         store.TryRunAsync(credentials, operation, RequestKind.SerializableRead, RequestTimeouts.Maximum, cancellationToken);
-}
-
-/// <summary>A view in this process's memory.</summary>
-internal sealed class LocalView : ISliceSource
-{
-    private readonly ViewReader reader;
-    private readonly IDisposable? reservation;
-
-    /// <param name="reservation">Released with the view.</param>
-    public LocalView(IReadOnlyList<(Paxos.Protocol.Store.Engine.StoreView View, Scan Scan)> scans, IDisposable? reservation = null)
-    {
-        this.reservation = reservation;
-        reader = new ViewReader(scans, ResponseBudget.SliceBytes);
-        Sizes = reader.Measure(int.MaxValue);
-    }
-
-    public IReadOnlyList<ScanSize> Sizes { get; }
-
-    public Task<OperationResult> ReadAsync(int index, CancellationToken cancellationToken) =>
-        Task.FromResult(OperationResultCodec.Decode(reader.ReadSlice(index, SliceBuffers.Rent)));
-
-    public void Dispose() => reservation?.Dispose();
 }

@@ -77,20 +77,7 @@ internal sealed class ViewOpener(EtcdStore store, ResponseBudget budget, INodeSt
     {
         for (var attempt = 0; attempt < AttemptsMax; attempt++, view = null)
         {
-            if (view is null)
-            {
-                var opened =
-                    await RequestViewAsync(credentials, new OpenViewOperation(scans, ResponseBudget.SliceBytes), cancellationToken);
-
-                // A learner that predates views rejects the operation as malformed.
-                if (opened is FailedResult { Error: StoreError.Malformed })
-                {
-                    return await new OlderLearnerReader(store, budget.Gathered, credentials, cancellationToken).GatherAsync(scans);
-                }
-
-                view = new LearnerView(store, credentials, store.Cast<ViewResult>(opened));
-            }
-
+            view ??= new LearnerView(store, credentials, await RequestViewAsync(credentials, scans, cancellationToken));
             if (await TryMeasureAsync(view, cancellationToken))
             {
                 return view;
@@ -101,11 +88,12 @@ internal sealed class ViewOpener(EtcdStore store, ResponseBudget budget, INodeSt
     }
 
     // Scans read at fixed revisions, so a serializable read suffices. If the learner lags behind them, retry as a linearizable read.
-    private async Task<OperationResult> RequestViewAsync(
-        Credentials credentials, OpenViewOperation open, CancellationToken cancellationToken)
+    private async Task<ViewResult> RequestViewAsync(Credentials credentials, IReadOnlyList<Scan> scans, CancellationToken cancellationToken)
     {
+        var open = new OpenViewOperation(scans, ResponseBudget.SliceBytes);
         var result = await RunAsync(RequestKind.SerializableRead);
-        return result is FailedResult { Error: StoreError.FutureRevision } ? await RunAsync(RequestKind.LinearizableRead) : result;
+        var isBehind = result is FailedResult { Error: StoreError.FutureRevision };
+        return store.Cast<ViewResult>(isBehind ? await RunAsync(RequestKind.LinearizableRead) : result);
 
         Task<OperationResult> RunAsync(RequestKind kind) =>
             store.TryRunAsync(credentials, open, kind, RequestTimeouts.Maximum, cancellationToken);

@@ -6,10 +6,8 @@ using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
@@ -202,28 +200,9 @@ internal sealed class AuthService(
         }
     }
 
-    // Older versions cannot decode auth operations, so none may enter the Paxos log until the first user or role is added (rule U3 in
-    // protocol.md). While auth has never been used (IsInitial), the operation is first tried on an empty local store, and is proposed only
-    // if it changes that store.
-    private async Task<AccessResult> RunAsync(AccessOperation operation, ServerCallContext context)
+    private Task<AccessResult> RunAsync(AccessOperation operation, ServerCallContext context)
     {
-        if (await ReadSecretsAsync(string.Empty, RequestKind.LinearizableRead, context) is { State.IsInitial: true } initial)
-        {
-            if (store.Cast<AccessResult>(new KeyValueStore().Apply(operation)).State.IsInitial)
-            {
-                return initial;
-            }
-
-            if (store.FindOlderMembers(FeatureVersions.Users).FirstOrDefault() is { } older)
-            {
-                throw new RpcException(new Status(
-                    StatusCode.FailedPrecondition,
-                    $"etcdserver: users need version {FeatureVersions.Users} "
-                        + $"on every node; {older.Name} has {older.Version}. Upgrade it first"));
-            }
-        }
-
         var kind = operation is AccessQuery ? RequestKind.LinearizableRead : RequestKind.Write;
-        return await store.RunAsync<AccessResult>(operation, kind, "auth", context);
+        return store.RunAsync<AccessResult>(operation, kind, "auth", context);
     }
 }

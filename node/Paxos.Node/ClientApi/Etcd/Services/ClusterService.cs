@@ -29,7 +29,7 @@ internal sealed class ClusterService(EtcdStore store, MemberChanges changes, Mem
             await (options.ListsMembersToAnybody
                 ? store.RunAsync<StatisticsResult>(Credentials.Node, read, RequestKind.LinearizableRead, context.CancellationToken)
                 : store.RunAsync<StatisticsResult>(read, RequestKind.LinearizableRead, "members", context));
-            await RefreshAsync(context);
+            await changes.RefreshAsync(context);
         }
 
         return new MemberListResponse { Header = Header, Members = { await ListAsync() } };
@@ -133,7 +133,7 @@ internal sealed class ClusterService(EtcdStore store, MemberChanges changes, Mem
 
     private async Task<Member> FindAsync(ulong id, ServerCallContext context)
     {
-        await RefreshAsync(context);
+        await changes.RefreshAsync(context);
         return store.Cluster.Members.FirstOrDefault(member => member.ID == id) ?? throw new RpcException(EtcdStatus.MemberNotFound);
     }
 
@@ -144,22 +144,10 @@ internal sealed class ClusterService(EtcdStore store, MemberChanges changes, Mem
             throw new RpcException(EtcdStatus.MemberBadUrls);
         }
 
-        await RefreshAsync(context);
+        await changes.RefreshAsync(context);
         if ((await ListAsync()).Any(member => member.ID != id && ShareAddress(member.PeerURLs, urls)))
         {
             throw new RpcException(EtcdStatus.PeerUrlsExist);
-        }
-    }
-
-    private async Task RefreshAsync(ServerCallContext context)
-    {
-        try
-        {
-            await changes.RefreshAsync(context);
-        }
-        catch (RpcException failure) when (AcceptorsMapping.FindRule(failure) == ChangeRule.AllUpgraded)
-        {
-            // The leader's version predates membership changes, so there is nothing to refresh.
         }
     }
 

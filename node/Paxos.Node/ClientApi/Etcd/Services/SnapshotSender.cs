@@ -82,7 +82,7 @@ internal sealed class SnapshotSender(EtcdStore store, ViewOpener views, SlowCall
 
     private async Task<BackupAccess> ReadUsersAndRolesAsync(CancellationToken cancellationToken)
     {
-        // Skip the export if auth was never used (IsInitial), because a learner that predates auth would reject it.
+        // A store that never had users has nothing to export.
         var auth =
             await store.ReadSecretsAsync(string.Empty, RequestKind.LinearizableRead, RequestTimeouts.Maximum, cancellationToken);
         if (auth.State.IsInitial)

@@ -9,7 +9,7 @@ using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.Tests.EventLoop;
 
-public sealed class LinkFeaturesTests
+public sealed class MessageRouterTests
 {
     private static readonly Ballot Leader = Ballot.Zero with { Round = 1 };
 
@@ -40,12 +40,11 @@ public sealed class LinkFeaturesTests
     }
 
     [Theory]
-    [InlineData("a1", true, 0)]
-    [InlineData("a1", false, 1)]
-    [InlineData("learner1", true, 1)]
-    public void Batches_are_omitted_only_for_a_process_that_has_them_and_restores_them(string learner, bool hasFeatures, int expected)
+    [InlineData("a1", 0)]
+    [InlineData("learner1", 1)]
+    public void Batches_are_omitted_only_for_a_process_that_has_them(string learner, int expected)
     {
-        var peers = new LastSent(hasFeatures);
+        var peers = new LastSent();
 
         CreateRouter(peers).Deliver([To("a1", Accept), To(learner, Learn)]);
 
@@ -67,31 +66,16 @@ public sealed class LinkFeaturesTests
         Assert.Equal((batches, bytes), (((Learn)restored.Envelope.Message).Batches.Count, restored.Bytes));
     }
 
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public void A_confirmation_is_sent_only_to_a_process_that_can_read_it(bool hasFeatures)
-    {
-        var peers = new LastSent(hasFeatures);
-        var request = new ReadIndexRequest(1) { Confirmation = new Confirmation(Leader, new DiskId(1, 1)) };
-
-        CreateRouter(peers).Deliver([To("a1", request)]);
-
-        Assert.Equal(hasFeatures ? request : new ReadIndexRequest(1), peers.Message);
-    }
-
     private static MessageRouter CreateRouter(IPeerSender peers) => new("p1", new Inbox(1, 1), peers, []);
 
     private static Envelope To(string name, Message message) =>
         new(new NodeId("p1", Role.Proposer), new NodeId(name, message is Learn ? Role.Learner : Role.Acceptor), 0, 0, message);
 
-    private sealed class LastSent(bool hasFeatures) : IPeerSender
+    private sealed class LastSent : IPeerSender
     {
         public Message? Message { get; private set; }
 
         public void Send(Envelope envelope, GatherList encoded) => Message = MessageCodec.Decode(encoded.Parts.ToArray());
-
-        public bool HasFeatures(string name) => hasFeatures;
 
         public void Flush()
         {
