@@ -22,6 +22,9 @@ internal sealed class NodeFacts(JsonObject document)
     /// <summary>16 hexadecimal digits.</summary>
     public string ClusterId => (string)document["clusterId"]!;
 
+    /// <summary>Null while it is unknown, and before 0.8.0.</summary>
+    public string? ClusterVersion => (string?)document["clusterVersion"];
+
     /// <summary>The newest epoch that it knows.</summary>
     public uint Epoch => (uint)document["epoch"]!;
 

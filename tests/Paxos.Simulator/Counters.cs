@@ -367,6 +367,21 @@ internal sealed class Counters
     /// <summary>Steps that an owner took because a status advised them.</summary>
     public long AdviceFollowed { get; set; }
 
+    /// <summary>Steps in which a learner applied slots while members had two versions.</summary>
+    public long TwoVersionSteps { get; set; }
+
+    /// <summary>Processes that returned with the older version.</summary>
+    public long Downgrades { get; set; }
+
+    /// <summary>Clusters whose cluster version rose.</summary>
+    public long VersionRaises { get; set; }
+
+    /// <summary>Writes that a cluster's mode refused, at a node that said so.</summary>
+    public long ModeRefusalsClaimed { get; set; }
+
+    /// <summary>Unhealthy archives that a client node's summary had.</summary>
+    public long ArchiveProblemsClaimed { get; set; }
+
     /// <summary>Links that stayed cut while every client node had to serve.</summary>
     public long CutLinks { get; set; }
 

@@ -122,6 +122,7 @@ internal sealed class SimulatedProcess
         var incarnation = Incarnation;
         tick = () => Tick(incarnation);
         step = () => Step(incarnation);
+        Version = world.Programs?.Choose(this) ?? Version;
         Membership = RoleFactory.MakeMembership(Plan, Version, world.Topology, bootNonce, new Prng(random.NextBits()));
         Seeds = world.Faults.FirstSettings ? world.Topology.Acceptors : world.PresentAcceptors;
         var isJoinOnly = world.Topology.Spares > 0 && (world.Checkers.Formed is not null || !Seeds.Contains(Name));

@@ -104,6 +104,9 @@ internal sealed class World
     /// <summary>What is slow for good; null in a run whose faults all end. With it, processes keep time as real nodes do.</summary>
     public LastingConditions? Conditions { get; set; }
 
+    /// <summary>Which versions the processes run; null if each keeps its <see cref="SimulatedProcess.Version"/>.</summary>
+    public Programs? Programs { get; set; }
+
     /// <summary>The time between the ticks of a process under <see cref="Conditions"/>.</summary>
     public long TickMilliseconds { get; init; } = 50;
 

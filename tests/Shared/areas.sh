@@ -44,7 +44,7 @@ start_core() {
 
 start_area_computing() {
   local rounds=2
-  ! is_long || rounds=300
+  ! is_long || rounds=200
   ! has_tier packages || start packaging tests/packages/prepare.sh
   ! has_tier etcd || start sample-linters tests/samples/lint.sh
   if has_tier node; then

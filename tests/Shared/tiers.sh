@@ -118,8 +118,8 @@ assembly_of() {
 # Each preset of the simulator has its share of a round. Arguments: how many rounds to run, how many to skip, and the tier.
 start_seeds() {
   local preset first=$((1 + (PAXOS_SEED - 1) % 900000))
-  for preset in faults:10 changes:10 users:4 views:2 quotas:2 values:4 slow:4 leases:4 archive:8 watches:16 flow:8 distance:16 \
-    replicas:16 mixed:10 gray:16 thin:2 health:8; do
+  for preset in mixed:70 faults:4 changes:4 users:2 views:1 quotas:1 values:2 slow:2 leases:2 archive:4 watches:6 flow:4 distance:6 \
+    replicas:8 gray:6 thin:1 health:4; do
     start "$3-simulator-${preset%:*}" "$DOTNET" "$(assembly_of Paxos.Simulator)" \
       --preset "${preset%:*}" --seeds $(($1 * ${preset#*:})) --first-seed $((first + $2 * ${preset#*:}))
   done

@@ -39,6 +39,7 @@ internal sealed class ClientNodeService(INodeStatusSource status, ResponseLog re
         var current = status.Current;
         return Task.FromResult(new NodesResponse
         {
+            ClusterVersion = current.ClusterVersion ?? "",
             Service = ToWire(current.Service),
             Nodes = { current.Members.Select(ToWire) },
             Refusals = { refusals.Sentences },

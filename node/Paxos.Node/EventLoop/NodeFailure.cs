@@ -3,6 +3,7 @@ using Paxos.Node.Disk.Linux;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Protocol;
+using Paxos.Protocol.Encoding;
 
 namespace Paxos.Node.EventLoop;
 
@@ -37,9 +38,15 @@ internal sealed partial class NodeFailure(ConsoleLog console, ILogger<NodeFailur
         }
     }
 
-    /// <summary>Terminates the process because of a bug, on the thread that has found it.</summary>
+    /// <summary>Terminates the process because of a bug, or of what only a later version knows, on the thread that has found it.</summary>
     public void ExitForBug(Exception failure)
     {
+        if (failure is UnsupportedFormatException)
+        {
+            LogOutdated(ProgramVersion.Text, failure.Message);
+            ExitImmediately(NodeExitCode.WrongSettings);
+        }
+
         if (failure is InvariantException)
         {
             LogInvariant(failure.Message, failure);
@@ -105,4 +112,7 @@ internal sealed partial class NodeFailure(ConsoleLog console, ILogger<NodeFailur
         LogLevel.Critical,
         "The data folder was changed from outside and the node stops: {Reason} Find out what changed its files or permissions.")]
     private partial void LogFolder(string reason);
+
+    [LoggerMessage(3007, LogLevel.Critical, "This program, {Version}, is too old for its cluster and stops. Its data is whole. {Reason}")]
+    private partial void LogOutdated(string version, string reason);
 }

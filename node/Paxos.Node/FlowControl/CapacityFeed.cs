@@ -20,7 +20,7 @@ internal sealed class CapacityFeed(NodeOptions options, WriteGate writes) : ITic
     private readonly LearnerSpace space = new();
     private readonly CapacityReport baseReport = new(options.Name, RoleSet.Of([.. options.Roles]))
     {
-        Memory = options.Memory is { StoreBytes: > 0 } it ? CapacityText.MemoryOf(options.Name, it.StoreBytes, it.Limit.Source) : null,
+        Memory = options.Memory is { StoreBytes: > 0 } it ? CapacityMapping.MemoryOf(options.Name, it.StoreBytes, it.Limit.Source) : null,
     };
 
     private Instant observedAt;
@@ -56,7 +56,7 @@ internal sealed class CapacityFeed(NodeOptions options, WriteGate writes) : ITic
             IsBeyondMemory = hasAlarm && learner!.Store.IndexBytes > baseReport.Memory?.Bytes,
             IsAcceptorFull = roles.Find<Acceptor>() is { HasSpace: false },
         };
-        var peerReports = roles.Membership.Members.Where(member => member.Name != options.Name).Select(CapacityText.Parse).ToList();
+        var peerReports = roles.Membership.Members.Where(it => it.Name != options.Name).Select(CapacityMapping.FromMember).ToList();
         var configuration = roles.All.Select(hosted => hosted.Role.Configuration).MaxBy(known => known?.Epoch);
         var acceptors = configuration?.Acceptors.Select(acceptor => acceptor.Name).ToList() ?? [];
         writes.Update(control => control.Observe(ownReport, peerReports, acceptors, configuration?.Phase2Quorum ?? 0));

@@ -4,7 +4,6 @@ using Paxos.Node.Replication;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
 using Paxos.Protocol;
-using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Health;
 using Paxos.Protocol.Roles;
 using Paxos.Protocol.Store;
@@ -36,55 +35,24 @@ internal sealed class ModeMonitor : ITickObserver, IStatusContributor
         AfterTick(roles, now: default);
     }
 
-    /// <summary>Whether the cluster waits or restores, so that it is not known yet whose users it will have.</summary>
+    /// <inheritdoc cref="NodeMode.AwaitsData"/>
     public bool AwaitsData => awaitsData;
 
     public void OnRootSettled() => isRootPending = false;
 
     public void AfterTick(HostedRoles roles, Instant now)
     {
-        if (roles.Find<Learner>() is { } own)
+        var own = roles.Find<Learner>();
+        if (own is not null)
         {
             callers.Observe(own.Store, node.IsOpen);
         }
 
-        // A learner without the restore's settings serves a blank store, in which one write would prevent the restore. Once the store has
-        // data, a restoring learner is only behind.
-        var (store, stored, closure) = feeder.Use(it => (it.Known, it.Mode, it.Closure));
-        var isWaiting = store is not null && stored == ClusterMode.Waiting;
-        var known = new NodeMode(
-            store is null ? null : stored,
-            closure,
-            store is { IsBlank: false } ? null : FindRestore(roles),
-            ExpectsUsers: (isRootPending && !isWaiting) || (!node.IsOpen && roles.Membership.Members.Any(ReportsUsers)),
-            hasSourceLogin,
-            node.IsOpen);
+        var known = feeder.Use(it => NodeMode.Of(it, own, roles.Membership, node.IsOpen, isRootPending, hasSourceLogin));
         mode = known.Mode;
-        awaitsData = isWaiting || known.Restore is not null;
+        awaitsData = known.AwaitsData;
         gate.Closure = known.Closure;
     }
 
-    public NodeStatus AddTo(NodeStatus status) => status with { Mode = mode?.ToString() };
-
-    private static (ClusterMode, string)? FindRestore(HostedRoles roles)
-    {
-        if (roles.Find<Learner>() is { } own && ReportedCondition.OfRestore(own) is not null)
-        {
-            return (own.Mode, $"{own.Id.Name} {own.NotReadyReason}");
-        }
-
-        foreach (var member in roles.Membership.Members.Where(ClusterFacts.IsRunning))
-        {
-            var text = ReportedCondition.Find(member, ReportedCondition.Mode);
-            if (Enum.TryParse<ClusterMode>(text, out var reported) && Enum.IsDefined(reported))
-            {
-                return (reported, $"see the log or the web port of {member.Name}");
-            }
-        }
-
-        return null;
-    }
-
-    private static bool ReportsUsers(Member member) =>
-        ClusterFacts.IsRunning(member) && ReportedCondition.Find(member, ReportedCondition.Users) is not null;
+    public NodeStatus AddTo(NodeStatus status) => status with { Mode = mode };
 }

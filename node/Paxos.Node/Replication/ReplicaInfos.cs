@@ -42,7 +42,7 @@ internal static class ReplicaInfos
             PromotionBlocker = PromotionPlans.Promote(known, new(IsForced: false), new(Probe: null, [], age)).Blocker,
             CurrentUnixMilliseconds = mode is ClusterMode.Standby or ClusterMode.Switching ? state.Report.CurrentAt : 0,
             FenceMillisecondsLeft = feeder.FenceMillisecondsLeft,
-            EtcdMembers = { state.HoldsFence ? FenceOrder.MembersOf(state) : [] },
+            EtcdMembers = { state.HoldsFence ? EtcdMembers.Split(state.Report.Members) : [] },
         };
     }
 }

@@ -1,7 +1,7 @@
 using Grpc.Core;
 using Paxos.Node.Protos;
 using Paxos.Node.Settings;
-using Paxos.Protocol.Replicating;
+using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Replication;
 
@@ -23,13 +23,14 @@ internal static class ReplicaRequests
         return string.Join(',', given);
     }
 
-    public static FenceOrder ToOrder(FenceRequest request, string ownUrls) => new(ownUrls)
+    public static FenceOptions ToOptions(FenceRequest request, bool promotes) => new()
     {
+        Promotes = promotes,
         AllowsUnreachable = request.AllowUnreachable,
         TimeoutMilliseconds = request.TimeoutMilliseconds switch
         {
-            0 => FenceOrder.TimeoutMillisecondsDefault,
-            >= FenceOrder.TimeoutMillisecondsMin and <= FenceOrder.TimeoutMillisecondsMax => request.TimeoutMilliseconds,
+            0 => FenceOptions.Default.TimeoutMilliseconds,
+            >= FenceOptions.TimeoutMillisecondsMin and <= FenceOptions.TimeoutMillisecondsMax => request.TimeoutMilliseconds,
             var given => throw new RpcException(new Status(
                 StatusCode.InvalidArgument, $"The time for which writes may pause must be from 1s to 1h, such as 30s. It is {given}ms.")),
         },

@@ -7,8 +7,8 @@ using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos;
 using Paxos.Node.Replication.Source;
 using Paxos.Node.Settings;
+using Paxos.Node.Telemetry;
 using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Replicating;
 using Paxos.Protocol.Store;
@@ -19,7 +19,8 @@ namespace Paxos.Node.Replication;
 
 /// <summary>Serves <c>paxosctl replica</c>, and this cluster's replicas. <see cref="ReplicaPlans"/> decides.</summary>
 internal sealed class ReplicaService(
-    SharedFeeder feeder, SourceClient source, EtcdStore store, MemberAttributes members, NodeOptions options) : Replica.ReplicaBase
+    SharedFeeder feeder, SourceClient source, EtcdStore store, MemberAttributes members, INodeStatusSource status, NodeOptions options)
+    : Replica.ReplicaBase
 {
     public override async Task<ReplicaInfo> GetStatus(GetReplicaStatusRequest request, ServerCallContext context)
     {
@@ -60,7 +61,7 @@ internal sealed class ReplicaService(
     {
         var known = await ReadAsync(context);
         var evidence = await Inquire(known).GatherEvidenceAsync(known.State);
-        var plan = PromotionPlans.Promote(known, new(request.Force, request.Detach, request.SourceRevision), evidence);
+        var plan = AtVersion(PromotionPlans.Promote(known, new(request.Force, request.Detach, request.SourceRevision), evidence), known);
         var info = await CarryOutAsync(plan, request.DryRun, context);
         if (!request.DryRun && plan.Supersession is { } supersession)
         {
@@ -113,7 +114,8 @@ internal sealed class ReplicaService(
         var root = new AuthorizeOperation(Right.Root);
         store.Cast<OperationResult>(await store.AuthorizeAsync(
             Credentials.Of(context), root, RequestKind.LinearizableRead, store.DeadlineOf(context), context.CancellationToken));
-        return Encode(await RunAsync(Decode(request.Payload), Credentials.Of(context), context));
+        var response = await RunAsync(Decode(request.Payload), Credentials.Of(context), context);
+        return Encode(response is ReplicaResult own && !request.ReadsFields ? own with { Version = ClusterVersion.Initial } : response);
 
         ReplicaMessage Encode(OperationResult result) =>
             new() { Payload = ByteString.CopyFrom(OperationResultCodec.Encode(result).Span), ClusterId = store.Cluster.Id };
@@ -125,6 +127,13 @@ internal sealed class ReplicaService(
         try
         {
             var operation = OperationCodec.Decode(payload.Memory);
+
+            // Only this cluster knows whether its members allow a new cluster version.
+            if (operation is ReplicaOperation { Version: var version } && version > ClusterVersion.Initial)
+            {
+                throw new EncodingException($"It would raise the cluster version to {version}.");
+            }
+
             return operation is ReadReplicaState or ReadLeaseGrants or ExportAccessOperation or QuotasOperation
                 or DemoteSource or ResumeSource
                 ? operation
@@ -139,19 +148,20 @@ internal sealed class ReplicaService(
     private async Task<ReplicaInfo> FenceAsync(FenceRequest request, bool promotes, ServerCallContext context)
     {
         var known = await ReadAsync(context);
-        var order = ReplicaRequests.ToOrder(request, await FindOwnUrlsAsync(request.ClientUrls)) with { Promotes = promotes };
+        var ownUrls = await FindOwnUrlsAsync(request.ClientUrls);
+        var fence = new RequestFence(ownUrls) { Options = ReplicaRequests.ToOptions(request, promotes) };
         var probe = await Inquire(known).ProbeAsync(MemberChecks.Timeout);
-        var plan = ReplicaPlans.Fence(known, feeder.Use(it => it.Health), probe, order);
+        var plan = AtVersion(ReplicaPlans.Fence(known, feeder.Use(it => it.Health), probe, fence), known);
 
         // The feeder rehearses a real fence.
         return await (request.DryRun && plan.Command is not null
-            ? RehearseAsync(known, order, context)
+            ? RehearseAsync(known, fence, context)
             : CarryOutAsync(plan, request.DryRun, context));
     }
 
-    private async Task<ReplicaInfo> RehearseAsync(ReplicaResult known, FenceOrder order, ServerCallContext context)
+    private async Task<ReplicaInfo> RehearseAsync(ReplicaResult known, RequestFence fence, ServerCallContext context)
     {
-        var rehearsal = feeder.Use(it => it.Rehearse(order));
+        var rehearsal = feeder.Use(it => it.Rehearse(fence));
         await Inquire(known).RunAsync(rehearsal.Run(), query => RunAsync(query, Credentials.Node, context));
         var info = await CarryOutAsync(new(Command: null, rehearsal.Obstacle), isDryRun: true, context);
         info.FenceBlocker = "";
@@ -159,12 +169,14 @@ internal sealed class ReplicaService(
         info.Rehearsal = new()
         {
             PauseMilliseconds = rehearsal.PauseMilliseconds,
-            TimeoutMilliseconds = order.TimeoutMilliseconds,
+            TimeoutMilliseconds = fence.Options.TimeoutMilliseconds,
             ShortestLeaseSeconds = rehearsal.ShortestLeaseSeconds,
             SourceLacksReplicaOf = rehearsal.SourceLacksSetting,
         };
         return info;
     }
+
+    private ReplicaPlan AtVersion(ReplicaPlan plan, ReplicaResult known) => plan.AtVersion(known.Version, status.Current.VersionBlockers);
 
     private SourceInquiry Inquire(ReplicaResult known) => new(feeder, source, TargetOf(known));
 

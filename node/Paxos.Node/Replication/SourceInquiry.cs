@@ -25,7 +25,7 @@ internal sealed class SourceInquiry(SharedFeeder feeder, SourceClient source, So
 
     public async Task<SourceEvidence> GatherEvidenceAsync(ReplicaState state)
     {
-        var urls = FenceOrder.MembersOf(state).Union(EtcdMembers.Split($"{state.Source},{feeder.Options.Source}"));
+        var urls = EtcdMembers.Split($"{state.Report.Members},{state.Source},{feeder.Options.Source}").Distinct();
         var members = new CheckMembers(ReplicaPlans.NeedsStoppedSource(state) ? [.. urls] : []) { Target = target };
         var probing = ProbeAsync(MemberChecks.Timeout);
         await source.RunAsync(members);

@@ -3,6 +3,7 @@ using Paxos.Backup.Origins;
 using Paxos.Node.Settings.Memory;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Reports;
 
 namespace Paxos.Node.Settings;
 

@@ -1,4 +1,5 @@
 using Paxos.Node.Settings.Memory;
+using Paxos.Protocol.Reports;
 
 namespace Paxos.Node.Telemetry;
 

@@ -3,8 +3,10 @@ using System.IO.Hashing;
 using System.Text;
 using System.Text.Json.Serialization;
 using Paxos.Protocol.FlowControl;
+using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Health;
 using Paxos.Protocol.Log;
+using Paxos.Protocol.Reports;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Telemetry;
@@ -51,7 +53,7 @@ internal sealed record NodeStatus
     public SizeLimit? StoreMemory { get; init; }
 
     /// <summary><see cref="StoreMemory"/> as it appears in the JSON.</summary>
-    public LearnerMemory? StoreRoom => StoreMemory is { } it ? new(it.Node, it.Bytes, CapacityText.SourceOf(it)) : null;
+    public LearnerMemory? StoreRoom => StoreMemory is { } it ? new(it.Node, it.Bytes, CapacityMapping.SourceOf(it)) : null;
 
     [JsonIgnore]
     public EffectiveQuota EffectiveQuota => new(QuotaBytes, StoreMemory);
@@ -64,6 +66,13 @@ internal sealed record NodeStatus
     public required IReadOnlyList<string> Roles { get; init; }
 
     public required string Version { get; init; }
+
+    /// <summary>The oldest program that may take part in the cluster, such as <c>0.8</c>; null while the node does not know it.</summary>
+    public string? ClusterVersion { get; init; }
+
+    /// <summary>The members that keep the cluster version from rising to the newest.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<VersionBlocker> VersionBlockers { get; init; } = [];
 
     /// <summary>16 hexadecimal digits; zeros while the cluster is unknown.</summary>
     public required string ClusterId { get; init; }
@@ -176,7 +185,7 @@ internal sealed record NodeStatus
     public ReplicaStatus? Replica { get; init; }
 
     /// <summary>The cluster's mode, such as <c>Standby</c>; null unless this is a client node that knows it.</summary>
-    public string? Mode { get; init; }
+    public ClusterMode? Mode { get; init; }
 
     /// <summary>Why a learner neither restores nor starts blank, such as <c>WaitBesideBackups</c>; otherwise null.</summary>
     public string? Start { get; init; }

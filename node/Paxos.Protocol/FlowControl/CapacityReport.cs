@@ -1,6 +1,6 @@
 namespace Paxos.Protocol.FlowControl;
 
-/// <summary>The limit that makes a store refuse writes. The names are sent between nodes, and are metric label values.</summary>
+/// <summary>The limit that makes a store refuse writes. The numbers are sent between nodes, and the names are metric labels.</summary>
 public enum LimitKind
 {
     /// <summary>Writes are accepted.</summary>

@@ -1,3 +1,5 @@
+using Paxos.Protocol.Reports;
+
 namespace Paxos.Protocol.Gossip;
 
 /// <summary>
@@ -33,7 +35,7 @@ public static class GossipLimits
     public const int VersionMax = 64;
 
     /// <summary>The maximum length of a member's status text, such as <c>DiskStalled 12 s</c>.</summary>
-    public const int ConditionMax = 128;
+    public const int ConditionMax = LegacyHealth.LengthMax;
 
     /// <summary>The highest valid incarnation number. No correct member gets near it, and incrementing it cannot overflow.</summary>
     public const ulong IncarnationNumberMax = 1UL << 62;

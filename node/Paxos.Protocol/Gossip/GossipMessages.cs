@@ -1,3 +1,5 @@
+using Paxos.Protocol.Encoding;
+
 namespace Paxos.Protocol.Gossip;
 
 /// <summary>
@@ -13,7 +15,14 @@ namespace Paxos.Protocol.Gossip;
 /// of a restarted one.
 /// </summary>
 /// <param name="Sender">The sender, as it reports itself.</param>
-public abstract record GossipMessage(Member Sender) : Message;
+public abstract record GossipMessage(Member Sender) : Message
+{
+    /// <summary>Whether both ends know numbered fields. Otherwise it has no cluster version, and members' health is text.</summary>
+    internal bool HasFields { get; init; }
+
+    /// <summary>The cluster version, if the sender knows it.</summary>
+    internal ClusterVersion? ClusterVersion { get; init; }
+}
 
 /// <summary>
 /// A piggybacked membership update: what the sender believes of another member, sent with a probe (SWIM, section 4.1) or in a full

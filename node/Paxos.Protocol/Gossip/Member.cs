@@ -1,5 +1,6 @@
 using Paxos.Protocol.Gossip.Swim;
 using Paxos.Protocol.Log;
+using Paxos.Protocol.Reports;
 
 namespace Paxos.Protocol.Gossip;
 
@@ -41,11 +42,19 @@ public sealed record Member(
     /// <summary>A random id, new at each start of the process.</summary>
     public ulong IncarnationId => Details.IncarnationId;
 
+    internal HealthReport Health => Hints.Health;
+
+    /// <summary>Whether it runs. A member that is only suspected is pinged again within seconds, and usually responds.</summary>
+    internal bool IsRunning => State is MemberState.Alive or MemberState.Suspect;
+
+    /// <summary>Its timings, if it runs.</summary>
+    internal ReportedTimings Timings => IsRunning ? Health.Timings : default;
+
     /// <summary>How many living peers it reaches only through others, up to <see cref="UnreachedPeers.CountMax"/>.</summary>
-    internal int UnreachedCount => UnreachedPeers.Count(Hints.Condition);
+    internal int UnreachedCount => Health.Unreached.Hashes.Count;
 
     /// <summary>False if it reports that its link to a living peer is down, in either direction.</summary>
-    internal bool Reaches(string name) => !UnreachedPeers.Contains(Hints.Condition, name);
+    internal bool Reaches(string name) => !Health.Unreached.Contains(name);
 }
 
 /// <summary>What a process reports of itself when it starts.</summary>
@@ -87,9 +96,7 @@ public sealed record MemberDetails(
 /// <param name="Epoch">The highest configuration epoch that it knows.</param>
 /// <param name="Ballot">The highest ballot that it has seen.</param>
 /// <param name="Applied">The last slot that it has applied; <see cref="Slot.None"/> without a store.</param>
-/// <param name="Condition">
-/// One or two words such as <c>Ready</c>, <c>Blank</c>, <c>Forming</c>; at most 128 characters.
-/// </param>
+/// <param name="Condition">Its health as text, such as <c>Ready</c>, <c>Blank</c>, <c>Forming</c>; at most 128 characters.</param>
 /// <param name="Leader">The name of the proposer that it follows; empty if it knows no leader.</param>
 public sealed record MemberHints(
     ulong ClusterId,
@@ -99,8 +106,28 @@ public sealed record MemberHints(
     string Condition,
     string Leader)
 {
+    // Null if the health was given as a report.
+    private readonly string? text = Condition;
+    private readonly HealthReport health = LegacyHealth.Parse(Condition);
+
     /// <summary>Nothing known yet.</summary>
     public static MemberHints None { get; } = new(0, 0, Ballot.Zero, Slot.None, "", "");
+
+    /// <summary>Its health as text, which has only what version 0.7.0 knows.</summary>
+    public string Condition
+    {
+        get => text ?? LegacyHealth.Format(health);
+        init => (text, health) = (value, LegacyHealth.Parse(value));
+    }
+
+    /// <summary>Whether the health was given as text, which is then passed on unchanged.</summary>
+    internal bool IsText => text is not null;
+
+    internal HealthReport Health
+    {
+        get => health;
+        init => (text, health) = (null, value);
+    }
 
     /// <summary>Checks that everything fits into a message.</summary>
     /// <exception cref="ArgumentException">
@@ -108,7 +135,7 @@ public sealed record MemberHints(
     /// </exception>
     public void Check()
     {
-        TextLimit.Check(Condition, GossipLimits.ConditionMax, nameof(Condition));
+        TextLimit.Check(text ?? "", GossipLimits.ConditionMax, nameof(Condition));
         TextLimit.Check(Leader, GossipLimits.NameMax, nameof(Leader));
     }
 }

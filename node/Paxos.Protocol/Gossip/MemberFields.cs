@@ -1,25 +1,33 @@
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Log;
+using Paxos.Protocol.Reports;
 
 namespace Paxos.Protocol.Gossip;
 
 /// <summary>Encodes and decodes a <see cref="Gossip.Member"/>; every gossip message contains at least one.</summary>
 internal static class MemberFields
 {
-    public static ByteWriter Member(this ByteWriter writer, Member member)
+    public static ByteWriter Member(this ByteWriter writer, Member member, bool hasFields)
     {
         var details = member.Details;
         var hints = member.Hints;
-        return writer.Text(member.Name).Byte((byte)member.State).Varint(member.IncarnationNumber)
+        writer.Text(member.Name).Byte((byte)member.State).Varint(member.IncarnationNumber)
             .Varint((ulong)member.AgeMilliseconds).Varint((ulong)member.StateMilliseconds)
             .Byte(details.Roles.Bits).Text(details.PeerAddress).Text(details.WebAddress).Text(details.ClientAddress)
             .Text(details.Version).Fixed64(details.IncarnationId)
             .Varint(member.HintsVersion).Fixed64(hints.ClusterId).Fixed32(hints.Epoch)
             .Fixed32(hints.Ballot.Epoch).Varint(hints.Ballot.Round).Fixed64(hints.Ballot.Owner)
-            .Slot(hints.Applied).Text(hints.Condition).Text(hints.Leader);
+            .Slot(hints.Applied);
+        var isReport = hasFields && !hints.IsText;
+        if (hasFields)
+        {
+            writer.Boolean(isReport);
+        }
+
+        return (isReport ? writer.Health(hints.Health) : writer.Text(hints.Condition)).Text(hints.Leader);
     }
 
-    public static Member Member(this ref ByteReader reader)
+    public static Member Member(this ref ByteReader reader, bool hasFields)
     {
         var name = reader.MemberName();
         var state = reader.Byte();
@@ -31,8 +39,8 @@ internal static class MemberFields
         var incarnation = reader.LimitedNumber(GossipLimits.IncarnationNumberMax, "An incarnation");
         var uptime = (long)reader.LimitedNumber(GossipLimits.MillisecondsMax, "An age");
         var timeInState = (long)reader.LimitedNumber(GossipLimits.MillisecondsMax, "A state's age");
-        return new Member(
-            name, ReadDetails(ref reader), incarnation, (MemberState)state, uptime, timeInState, reader.Varint(), ReadHints(ref reader));
+        var details = ReadDetails(ref reader);
+        return new(name, details, incarnation, (MemberState)state, uptime, timeInState, reader.Varint(), ReadHints(ref reader, hasFields));
     }
 
     /// <summary>Reads the name of a process, which must not be empty.</summary>
@@ -75,12 +83,13 @@ internal static class MemberFields
             reader.Fixed64());
     }
 
-    // Hints are the status that a member reports about itself: cluster id, epoch, ballot, applied slot, condition and leader.
-    private static MemberHints ReadHints(ref ByteReader reader) => new(
-        reader.Fixed64(),
-        reader.Fixed32(),
-        new Ballot(reader.Fixed32(), reader.Varint(), reader.Fixed64()),
-        reader.Slot(),
-        reader.LimitedText(GossipLimits.ConditionMax, "A condition"),
-        reader.LimitedText(GossipLimits.NameMax, "A leader's name"));
+    private static MemberHints ReadHints(ref ByteReader reader, bool hasFields)
+    {
+        var hints = new MemberHints(
+            reader.Fixed64(), reader.Fixed32(), new Ballot(reader.Fixed32(), reader.Varint(), reader.Fixed64()), reader.Slot(), "", "");
+        hints = hasFields && reader.Boolean()
+            ? hints with { Health = reader.Health() }
+            : hints with { Condition = reader.LimitedText(GossipLimits.ConditionMax, "A condition") };
+        return hints with { Leader = reader.LimitedText(GossipLimits.NameMax, "A leader's name") };
+    }
 }

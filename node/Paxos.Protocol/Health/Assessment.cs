@@ -1,4 +1,5 @@
 using Paxos.Protocol.FlowControl;
+using Paxos.Protocol.Reports;
 using Paxos.Protocol.Routing;
 using Paxos.Protocol.Store;
 

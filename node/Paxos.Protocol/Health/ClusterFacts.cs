@@ -1,5 +1,6 @@
 using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Reports;
 using Paxos.Protocol.Routing;
 using Paxos.Protocol.Store;
 
@@ -36,20 +37,20 @@ internal sealed record ClusterFacts(
 
     /// <summary>The state of replication: the observer's own if it knows the mode, else another client node's. Null on a primary.</summary>
     public (ClusterMode Mode, ReplicaCondition Condition)? Replication =>
-        FindReporters(ReportedCondition.Replica).FirstOrDefault(member => Mode is null || member.Name == Observer) is { } reporter
-        && ReportedCondition.Find(reporter, ReportedCondition.Replica)!.Split(' ') is [var first, var second, ..]
-        && Enum.TryParse<ClusterMode>(first, out var mode) && Enum.IsDefined(mode) && Enum.TryParse<ReplicaCondition>(second, out var state)
-            ? (mode, state)
-            : null;
+        FindReporters(health => health.Replication is not null)
+            .FirstOrDefault(member => Mode is null || member.Name == Observer)?.Health.Replication;
 
     /// <summary>Whether an alarm is raised, according to the observer's store or to any running learner.</summary>
     public bool HasAlarm(AlarmKind alarm) => Alarms.Contains(alarm)
-        || FindReporters(alarm == AlarmKind.StoreFull ? ReportedCondition.StoreFull : ReportedCondition.StoreCorrupt).Any();
+        || FindReporters(health => alarm == AlarmKind.StoreFull ? health.IsStoreFull : health.IsStoreCorrupt).Any();
+
+    /// <summary>The running members that report something.</summary>
+    public IEnumerable<Member> FindReporters(Func<HealthReport, bool> says) =>
+        Members.Where(member => member.IsRunning && says(member.Health));
 
     /// <summary>The running members that report a condition.</summary>
-    public IEnumerable<Member> FindReporters(string condition) =>
-        Members.Where(member => IsRunning(member) && ReportedCondition.Find(member, condition) is not null);
+    public IEnumerable<Member> FindReporters(NodeCondition condition) => FindReporters(health => health.Has(condition));
 
-    /// <summary>Whether a member runs. A member that is only suspected is pinged again within seconds, and usually responds.</summary>
-    public static bool IsRunning(Member? member) => member is { State: MemberState.Alive or MemberState.Suspect };
+    /// <inheritdoc cref="Member.IsRunning"/>
+    public static bool IsRunning(Member? member) => member is { IsRunning: true };
 }

@@ -1,4 +1,6 @@
 using Paxos.Protocol.FlowControl;
+using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Reports;
 using Paxos.Protocol.Routing;
 using Paxos.Protocol.Store;
 
@@ -16,8 +18,6 @@ internal static class HealthEvaluator
     public const string CorruptSentence = "does not serve: the alarm CORRUPT is active; if a restored folder is being loaded, "
         + "wait for the load to clear it; otherwise compare the learners with paxosctl endpoint hashkv before you disarm it";
 
-    private const string NotServing = nameof(NodeCondition.NotServing);
-
     /// <summary>The cluster's health; a pure function.</summary>
     /// <param name="causes">The result of <see cref="FindCauses"/>, if the caller has it.</param>
     public static ClusterHealth Evaluate(ClusterFacts facts, ClusterHealth? causes = null)
@@ -26,7 +26,7 @@ internal static class HealthEvaluator
         var links = Problem.FindLinks(facts).Select(link => link.Text).ToList();
         var (failure, place) = FindFailure(facts);
         var explanation = health.State == ClusterHealthState.ReadsOnly ? [health.Explanation] : links;
-        if (explanation.Count == 0 && facts.FindReporters(nameof(NodeCondition.NoLeader)).Any(member => member.Name == place))
+        if (explanation.Count == 0 && facts.FindReporters(NodeCondition.NoLeader).Any(member => member.Name == place))
         {
             explanation = [$"the leader does not reach {place}, so check its network"];
         }
@@ -53,17 +53,17 @@ internal static class HealthEvaluator
         }
 
         // The acceptors come first. A role's Spare is how many more of its nodes may fail; it is negative if too few work.
-        var roles = RoleAvailability.ForAllRoles(facts).Select(role => role.CountAsWorkingIfNeeded(NotServing)).ToList();
+        var roles = RoleAvailability.ForAllRoles(facts).Select(role => role.CountAsWorkingIfNeeded(NodeCondition.NotServing)).ToList();
 
         // A leader steps down without a quorum. So if there is a leader, a quorum has started, even if gossip still says "Starting".
-        roles[0] = facts.HasLeader ? roles[0].CountAsWorkingIfNeeded(nameof(NodeCondition.Starting)) : roles[0];
+        roles[0] = facts.HasLeader ? roles[0].CountAsWorkingIfNeeded(NodeCondition.Starting) : roles[0];
         var acceptors = roles[0];
 
         // An acceptor with a full disk still promises, so a leader can be elected and can confirm reads. An acceptor with a stalled disk
         // only keeps the promises that it has made: an existing leader continues, and no other can be elected.
         var rolesForReads = roles
-            .Select(role => role.CountAsWorking(nameof(NodeCondition.NoSpace)))
-            .Select(role => facts.HasLeader ? role.CountAsWorking(nameof(NodeCondition.DiskStalled)) : role)
+            .Select(role => role.CountAsWorking(NodeCondition.NoSpace))
+            .Select(role => facts.HasLeader ? role.CountAsWorking(NodeCondition.DiskStalled) : role)
             .ToList();
         if (facts.Evidence?.Reads != CallOutcome.Succeeds && rolesForReads.Find(role => role.Spare < 0) is { } unavailableRole)
         {
@@ -100,13 +100,18 @@ internal static class HealthEvaluator
         { Writes: CallOutcome.Fails } => (CallFailure.Writes, facts.Observer),
         not null => (CallFailure.None, facts.Observer),
         _ => (facts.Members.Where(member => ClusterFacts.IsRunning(member) && member.Roles.Has(Role.Client))
-            .Select(ReportedCondition.FindFailure).DefaultIfEmpty().Min(), "all client nodes"),
+            .Select(FindReportedFailure).DefaultIfEmpty().Min(), "all client nodes"),
     };
+
+    private static CallFailure FindReportedFailure(Member member) => member.Health.Conditions
+        .Where(condition => condition.Kind == NodeCondition.NotServing)
+        .Select(condition => condition.IsOfWrites ? CallFailure.Writes : CallFailure.LinearizableReads)
+        .FirstOrDefault();
 
     // facts.Writes only covers full disks. If acceptors are also stopped or stalled, list the remedies for those too.
     private static string ExplainMissingDisks(ClusterFacts facts, RoleAvailability acceptors) =>
         acceptors.Spare < 0 && (facts.Writes.Limit != LimitKind.AcceptorDisk
-            || acceptors.Missing.Any(node => node.Condition.Name != nameof(NodeCondition.NoSpace)))
+            || acceptors.Missing.Any(node => node.Kind != NodeCondition.NoSpace))
             ? $"serves reads only: {acceptors.Working} of {facts.Acceptors.Count} acceptors can write, {acceptors.Needed} needed; "
                 + Remedy.Describe(acceptors.Missing, -acceptors.Spare)
             : facts.Writes.Sentence;
@@ -121,7 +126,7 @@ internal static class HealthEvaluator
 
     private static ClusterHealth WithDiskWarning(ClusterHealth health, ClusterFacts facts) => facts.Members
         .Where(ClusterFacts.IsRunning)
-        .Select(member => ReportedCondition.Find(member, ReportedCondition.DiskFullIn) is { } time ? $"{member.Name} in {time}" : null)
+        .Select(member => member.Health.DiskFullIn is { } time ? $"{member.Name} in {time}" : null)
         .OfType<string>()
         .ToList() is [_, ..] disks
             ? health with { Sentence = $"{health.Sentence}; trimming is blocked, and disks fill up: {string.Join(", ", disks)}" }
@@ -171,9 +176,9 @@ internal static class HealthEvaluator
             return $"{facts.Observer} reaches none of the other nodes; check its network, or start them";
         }
 
-        if (unavailableRole.Missing.Any(node => node.Condition.Name == nameof(NodeCondition.Forming)))
+        if (unavailableRole.Missing.Any(node => node.Kind == NodeCondition.Forming))
         {
-            var absent = unavailableRole.CountAsWorking(nameof(NodeCondition.Forming)).Missing;
+            var absent = unavailableRole.CountAsWorking(NodeCondition.Forming).Missing;
             return $"the cluster is being formed by all of its acceptors{FormatRemedy(Remedy.Describe(absent, absent.Count))}";
         }
 

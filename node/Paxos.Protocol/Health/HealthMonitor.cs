@@ -1,7 +1,9 @@
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Gossip.Swim;
 using Paxos.Protocol.Log;
+using Paxos.Protocol.Reports;
 using Paxos.Protocol.Roles;
+using Paxos.Protocol.Store;
 
 namespace Paxos.Protocol.Health;
 
@@ -33,10 +35,8 @@ internal sealed class HealthMonitor(Membership membership, Client? client, IRead
     {
         var members = membership.Members;
         var causes = ListCauses(roles, host, members);
-        List<ReportedCondition> conditions = [.. causes.Select(cause => cause.ToCondition()), .. roles.Notices];
-        var statistics = ListStatistics(roles, host);
-        var text = ReportedCondition.Format(conditions, statistics, host.Timings);
-        var facts = CreateFacts(roles, host, members, text);
+        var report = CreateReport(roles, host, causes);
+        var facts = CreateFacts(roles, host, members, report);
 
         hinderedSince = causes.Count == 0 ? null : hinderedSince ?? now;
         var isIgnored = wasReady && causes.TrueForAll(cause => cause.IsOftenBrief) && now.Since(hinderedSince ?? now) < GraceMilliseconds;
@@ -50,11 +50,13 @@ internal sealed class HealthMonitor(Membership membership, Client? client, IRead
         // While a cluster forms, no call has worked yet, and saying so would only outlast the start.
         if (assessment.IsCutOff && (facts.HasLeader || host.Refusal is null))
         {
-            conditions.Insert(causes.Count, NotReadyReason.NotServing(assessment.Failure).ToCondition());
-            text = ReportedCondition.Format(conditions, statistics, host.Timings);
+            report = report with { Conditions = new(report.Conditions.Append(NotReadyReason.NotServing(assessment.Failure).Reported)) };
         }
 
-        hints = new(roles.Configuration?.ClusterId ?? 0, roles.Configuration?.Epoch ?? 0, roles.Ballot, roles.Progress, text, roles.Leader);
+        hints = new(roles.Configuration?.ClusterId ?? 0, roles.Configuration?.Epoch ?? 0, roles.Ballot, roles.Progress, "", roles.Leader)
+        {
+            Health = report,
+        };
         CheckCommitsIfOthersFail(facts);
         return assessment;
     }
@@ -77,39 +79,32 @@ internal sealed class HealthMonitor(Membership membership, Client? client, IRead
 
         if (causes.Count == 0 && host.Refusal is { } refusal)
         {
-            causes.Add(new(NodeCondition.Starting, refusal, ReportedCondition.OfClient));
+            causes.Add(NotReadyReason.ClientStarting(refusal));
         }
 
         return causes;
     }
 
     private static bool HasStarted(Member member, uint? epoch) => member.Hints.Leader == member.Name && member.Hints.Ballot.Epoch >= epoch
-        && ReportedCondition.Find(member, ReportedCondition.Switching) is null;
+        && !member.Health.IsSwitchingEpoch;
 
-    private List<ReportedCondition> ListStatistics(RoleFacts roles, HostFacts host)
+    private HealthReport CreateReport(RoleFacts roles, HostFacts host, List<NotReadyReason> causes) => host.Report with
     {
-        List<ReportedCondition> statistics = [.. host.Statistics];
-        if (roles.IsSwitching)
-        {
-            statistics.Insert(0, new(ReportedCondition.Switching));
-        }
+        Conditions = new(causes.Select(cause => cause.Reported).Distinct()),
+        IsStoreFull = roles.Alarms.Contains(AlarmKind.StoreFull),
+        IsBeyondMemory = roles.Alarms.Contains(AlarmKind.StoreFull) && roles.ExceedsMemory,
+        IsStoreCorrupt = roles.Alarms.Contains(AlarmKind.Corrupt),
+        IsTrimBlocked = roles.IsTrimBlocked,
+        IsSwitchingEpoch = roles.IsSwitching,
+        IsLeaderSlow = roles.Configuration is { } configuration
+            && SlowMembers.IsLeaderAlone(host.Report.Timings.RoundTrip, roles.Leader, configuration, membership),
+    };
 
-        if (roles.Configuration is { } configuration
-            && SlowMembers.IsLeaderAlone(host.Timings.RoundTrip, roles.Leader, configuration, membership))
-        {
-            statistics.Add(new(ReportedCondition.SlowLeader));
-        }
-
-        return statistics;
-    }
-
-    private ClusterFacts CreateFacts(RoleFacts roles, HostFacts host, IReadOnlyList<Member> members, string text)
+    private ClusterFacts CreateFacts(RoleFacts roles, HostFacts host, IReadOnlyList<Member> members, HealthReport report)
     {
-        // Gossip's entry for this node is up to a second old.
-        var own = UnreachedPeers.AppendTo(text, membership.Unreached);
         return new ClusterFacts(
             name,
-            [.. members.Select(member => member.Name == name ? member with { Hints = member.Hints with { Condition = own } } : member)],
+            [.. members.Select(member => Correct(member, report))],
             roles.Configuration?.Acceptors.Select(acceptor => acceptor.Name).ToList() ?? seeds,
             roles.Configuration is { } it ? Math.Max(it.Phase1Quorum, it.Phase2Quorum) : Quorum.Majority(seeds.Count),
             roles.Leader.Length > 0 || members.Any(member => member.State == MemberState.Alive && member.Hints.Leader == member.Name),
@@ -123,11 +118,24 @@ internal sealed class HealthMonitor(Membership membership, Client? client, IRead
         };
     }
 
+    private Member Correct(Member member, HealthReport own)
+    {
+        // Gossip's entry for this node is up to a second old.
+        if (member.Name == name)
+        {
+            return With(own with { Unreached = UnreachedPeers.Of(membership.Unreached) });
+        }
+
+        return membership.IsOutdated(member.Name) ? With(new() { Conditions = new([new(NodeCondition.Outdated)]) }) : member;
+
+        Member With(HealthReport health) => member with { Hints = member.Hints with { Health = health } };
+    }
+
     // An idle node would otherwise notice only with its next keep-alive that nothing is committed.
     private void CheckCommitsIfOthersFail(ClusterFacts facts)
     {
-        var count = facts.FindReporters(nameof(NodeCondition.NotServing)).Count()
-            + facts.FindReporters(nameof(NodeCondition.DiskStalled)).Skip(facts.Acceptors.Count - facts.Quorum).Count();
+        var count = facts.FindReporters(NodeCondition.NotServing).Count()
+            + facts.FindReporters(NodeCondition.DiskStalled).Skip(facts.Acceptors.Count - facts.Quorum).Count();
         if (count > failingPeers)
         {
             client?.Calls.ExpectCommit();

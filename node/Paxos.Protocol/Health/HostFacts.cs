@@ -1,4 +1,5 @@
 using Paxos.Protocol.FlowControl;
+using Paxos.Protocol.Reports;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Protocol.Health;
@@ -20,8 +21,6 @@ internal sealed record HostFacts
     /// <inheritdoc cref="ClusterFacts.Mode"/>
     public ClusterMode? Mode { get; init; }
 
-    /// <summary>What else it gossips, the most important first: its capacity, and the verdicts on replication, archive and clock.</summary>
-    public IReadOnlyList<ReportedCondition> Statistics { get; init; } = [];
-
-    public ReportedTimings Timings { get; init; }
+    /// <summary>What else it gossips: its capacity and timings, and the verdicts on replication, archive and clock.</summary>
+    public HealthReport Report { get; init; } = HealthReport.None;
 }

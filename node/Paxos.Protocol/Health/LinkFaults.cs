@@ -1,4 +1,5 @@
 using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Reports;
 
 namespace Paxos.Protocol.Health;
 
@@ -24,7 +25,7 @@ internal static class LinkFaults
     public static int CountSpare(ClusterFacts facts, IReadOnlyList<RoleAvailability> roles)
     {
         // A node with several broken links responds to no indirect probe either, and shows only by its failing calls.
-        var lost = facts.FindReporters(nameof(NodeCondition.NotServing)).ToList();
+        var lost = facts.FindReporters(NodeCondition.NotServing).ToList();
         foreach (var (one, other) in Find(facts).Where(CarriesCalls))
         {
             if (!lost.Contains(one) && !lost.Contains(other))

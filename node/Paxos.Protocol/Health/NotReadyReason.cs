@@ -1,4 +1,5 @@
 using Paxos.Protocol.Nodes;
+using Paxos.Protocol.Reports;
 using Paxos.Protocol.Roles;
 
 namespace Paxos.Protocol.Health;
@@ -9,9 +10,11 @@ namespace Paxos.Protocol.Health;
 /// </summary>
 /// <param name="Condition">The reason in one word.</param>
 /// <param name="Reason">The reason in a sentence, for a person.</param>
-/// <param name="Detail">Extra text that is gossiped with the condition; usually empty.</param>
-internal sealed record NotReadyReason(NodeCondition Condition, string Reason, string Detail = "")
+internal sealed record NotReadyReason(NodeCondition Condition, string Reason)
 {
+    /// <summary>What is gossiped of it.</summary>
+    public ReportedCondition Reported { get; private init; } = new(Condition);
+
     /// <summary>Whether a healthy cluster has this condition for a moment now and then.</summary>
     public bool IsOftenBrief => Condition is NodeCondition.NoLeader or NodeCondition.CatchingUp or NodeCondition.DiskStalled;
 
@@ -27,7 +30,7 @@ internal sealed record NotReadyReason(NodeCondition Condition, string Reason, st
         {
             // Sessions run out in a cluster that can only be read, and reads need none.
             (NodeCondition.Starting, Client { Calls.Writes.SucceededAt: not null }) => null,
-            (NodeCondition.Starting, Client) => new(NodeCondition.Starting, reason, ReportedCondition.OfClient),
+            (NodeCondition.Starting, Client) => ClientStarting(reason),
             (NodeCondition.NoSpace, _) when disk.SpaceError is { Length: > 0 } error => new(NodeCondition.NoSpace, $"{reason}: {error}"),
             var (condition, _) => new(condition, reason),
         };
@@ -35,16 +38,23 @@ internal sealed record NotReadyReason(NodeCondition Condition, string Reason, st
 
     /// <summary>The reason of a client node whose calls fail.</summary>
     public static NotReadyReason NotServing(CallFailure failure) => failure == CallFailure.Writes
-        ? new(NodeCondition.NotServing, "writes through this node get no response", ReportedCondition.OfWrites)
+        ? new(NodeCondition.NotServing, "writes through this node get no response")
+        {
+            Reported = new(NodeCondition.NotServing) { IsOfWrites = true },
+        }
         : new(NodeCondition.NotServing, "reads through this node get no response");
 
     /// <summary>The reason of an acceptor whose disk does not respond.</summary>
     public static NotReadyReason DiskStalled(TimeSpan time) => new(
         NodeCondition.DiskStalled,
-        $"a disk sync has been running for {(long)time.TotalSeconds} s; this acceptor does not vote until it completes",
-        ReportedCondition.FormatRoundedDown(time));
+        $"a disk sync has been running for {(long)time.TotalSeconds} s; this acceptor does not vote until it completes")
+    {
+        Reported = new(NodeCondition.DiskStalled) { Duration = RoughTime.Of(time) },
+    };
 
-    public ReportedCondition ToCondition() => new(Condition.ToString(), Detail);
+    /// <summary>The reason of a process in which only the client role starts.</summary>
+    public static NotReadyReason ClientStarting(string reason) =>
+        new(NodeCondition.Starting, reason) { Reported = new(NodeCondition.Starting) { IsOfClient = true } };
 
     // Classifies a role that is known not to be ready; the first match wins. An acceptor's disk is "confirmed" once other acceptors have
     // verified that it was not rolled back, and "quarantined" if it must never vote again.

@@ -1,4 +1,5 @@
 using Paxos.Protocol.Replicating;
+using Paxos.Protocol.Reports;
 
 namespace Paxos.Protocol.Health;
 
@@ -23,18 +24,18 @@ internal sealed record Problem(string Text, string End, string? Hint = "")
             yield return new($"replication is in the state {state.Condition}", "replication has no problem any more", Hint: null);
         }
 
-        if (ListReporters(facts, ReportedCondition.NoArchive) is { } learners)
+        if (ListReporters(facts, health => health.IsArchiveUnhealthy) is { } learners)
         {
             yield return new("the archive is not healthy", "no learner reports an unhealthy archive any more", $", see {learners}");
         }
 
-        if (ListReporters(facts, ReportedCondition.NotRestored) is not null)
+        if (ListReporters(facts, health => health.HasUnrestoredBackups) is not null)
         {
             yield return new(
                 "the archive has backups of another cluster, which were not restored", "no learner reports unrestored backups any more");
         }
 
-        if (ListReporters(facts, ReportedCondition.WrongClock) is { } nodes)
+        if (ListReporters(facts, health => health.HasWrongClock) is { } nodes)
         {
             yield return new($"the clock is wrong on {nodes}", "the clocks agree again");
         }
@@ -46,8 +47,8 @@ internal sealed record Problem(string Text, string End, string? Hint = "")
         .Take(NamesMax)
         .Select(link => new Problem($"{link} is down", $"{link} is no longer reported down"));
 
-    private static string? ListReporters(ClusterFacts facts, string condition) =>
-        facts.FindReporters(condition).Select(member => member.Name).Take(NamesMax).ToList() is [_, ..] names
+    private static string? ListReporters(ClusterFacts facts, Func<HealthReport, bool> says) =>
+        facts.FindReporters(says).Select(member => member.Name).Take(NamesMax).ToList() is [_, ..] names
             ? string.Join(", ", names)
             : null;
 }

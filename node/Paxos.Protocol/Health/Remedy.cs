@@ -1,10 +1,10 @@
+using Paxos.Protocol.Reports;
+
 namespace Paxos.Protocol.Health;
 
 /// <summary>Describes in a few words what to do about nodes that do not work.</summary>
 internal static class Remedy
 {
-    private const string Lost = nameof(Lost);
-
     /// <summary>Text such as <c>start acceptor1 or acceptor2</c>; empty when nothing is missing.</summary>
     /// <param name="missing">The nodes that do not work.</param>
     /// <param name="needed">How many of them must work again; if not all of them, there is a choice.</param>
@@ -14,8 +14,8 @@ internal static class Remedy
         var conjunction = needed < missing.Count ? "or" : "and";
         var steps = missing
             .DistinctBy(node => node.Name)
-            .GroupBy(node => RemedyKindOf(node.Condition.Name, canReplace))
-            .Select(group => DescribeStep(group.Key, JoinNames([.. group.Select(NameOf)], conjunction)))
+            .GroupBy(node => FindStep(node.Kind, canReplace))
+            .Select(group => $"{group.Key.Before} {JoinNames([.. group.Select(NameOf)], conjunction)}{group.Key.After}")
             .ToList();
         return string.Join($", {conjunction} ", steps);
     }
@@ -25,32 +25,22 @@ internal static class Remedy
         ? string.Concat(names)
         : $"{string.Join(", ", names.SkipLast(1))} {conjunction} {names[^1]}";
 
-    // Maps conditions with the same remedy to one key. The empty key means that the node is down and must be started. A node that is
-    // starting or catching up only needs time.
-    private static string RemedyKindOf(string condition, bool canReplace) => condition switch
-    {
-        nameof(NodeCondition.Stopping) => "",
-        nameof(NodeCondition.Starting) or nameof(NodeCondition.Forming) => nameof(NodeCondition.CatchingUp),
-        nameof(NodeCondition.Blank) or nameof(NodeCondition.Quarantined) or nameof(NodeCondition.Removed) when !canReplace => Lost,
-        nameof(NodeCondition.Removed) => nameof(NodeCondition.Quarantined),
-        _ => condition,
-    };
+    private static string NameOf(MissingNode node) =>
+        node.Condition?.Duration is { } time ? $"{node.Name} (no response for {time})" : node.Name;
 
-    private static string NameOf(MissingNode node) => node.Condition is { Name: nameof(NodeCondition.DiskStalled), Detail.Length: > 0 }
-        ? $"{node.Name} (no response for {node.Condition.Detail})"
-        : node.Name;
-
-    private static string DescribeStep(string kind, string names) => kind switch
+    // The words before and after the names. A node that is starting or catching up only needs time.
+    private static (string Before, string After) FindStep(NodeCondition? condition, bool canReplace) => condition switch
     {
-        "" => $"start {names}",
-        nameof(NodeCondition.NoSpace) => $"free space on the disk of {names}",
-        nameof(NodeCondition.DiskStalled) => $"check the stalled disk of {names}",
-        Lost => $"bring back the data folder of {names}",
-        nameof(NodeCondition.Blank) => $"let the blank disk of {names} join (see paxosctl acceptors)",
-        nameof(NodeCondition.Quarantined) => $"start {names} with an empty data folder",
-        nameof(NodeCondition.Diverged) => $"empty the data folder of the wrong learner, {names}",
-        nameof(NodeCondition.NameConflict) => $"stop one of the two nodes named {names}",
-        nameof(NodeCondition.NotServing) => $"check why calls fail through {names}",
-        _ => $"wait for {names}",
+        null or NodeCondition.Stopping => ("start", ""),
+        NodeCondition.NoSpace => ("free space on the disk of", ""),
+        NodeCondition.DiskStalled => ("check the stalled disk of", ""),
+        NodeCondition.Blank or NodeCondition.Quarantined or NodeCondition.Removed when !canReplace => ("bring back the data folder of", ""),
+        NodeCondition.Blank => ("let the blank disk of", " join (see paxosctl acceptors)"),
+        NodeCondition.Quarantined or NodeCondition.Removed => ("start", " with an empty data folder"),
+        NodeCondition.Diverged => ("empty the data folder of the wrong learner,", ""),
+        NodeCondition.NameConflict => ("stop one of the two nodes named", ""),
+        NodeCondition.NotServing => ("check why calls fail through", ""),
+        NodeCondition.Outdated => ("upgrade", " to the cluster version"),
+        _ => ("wait for", ""),
     };
 }

@@ -1,10 +1,14 @@
 using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Reports;
 
 namespace Paxos.Protocol.Health;
 
 /// <summary>A node that is unavailable for a role.</summary>
-/// <param name="Condition">The condition that it reports. The condition's name is empty if the node is unreachable.</param>
-internal readonly record struct MissingNode(string Name, ReportedCondition Condition);
+/// <param name="Condition">The condition that it reports; null if it is unreachable.</param>
+internal readonly record struct MissingNode(string Name, ReportedCondition? Condition)
+{
+    public NodeCondition? Kind => Condition?.Kind;
+}
 
 /// <summary>
 /// How many nodes do the work of one role, and how many are needed. The health summary derives from it how many more nodes may fail.
@@ -31,16 +35,16 @@ internal sealed record RoleAvailability(Role Role, int Needed, int Working, IRea
     ];
 
     /// <summary>A copy in which the nodes in <paramref name="condition"/> count as working.</summary>
-    public RoleAvailability CountAsWorking(string condition)
+    public RoleAvailability CountAsWorking(NodeCondition condition)
     {
-        var stillMissing = Missing.Where(node => node.Condition.Name != condition).ToList();
+        var stillMissing = Missing.Where(node => node.Kind != condition).ToList();
         return this with { Working = Working + Missing.Count - stillMissing.Count, Missing = stillMissing };
     }
 
     /// <summary>Like <see cref="CountAsWorking"/>, but counts only as many nodes as it takes to reach <see cref="Needed"/>.</summary>
-    public RoleAvailability CountAsWorkingIfNeeded(string condition)
+    public RoleAvailability CountAsWorkingIfNeeded(NodeCondition condition)
     {
-        var counted = Missing.Where(node => node.Condition.Name == condition).Take(-Spare).ToList();
+        var counted = Missing.Where(node => node.Kind == condition).Take(-Spare).ToList();
         return this with { Working = Working + counted.Count, Missing = [.. Missing.Except(counted)] };
     }
 
@@ -58,7 +62,11 @@ internal sealed record RoleAvailability(Role Role, int Needed, int Working, IRea
         var working = 0;
         foreach (var name in names)
         {
-            if (FindBlockingCondition(facts.Members.FirstOrDefault(member => member.Name == name), role) is { } condition)
+            if (facts.Members.FirstOrDefault(member => member.Name == name) is not { IsRunning: true } running)
+            {
+                missing.Add(new MissingNode(name, Condition: null));
+            }
+            else if (FindBlockingCondition(running, role) is { } condition)
             {
                 missing.Add(new MissingNode(name, condition));
             }
@@ -72,9 +80,7 @@ internal sealed record RoleAvailability(Role Role, int Needed, int Working, IRea
     }
 
     // Beside a lost disk, the other roles of a process know no cluster and report Forming. The disk's condition is the cause.
-    private static ReportedCondition? FindBlockingCondition(Member? member, Role role) => ClusterFacts.IsRunning(member)
-        ? ReportedCondition.Parse(member!.Hints.Condition)
-            .OrderBy(condition => condition.Name == nameof(NodeCondition.Forming))
-            .Where(condition => condition.BlockedRoles(member.Roles).Has(role)).Cast<ReportedCondition?>().FirstOrDefault()
-        : new ReportedCondition("");
+    private static ReportedCondition? FindBlockingCondition(Member member, Role role) => member.Health.Conditions
+        .OrderBy(condition => condition.Kind == NodeCondition.Forming)
+        .Where(condition => condition.BlockedRoles(member.Roles).Has(role)).Cast<ReportedCondition?>().FirstOrDefault();
 }

@@ -1,6 +1,7 @@
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
+using Paxos.Protocol.Reports;
 using Paxos.Protocol.Roles;
 using Paxos.Protocol.Store;
 
@@ -19,8 +20,7 @@ namespace Paxos.Protocol.Health;
 /// <param name="Progress">The slot to gossip: the last applied, else the last voted in, else the last chosen.</param>
 /// <param name="Causes">Why roles are not ready, the most telling first.</param>
 /// <param name="Notice">What a person should know of a leader that is ready, or empty.</param>
-/// <param name="Notices">Conditions that keep no role from its work, but that the other nodes should know.</param>
-/// <param name="IsSwitching">See <see cref="ReportedCondition.Switching"/>.</param>
+/// <param name="IsSwitching">See <see cref="HealthReport.IsSwitchingEpoch"/>.</param>
 /// <param name="Alarms">The store's alarms; none without a learner.</param>
 internal sealed record RoleFacts(
     Configuration? Configuration,
@@ -31,10 +31,15 @@ internal sealed record RoleFacts(
     Slot Progress,
     IReadOnlyList<NotReadyReason> Causes,
     string Notice,
-    IReadOnlyList<ReportedCondition> Notices,
     bool IsSwitching,
     IReadOnlyList<AlarmKind> Alarms)
 {
+    /// <summary>Whether the store is larger than the learner's memory holds.</summary>
+    public bool ExceedsMemory { get; init; }
+
+    /// <inheritdoc cref="HealthReport.IsTrimBlocked"/>
+    public bool IsTrimBlocked { get; init; }
+
     /// <summary>Reads the roles; only the owner of the event loop may call it.</summary>
     public static RoleFacts FromRoles(IReadOnlyList<BaseNode> nodes, DiskFacts disk, long storeCapacityBytes)
     {
@@ -68,24 +73,12 @@ internal sealed record RoleFacts(
             learner?.AppliedTo ?? acceptor?.HighestVote ?? proposer?.ChosenTo ?? Slot.None,
             reasons,
             LeaderNotice(proposer, change),
-            [.. ListNotices(proposer, alarms, exceedsMemory: learner?.Store.IndexBytes > storeCapacityBytes)],
             IsSwitching: leader == proposer?.Id.Name && change is not { Phase: >= ChangePhase.Started },
-            alarms);
-    }
-
-    private static IEnumerable<ReportedCondition> ListNotices(Proposer? proposer, IReadOnlyList<AlarmKind> alarms, bool exceedsMemory)
-    {
-        foreach (var alarm in alarms)
+            alarms)
         {
-            yield return alarm == AlarmKind.StoreFull
-                ? new ReportedCondition(ReportedCondition.StoreFull, exceedsMemory ? ReportedCondition.BeyondMemory : "")
-                : new ReportedCondition(ReportedCondition.StoreCorrupt);
-        }
-
-        if (proposer is { TrimWaitsFor.Length: > 0 })
-        {
-            yield return new ReportedCondition(ReportedCondition.TrimBlocked);
-        }
+            ExceedsMemory = learner?.Store.IndexBytes > storeCapacityBytes,
+            IsTrimBlocked = proposer is { TrimWaitsFor.Length: > 0 },
+        };
     }
 
     // A notice from a ready leader: what blocks log trimming (so the acceptors' disks fill), or what a reconfiguration waits for.

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Paxos.Protocol.Gossip.Swim;
 using Paxos.Protocol.Log;
+using Paxos.Protocol.Reports;
 
 namespace Paxos.Protocol.Health;
 
@@ -49,7 +50,7 @@ internal static class SlowMembers
     private static List<(string Name, double Milliseconds)> FindSlow(ClusterFacts facts, Func<ReportedTimings, double?> timing) =>
     [
         .. facts.Members
-            .Select(member => (member.Name, Milliseconds: timing(ReportedTimings.Of(member)) ?? 0))
+            .Select(member => (member.Name, Milliseconds: timing(member.Timings) ?? 0))
             .Where(member => member.Milliseconds >= SlowMilliseconds)
             .OrderByDescending(member => member.Milliseconds),
     ];

@@ -1,4 +1,5 @@
 using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Reports;
 
 namespace Paxos.Protocol.Health;
 
@@ -29,7 +30,7 @@ internal static class TimingWarnings
     public static IReadOnlyList<string> Describe(ClusterFacts facts)
     {
         // Longer timeouts would only keep such a leader in office.
-        if (facts.FindReporters(ReportedCondition.SlowLeader).FirstOrDefault() is { Hints.Leader: { Length: > 0 } leader })
+        if (facts.FindReporters(health => health.IsLeaderSlow).FirstOrDefault() is { Hints.Leader: { Length: > 0 } leader })
         {
             return [$"only the leader is slow, so check the processor and the network of {leader}, or move the leadership"];
         }
@@ -58,10 +59,10 @@ internal static class TimingWarnings
     private static Finding? CheckRequests(ClusterFacts facts)
     {
         var quorumLatency = QuorumTime(facts, timings => (timings.RoundTrip ?? 0) + (2 * (timings.Sync ?? 0)));
-        var toLearner = Running(facts, Role.Learner).Select(member => ReportedTimings.Of(member).RoundTrip ?? 0).DefaultIfEmpty().Min();
+        var toLearner = Running(facts, Role.Learner).Select(member => member.Timings.RoundTrip ?? 0).DefaultIfEmpty().Min();
         var findings =
             from member in Running(facts, Role.Client)
-            let timings = ReportedTimings.Of(member)
+            let timings = member.Timings
             where timings.ElectionTimeout is not null
             let timeout = FindBaseRequestTimeout(timings.ElectionTimeout!.Value)
             let writeLatency = (timings.RoundTrip ?? 0) + quorumLatency + toLearner
@@ -80,7 +81,7 @@ internal static class TimingWarnings
         var quorumRoundTrip = QuorumTime(facts, timings => timings.RoundTrip ?? 0);
         var findings =
             from member in Running(facts, Role.Proposer)
-            let timings = ReportedTimings.Of(member)
+            let timings = member.Timings
             let roundTrip = Math.Max(timings.RoundTrip ?? 0, quorumRoundTrip)
             where timings.ElectionTimeout < ElectionRoundTrips * roundTrip
             select new Finding(
@@ -93,7 +94,7 @@ internal static class TimingWarnings
     // The time of the slowest acceptor in the fastest quorum.
     private static double QuorumTime(ClusterFacts facts, Func<ReportedTimings, double> time) => Running(facts, Role.Acceptor)
         .Where(member => facts.Acceptors.Contains(member.Name))
-        .Select(member => time(ReportedTimings.Of(member)))
+        .Select(member => time(member.Timings))
         .Order()
         .ElementAtOrDefault(facts.Quorum - 1);
 

@@ -131,8 +131,7 @@ public sealed class Batch : IEquatable<Batch>
     private static ByteWriter WriteCommand(ByteWriter writer, Command command) => command switch
     {
         OpenSession it => writer.Kind(CommandKind.OpenSession).Fixed64(it.Nonce),
-        Execute it => writer.Kind(it.ConcernsUsers ? CommandKind.ExecuteWithUsers : CommandKind.Execute)
-            .Session(it.Session).Varint(it.Sequence).Varint(it.AckedBelow).ImmutableBytes(it.Payload),
+        Execute it => writer.Kind(KindOf(it)).Session(it.Session).Varint(it.Sequence).Varint(it.AckedBelow).ImmutableBytes(it.Payload),
         KeepAlive it => writer.Kind(CommandKind.KeepAlive).Session(it.Session),
         // Timestamps and archiver messages are encoded as commands of impossible sessions, which older versions skip.
         CommitDate it => writer.Kind(CommandKind.KeepAlive).Session(it.Session),
@@ -143,7 +142,15 @@ public sealed class Batch : IEquatable<Batch>
         ExpectMembers it => writer.Kind(CommandKind.ExpectMembers).Expected(it),
         BeginFrom it => it.Write(writer.Kind(CommandKind.Restore)),
         KeepValuesApart => writer.Kind(CommandKind.EnableValueSeparation),
+        RaiseClusterVersion it => it.Version.Write(writer.Kind(CommandKind.RaiseClusterVersion)),
         _ => throw new System.Diagnostics.UnreachableException($"No encoding for {command.GetType().Name}."),
+    };
+
+    private static CommandKind KindOf(Execute execute) => execute switch
+    {
+        { Version: not null } => CommandKind.ExecuteAtVersion,
+        { ConcernsUsers: true } => CommandKind.ExecuteWithUsers,
+        _ => CommandKind.Execute,
     };
 
     private static Command ReadCommand(ref ByteReader reader)
@@ -152,7 +159,7 @@ public sealed class Batch : IEquatable<Batch>
         return kind switch
         {
             CommandKind.OpenSession => new OpenSession(reader.Fixed64()),
-            CommandKind.Execute or CommandKind.ExecuteWithUsers =>
+            CommandKind.Execute or CommandKind.ExecuteWithUsers or CommandKind.ExecuteAtVersion =>
                 ToCommand(new Execute(reader.Session(), reader.Varint(), reader.Varint(), reader.Bytes())),
             CommandKind.KeepAlive => ToCommand(reader.Session()),
             CommandKind.PassTime => new PassTime(),
@@ -161,7 +168,8 @@ public sealed class Batch : IEquatable<Batch>
             CommandKind.ExpectMembers => reader.Expected(),
             CommandKind.Restore => BeginFrom.Read(ref reader),
             CommandKind.EnableValueSeparation => new KeepValuesApart(),
-            _ => throw new EncodingException($"A command's kind must be 1 to 10. It is {kind:D}."),
+            CommandKind.RaiseClusterVersion => new RaiseClusterVersion(ClusterVersion.Read(ref reader)),
+            _ => throw new UnsupportedFormatException($"A command's kind must be 1 to 12. It is {kind:D}."),
         };
     }
 
@@ -212,4 +220,6 @@ internal enum CommandKind : byte
     ExecuteWithUsers = 8,
     Restore = 9,
     EnableValueSeparation = 10,
+    RaiseClusterVersion = 11,
+    ExecuteAtVersion = 12,
 }

@@ -1,3 +1,5 @@
+using Paxos.Protocol.Encoding;
+
 namespace Paxos.Protocol.Log;
 
 /// <summary>One entry of a <see cref="Batch"/>: a change of the replicated state.</summary>
@@ -18,7 +20,16 @@ public sealed record Execute(SessionId Session, ulong Sequence, ulong AckedBelow
     /// continue, and diverge. So such a command is encoded with its own kind, at which that learner stops (rule U3 in protocol.md).
     /// </summary>
     internal bool ConcernsUsers => Payload.Span is [>= 22 and <= 25, ..];
+
+    /// <summary>
+    /// The cluster version for which the operation is encoded (operation code 32); null for the initial one. The command raises the
+    /// cluster version to it, and has its own kind too.
+    /// </summary>
+    internal ClusterVersion? Version => Payload.Span is [32, var major, var minor, ..] ? new(major, minor) : null;
 }
+
+/// <summary>Raises the cluster version without an operation. The first leader of a new cluster proposes it.</summary>
+internal sealed record RaiseClusterVersion(ClusterVersion Version) : Command;
 
 /// <summary>Keeps an idle session from expiring.</summary>
 public sealed record KeepAlive(SessionId Session) : Command;

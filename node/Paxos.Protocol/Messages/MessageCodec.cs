@@ -238,7 +238,8 @@ public static class MessageCodec
     private static Message? ReadClient(MessageKind kind, ref ByteReader reader) => kind switch
     {
         MessageKind.Submit =>
-            reader.Batch() is { IsNoop: false } batch && !batch.Commands.Any(command => command is ReconfigurationCommand or CommitDate)
+            reader.Batch() is { IsNoop: false } batch
+            && !batch.Commands.Any(command => command is ReconfigurationCommand or CommitDate or RaiseClusterVersion)
                 ? new Submit(batch.Commands)
                 : throw new EncodingException("A Submit message must have at least one command, and no leader-only commands."),
         MessageKind.Rejected => new Rejected(

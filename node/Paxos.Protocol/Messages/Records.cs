@@ -1,3 +1,4 @@
+using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Snapshots;
 
@@ -65,6 +66,9 @@ public sealed record DivergedRecord(string Learner, DiskId Disk, string Reason) 
 /// </summary>
 /// <param name="Reason">The error text for users.</param>
 public sealed record QuarantineRecord(string Reason) : DurableRecord;
+
+/// <summary>The cluster version, once it has risen. The superblock holds it, so that an older program leaves the folder alone.</summary>
+internal sealed record ClusterVersionRecord(ClusterVersion Version) : DurableRecord;
 
 /// <summary>Only recovered: the journal's newest group commit at startup.</summary>
 /// <param name="NewestGroup">Its number; 0 if there is none.</param>

@@ -74,6 +74,10 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
         if (envelope.ClusterId == Configuration?.ClusterId)
         {
             CompareEpochs(envelope);
+            if (envelope.Message is GossipMessage { ClusterVersion: { } version })
+            {
+                Membership.LearnClusterVersion(version);
+            }
         }
 
         if (envelope.Message is GossipMessage gossip)
@@ -91,6 +95,12 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
         }
 
         Invariant.Check(envelope.To == Id, $"N1: {Id} was given a message for {envelope.To}");
+        if (envelope.From != NodeId.Host && Membership.IsOutdated(envelope.From.Name))
+        {
+            // Such a node still gossips, so that the health summary names it.
+            return;
+        }
+
         if (envelope.From == NodeId.Host || envelope.Message is IdentityRequest or IdentityResponse
             || envelope.ClusterId == Configuration?.ClusterId)
         {

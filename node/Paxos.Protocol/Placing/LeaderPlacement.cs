@@ -1,6 +1,6 @@
-using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
+using Paxos.Protocol.Reports;
 
 namespace Paxos.Protocol.Placing;
 
@@ -17,7 +17,6 @@ internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool i
 
     // By then gossip has said which disks stall.
     private const int BlockedPollsMin = 6;
-    private const string StalledDisk = "DiskStalled";
 
     // A preferred proposer must have been healthy for so long, so that one that flaps causes no further elections.
     private const long HealthyMilliseconds = 60_000;
@@ -98,8 +97,7 @@ internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool i
     {
         // An election that too many stalled disks keep from finishing would stop reads as well.
         var acceptors = node.Configuration!.Acceptors.Select(acceptor => node.Membership.Find(acceptor.Name));
-        if (acceptors.Count(member => member?.Hints.Condition.StartsWith(StalledDisk, StringComparison.Ordinal) == false)
-            < node.Configuration.Phase1Quorum)
+        if (acceptors.Count(member => member?.Health.Has(NodeCondition.DiskStalled) == false) < node.Configuration.Phase1Quorum)
         {
             return null;
         }

@@ -9,24 +9,17 @@ namespace Paxos.Protocol.Proposing;
 /// usual hold a snapshot (<see cref="ProtocolOptions.TrimsWithFewerCopiesWhenFull"/>). Disk states come from gossip, which may be wrong. So
 /// gossip only triggers that mode, and is never used as evidence that a snapshot exists (rule T1 in protocol.md).
 /// </summary>
-public static class DiskShortage
+public static partial class DiskShortage
 {
-    /// <summary>
-    /// Whether a member's conditions say that its acceptor's disk is full, or will be in less than two minutes. The conditions are the
-    /// comma-separated status text that the member gossips, such as <c>NoSpace</c> or <c>DiskFullIn 40 s</c>.
-    /// </summary>
-    public static bool IsNearlyFull(string conditions) => conditions.Split(", ").Any(condition =>
-        condition.Split(' ') is ["NoSpace"] or ["DiskFullIn", _, "s"] or ["DiskFullIn", "1", "min"]);
-
     /// <summary>Whether some disks are nearly full, and the other live acceptors are too few for a phase-2 quorum.</summary>
     internal static bool EndangersQuorum(Membership membership, Configuration configuration)
     {
         var liveAcceptors = configuration.Acceptors
             .Select(acceptor => membership.Find(acceptor.Name))
             .OfType<Member>()
-            .Where(member => member.State is MemberState.Alive or MemberState.Suspect)
+            .Where(member => member.IsRunning)
             .ToList();
-        var nearlyFull = liveAcceptors.Count(member => IsNearlyFull(member.Hints.Condition));
+        var nearlyFull = liveAcceptors.Count(member => member.Health.IsDiskNearlyFull);
         return nearlyFull > 0 && liveAcceptors.Count - nearlyFull < configuration.Phase2Quorum;
     }
 }

@@ -57,7 +57,7 @@ internal sealed class VoteForwarding(BaseNode node, Ballot ballot, Configuration
     private NodeId[] FindRecipients()
     {
         var members = configuration.Acceptors.Select(acceptor => node.Membership.Find(acceptor.Name)).OfType<Member>().ToList();
-        if (!acceptors.AreAllInContact || members.Exists(member => DiskShortage.IsNearlyFull(member.Hints.Condition)))
+        if (!acceptors.AreAllInContact || members.Exists(member => member.Health.IsDiskNearlyFull))
         {
             return [];
         }

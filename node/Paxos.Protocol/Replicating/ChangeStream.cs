@@ -1,4 +1,3 @@
-using Paxos.Protocol.Lifecycle;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Protocol.Replicating;
@@ -20,7 +19,7 @@ internal sealed class ChangeStream(FeederContext context) : FeederWorker(context
     private bool isChained;
 
     // A locked standby gets its users first. They protect the newer keys, and could not be copied once a compaction has stopped it.
-    private bool AwaitsUsers => State.Stage == ReplicaStage.Streaming && State.Users == LoginLock.Locked;
+    private bool AwaitsUsers => State is { Stage: ReplicaStage.Streaming, IsLocked: true };
 
     private protected override IEnumerable<FeederCall> Work()
     {

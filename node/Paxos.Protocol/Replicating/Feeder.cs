@@ -55,7 +55,7 @@ public sealed partial class Feeder
     internal long ObservationAgeMilliseconds => Math.Max(Health.LagMilliseconds, context.Date - context.State.Report.CurrentAt);
 
     /// <summary>The time until the cluster undoes its fence by itself; 0 if that is due, or will not happen.</summary>
-    internal long FenceMillisecondsLeft => FenceOrder.HasDeadline(context.State) ? FenceOrder.FindTimeLeft(context.State, context.Date) : 0;
+    internal long FenceMillisecondsLeft => context.State.HasFenceDeadline ? context.State.FindFenceTimeLeft(context.Date) : 0;
 
     /// <summary>Sets what the host knows. It precedes every other input.</summary>
     /// <param name="date">Unix time in milliseconds.</param>
@@ -76,5 +76,5 @@ public sealed partial class Feeder
     internal ReplicaPlan PlanResync(ProbeSource probe) => ResyncRules.Plan(context, probe);
 
     /// <summary>A rehearsal whose calls the host makes. Each of its steps is an input.</summary>
-    internal Rehearsal Rehearse(FenceOrder order) => new(context, order, isDryRun: true);
+    internal Rehearsal Rehearse(RequestFence request) => new(context, request.OwnUrls, request.Options, isDryRun: true);
 }

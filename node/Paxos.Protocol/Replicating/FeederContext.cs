@@ -1,3 +1,4 @@
+using Paxos.Protocol.Encoding;
 using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Store;
 
@@ -43,6 +44,9 @@ internal sealed class FeederContext(FeederOptions options)
 
     /// <summary>A node with a source also waits while it has not read the store.</summary>
     public ClusterMode Mode => Options.Source.Length > 0 && Known is not { IsBlank: false } ? ClusterMode.Waiting : State.Mode;
+
+    /// <summary>The cluster version for which commands are encoded. An older one than the cluster's does no harm.</summary>
+    public ClusterVersion Version => Known?.Version ?? ClusterVersion.Initial;
 
     public long Revision => Known?.Revision ?? 0;
 

@@ -20,7 +20,7 @@ internal abstract class FeederWorker(FeederContext context, FeederTask task) : F
     public StoreCall Write(FeederCommand command)
     {
         Tenure.Leases.Observe((command as ApplyChanges)?.Changes ?? []);
-        return new(command with { Epoch = Tenure.Epoch });
+        return new(command with { Epoch = Tenure.Epoch, Version = Context.Version });
     }
 
     public StoreCall Stop(ReplicaCondition condition, long revision) => Write(new StopReplication(new(condition, revision)));
@@ -79,7 +79,7 @@ internal abstract class FeederWorker(FeederContext context, FeederTask task) : F
     // A watch is also refused for an old token, whereas these two routines have tried a new login. A copy without users is closed
     // anyway, and a stopped replica ignores the command, so its client nodes refuse callers by the report.
     private bool NeedsLock(ReplicaProblem problem) => problem.NeedsLogin && task is FeederTask.Monitor or FeederTask.Switchover
-        && State is { Fault: null } and not { IsCopying: true, Users.At: 0 } && State.Users != LoginLock.Locked
+        && State is { Fault: null } and not { IsCopying: true, Users.At: 0 } && !State.IsLocked
         && State.Rules.Users == UserOwner.Source && !Context.Options.TokenKey.IsEmpty;
 
     // When the source comes back, the work continues at once.

@@ -27,7 +27,7 @@ internal static class FenceHealth
     };
 
     private static string DescribeDeadline(FeederContext context) =>
-        FenceOrder.FindTimeLeft(context.State, context.Date) is > 0 and var left
+        context.State.FindFenceTimeLeft(context.Date) is > 0 and var left
             ? $"The deadline is in {ReplicaHealth.DescribeTime(left)}"
             : "The deadline has passed, so the fence is lifted as soon as the source responds";
 
@@ -39,7 +39,7 @@ internal static class FenceHealth
         }
 
         var isEtcd = ReplicaPlans.NeedsStoppedSource(context.State);
-        var isSwitchover = FenceOrder.Of(context.State).Promotes;
+        var isSwitchover = context.State.FenceOptions.Promotes;
         var next = (problem, isSwitchover) switch
         {
             (null, true) => "Neither accepts writes" + (isEtcd ? ": stop every member of etcd" : ""),

@@ -12,13 +12,13 @@ internal sealed class FenceKeeper(FeederContext context) : StageWorker(context, 
 
     private protected override long RetryMillisecondsMax => 500;
 
-    private string Timeout => ReplicaHealth.DescribeTime(FenceOrder.Of(State).TimeoutMilliseconds);
+    private string Timeout => ReplicaHealth.DescribeTime(State.FenceOptions.TimeoutMilliseconds);
 
     private protected override IEnumerable<FeederCall> WorkInStage() => State.Stage switch
     {
         ReplicaStage.Fencing when Tenure.Fence.FindTimeLeft() is > 0 and var left => [Wait(left)],
         ReplicaStage.Fencing => [MoveTo(ReplicaStage.Unfencing, $"it was not complete within {Timeout}{DescribeProblem()}")],
-        ReplicaStage.Fenced when FenceOrder.Of(State).Promotes => Tenure.Fence.FindTimeLeft() > 0 ? TryToPromote() : UndoOverdue(),
+        ReplicaStage.Fenced when State.FenceOptions.Promotes => Tenure.Fence.FindTimeLeft() > 0 ? TryToPromote() : UndoOverdue(),
         ReplicaStage.Unfencing => Lift(),
         _ => Idle(),
     };

@@ -16,7 +16,7 @@ internal sealed class FenceProgress(FeederContext context, Tenure tenure)
     /// <summary>The term whose fence it has seen at the source.</summary>
     public long SeenTerm { get; set; }
 
-    public string[] Members => FenceOrder.MembersOf(State);
+    public string[] Members => EtcdMembers.Split(State.Report.Members);
 
     // A heartbeat that the start of the fence has overtaken puts an older report into the store, until the next one.
     private ReplicaState State => context.State with { Report = tenure.Report };
@@ -24,7 +24,7 @@ internal sealed class FenceProgress(FeederContext context, Tenure tenure)
     /// <summary>The milliseconds to the deadline. The date covers an outage, and the node's own clock a date that is set back.</summary>
     public long FindTimeLeft()
     {
-        var byDate = FenceOrder.FindTimeLeft(State, context.Date);
+        var byDate = State.FindFenceTimeLeft(context.Date);
         if (deadline.Term != context.State.Term)
         {
             deadline = (context.State.Term, context.Now.Plus(byDate));

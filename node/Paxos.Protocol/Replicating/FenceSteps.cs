@@ -46,7 +46,7 @@ internal sealed class FenceSteps(FeederContext context, FeederWorker worker, Met
             yield break;
         }
 
-        rehearsal = new Rehearsal(context, FenceOrder.Of(State), isDryRun: false);
+        rehearsal = new Rehearsal(context, State.OwnUrls, State.FenceOptions, isDryRun: false);
         foreach (var call in rehearsal.Run())
         {
             yield return call;
@@ -86,8 +86,12 @@ internal sealed class FenceSteps(FeederContext context, FeederWorker worker, Met
             yield return worker.Wait(LagMillisecondsMax + (3 * context.WriteMilliseconds), () => HasReached(probe));
             if (HasReached(probe))
             {
-                var start = FenceOrder.Of(State).EncodeStart(rehearsal!.Members, context.Date);
-                Tenure.Report = Tenure.Report with { Kind = probe.Result.Kind, Members = start };
+                Tenure.Report = Tenure.Report with
+                {
+                    Kind = probe.Result.Kind,
+                    Members = string.Join(',', rehearsal!.Members),
+                    FenceDeadline = context.Date + State.FenceOptions.TimeoutMilliseconds,
+                };
                 Tenure.Fence.BegunTerm = Math.Max(State.Term, probe.Result.Replica.Term) + 1;
                 yield return worker.MoveTo(ReplicaStage.Fencing, term: Tenure.Fence.BegunTerm);
             }

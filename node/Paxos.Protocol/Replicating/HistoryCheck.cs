@@ -1,4 +1,3 @@
-using Paxos.Protocol.Lifecycle;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Protocol.Replicating;
@@ -20,7 +19,7 @@ internal sealed class HistoryCheck(FeederContext context, FeederWorker worker)
     /// <param name="version">The result of <see cref="ReadUsersVersion"/>.</param>
     public IEnumerable<FeederCall> RunForUsers((ulong Version, bool IsExact) version)
     {
-        // A larger version is a hash from etcd 3.4, or marks a lock. The lowest bit says whether authentication is enabled.
+        // A larger version is a hash from etcd 3.4. The lowest bit says whether authentication is enabled.
         var own = context.State.Users.Version;
         var hasGoneBack = version.IsExact && own <= uint.MaxValue && version.Version / 2 < own / 2;
         return hasGoneBack && worker.Tenure.Report.Kind == SourceKind.Etcd
@@ -57,7 +56,7 @@ internal sealed class HistoryCheck(FeederContext context, FeederWorker worker)
 
             // Across a gap, a few keys prove little. But a resynchronization has compared all, and a locked standby serves nobody, not
             // even its administrator, until it has the users.
-            HasPassed = readAt != 0 || context.State.Fault is not null || context.State.Users == LoginLock.Locked;
+            HasPassed = readAt != 0 || context.State.Fault is not null || context.State.IsLocked;
             yield break;
         }
     }

@@ -3,7 +3,7 @@ using Paxos.Protocol.Store;
 namespace Paxos.Protocol.Replicating;
 
 /// <summary>Tries all that a fence will need, and times it, while the source accepts writes. It changes nothing.</summary>
-internal sealed class Rehearsal(FeederContext context, FenceOrder order, bool isDryRun)
+internal sealed class Rehearsal(FeederContext context, string ownUrls, FenceOptions options, bool isDryRun)
 {
     // The last changes, the leases, the stage and the promotion.
     private const int CommandsInPause = 4;
@@ -37,12 +37,12 @@ internal sealed class Rehearsal(FeederContext context, FenceOrder order, bool is
 
     private IEnumerable<FeederCall> ReachSuccessor()
     {
-        if (order.AllowsUnreachable)
+        if (options.AllowsUnreachable)
         {
             yield break;
         }
 
-        var check = new CheckWayBack(order.OwnUrls);
+        var check = new CheckWayBack(ownUrls);
         yield return check;
         SourceLacksSetting = check.LacksSetting;
         if (check.Result.Length > 0)
@@ -57,7 +57,7 @@ internal sealed class Rehearsal(FeederContext context, FenceOrder order, bool is
         var list = new ReadSourceMembers();
         yield return list;
         var urls = list.Members.SelectMany(it => it.Urls).Union(EtcdMembers.Split(source.Urls));
-        var check = new CheckMembers([.. urls], AwaitsStop: order.Promotes && !isDryRun) { NeedsIds = true };
+        var check = new CheckMembers([.. urls], AwaitsStop: options.Promotes && !isDryRun) { NeedsIds = true };
         yield return check;
         var running = check.Result.Where(it => it.State == MemberState.Running).ToList();
         foreach (var member in list.Members)
@@ -66,9 +66,9 @@ internal sealed class Rehearsal(FeederContext context, FenceOrder order, bool is
             var found = running.Find(it => it.MemberId == member.Id || (it.MemberId == 0 && member.Urls.Contains(it.Url)));
 
             // A switchover would wait in vain for the stop of a member that is allowed to be silent.
-            var unseen = order.Promotes ? [] : member.Urls;
+            var unseen = options.Promotes ? [] : member.Urls;
             Members.AddRange(found is null ? unseen : [found.Url]);
-            if (found is null && !order.AllowsUnreachable)
+            if (found is null && !options.AllowsUnreachable)
             {
                 Obstacle = $"etcd's member {member.Id:x} does not respond at {(member.Urls is [var url, ..] ? url : "any known URL")}, so "
                     + "its stop could not be seen: start or remove it, or add its URL to replica-of. To switch anyway, add "
@@ -101,10 +101,10 @@ internal sealed class Rehearsal(FeederContext context, FenceOrder order, bool is
         yield return new ReadSourceQuotas();
         ShortestLeaseSeconds = leases.Values.Where(seconds => seconds > 0).DefaultIfEmpty().Min();
         PauseMilliseconds = context.Now.Since(startedAt) + untried;
-        if (PauseMilliseconds > order.TimeoutMilliseconds)
+        if (PauseMilliseconds > options.TimeoutMilliseconds)
         {
             Obstacle = $"writes would pause for about {ReplicaHealth.DescribeTime(PauseMilliseconds)}, and the deadline allows "
-                + $"{ReplicaHealth.DescribeTime(order.TimeoutMilliseconds)}: raise the --timeout of switchover, or the --deadline of fence";
+                + $"{ReplicaHealth.DescribeTime(options.TimeoutMilliseconds)}: raise the --timeout of switchover, or the --deadline of fence";
         }
     }
 }

@@ -1,3 +1,5 @@
+using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
 
@@ -16,6 +18,22 @@ public sealed record ReplicaPlan(ReplicaOperation? Command, string Blocker = "")
 
     /// <summary>For a failover: the second command, by which the old primary will learn that it is superseded.</summary>
     internal ReplicaOperation? Supersession { get; init; }
+
+    /// <summary>
+    /// Encodes the command for the cluster version. A fence raises that version, and is refused while a member cannot follow. A forced
+    /// promotion is never refused: it raises the version without absent members, and leaves it beside an older one that runs.
+    /// </summary>
+    internal ReplicaPlan AtVersion(ClusterVersion present, IReadOnlyList<VersionBlocker> blockers) => Command switch
+    {
+        null => this,
+        RequestFence when present < ClusterVersion.Newest && blockers.Count > 0 => new(
+            null,
+            $"a fence raises the cluster version from {present} to {ClusterVersion.Newest}, which needs every member: "
+            + $"{string.Join(", ", blockers)}, and repeat the command"),
+        ForcePromotion when blockers.Any(blocker => blocker.IsRunning) => this with { Command = Command with { Version = present } },
+        RequestFence or ForcePromotion => this with { Command = Command with { Version = ClusterVersion.Newest } },
+        _ => this with { Command = Command with { Version = present } },
+    };
 }
 
 /// <summary>Decides on fences and new copies. The store checks each command again against its state.</summary>
@@ -73,15 +91,20 @@ public static partial class ReplicaPlans
 
     /// <summary>Plans a fence or a switchover. A complete fence is confirmed only by the source (rule Y8 in protocol.md).</summary>
     /// <param name="probe">A probe that has just ended.</param>
-    internal static ReplicaPlan Fence(ReplicaResult known, ReplicaHealth health, ProbeSource probe, FenceOrder order) => known.State switch
+    internal static ReplicaPlan Fence(ReplicaResult known, ReplicaHealth health, ProbeSource probe, RequestFence ask) => known.State switch
     {
-        { IsReplica: false, SourceId: not 0 } when order.Promotes => Done,
-        { Stage: ReplicaStage.Checking } or { HoldsFence: true } when FenceOrder.Of(known.State).Promotes != order.Promotes => new(
-            null, $"a {(order.Promotes ? "fence" : "switchover")} is in progress: complete it, or run 'paxosctl replica fence --undo'"),
-        { Stage: ReplicaStage.Fenced } when order.Promotes => Done,
+        { IsReplica: false, SourceId: not 0 } when ask.Options.Promotes => Done,
+        { Stage: ReplicaStage.Checking } or { HoldsFence: true } when known.State.FenceOptions.Promotes != ask.Options.Promotes => new(
+            null,
+            $"a {(ask.Options.Promotes ? "fence" : "switchover")} is in progress: complete it, or run 'paxosctl replica fence --undo'"),
+        { Stage: ReplicaStage.Fenced } when ask.Options.Promotes => Done,
         { Stage: ReplicaStage.Fenced } when probe.Failure is { } failure => new(
             null, $"the source cannot be asked whether it is still fenced ({failure.Detail}): make it reachable, and repeat the command"),
         { Stage: ReplicaStage.Fenced } when !SourceFence.IsComplete(probe.Result, probe.Target.OwnId, known) => new(null, FenceIsGone),
-        _ => Fence(known, health, probe.Failure is null ? probe.Result : null, probe.Target.OwnId, order.Encode()),
+        _ => Fence(known, health, probe.Failure is null ? probe.Result : null, probe.Target.OwnId, ask.OwnUrls) switch
+        {
+            { Command: not null } => new(ask),
+            var other => other,
+        },
     };
 }

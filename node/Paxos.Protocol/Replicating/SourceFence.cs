@@ -14,7 +14,7 @@ internal static class SourceFence
 
     public static SourceCall Raise(SourceKind kind, ulong ownId, ReplicaState state) => kind == SourceKind.Etcd
         ? new SetSourceAlarm(AlarmId(ownId, state.Term), IsRaised: true)
-        : new CommandSource(new DemoteSource(ownId, FenceOrder.Of(state).OwnUrls, state.Term));
+        : new CommandSource(new DemoteSource(ownId, state.OwnUrls, state.Term));
 
     public static SourceCall Lift(SourceKind kind, ulong ownId, long term) => kind == SourceKind.Etcd
         ? new SetSourceAlarm(AlarmId(ownId, term), IsRaised: false)

@@ -33,7 +33,8 @@ internal sealed class SuccessorWatch(FeederContext context) : FeederRoutine(cont
         var failover = FailoverTerm.Below(other.Term);
         if (wasOwnReplica && !other.IsReplica && failover > Context.Revision && failover > State.Term)
         {
-            yield return new StoreCall(new DemoteSource(probe.Result.ClusterId, probe.Result.Urls, failover));
+            var demotion = new DemoteSource(probe.Result.ClusterId, probe.Result.Urls, failover) { IsFailover = true };
+            yield return new StoreCall(demotion with { Version = Context.Version });
         }
 
         yield return Wait(isSlow: probe.Result.Kind == SourceKind.Etcd);

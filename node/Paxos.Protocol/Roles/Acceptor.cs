@@ -16,6 +16,7 @@ public sealed class Acceptor : BaseNode
     private readonly VoteSender sender;
     private readonly VoteRepair repair;
     private readonly LeaderContact leader;
+    private readonly VersionRecorder version;
     private bool isStarted;
 
     /// <summary>An acceptor of the process described by <paramref name="context"/>.</summary>
@@ -27,6 +28,7 @@ public sealed class Acceptor : BaseNode
         loader = new VoteLoader(this, votes);
         sender = new VoteSender(this, votes);
         repair = new VoteRepair(this, votes);
+        version = new VersionRecorder(this);
         leader = new LeaderContact(this, votes);
         context.LocalRoles.AddAcceptor(() => Disk.MayVoteIn(Promised.Epoch) ? new Confirmation(Promised, Disk.Id) : null);
     }
@@ -117,6 +119,9 @@ public sealed class Acceptor : BaseNode
             case TrimRecord trim:
                 votes.TrimTo(Slot.Max(TrimmedTo, trim.TrimmedTo));
                 break;
+            case ClusterVersionRecord raised:
+                version.Recover(raised);
+                break;
             case FaultyRecord damaged:
                 Promised = Ballot.Max(Promised, damaged.Highest);
                 if (damaged.Slots is { } slots)
@@ -149,6 +154,7 @@ public sealed class Acceptor : BaseNode
         if (Disk.MayVote)
         {
             repair.Tick();
+            version.Update();
         }
     }
 

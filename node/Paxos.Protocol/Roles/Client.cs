@@ -3,6 +3,8 @@ using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
 using Paxos.Protocol.Routing;
 using Paxos.Protocol.Sessions;
+using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Codecs;
 
 namespace Paxos.Protocol.Roles;
 
@@ -165,6 +167,11 @@ public sealed class Client : AdoptingNode
         else if (!HasCapacityFor(request))
         {
             routes.Fail(request, ClientResponseKind.Overloaded, $"{PendingCount} requests are pending at {Context.Name}");
+        }
+        else if (request.Kind == RequestKind.Write && OperationCodec.FindUnknown(request.Operation) is { } reason)
+        {
+            // In the log it would stop every learner (rule U3 in protocol.md).
+            routes.Complete(request, OperationResultCodec.Encode(new FailedResult(StoreError.Malformed, reason)));
         }
         else if (request.Kind == RequestKind.Write)
         {

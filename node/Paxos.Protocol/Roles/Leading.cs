@@ -31,6 +31,7 @@ internal sealed class Leading : ProposerState
     private readonly LeaderPlacement placement;
     private readonly Pipeline pipeline;
     private readonly VoteForwarding forwarding;
+    private readonly FirstVersion firstVersion;
     private Instant nextHeartbeat;
 
     /// <param name="kept">The queued commands and reads carried over from the previous epoch; null after a normal election.</param>
@@ -49,6 +50,7 @@ internal sealed class Leading : ProposerState
         reads = new ReadIndexes(own.Acceptors.Count, own.Phase2Quorum, proposer.Options.WaitingReadsMax, recoveredTo);
         acceptors = new AcceptorContacts(proposer, own, proposer.QuorumTimeout);
         learners = new LearnerContacts(proposer);
+        firstVersion = new FirstVersion(proposer, isNewCluster: recoveredTo == Slot.None);
         Trimming = new LogTrimming(proposer, ballot, own, learners);
         transfer = new LeadershipTransfer(proposer, ballot);
         // Damping is the backoff between automatic leadership transfers. IsPinned means that a user chose this leader.
@@ -129,6 +131,7 @@ internal sealed class Leading : ProposerState
         }
 
         Phase2.Resend();
+        firstVersion.Tick(Queue);
         Trimming.Tick(Phase2.ChosenTo, Reconfiguration.AwaitedTrim);
         Reconfiguration.Tick();
         transfer.Tick();

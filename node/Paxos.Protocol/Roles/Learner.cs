@@ -37,6 +37,7 @@ public sealed partial class Learner : AdoptingNode
 
     // Requests empty batches, so that cluster time (the replicated clock) advances and leases expire without writes.
     private readonly PassTimeTimer passTime;
+    private readonly VersionRecorder version;
     private IdentityRecord? identity;
     private ReconfigurationState reportedReconfiguration = ReconfigurationState.Initial;
     private bool wasClusterChecked;
@@ -58,6 +59,7 @@ public sealed partial class Learner : AdoptingNode
         transfer = new SnapshotTransfer(this, state, window, snapshots, restore, gate);
         clients = new ClientHandler(this, state, window, values, leader, restore, gate, () => MayServe);
         passTime = new PassTimeTimer(this, state, snapshots);
+        version = new VersionRecorder(this);
         applier = new BatchApplier(this, state, window, snapshots, restore, values, gate, clients.Subscriptions, clients.Watches);
         catchUp = new LogCatchUp(this, state, window, applier, snapshots, leader);
         var tally = new VoteTally(this, window);
@@ -187,6 +189,9 @@ public sealed partial class Learner : AdoptingNode
     /// <summary>The cluster's mode by this learner's state. Only client nodes know whether a blank cluster waits for a source.</summary>
     internal Store.ClusterMode Mode => restore.Mode;
 
+    /// <summary>The mode while it restores. Without a leader it has not begun, and the cluster has another problem.</summary>
+    internal Store.ClusterMode? RestoreMode => IsRestorePending && Leader.Length > 0 ? Mode : null;
+
     /// <summary>Whether work is paused. Each call of <see cref="BaseNode.TakeEffects"/> continues it for one step.</summary>
     internal bool HasPendingWork => HasPausedBatch || IsInstalling;
 
@@ -257,6 +262,9 @@ public sealed partial class Learner : AdoptingNode
                 break;
             case ChosenRecord or FaultyRecord or QuarantineRecord or TrimRecord:
                 // Slots after a damaged record or from a restore command on are fetched again. Those in a snapshot are applied already.
+                break;
+            case ClusterVersionRecord raised:
+                version.Recover(raised);
                 break;
             case DivergedRecord diverged:
                 divergence.Recover(diverged);
@@ -402,6 +410,7 @@ public sealed partial class Learner : AdoptingNode
 
         Context.LocalRoles.IsLearnerBusy = HasPausedBatch && applier.IsBusy;
         values.Flush(isTick: false);
+        version.Follow(Store.Version, isCurrent: Leader.Length > 0 && AppliedTo >= KnownChosenTo);
         if (MayServe)
         {
             clients.Flush();

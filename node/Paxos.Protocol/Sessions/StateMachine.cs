@@ -112,7 +112,12 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
                     new CommandKey(keepAlive.Session, 0),
                     Sessions.Touch(keepAlive.Session, ClusterTime) ? CommandResponseKind.Executed : CommandResponseKind.SessionExpired);
             case Execute execute:
+                // Older learners stop at the command, whatever becomes of its operation.
+                Store.RaiseVersion(execute.Version ?? ClusterVersion.Initial);
                 return Execute(execute, untilRevision);
+            case RaiseClusterVersion raise:
+                Store.RaiseVersion(raise.Version);
+                return default;
             case KeepValuesApart:
                 // Enables key-value separation: large values are stored in value files.
                 Store.SeparatesValues = true;
@@ -131,7 +136,7 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
         switch (Sessions.Admit(command.Session, command.Sequence, command.AckedBelow, ClusterTime, out var response))
         {
             case CommandAdmission.Execute:
-                var decoded = Decode(command.Payload);
+                var decoded = Decode(command.Payload, isChosen: true);
                 var result = decoded switch
                 {
                     ({ } operation, _) => await Store.ApplyInSteps(operation, untilRevision),
@@ -155,14 +160,15 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
 
     private static CommandAppliedResult ToResult(CommandKey key, CommandResponseKind kind) => new(new CommandResponse(key, kind, default));
 
-    // Every learner must apply what was chosen, so malformed bytes give a result and not an exception.
-    internal static (Operation? Operation, FailedResult? Failure) Decode(ReadOnlyMemory<byte> bytes)
+    // Malformed bytes give a result, which is the same on every learner. But a later version may have applied an operation that this one
+    // does not know, so no learner passes it (rule U3 in protocol.md).
+    internal static (Operation? Operation, FailedResult? Failure) Decode(ReadOnlyMemory<byte> bytes, bool isChosen = false)
     {
         try
         {
             return (OperationCodec.Decode(bytes), null);
         }
-        catch (EncodingException malformed)
+        catch (EncodingException malformed) when (!isChosen || malformed is not UnsupportedFormatException)
         {
             return (null, new FailedResult(StoreError.Malformed, malformed.Message));
         }

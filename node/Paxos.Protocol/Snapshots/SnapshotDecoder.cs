@@ -141,7 +141,7 @@ internal sealed class SnapshotDecoder
                 importer!.Add(reader.Quota());
                 break;
             case SnapshotItemKind.Replica:
-                importer!.Add(reader.ReplicaState());
+                importer!.Add(reader.ReplicaState(manifest.Format.Version));
                 break;
             case SnapshotItemKind.StagedChanges:
                 importer!.AddStaged(reader.Bytes().ToArray());
@@ -162,7 +162,7 @@ internal sealed class SnapshotDecoder
     private void ReadHeader(ref ByteReader reader)
     {
         (configuration, var slot, var hash, growth, var metadata, reconfiguration) = SnapshotHeader.Read(ref reader);
-        importer = new StoreImporter(metadata, Spill);
+        importer = new StoreImporter(metadata with { Version = manifest.Format.Version }, Spill);
         Require(
             configuration.ClusterId == manifest.ClusterId && configuration.Epoch == manifest.Epoch && slot == manifest.Slot
                 && hash == manifest.ChainHash && reconfiguration.Epoch == manifest.Epoch,

@@ -16,6 +16,7 @@ internal sealed class SnapshotEncoder
     private readonly IEnumerator<bool> items;
     private readonly List<SnapshotHash> hashes = [];
     private readonly Dictionary<int, ByteWriter> unreleasedChunks = [];
+    private readonly HashSet<SnapshotItemKind> writtenKinds = [];
     private ByteWriter writer;
     private long totalBytes;
     private bool isExhausted;
@@ -186,7 +187,7 @@ internal sealed class SnapshotEncoder
         }
 
         var item = Begin(SnapshotItemKind.Replica);
-        writer.ReplicaState(metadata.Replica);
+        writer.ReplicaState(metadata.Replica, metadata.Version);
         yield return End(item);
         foreach (var part in metadata.StagedChanges)
         {
@@ -196,17 +197,8 @@ internal sealed class SnapshotEncoder
         }
     }
 
-    private uint ChooseFormat()
-    {
-        var metadata = source.Store.Metadata;
-        if (!metadata.Replica.IsInitial)
-        {
-            return source.HasSeparatedValues ? SnapshotManifest.SeparatedReplicaFormat : SnapshotManifest.ReplicaFormat;
-        }
-
-        return source.HasSeparatedValues ? SnapshotManifest.SeparatedFormat
-            : SnapshotManifest.FormatOf(metadata.Quotas.Count > 0, !metadata.Access.State.IsInitial, source.Reconfiguration);
-    }
+    private SnapshotFormat ChooseFormat() => SnapshotFormat.Choose(
+        source.Store.Metadata.Version, source.HasSeparatedValues, !source.Reconfiguration.IsInitial, writtenKinds.Contains);
 
     private int WriteVersion(ViewedVersion handle)
     {
@@ -224,7 +216,11 @@ internal sealed class SnapshotEncoder
         return item;
     }
 
-    private int Begin(SnapshotItemKind kind) => SnapshotItems.Begin(writer, kind);
+    private int Begin(SnapshotItemKind kind)
+    {
+        writtenKinds.Add(kind);
+        return SnapshotItems.Begin(writer, kind);
+    }
 
     private bool End(int start)
     {

@@ -37,8 +37,7 @@ public sealed class SnapshotExpander(
             return;
         }
 
-        var format = seenKinds.Contains(SnapshotItemKind.Replica) ? SnapshotManifest.ReplicaFormat : SnapshotManifest.FormatOf(
-            seenKinds.Contains(SnapshotItemKind.Quota), seenKinds.Contains(SnapshotItemKind.Access), reconfiguration);
+        var format = SnapshotFormat.Choose(index.Format.Version, isSeparated: false, !reconfiguration.IsInitial, seenKinds.Contains);
         Manifest = new(index.ClusterId, index.Epoch, index.Slot, index.ChainHash, totalBytes, index.ChunkBytes, hashes, format);
     }
 

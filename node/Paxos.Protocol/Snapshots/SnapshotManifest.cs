@@ -32,6 +32,9 @@ public sealed partial class SnapshotManifest
     /// <summary>The same with key-value separation.</summary>
     public const uint SeparatedReplicaFormat = 8;
 
+    /// <summary>The format once the cluster version has risen. The manifest has that version, which decides over the rest.</summary>
+    internal const uint VersionedFormat = 9;
+
     /// <summary>The maximum size of a chunk: 1 MiB, so that none blocks a stream between nodes for long.</summary>
     public const int ChunkBytesMax = 1 << 20;
 
@@ -55,6 +58,19 @@ public sealed partial class SnapshotManifest
         int chunkBytes,
         IReadOnlyList<SnapshotHash> chunks,
         uint format = OldestFormat)
+        : this(clusterId, epoch, slot, chainHash, length, chunkBytes, chunks, new SnapshotFormat(format))
+    {
+    }
+
+    internal SnapshotManifest(
+        ulong clusterId,
+        uint epoch,
+        Slot slot,
+        ChainHash chainHash,
+        long length,
+        int chunkBytes,
+        IReadOnlyList<SnapshotHash> chunks,
+        SnapshotFormat format)
     {
         ClusterId = clusterId;
         Epoch = epoch;
@@ -62,8 +78,8 @@ public sealed partial class SnapshotManifest
         Length = length;
         ChunkBytes = chunkBytes;
         Chunks = chunks;
-        HasSeparatedValues = format is SeparatedFormat or SeparatedReplicaFormat;
-        bytes = Encode(slot, format);
+        Format = format;
+        bytes = Encode(slot);
         Id = new SnapshotId(slot, SnapshotHash.Compute(bytes));
     }
 
@@ -92,10 +108,12 @@ public sealed partial class SnapshotManifest
     public IReadOnlyList<SnapshotHash> Chunks { get; }
 
     /// <summary>Whether the chunks have only the lengths and checksums of large values.</summary>
-    public bool HasSeparatedValues { get; }
+    public bool HasSeparatedValues => Format.HasSeparatedValues;
 
     /// <summary>The encoding.</summary>
     public ReadOnlyMemory<byte> Bytes => bytes;
+
+    internal SnapshotFormat Format { get; }
 
     /// <summary>Reads an encoded manifest, which comes from a disk or another node.</summary>
     /// <exception cref="EncodingException">It is damaged, truncated, or has another format; the message says which.</exception>
@@ -119,10 +137,10 @@ public sealed partial class SnapshotManifest
                 $"A snapshot's manifest of {source.Length} bytes is damaged or truncated: it states the hash {stated} and has {actual}.");
         }
 
-        if (format > SeparatedReplicaFormat)
+        if (format > VersionedFormat)
         {
             throw new UnsupportedFormatException(
-                $"A snapshot has format version {format}. This program knows versions up to {SeparatedReplicaFormat}. "
+                $"A snapshot has format version {format}. This program knows versions up to {VersionedFormat}. "
                 + "Use the version that wrote it.");
         }
 
@@ -174,29 +192,11 @@ public sealed partial class SnapshotManifest
     /// <summary>Its id.</summary>
     public override string ToString() => Id.ToString();
 
-    /// <summary>
-    /// Selects the oldest format that can hold the state with inline values, so that as many releases as possible can read it.
-    /// </summary>
-    internal static uint FormatOf(bool hasQuotas, bool hasUsers, ReconfigurationState reconfiguration)
-    {
-        if (hasQuotas)
-        {
-            return QuotaFormat;
-        }
-
-        if (hasUsers)
-        {
-            return AccessFormat;
-        }
-
-        return reconfiguration.IsInitial ? OldestFormat : ReconfiguredFormat;
-    }
-
     private static SnapshotManifest DecodeBody(ReadOnlyMemory<byte> body)
     {
         var reader = new ByteReader(body);
         reader.Fixed64();
-        var format = reader.Fixed32();
+        var format = SnapshotFormat.Read(ref reader);
         var clusterId = reader.Fixed64();
         var epoch = reader.Fixed32();
         var slot = reader.Slot();
@@ -222,10 +222,10 @@ public sealed partial class SnapshotManifest
         return new SnapshotManifest(clusterId, epoch, slot, chainHash, (long)length, (int)chunkBytes, chunks, format);
     }
 
-    private byte[] Encode(Slot slot, uint format)
+    private byte[] Encode(Slot slot)
     {
-        var writer = new ByteWriter(64 + (Chunks.Count * SnapshotHash.Size))
-            .Fixed64(Magic).Fixed32(format).Fixed64(ClusterId).Fixed32(Epoch).Slot(slot).Hash(ChainHash)
+        var writer = Format.Write(new ByteWriter(64 + (Chunks.Count * SnapshotHash.Size)).Fixed64(Magic))
+            .Fixed64(ClusterId).Fixed32(Epoch).Slot(slot).Hash(ChainHash)
             .Varint((ulong)Length).Varint((ulong)ChunkBytes).List(Chunks, static (writer, chunk) => writer.Hash(chunk));
         return writer.Hash(SnapshotHash.Compute(writer.Written)).Finish();
     }

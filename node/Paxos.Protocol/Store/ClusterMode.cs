@@ -1,28 +1,28 @@
 namespace Paxos.Protocol.Store;
 
-/// <summary>What a cluster is at present. <see cref="ModeRules"/> says what each mode allows.</summary>
+/// <summary>What a cluster is at present. <see cref="ModeRules"/> says what each mode allows. The numbers are sent.</summary>
 internal enum ClusterMode
 {
     /// <summary>The store is blank, and <c>StartRule</c> has not let it start.</summary>
-    Waiting,
+    Waiting = 0,
 
     /// <summary>The learners load a backup.</summary>
-    Restoring,
+    Restoring = 1,
 
     /// <summary>A replica whose copy of its source is incomplete.</summary>
-    Copying,
+    Copying = 2,
 
     /// <summary>A replica with a complete state.</summary>
-    Standby,
+    Standby = 3,
 
     /// <summary>A standby during a fence or its undo, on either side of it.</summary>
-    Switching,
+    Switching = 4,
 
     /// <summary>The cluster accepts writes.</summary>
-    Primary,
+    Primary = 5,
 
     /// <summary>A former primary that has seen its standby promoted in its absence. It keeps its data for salvage.</summary>
-    Superseded,
+    Superseded = 6,
 }
 
 /// <summary>Whose users may use a cluster's client ports.</summary>

@@ -1,8 +1,8 @@
 namespace Paxos.Protocol.Store;
 
 /// <summary>
-/// A fence raises the term by one, whereas a failover raises it to its bumped revision, rounded down. So a term tells both apart, and an
-/// old primary sees that it was replaced, with only the commands and formats that 0.6.0 knows.
+/// A fence raises the term by one, whereas a failover raises it to its bumped revision, rounded down. So an old primary sees by its
+/// standby's term that it was replaced.
 /// </summary>
 internal static class FailoverTerm
 {
@@ -11,6 +11,4 @@ internal static class FailoverTerm
 
     /// <summary>The term of a failover to this revision, or of the last failover before this term; 0 for none.</summary>
     public static long Below(long number) => number & ~FenceMask;
-
-    public static bool Is(long term) => term > 0 && term == Below(term);
 }

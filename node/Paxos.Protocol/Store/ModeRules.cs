@@ -23,7 +23,7 @@ internal readonly record struct ModeRules(bool AcceptsWrites, bool ServesReads, 
     {
         ReplicaStage.Primary => ClusterMode.Primary,
         ReplicaStage.Copying or ReplicaStage.Replaying => ClusterMode.Copying,
-        ReplicaStage.Streaming or ReplicaStage.Checking when FailoverTerm.Is(state.DemotedTerm) => ClusterMode.Superseded,
+        ReplicaStage.Streaming or ReplicaStage.Checking when state.IsDemotedByFailover => ClusterMode.Superseded,
         ReplicaStage.Streaming => state.Report.AwaitsPromotion ? ClusterMode.Switching : ClusterMode.Standby,
         ReplicaStage.Checking or ReplicaStage.Fencing or ReplicaStage.Fenced or ReplicaStage.Unfencing => ClusterMode.Switching,
     };

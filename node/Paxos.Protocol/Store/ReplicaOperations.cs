@@ -1,7 +1,13 @@
+using Paxos.Protocol.Encoding;
+
 namespace Paxos.Protocol.Store;
 
 /// <summary>An operation of replication between clusters. It returns <see cref="ReplicaResult"/>.</summary>
-public abstract record ReplicaOperation : Operation;
+public abstract record ReplicaOperation : Operation
+{
+    /// <summary>The cluster version for which it is encoded. In the log, it raises the cluster version to that.</summary>
+    internal ClusterVersion Version { get; init; } = ClusterVersion.Initial;
+}
 
 /// <summary>A <see cref="ReplicaOperation"/> that changes nothing.</summary>
 public abstract record ReplicaQuery : ReplicaOperation;
@@ -26,7 +32,11 @@ public sealed record StartReplica(string Source) : ReplicaOperation;
 public sealed record ClaimFeeder(string Name, long Epoch) : ReplicaOperation;
 
 /// <summary>Asks the feeder to fence the source.</summary>
-public sealed record RequestFence(string OwnUrls) : ReplicaOperation;
+/// <param name="OwnUrls">Where a source of this store follows its successor.</param>
+public sealed record RequestFence(string OwnUrls) : ReplicaOperation
+{
+    internal FenceOptions Options { get; init; } = FenceOptions.Default;
+}
 
 /// <summary>Asks the feeder to lift the fence.</summary>
 public sealed record RequestUnfence : ReplicaOperation;
@@ -41,7 +51,11 @@ public sealed record PromoteReplica(long Term) : ReplicaOperation;
 public sealed record ForcePromotion(long Revision) : ReplicaOperation;
 
 /// <summary>At the source: makes it a replica of its successor.</summary>
-public sealed record DemoteSource(ulong SuccessorId, string SuccessorUrls, long Term) : ReplicaOperation;
+public sealed record DemoteSource(ulong SuccessorId, string SuccessorUrls, long Term) : ReplicaOperation
+{
+    /// <summary>Whether the successor was promoted in this cluster's absence.</summary>
+    internal bool IsFailover { get; init; }
+}
 
 /// <summary>At the source: undoes the demotion of this term, or prevents it if it has not arrived yet.</summary>
 public sealed record ResumeSource(ulong SuccessorId, long Term) : ReplicaOperation;
@@ -85,7 +99,11 @@ public sealed record CopyLeases(IReadOnlyList<LeaseGrant> Leases, bool IsFinal) 
 /// Replaces a page of the roles and users, which are ordered by name, roles first. The page starts behind the given names.
 /// </summary>
 /// <param name="IsLast">Whether the page reaches to the end, and enables or disables authentication.</param>
-public sealed record CopyUsers(BackupAccess Page, string AfterRole, string AfterUser, bool IsLast, CopiedUsers Copied) : FeederCommand;
+public sealed record CopyUsers(BackupAccess Page, string AfterRole, string AfterUser, bool IsLast, CopiedUsers Copied) : FeederCommand
+{
+    /// <summary>Whether it only adds users, and locks the replica; see <see cref="ReplicaState.IsLocked"/>.</summary>
+    internal bool Locks { get; init; }
+}
 
 /// <summary>Replaces all quotas of prefixes.</summary>
 public sealed record CopyQuotas(IReadOnlyList<PrefixQuota> Quotas) : FeederCommand;
@@ -117,4 +135,7 @@ public sealed record ReplicaResult(long Revision, long Keys, ReplicaState State,
 
     /// <summary>For a <see cref="SummaryQuery"/>.</summary>
     internal SummaryPage? Summaries { get; init; }
+
+    /// <summary>The cluster version, which also decides how the result is encoded.</summary>
+    internal ClusterVersion Version { get; init; } = ClusterVersion.Initial;
 }

@@ -6,9 +6,6 @@ namespace Paxos.Protocol.Store;
 /// </summary>
 public sealed record ReplicaState
 {
-    /// <summary>In <see cref="CopyRestarts"/>, because clusters of 0.6.0 read this state and cannot decode another field.</summary>
-    internal const long ResynchronizedMark = -1;
-
     /// <summary>The state of a cluster that never was a replica and never was fenced.</summary>
     public static ReplicaState Initial { get; } = new();
 
@@ -27,7 +24,7 @@ public sealed record ReplicaState
     /// <summary>The revision of the initial copy. If it is above the store's, a new copy must start at this revision or later.</summary>
     public long BaseRevision { get; init; }
 
-    /// <summary>How often the initial copy had to start again; negative after a resynchronization.</summary>
+    /// <summary>How often the initial copy had to start again.</summary>
     public long CopyRestarts { get; init; }
 
     /// <summary>Which of the source's users the replica has; the default if that is not known.</summary>
@@ -39,7 +36,7 @@ public sealed record ReplicaState
     /// <summary>The term of the last fence that made this cluster a replica; 0 if none has.</summary>
     public long DemotedTerm { get; init; }
 
-    /// <summary>This cluster's client URLs, which a fence passes to the source. An item with <c>#</c> has its options.</summary>
+    /// <summary>This cluster's client URLs, which a fence passes to the source.</summary>
     public string OwnUrls { get; init; } = "";
 
     /// <summary>Why the last fence was abandoned; empty if it was not.</summary>
@@ -74,11 +71,26 @@ public sealed record ReplicaState
         Mode == ClusterMode.Standby && Fault?.Condition is ReplicaCondition.SourceCompacted or ReplicaCondition.NoSpace;
 
     /// <summary>Whether <see cref="BaseRevision"/> is that of a resynchronization.</summary>
-    internal bool IsResynchronized => CopyRestarts == ResynchronizedMark;
+    internal bool IsResynchronized { get; init; }
+
+    /// <summary>What the administrator has asked of the last fence.</summary>
+    internal FenceOptions FenceOptions { get; init; } = FenceOptions.Default;
+
+    /// <summary>Whether authentication was enabled for lack of the source's users, which are then copied as soon as it allows.</summary>
+    internal bool IsLocked { get; init; }
+
+    /// <summary>Whether <see cref="DemotedTerm"/> is that of a failover, and not of a fence.</summary>
+    internal bool IsDemotedByFailover { get; init; }
+
+    /// <summary>Whether the cluster undoes its fence by itself. A complete one waits for its owner, unless it is a switchover's.</summary>
+    internal bool HasFenceDeadline => Stage == ReplicaStage.Fencing || (HoldsFence && FenceOptions.Promotes);
 
     internal ClusterMode Mode => ModeRules.ModeOf(this);
 
     internal ModeRules Rules => ModeRules.Of(Mode);
+
+    /// <summary>The milliseconds from a date to the fence's deadline; 0 if none is recorded.</summary>
+    internal long FindFenceTimeLeft(long date) => Math.Clamp(Report.FenceDeadline - date ?? 0, 0, FenceOptions.TimeoutMilliseconds);
 }
 
 /// <summary>The steps of a replica's life. The numeric values are serialized, and are those of <c>replica.proto</c>.</summary>
@@ -129,24 +141,22 @@ public readonly record struct CopiedUsers(ulong Version, long At);
 public sealed record ReplicaFault(ReplicaCondition Condition, long Revision)
 {
     /// <summary>The source's revision when an administrator asked for a resynchronization; 0 if none has.</summary>
-    internal long ApprovedRevision => Math.Max(0, -Revision);
+    internal long ApprovedRevision { get; init; }
 
-    // The sign carries the request, because clusters of 0.6.0 cannot decode another field.
-    internal static ReplicaFault ForRequestedResync(long sourceRevision) => new(ReplicaCondition.SourceCompacted, -sourceRevision);
+    internal static ReplicaFault ForRequestedResync(long sourceRevision) =>
+        new(ReplicaCondition.SourceCompacted, Revision: 0) { ApprovedRevision = sourceRevision };
 }
 
 /// <summary>A failure that ends with its cause.</summary>
 /// <param name="Detail">It never contains keys or values.</param>
 public sealed record ReplicaProblem(ReplicaCondition Condition, string Detail)
 {
-    // The text carries this, because nodes of 0.6.0 cannot decode another condition.
-    private const string LoginPrefix = "a login is required by ";
-
     /// <summary>Whether the source has authentication enabled, and has refused the replica.</summary>
-    internal bool NeedsLogin => Condition == ReplicaCondition.SourceDenied && Detail.StartsWith(LoginPrefix, StringComparison.Ordinal);
+    internal bool NeedsLogin { get; init; }
 
     /// <param name="detail">The source's URL, and what it said.</param>
-    internal static ReplicaProblem LoginRequired(string detail) => new(ReplicaCondition.SourceDenied, LoginPrefix + detail);
+    internal static ReplicaProblem LoginRequired(string detail) =>
+        new(ReplicaCondition.SourceDenied, $"a login is required by {detail}") { NeedsLogin = true };
 }
 
 /// <summary>
@@ -179,7 +189,7 @@ public sealed record FeederReport
     /// <summary>Why the source cannot be fenced; empty if it can.</summary>
     public string FenceObstacle { get; init; } = "";
 
-    /// <summary>The client URLs of etcd's members at the last fence, separated by commas. An item with <c>#</c> has its deadline.</summary>
+    /// <summary>The client URLs of etcd's members at the last fence, separated by commas.</summary>
     public string Members { get; init; } = "";
 
     /// <summary>How long the feeder's last command took, so that a slow cluster does not take it for dead.</summary>
@@ -190,6 +200,9 @@ public sealed record FeederReport
 
     /// <summary>The keys that the running comparison has covered.</summary>
     public long ComparingKeys { get; init; }
+
+    /// <summary>The date at which the last fence is undone; null before the first.</summary>
+    internal long? FenceDeadline { get; init; }
 }
 
 /// <summary>A comparison that found both stores equal: the date of its end, the revision of its last page, and its keys.</summary>

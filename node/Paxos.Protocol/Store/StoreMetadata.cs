@@ -1,3 +1,5 @@
+using Paxos.Protocol.Encoding;
+
 namespace Paxos.Protocol.Store;
 
 /// <summary>The state of a store apart from its keys and leases.</summary>
@@ -25,6 +27,9 @@ public sealed record StoreMetadata(long Revision, long CompactRevision)
 
     /// <summary>The progress of the sweep, which incrementally frees compacted revisions; null when it is complete.</summary>
     public SweepPosition? Sweep { get; init; }
+
+    /// <summary>The cluster version.</summary>
+    internal ClusterVersion Version { get; init; } = ClusterVersion.Initial;
 }
 
 /// <summary>The progress of freeing the memory of compacted revisions.</summary>

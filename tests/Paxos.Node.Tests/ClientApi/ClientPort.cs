@@ -21,6 +21,7 @@ using Paxos.Node.Tests.Observability.Pages;
 using Paxos.Protocol;
 using Paxos.Protocol.Health;
 using Paxos.Protocol.Messages;
+using Paxos.Protocol.Reports;
 
 namespace Paxos.Node.Tests.ClientApi;
 

@@ -137,7 +137,7 @@ public sealed class SnapshotFolderTests
         {
             var at = (int)manifest.Length;
             var body = bytes[at..^(SnapshotFile.TrailerBytes + SnapshotHash.Size)];
-            body[8] = 9;
+            body[8] = 10;
             var writer = new ByteWriter();
             writer.Raw(bytes.AsSpan(0, at));
             writer.Raw(body);
@@ -150,7 +150,7 @@ public sealed class SnapshotFolderTests
 
         var failure = Assert.Throws<DataFolderException>(() => Recovered(disk));
 
-        Assert.Contains("format version 9. This program knows versions up to 8", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("format version 10. This program knows versions up to 9", failure.Message, StringComparison.Ordinal);
         Assert.Equal([name], disk.List());
     }
 

@@ -285,6 +285,19 @@ public sealed class SuperblockFileTests
     }
 
     [Fact]
+    public void A_cluster_version_comes_back_and_a_newer_one_is_refused_with_both()
+    {
+        var disk = new CrashableDisk();
+        new SuperblockFile(disk).Create(Sample(1) with { ClusterVersion = new(0, 8) });
+        Assert.Equal(new(0, 8), Read(disk).Superblock.ClusterVersion);
+
+        ReadAndWrite(disk, Sample(2) with { ClusterVersion = new(0, 9) });
+
+        var refusal = Assert.Throws<DataFolderException>(() => new SuperblockFile(disk).Read());
+        Assert.Contains("version is 0.9, and this program knows versions up to 0.8", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void The_first_format_is_read_without_journal_positions_and_quarantine_and_written_as_the_newest()
     {
         var disk = new CrashableDisk();

@@ -1,17 +1,15 @@
-using Paxos.Node.FlowControl;
-using Paxos.Node.Settings.Memory;
 using Paxos.Node.Telemetry;
 using Paxos.Protocol;
 using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Health;
+using Paxos.Protocol.Reports;
 
 namespace Paxos.Node.Tests.FlowControl;
 
 public sealed class CapacityTests
 {
-    private static readonly SizeLimit Small = CapacityText.MemoryOf("small", 66 << 20, MemorySource.Container);
-    private static readonly SizeLimit Large = CapacityText.MemoryOf("large", 900 << 20, MemorySource.Setting);
+    private static readonly SizeLimit Small = CapacityMapping.MemoryOf("small", 66 << 20, MemorySource.Container);
+    private static readonly SizeLimit Large = CapacityMapping.MemoryOf("large", 900 << 20, MemorySource.Setting);
 
     [Theory]
     [InlineData(MemberState.Alive, 3_600, "small")]
@@ -34,17 +32,6 @@ public sealed class CapacityTests
     [InlineData("Alive, Room 99999999999999 MiB Container")]
     public void A_text_without_a_usable_capacity_sets_no_limit(string text) => Assert.Null(CapacityOf([Learner("one", text)]).Memory);
 
-    // Older nodes show the first name as the member's state, and reject a longer text.
-    [Fact]
-    public void The_capacity_changes_no_state_and_survives_conditions_that_are_too_long()
-    {
-        ReportedCondition[] many = [new("CatchingUp", new string('x', 110))];
-
-        Assert.Equal("Alive, Room 66 MiB Container", ReportedCondition.Format([], EntriesOf(Small)));
-        Assert.Equal("CatchingUp, Room 66 MiB Container", ReportedCondition.Format(many, EntriesOf(Small)));
-        Assert.All(ReportedCondition.Parse(Learner(Small).Hints.Condition), it => Assert.Equal(RoleSet.None, it.BlockedRoles(RoleSet.All)));
-    }
-
     [Theory]
     [InlineData(32, 32, false)]
     [InlineData(2_048, 66, true)]
@@ -61,7 +48,7 @@ public sealed class CapacityTests
         Assert.Equal(10 * Small.Bytes, StoreCapacity.Project(Small.Bytes, new StoreSize(500 << 20) { SeparatedBytes = 450 << 20 }));
 
     [Fact]
-    public void A_report_has_the_released_text_and_displaces_other_figures()
+    public void A_report_has_the_released_text()
     {
         var report = new CapacityReport("small", RoleSet.Of(Role.Learner))
         {
@@ -71,10 +58,10 @@ public sealed class CapacityTests
             Reached = new(LimitKind.Quota, 2_000_000),
         };
 
-        var text = ReportedCondition.Format([new(ReportedCondition.StoreFull)], [.. EntriesOf(report), new("Other", new string('x', 70))]);
+        var text = LegacyHealth.Format(CapacityMapping.ToHealth(report) with { IsStoreFull = true });
 
         Assert.Equal("StoreFull, Room 66 MiB Container, DiskRoom 700 MiB, Limit Quota 2000000", text);
-        Assert.Equal(report, CapacityText.Parse(Learner("small", text)));
+        Assert.Equal(report, CapacityMapping.FromMember(Learner("small", text)));
     }
 
     [Theory]
@@ -89,14 +76,10 @@ public sealed class CapacityTests
         Assert.Equal((long)expected << 20, CapacityOf(members).Disk!.Bytes);
     }
 
-    private static StoreCapacity CapacityOf(IEnumerable<Member> members) => StoreCapacity.Of([.. members.Select(CapacityText.Parse)]);
+    private static StoreCapacity CapacityOf(IEnumerable<Member> members) => StoreCapacity.Of([.. members.Select(CapacityMapping.FromMember)]);
 
-    private static ReportedCondition[] EntriesOf(SizeLimit memory) => EntriesOf(new CapacityReport("", RoleSet.None) { Memory = memory });
-
-    private static ReportedCondition[] EntriesOf(CapacityReport report) =>
-        [.. CapacityText.Format(report).Select(entry => new ReportedCondition(entry.Name, entry.Detail))];
-
-    private static Member Learner(SizeLimit memory) => Learner(memory.Node, ReportedCondition.Format([], EntriesOf(memory)));
+    private static Member Learner(SizeLimit memory) =>
+        Learner(memory.Node, LegacyHealth.Format(CapacityMapping.ToHealth(new("", RoleSet.None) { Memory = memory })));
 
     private static Member Learner(string name, string condition) => new(
         name,

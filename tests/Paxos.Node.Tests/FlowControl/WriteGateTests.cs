@@ -1,8 +1,8 @@
 using Paxos.Node.FlowControl;
-using Paxos.Node.Settings.Memory;
 using Paxos.Node.Telemetry;
 using Paxos.Protocol;
 using Paxos.Protocol.FlowControl;
+using Paxos.Protocol.Reports;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
 
@@ -17,7 +17,7 @@ public sealed class WriteGateTests
     private static readonly PutOperation Put = new(new byte[1], new byte[Mebibyte - 241]);
     private static readonly CapacityReport Learner = new("learner1", RoleSet.Of(Role.Learner))
     {
-        Memory = CapacityText.MemoryOf("learner1", MemoryBytes, MemorySource.Setting),
+        Memory = CapacityMapping.MemoryOf("learner1", MemoryBytes, MemorySource.Setting),
     };
 
     private readonly WriteGate gate = new(TimeProvider.System);

@@ -4,7 +4,7 @@ using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Tests.Cli;
 using Paxos.Node.Tests.Observability.Pages;
-using Paxos.Protocol.Health;
+using Paxos.Protocol.Reports;
 
 namespace Paxos.Node.Tests.Hosting;
 

@@ -10,6 +10,7 @@ using Paxos.Operator.Api.Quotas;
 using Paxos.Operator.Api.Resource;
 using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Log;
+using Paxos.Protocol.Proposing;
 using Paxos.Protocol.Store;
 
 #pragma warning disable CS0618 // These tests are programs that were written against earlier versions.
@@ -23,6 +24,14 @@ public sealed class ForwarderTests : IDisposable
     private readonly ScriptedLearner learner = new();
 
     public void Dispose() => objects.Dispose();
+
+    [Theory]
+    [InlineData("NoSpace", true)]
+    [InlineData("Alive, DiskFullIn 1 min", true)]
+    [InlineData("Alive, DiskFullIn 2 min", false)]
+    [InlineData("", false)]
+    public void A_nearly_full_disk_is_found_in_the_text_of_a_condition(string conditions, bool isFull) =>
+        Assert.Equal(isFull, DiskShortage.IsNearlyFull(conditions));
 
     [Fact]
     public void A_plan_is_taken_apart_and_replayed_by_its_chain()

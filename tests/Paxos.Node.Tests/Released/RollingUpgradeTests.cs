@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Grpc.Core;
 using Paxos.Node.Tests.Archiving;
@@ -44,6 +45,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         {
             await RollBesideLoadAsync(cluster, name, cluster.Clients[nodes.Contains("client1") ? 1 : 0], program, nodes);
             points.Add(await MarkPointInTimeAsync(cluster));
+            await cluster.UntilClusterVersionAsync("0.7");
         }
 
         output.WriteLine($"{await leases.AssertHeldAsync(cluster.Clients[0])} renewals were acknowledged.");
@@ -56,6 +58,42 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
             var restored = await cluster.ControlAsync("backup", "restore", $"--at={date:O}", "-w=json");
             Assert.Equal(revision, (long)JsonNode.Parse(restored.Output)!["revision"]!);
         }
+    }
+
+    [Fact]
+    [Trait("Rule", "U3")]
+    public async Task The_last_release_stops_at_the_folders_of_a_new_cluster_and_leaves_them_whole()
+    {
+        var last = await ReleasedVersion.BuildNodeAsync(ReleasedVersion.Last);
+        await using var cluster = new ProcessCluster(NodeUnderTest.Path, new ClusterShape(), "journalSegmentMebibytes: 4");
+        cluster.StartMissing();
+        await cluster.UntilReadyAsync();
+        await cluster.UntilClusterVersionAsync("0.8");
+        await LargeValues.WriteAsync(cluster.Clients[0], count: 5, round: 1);
+
+        foreach (var node in new[] { cluster["acceptor1"], cluster["learner1"] })
+        {
+            await node.StopAsync();
+            var before = HashFiles(node);
+            node.Program = last;
+            node.Start();
+
+            Assert.Equal(2, await node.UntilEndedAsync());
+            Assert.Matches("format version 4.* up to 3", node.LogTail(5));
+            Assert.Equal(before, HashFiles(node));
+            output.WriteLine(node.LogTail(1));
+            node.Program = NodeUnderTest.Path;
+            node.Start();
+            await cluster.UntilReadyAsync(node);
+        }
+
+        await cluster["learner2"].KillAsync();
+        await LargeValues.CheckAsync(cluster.Clients[0], count: 5, round: 1);
+
+        static Dictionary<string, string> HashFiles(ClusterNode node) =>
+            Directory.EnumerateFiles(node.DataFolder, "*", SearchOption.AllDirectories)
+                .Where(path => Path.GetFileName(path) != "lock")
+                .ToDictionary(path => path, path => Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(path))));
     }
 
     [LongFact]

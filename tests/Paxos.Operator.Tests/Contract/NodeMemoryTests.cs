@@ -5,6 +5,7 @@ using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Tests.Api;
 using Paxos.Protocol;
+using Paxos.Protocol.Reports;
 
 namespace Paxos.Operator.Tests.Contract;
 

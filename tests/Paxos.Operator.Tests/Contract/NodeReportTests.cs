@@ -2,6 +2,7 @@ using System.Text.Json;
 using Paxos.Node.Telemetry;
 using Paxos.Operator.Planning.Observing;
 using Paxos.Protocol.Health;
+using Paxos.Protocol.Reports;
 
 namespace Paxos.Operator.Tests.Contract;
 

@@ -1,5 +1,3 @@
-using Paxos.Protocol.Gossip;
-
 namespace Paxos.Protocol.Tests.Gossip;
 
 public class DirectLinksTests
@@ -31,20 +29,6 @@ public class DirectLinksTests
             network.RunFor(200);
             Assert.All(network.Running, it => Assert.Empty(Describe(it)));
         }
-    }
-
-    [Theory]
-    [InlineData("")]
-    [InlineData("NoSpace, ")]
-    public void The_entry_is_bounded_and_displaces_only_the_last_ones(string first)
-    {
-        string[] names = [.. Enumerable.Range(1, 9).Select(number => $"{number}".PadLeft(GossipLimits.NameMax, 'n'))];
-
-        var text = UnreachedPeers.AppendTo(first.PadRight(GossipLimits.ConditionMax, 'x'), names);
-
-        Assert.InRange(text.Length, 1, GossipLimits.ConditionMax);
-        Assert.StartsWith(first, text, StringComparison.Ordinal);
-        Assert.Equal(names[..UnreachedPeers.CountMax], names.Where(name => UnreachedPeers.Contains(text, name)));
     }
 
     private static GossipNetwork Start(int count)

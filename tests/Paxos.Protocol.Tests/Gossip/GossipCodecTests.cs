@@ -139,7 +139,7 @@ public class GossipCodecTests
     [Theory]
     [InlineData(0)]
     [InlineData(7)]
-    [InlineData(255)]
+    [InlineData(254)]
     public void An_unknown_kind_is_rejected_with_its_number(byte kind)
     {
         var thrown = AssertRefused(new[] { kind });

@@ -1,6 +1,7 @@
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Health;
 using Paxos.Protocol.Log;
+using Paxos.Protocol.Reports;
 using Paxos.Protocol.Routing;
 using Paxos.Protocol.Store;
 using Paxos.Testing.Roles;
@@ -60,7 +61,9 @@ public sealed class AssessmentTests
     [InlineData(5, 1)]
     public void A_broken_link_is_named_and_costs_one_spare_node(int count, int mayFail)
     {
-        var it = Assess(new(Succeeds, Succeeds), [UnreachedPeers.AppendTo("", ["n3"]), .. Enumerable.Repeat("", count - 1)]);
+        var cut = LegacyHealth.Format(new() { Unreached = UnreachedPeers.Of(["n3"]) });
+
+        var it = Assess(new(Succeeds, Succeeds), [cut, .. Enumerable.Repeat("", count - 1)]);
 
         Assert.Equal((true, mayFail), (it.IsReady, it.Cluster.MayFail));
         Assert.Contains("n1 and n3", Assert.Single(it.Problems).Text, StringComparison.Ordinal);
@@ -132,7 +135,7 @@ public sealed class AssessmentTests
     }
 
     private static RoleFacts FactsWith(params NodeCondition[] causes) =>
-        new(null, "", Ballot.Zero, Slot.None, null, Slot.None, [.. causes.Select(it => new NotReadyReason(it, ""))], "", [], false, []);
+        new(null, "", Ballot.Zero, Slot.None, null, Slot.None, [.. causes.Select(it => new NotReadyReason(it, ""))], "", false, []);
 
     // As n1 sees it, which leads. All members have all roles.
     private static Assessment Assess(CallEvidence? evidence, params string[] conditions)

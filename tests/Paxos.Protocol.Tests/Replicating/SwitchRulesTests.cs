@@ -1,3 +1,5 @@
+using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Replicating;
 using Paxos.Protocol.Store;
 
@@ -8,24 +10,14 @@ public sealed class SwitchRulesTests
 {
     private const long Date = 1_800_000_000_000;
 
-    private static readonly FenceOrder Order = new("http://west:1,http://west:2") { TimeoutMilliseconds = 10_000, Promotes = true };
-
     private static readonly ReplicaState Fenced = new()
     {
         Stage = ReplicaStage.Fenced,
         SourceId = 1,
         Term = 3,
-        OwnUrls = Order.Encode(),
-        Report = new() { Kind = SourceKind.Paxos, Members = Order.EncodeStart(["http://east:1"], Date) },
+        FenceOptions = new() { TimeoutMilliseconds = 10_000, Promotes = true },
+        Report = new() { Kind = SourceKind.Paxos, FenceDeadline = Date + 10_000 },
     };
-
-    [Fact]
-    public void An_order_is_read_back_from_the_state()
-    {
-        Assert.Equal(Order, FenceOrder.Of(Fenced));
-        Assert.Equal(["http://east:1"], FenceOrder.MembersOf(Fenced));
-        Assert.Equal("http://west:1", new FenceOrder("http://west:1").Encode());
-    }
 
     [Theory]
     [Trait("Rule", "Y7")]
@@ -86,6 +78,26 @@ public sealed class SwitchRulesTests
         Assert.IsType<ForcePromotion>(plan.Command);
         Assert.Equal(supersedes, plan.Supersession is not null);
     }
+
+    [Theory]
+    [Trait("Rule", "U3")]
+    [InlineData(false, "", "0.8")]
+    [InlineData(false, "absent", "a fence raises the cluster version from 0.7 to 0.8, which needs every member: start n3, and repeat")]
+    [InlineData(false, "0.7.0", "a fence raises the cluster version from 0.7 to 0.8, which needs every member: upgrade n3 from 0.7.0,")]
+    [InlineData(true, "absent", "0.8")]
+    [InlineData(true, "0.7.0", "0.7")]
+    public void A_fence_needs_every_member_for_the_new_version_and_force_needs_none(bool isForced, string third, string expected)
+    {
+        VersionBlocker[] blockers = third == "" ? [] : [new("n3", third == "absent" ? null : third)];
+
+        var plan = new ReplicaPlan(isForced ? new ForcePromotion(99) : new RequestFence("")).AtVersion(ClusterVersion.Initial, blockers);
+
+        Assert.StartsWith(expected, plan.Command?.Version.ToString() ?? plan.Blocker, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_absent_member_blocks_no_fence_once_the_version_has_risen() =>
+        Assert.False(new ReplicaPlan(new RequestFence("")).AtVersion(ClusterVersion.Newest, [new("n3", null)]).IsRefused);
 
     private static ReplicaResult At(ReplicaState state) => new(Revision: 40, Keys: 7, state, true, false, false);
 

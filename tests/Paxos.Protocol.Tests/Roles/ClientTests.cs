@@ -337,7 +337,24 @@ public sealed class ClientTests
         Assert.Equal(0, client.WatchCount);
     }
 
-    // Operations that only newer versions understand go into the log only after such a request.
+    [Theory]
+    [Trait("Rule", "U3")]
+    [InlineData("FF")]
+    [InlineData("00")]
+    [InlineData("1800")]
+    [InlineData("1603000000001F7F")]
+    [InlineData("2000091F00")]
+    public void A_write_that_would_stop_the_learners_is_refused_and_never_proposed(string hex)
+    {
+        var client = Ready();
+
+        client.ReceiveFromHost(new ClientRequest(1, Convert.FromHexString(hex), RequestKind.Write, 5_000));
+
+        var result = OperationResultCodec.Decode(Assert.Single(client.Sent<ClientResponse>()).Result);
+        Assert.Equal(StoreError.Malformed, Assert.IsType<FailedResult>(result).Error);
+        Assert.Equal(0, client.PendingCount);
+    }
+
     [Fact]
     public void Request_to_every_learner_is_answered_when_the_last_one_has_answered()
     {

@@ -169,9 +169,9 @@ public sealed class SnapshotCodecTests
         }
 
         // Another program's manifest is intact, and says what it is.
-        var newer = Assert.Throws<UnsupportedFormatException>(() => SnapshotManifest.Decode(OfFormat(9)));
+        var newer = Assert.Throws<UnsupportedFormatException>(() => SnapshotManifest.Decode(OfFormat(10)));
         var older = Assert.Throws<UnsupportedFormatException>(() => SnapshotManifest.Decode(OfFormat(1)));
-        Assert.Contains("has format version 9. This program knows versions up to 8", newer.Message, StringComparison.Ordinal);
+        Assert.Contains("has format version 10. This program knows versions up to 9", newer.Message, StringComparison.Ordinal);
         Assert.Contains("has format version 1, which is too old", older.Message, StringComparison.Ordinal);
 
         byte[] OfFormat(byte version)
@@ -185,6 +185,21 @@ public sealed class SnapshotCodecTests
             writer.Fixed64(hash.Low);
             return writer.ToArray();
         }
+    }
+
+    [Theory]
+    [InlineData(7, 2u)]
+    [InlineData(8, 9u)]
+    public void The_cluster_version_comes_back_and_only_a_raised_one_needs_the_new_format(byte minor, uint format)
+    {
+        var machine = Machine(3);
+        machine.Apply(new Slot(5), Batch.Of(5, [new RaiseClusterVersion(new(0, minor))]));
+
+        var (manifest, chunks) = Encode(Source(machine));
+        var restored = Decode(SnapshotManifest.Decode(manifest.Bytes), chunks).Machine;
+
+        Assert.Equal((format, new ClusterVersion(0, minor)), (manifest.Format.Number, restored.Store.Version));
+        Assert.Equal(DigestOf(machine), DigestOf(restored));
     }
 
     // Hashes that hold do not make it true: a bug may have written anything.

@@ -118,7 +118,7 @@ public class OperationCodecTests
     [InlineData("05FFFFFFFFFFFFFFFFFF02")]
     public void Bytes_that_are_not_an_operation_are_rejected(string hex)
     {
-        Assert.Throws<EncodingException>(() => OperationCodec.Decode(Convert.FromHexString(hex)));
+        Assert.ThrowsAny<EncodingException>(() => OperationCodec.Decode(Convert.FromHexString(hex)));
     }
 
     // Learners before 0.4.0 know operations up to kind 21, and stop at a command above kind 7.

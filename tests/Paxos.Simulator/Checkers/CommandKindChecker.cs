@@ -25,7 +25,8 @@ internal static class CommandKindChecker
                 offset -= Batch.Of(0, [command]).Bytes.Length - HeaderBytes;
                 var kind = batch.Bytes.Span[offset];
                 var operation = command is Execute execute ? OperationCodec.Decode(execute.Payload) : null;
-                var isNewer = operation is CalledOperation or AccessOperation || command is KeepValuesApart;
+                var isNewer = operation is CalledOperation or AccessOperation
+                    || command is KeepValuesApart or RaiseClusterVersion or Execute { Version: not null };
                 if (isNewer != kind > OlderKindMax)
                 {
                     throw new ViolationException("command-kind", $"slot {slot} has {operation?.GetType().Name} with command kind {kind}");

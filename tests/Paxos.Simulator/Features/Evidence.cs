@@ -20,6 +20,7 @@ internal static class Evidence
         (Feature.Archive, it => it.Restores > 0),
         (Feature.Standby, it => it.ReplicatedRevisions > 0),
         (Feature.Switchover, it => it.Switchovers > 0),
+        (Feature.TwoVersions, it => it.TwoVersionSteps + it.Downgrades > 0),
     ];
 
     /// <summary>The features that the counters of one run show.</summary>

@@ -68,4 +68,7 @@ internal enum Feature
 
     /// <summary>A standby is promoted by force.</summary>
     Failover = 1 << 20,
+
+    /// <summary>Members run two versions of the program, and change them at restarts.</summary>
+    TwoVersions = 1 << 21,
 }

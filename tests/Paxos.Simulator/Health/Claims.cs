@@ -29,6 +29,9 @@ internal sealed class Claims
     /// <summary>How often a node has begun to refuse calls that require a leader.</summary>
     public int CutOffs { get; private set; }
 
+    /// <summary>Adds what a process knows of modes, replication and archive.</summary>
+    public Func<SimulatedProcess, HostFacts, HostFacts> AddHostFacts { get; init; } = (_, host) => host;
+
     public Assessment Of(SimulatedProcess process) => reporters[process].Last;
 
     private void Plan(SimulatedProcess process, int incarnation) => world.Agenda.After(IntervalMilliseconds, () =>
@@ -50,9 +53,10 @@ internal sealed class Claims
     {
         var sync = process.Plan.Has(Role.Acceptor) ? process.DiskOf(Role.Acceptor).BusyMilliseconds : 0;
         var disk = new DiskFacts(sync >= stallMilliseconds ? TimeSpan.FromMilliseconds(sync) : null);
-        var roles = RoleFacts.FromRoles([.. process.Roles.Select(host => host.Node)], disk, long.MaxValue);
+        var roles = RoleFacts.FromRoles([.. process.Roles.Select(role => role.Node)], disk, long.MaxValue);
         reporter.IsOpen |= process.NodeOf(Role.Client) is null or { NotReadyReason: "" };
-        var next = reporter.Monitor.Assess(roles, new() { Refusal = reporter.IsOpen ? null : "starting" }, process.Roles[0].Node.Now);
+        var host = AddHostFacts(process, new() { Refusal = reporter.IsOpen ? null : "starting" });
+        var next = reporter.Monitor.Assess(roles, host, process.Roles[0].Node.Now);
         if ((next.Condition, next.Cluster) != (reporter.Last.Condition, reporter.Last.Cluster))
         {
             world.Note(TraceKind.Phase, default, default, [], $"{process.Name} is {next.Condition}; the cluster {next.Cluster.Sentence}");

@@ -22,6 +22,7 @@ internal sealed class HealthRun : Simulation
     private HealthRun(Scenario scenario)
         : base(scenario)
     {
+        World.Programs = new(World, hasTwoVersions: scenario.Seed % 3 == 0);
         Book = new RequestBook(World);
         claims = new Claims(World, Plan.Faults.LastingSyncMilliseconds + Plan.Faults.StallMilliseconds);
         faults = new LastingFaults(World);

@@ -39,6 +39,8 @@ internal sealed class ArchivingNode
 
     public Archiver Archiver { get; }
 
+    public SimulatedProcess Process => process;
+
     public bool IsUp => process.NodeOf(Role.Learner) == learner;
 
     /// <param name="isLast">Whether the node shuts down, and uploads the rest of its log.</param>

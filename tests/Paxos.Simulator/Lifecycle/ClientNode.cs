@@ -1,7 +1,11 @@
 using Paxos.Protocol;
+using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Health;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Replicating;
+using Paxos.Protocol.Roles;
 using Paxos.Protocol.Store;
+using Paxos.Simulator.Faults;
 using Paxos.Simulator.Lifecycle.Owning;
 using Paxos.Simulator.Replicating;
 
@@ -14,6 +18,9 @@ internal sealed class ClientNode
     private const long RefreshMilliseconds = 2_000;
     private const long DeadlineMilliseconds = 3_000;
     private const long WatchMilliseconds = 1_000;
+
+    // The owner waits for each call, so long waits at a closed gate would hide what happens elsewhere meanwhile.
+    private const long GateMilliseconds = 100;
 
     private readonly Region region;
     private readonly ClusterSite site;
@@ -45,26 +52,48 @@ internal sealed class ClientNode
 
     public Feeder Feeder => loop.Feeder;
 
-    /// <summary>A call at the client port.</summary>
+    public SimulatedProcess Process => process;
+
+    public NodeMode Mode => NodeMode.Of(
+        Feeder, process.NodeOf(Role.Learner) as Learner, process.Membership!, IsOpen, isRootPending: false, site.Manifest.HasSourceLogin);
+
+    /// <summary>Whether the last command was refused only because a member has the older version.</summary>
+    public bool AdvisesUpgrade { get; private set; }
+
+    /// <summary>A call at the client port, which passes the gate of modes.</summary>
     public void Serve(Caller? caller, Operation operation, RequestKind kind, Action<OperationResult?> respond)
     {
-        if (Feeder.Closure is not { } closure)
-        {
-            Send(caller, operation, kind, respond);
-            return;
-        }
+        var start = region.Agenda.Now;
+        Admit();
 
-        Send(Caller.Node, new SecretsOperation(""), RequestKind.SerializableRead, secrets =>
+        void Admit()
         {
-            if (secrets is AccessResult { State.IsEnabled: true })
+            if (Mode.Closure is null)
             {
                 Send(caller, operation, kind, respond);
             }
             else
             {
-                respond(new FailedResult(StoreError.ReplicaUnavailable, closure));
+                Send(Caller.Node, new SecretsOperation(""), RequestKind.SerializableRead, Decide);
             }
-        });
+        }
+
+        void Decide(OperationResult? secrets)
+        {
+            var waited = TimeSpan.FromMilliseconds(region.Agenda.Now - start);
+            if (Mode.Closure is not { } closure || closure.Admits(secrets is AccessResult { State.IsEnabled: true }, isAccessCheck: false))
+            {
+                Send(caller, operation, kind, respond);
+            }
+            else if (IsOpen && waited < closure.LimitWait(TimeSpan.FromMilliseconds(GateMilliseconds)))
+            {
+                region.Agenda.After(StartPollMilliseconds, Admit);
+            }
+            else
+            {
+                respond(closure.IsPending ? null : new FailedResult(StoreError.ReplicaUnavailable, closure.Reason));
+            }
+        }
     }
 
     /// <summary>Reads the state, as <c>paxosctl replica status</c> does.</summary>
@@ -74,6 +103,7 @@ internal sealed class ClientNode
     /// <summary>Runs a command of <c>paxosctl replica</c>.</summary>
     public Outcome Run(OwnerCommand command)
     {
+        AdvisesUpgrade = false;
         var isOpenToAnybody = command == OwnerCommand.Reinitialize && Feeder is { Closure: not null, Known.State.Fault: not null };
         var read = Call(new ReadReplicaState(), RequestKind.LinearizableRead);
         if (read is not ReplicaResult known)
@@ -82,7 +112,10 @@ internal sealed class ClientNode
             return read is null ? Outcome.Unknown : Outcome.Refused;
         }
 
-        var plan = Plan(command, known);
+        var draft = Plan(command, known);
+        var blockers = VersionBlocker.FindAll(process.Membership!.Members, site.World.Checkers.Configurations[^1]);
+        var plan = Programs.IsOlder(process) ? draft : draft.AtVersion(known.Version, blockers);
+        AdvisesUpgrade = plan.IsRefused && !draft.IsRefused && blockers.Any(blocker => blocker.IsRunning);
         if (plan.IsRefused)
         {
             region.Note($"{site.Name} says: {plan.Blocker}");
@@ -103,8 +136,11 @@ internal sealed class ClientNode
         var sourceId = known.State.SourceId;
         return command switch
         {
-            OwnerCommand.Fence or OwnerCommand.Switchover =>
-                ReplicaPlans.Fence(known, Feeder.Health, Probe(sourceId), new(site.Name) { Promotes = command == OwnerCommand.Switchover }),
+            OwnerCommand.Fence or OwnerCommand.Switchover => ReplicaPlans.Fence(
+                known,
+                Feeder.Health,
+                Probe(sourceId),
+                new RequestFence(site.Name) { Options = new() { Promotes = command == OwnerCommand.Switchover } }),
             OwnerCommand.UndoFence => ReplicaPlans.Unfence(known.State),
             OwnerCommand.Reinitialize => ReplicaPlans.Reinitialize(known, Probe(clusterId: 0)),
             _ => PromotionPlans.Promote(known, new(IsForced: command == OwnerCommand.ForcePromotion), ToEvidence(Probe(sourceId))),

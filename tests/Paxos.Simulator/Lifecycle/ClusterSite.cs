@@ -3,12 +3,14 @@ using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
 using Paxos.Backup.Writing;
 using Paxos.Protocol;
+using Paxos.Protocol.Health;
 using Paxos.Protocol.Lifecycle;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
 using Paxos.Simulator.Applications;
 using Paxos.Simulator.Features;
+using Paxos.Simulator.Health;
 using Paxos.Simulator.Lifecycle.Owning;
 
 namespace Paxos.Simulator.Lifecycle;
@@ -20,6 +22,7 @@ internal sealed class ClusterSite : ISite
     private readonly List<ClientNode> clients = [];
     private readonly List<ArchivingNode> archiving = [];
     private readonly Dictionary<Disks.BlockDisk, LearnerDisk> folders = [];
+    private readonly LastingClaimChecker claims;
     private BackupException? restoreFailure;
 
     public ClusterSite(Region region, string name)
@@ -29,6 +32,7 @@ internal sealed class ClusterSite : ISite
         World = SitePlan.Build(region, name);
         Book = new RequestBook(World) { ReadsViews = region.Scenario.Has(Feature.Views), SliceTimes = 50 };
         World.ProcessStarted += OnStart;
+        claims = new(World, new Claims(World, World.Faults.LastingSyncMilliseconds) { AddHostFacts = AddHostFacts });
     }
 
     public string Name { get; }
@@ -80,7 +84,15 @@ internal sealed class ClusterSite : ISite
     {
         if (PickClient() is { } node)
         {
-            node.Serve(caller, operation, kind, respond);
+            node.Serve(caller, operation, kind, result =>
+            {
+                if (operation is PutOperation)
+                {
+                    claims.CheckWrite(node.Process, result);
+                }
+
+                respond(result);
+            });
         }
         else
         {
@@ -106,6 +118,7 @@ internal sealed class ClusterSite : ISite
             return null;
         }
 
+        claims.CheckArchive(node.Process, Archivers.TrueForAll(archiver => archiver.EvaluateHealth().IsHealthy));
         var health = node.Feeder.Health;
         var archive = Archivers is [_, ..] running ? region.Pick(running).EvaluateHealth() : null;
         return new SiteStatus(region.GetUtcNow(), Id, $"{health.Condition}: {health.Sentence}. {archive?.Sentence}")
@@ -135,6 +148,25 @@ internal sealed class ClusterSite : ISite
             folders.TryAdd(blocks, new LearnerDisk(process));
             archiving.Add(new ArchivingNode(region, this, process, folders[blocks]));
         }
+    }
+
+    private HostFacts AddHostFacts(SimulatedProcess process, HostFacts host)
+    {
+        var client = clients.FindLast(node => node.Process == process);
+        var mode = client?.Mode.Mode;
+        var replication = client?.Feeder.Health;
+        var isReplica = client?.Feeder.Known?.State.IsReplica == true;
+        var archiver = archiving.FindLast(node => node.Process == process)?.Archiver;
+        return host with
+        {
+            Mode = mode,
+            Report = new()
+            {
+                RestoreMode = (process.NodeOf(Role.Learner) as Protocol.Roles.Learner)?.RestoreMode,
+                Replication = mode is { } known && (isReplica || !replication!.IsHealthy) ? (known, replication!.Condition) : null,
+                IsArchiveUnhealthy = archiver?.EvaluateHealth().IsHealthy == false,
+            },
+        };
     }
 
     private Message Load(LoadOrigin request)

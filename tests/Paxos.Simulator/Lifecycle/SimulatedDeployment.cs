@@ -104,7 +104,7 @@ internal sealed class SimulatedDeployment(Region region) : IDeployment
                 ((EtcdSite)region.Sites[site]).Model.Alarms.Clear();
                 return Outcome.Done;
             default:
-                return At(site).PickClient()?.Run(command) ?? Outcome.Refused;
+                return RunAtClient(At(site), command);
         }
     }
 
@@ -158,6 +158,22 @@ internal sealed class SimulatedDeployment(Region region) : IDeployment
     }
 
     private ClusterSite At(string site) => (ClusterSite)region.Sites[site];
+
+    private Outcome RunAtClient(ClusterSite cluster, OwnerCommand command)
+    {
+        var node = cluster.PickClient();
+        var outcome = node?.Run(command) ?? Outcome.Refused;
+        if (node is not { AdvisesUpgrade: true })
+        {
+            return outcome;
+        }
+
+        cluster.World.Programs!.UpgradeAll();
+        region.Agenda.Run(5_000);
+        return cluster.PickClient() is { } upgraded && upgraded.Run(command) is var repeated && !upgraded.AdvisesUpgrade
+            ? repeated
+            : throw new ViolationException("advice", $"all nodes of {cluster.Name} are upgraded, and none takes the command");
+    }
 
     private byte[] ValueOf(int key) =>
         [.. Enumerable.Repeat((byte)key, region.Scenario.Has(Feature.ValueFiles) && key % 4 == 0 ? 300 : 1 + (key % 8))];

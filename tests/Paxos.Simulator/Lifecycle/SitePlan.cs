@@ -33,6 +33,7 @@ internal static class SitePlan
             ReadDate = () => new CommitDate(Region.StartDate + region.Agenda.Now),
         };
         world.Conditions = new LastingConditions(world, faults);
+        world.Programs = new Programs(world, scenario.Has(Feature.TwoVersions));
         return world;
     }
 

@@ -31,7 +31,7 @@ internal sealed class FenceDrills(ReplicaWorld world, ReplicaClients clients, Re
     {
         var promotes = world.Random.Chance(0.8);
         var stage = world.Pick(ReplicaStage.Checking, ReplicaStage.Fencing, ReplicaStage.Fencing, ReplicaStage.Fenced);
-        admin.Fence(replica, new(replica.Name) { Promotes = promotes, TimeoutMilliseconds = TimeoutMilliseconds });
+        admin.Fence(replica, new() { Promotes = promotes, TimeoutMilliseconds = TimeoutMilliseconds });
         StepUntil($"the stage {stage}", () => replica.State.Stage >= stage || !replica.State.IsReplica);
         world.Agenda.Run(world.Random.Next(0, world.Pick(0, 4 * world.LatencyMax)));
         var healedAt = world.Agenda.Now + Disturb(world.Pick(500, 5_000, 40_000));
@@ -79,7 +79,7 @@ internal sealed class FenceDrills(ReplicaWorld world, ReplicaClients clients, Re
         admin.Fence(replica);
         ExpectWrites(20_000, "a fence begins that the rehearsal must refuse");
         source.IsFull = false;
-        admin.Fence(replica, new(replica.Name) { AllowsUnreachable = true });
+        admin.Fence(replica, new() { AllowsUnreachable = true });
         world.RunUntil("a fence despite the silence", 30, () => replica.State.Stage == ReplicaStage.Fenced);
         Cut(source, isCut: false);
     }
@@ -95,7 +95,7 @@ internal sealed class FenceDrills(ReplicaWorld world, ReplicaClients clients, Re
 
     private void LoseFencedEtcd()
     {
-        admin.Fence(replica, new(replica.Name) { Promotes = true, TimeoutMilliseconds = TimeoutMilliseconds });
+        admin.Fence(replica, new() { Promotes = true, TimeoutMilliseconds = TimeoutMilliseconds });
         StepUntil("the fence", () => replica.State.Stage == ReplicaStage.Fenced);
         Cut(replica);
         world.Agenda.Run(2 * TimeoutMilliseconds);

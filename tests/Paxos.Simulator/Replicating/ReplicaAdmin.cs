@@ -6,8 +6,8 @@ namespace Paxos.Simulator.Replicating;
 /// <summary>Runs the commands of <c>paxosctl replica</c> at any node. Each returns its plan, which then takes effect, or is lost.</summary>
 internal sealed class ReplicaAdmin(ReplicaWorld world, ReplicaClients clients)
 {
-    public ReplicaPlan Fence(StoreCluster cluster, FenceOrder? order = null) => Send(cluster, (node, known) =>
-        ReplicaPlans.Fence(known, node.Health, node.Probe(known.State.SourceId), order ?? new(cluster.Name)));
+    public ReplicaPlan Fence(StoreCluster cluster, FenceOptions? options = null) => Send(cluster, (node, known) => ReplicaPlans.Fence(
+        known, node.Health, node.Probe(known.State.SourceId), new(cluster.Name) { Options = options ?? FenceOptions.Default }));
 
     public ReplicaPlan Unfence(StoreCluster cluster) => Send(cluster, (_, known) => ReplicaPlans.Unfence(known.State));
 
@@ -50,7 +50,7 @@ internal sealed class ReplicaAdmin(ReplicaWorld world, ReplicaClients clients)
     /// <summary>Without faults, the first fence of a healthy replica must succeed.</summary>
     public void FenceAndWait(StoreCluster replica)
     {
-        var plan = Fence(replica, new(replica.Name) { TimeoutMilliseconds = 30_000 + (10 * world.SyncMilliseconds) });
+        var plan = Fence(replica, new() { TimeoutMilliseconds = 30_000 + (10 * world.SyncMilliseconds) });
         ReplicaWorld.Expect(!plan.IsRefused, "replica-liveness", () => $"a fence is refused: {plan.Blocker}");
         world.RunUntil("the fence", 30, () => replica.State.Stage == ReplicaStage.Fenced);
     }
@@ -72,6 +72,7 @@ internal sealed class ReplicaAdmin(ReplicaWorld world, ReplicaClients clients)
     {
         var node = world.Pick([.. cluster.Nodes]);
         var plan = cluster.State.IsReplica ? decide(node, node.ReadState()) : new ReplicaPlan(null, "not a replica");
+        plan = cluster.IsUpgraded ? plan.AtVersion(cluster.Store.Version, blockers: []) : plan;
         if (plan.Command is not null)
         {
             world.Call(isWrite: true, () => Apply(cluster, plan), _ => node.ReadState());

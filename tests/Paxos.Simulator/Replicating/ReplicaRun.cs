@@ -90,7 +90,7 @@ internal sealed class ReplicaRun : ISeededRun
         var owner = world.Judge.Owner;
         Action action = world.Random.Next(0, 199) switch
         {
-            < 4 when promotes => () => admin.Fence(cluster, new(cluster.Name) { Promotes = true, TimeoutMilliseconds = 8_000 }),
+            < 4 when promotes => () => admin.Fence(cluster, new() { Promotes = true, TimeoutMilliseconds = 8_000 }),
             < 14 => () => admin.Fence(cluster),
             < 22 => () => admin.Unfence(cluster),
             < 42 when promotes => () => admin.Promote(cluster),

@@ -16,6 +16,9 @@ internal sealed class StoreCluster(ReplicaWorld world, string name)
 
     public ulong Id { get; set; } = world.Random.NextBits();
 
+    /// <summary>Whether its first fence or forced promotion raises the cluster version. Otherwise it keeps the old encodings.</summary>
+    public bool IsUpgraded => Id % 2 == 0;
+
     public bool IsEtcd { get; init; }
 
     /// <summary>Whether it hides changes of passwords, as etcd 3.4 does.</summary>
@@ -69,6 +72,7 @@ internal sealed class StoreCluster(ReplicaWorld world, string name)
         Store.PassTime(world.Agenda.Now, untilRevision: Alarms.Count > 0 ? 0 : long.MaxValue);
         world.Judge.Check(this);
         var before = State;
+        Store.RaiseVersion((operation as ReplicaOperation)?.Version ?? Store.Version);
         var result = Store.Apply(OperationCodec.Decode(OperationCodec.Encode(Caller.Wrap(asNode ? Caller.Node : Root, operation))));
         Store.Sweep();
         world.Counters.Resynchronizations += operation is ApplyDifference && result is ReplicaResult { IsAccepted: true } ? 1 : 0;

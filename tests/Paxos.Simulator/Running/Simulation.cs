@@ -14,6 +14,7 @@ internal abstract class Simulation : ISeededRun
         var drawn = ClusterPlan.Draw(scenario, random);
         Plan = adjust?.Invoke(drawn) ?? drawn;
         World = Plan.Build(random, scenario.Trace);
+        World.Programs = scenario.IsMixed ? new(World, scenario.Has(Feature.TwoVersions)) : null;
     }
 
     /// <summary>The cluster.</summary>

@@ -1,3 +1,5 @@
+using Paxos.Protocol.Health;
+
 namespace Paxos.Node.ClientApi.Requests;
 
 /// <summary>
@@ -6,8 +8,6 @@ namespace Paxos.Node.ClientApi.Requests;
 /// </summary>
 internal sealed class ModeGate(TimeProvider time)
 {
-    // Another client node may have seen the end of the closure a moment earlier.
-    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
 
     private volatile Closure? closure;
@@ -23,7 +23,7 @@ internal sealed class ModeGate(TimeProvider time)
     public async Task<Closure?> WaitAsync(TimeSpan timeout, CancellationToken cancellationToken)
     {
         var start = time.GetTimestamp();
-        while (Closure is { } current && time.GetElapsedTime(start) < (current.IsPending || timeout < Grace ? timeout : Grace))
+        while (Closure is { } current && time.GetElapsedTime(start) < current.LimitWait(timeout))
         {
             await Task.Delay(PollInterval, time, cancellationToken);
         }
@@ -31,9 +31,3 @@ internal sealed class ModeGate(TimeProvider time)
         return Closure;
     }
 }
-
-/// <summary>Why a client node serves nobody unless the store has authentication enabled.</summary>
-/// <param name="Reason">Anybody may read it.</param>
-/// <param name="IsPending">Whether the node only has to reach its store, so that requests wait.</param>
-/// <param name="AllowsDiagnosis">Whether status and log stay readable, because nothing suggests that the cluster has users.</param>
-internal sealed record Closure(string Reason, bool IsPending = false, bool AllowsDiagnosis = false);

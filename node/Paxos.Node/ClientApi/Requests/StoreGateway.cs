@@ -143,7 +143,7 @@ internal class StoreGateway(RequestStages stages, INodeStatusSource status, Time
     public RpcException? FindModeRefusal(bool isAccessCheck) => stages.Mode.Closure switch
     {
         null => null,
-        var closure when KnowsUsers || (isAccessCheck && closure.AllowsDiagnosis) => null,
+        var closure when closure.Admits(KnowsUsers, isAccessCheck) => null,
         { IsPending: true } closure =>
             conventions.ToException(new ClientResponse(0, ClientResponseKind.Unavailable, default, closure.Reason), status.Last.Service),
         var closure => conventions.ToException(new FailedResult(StoreError.ReplicaUnavailable, closure.Reason)),

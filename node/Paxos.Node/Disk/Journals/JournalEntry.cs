@@ -38,7 +38,7 @@ internal sealed class JournalEntry
         var entries = new List<JournalEntry>();
         foreach (var record in records)
         {
-            if (record is IdentityRecord or TrimRecord or KnownPositionsRecord or QuarantineRecord)
+            if (record is IdentityRecord or TrimRecord or KnownPositionsRecord or QuarantineRecord or ClusterVersionRecord)
             {
                 entries.Add(new JournalEntry { Records = { record } });
                 continue;

@@ -95,6 +95,9 @@ internal sealed class RoleStorage
             case KnownPositionsRecord positions:
                 WriteSuperblock(Superblock with { JournalPositions = RecordCodec.Encode(positions) });
                 break;
+            case ClusterVersionRecord raised:
+                WriteSuperblock(Superblock with { ClusterVersion = raised.Version });
+                break;
             case QuarantineRecord { Reason: var reason }:
                 WriteSuperblock(Superblock with { QuarantineReason = reason[..Math.Min(reason.Length, Superblock.QuarantineLengthMax)] });
                 break;
@@ -175,6 +178,11 @@ internal sealed class RoleStorage
     // point, and how far the other acceptors' journals and this one have reached (which reveals a disk that was rolled back).
     private static IEnumerable<DurableRecord> ReadSuperblockRecords(Superblock superblock, Journal journal)
     {
+        if (superblock.ClusterVersion > ClusterVersion.Initial)
+        {
+            yield return new ClusterVersionRecord(superblock.ClusterVersion);
+        }
+
         // Only an acceptor's journal is synced, and only an acceptor promises.
         var isAcceptor = journal.IsSynced;
         if (superblock.TrimmedTo > 0 && isAcceptor)

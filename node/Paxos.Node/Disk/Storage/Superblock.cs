@@ -1,3 +1,4 @@
+using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Log;
 
 namespace Paxos.Node.Disk.Storage;
@@ -34,6 +35,9 @@ internal sealed record Superblock
 
     /// <summary>Whether <see cref="Identity"/> has two configurations, which programs that know only format 2 cannot read.</summary>
     public bool IsReconfigured { get; init; }
+
+    /// <summary>The cluster version. Any but the initial one needs format 4.</summary>
+    public ClusterVersion ClusterVersion { get; init; } = ClusterVersion.Initial;
 
     /// <summary>The highest ballot promised in deleted journal segments, as an encoded record; empty for none.</summary>
     public ReadOnlyMemory<byte> PromisedFloor { get; init; }

@@ -17,8 +17,11 @@ internal sealed class SuperblockFile(IDisk disk)
     /// <summary>The name under which a new file is written; one that a crash has left is ignored.</summary>
     public const string NewName = "superblock.new";
 
-    /// <summary>The newest format, which is written only after the set of acceptors has been reconfigured.</summary>
-    public const uint FormatVersion = 3;
+    /// <summary>The newest format, which is written once the cluster version has risen. That version comes first in its body.</summary>
+    public const uint FormatVersion = 4;
+
+    /// <summary>The format that is written until then, after the set of acceptors has been reconfigured.</summary>
+    private const uint ReconfiguredFormatVersion = 3;
 
     /// <summary>The format that is written before any reconfiguration, so that a downgrade stays possible.</summary>
     private const uint CompatibleFormatVersion = 2;
@@ -44,6 +47,7 @@ internal sealed class SuperblockFile(IDisk disk)
     private bool isSynced;
 
     /// <summary>Reads the newest state that at least two copies agree on.</summary>
+    /// <exception cref="DataFolderException">It has a cluster version that this program does not know.</exception>
     /// <exception cref="DiskException">The disk fails, other than by single blocks that cannot be read.</exception>
     public SuperblockReadResult Read()
     {
@@ -111,7 +115,7 @@ internal sealed class SuperblockFile(IDisk disk)
         {
             foreach (var number in pair)
             {
-                WriteCopy(file, number, body, superblock.IsReconfigured);
+                WriteCopy(file, number, body, FormatOf(superblock));
             }
 
             file.Sync();
@@ -121,6 +125,13 @@ internal sealed class SuperblockFile(IDisk disk)
         }
     }
 
+    private static uint FormatOf(Superblock superblock) => superblock switch
+    {
+        _ when superblock.ClusterVersion > ClusterVersion.Initial => FormatVersion,
+        { IsReconfigured: true } => ReconfiguredFormatVersion,
+        _ => CompatibleFormatVersion,
+    };
+
     private static byte[] Encode(Superblock superblock)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(superblock.Identity.Length, Superblock.IdentityBytesMax);
@@ -129,6 +140,11 @@ internal sealed class SuperblockFile(IDisk disk)
         ArgumentOutOfRangeException.ThrowIfGreaterThan(superblock.JournalPositions.Length, Superblock.JournalPositionsBytesMax);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(superblock.QuarantineReason.Length, Superblock.QuarantineLengthMax);
         var writer = new ByteWriter();
+        if (FormatOf(superblock) == FormatVersion)
+        {
+            superblock.ClusterVersion.Write(writer);
+        }
+
         writer.Text(superblock.NodeName);
         writer.Text(superblock.RoleName);
         writer.Fixed64(superblock.ClusterId);
@@ -153,12 +169,13 @@ internal sealed class SuperblockFile(IDisk disk)
             var reader = new ByteReader(body);
             var superblock = new Superblock
             {
+                ClusterVersion = format == FormatVersion ? ClusterVersion.Read(ref reader).RequireKnown() : ClusterVersion.Initial,
                 NodeName = reader.Text(),
                 RoleName = reader.Text(),
                 ClusterId = reader.Fixed64(),
                 DiskId = new DiskId(reader.Fixed64(), reader.Fixed64()),
                 Identity = reader.Bytes(),
-                IsReconfigured = format == FormatVersion,
+                IsReconfigured = format >= ReconfiguredFormatVersion,
                 PromisedFloor = reader.Bytes(),
                 TrimmedTo = reader.Fixed64(),
                 Salt = reader.Fixed64(),
@@ -172,6 +189,10 @@ internal sealed class SuperblockFile(IDisk disk)
 
             reader.ExpectEnd();
             return new SuperblockReadResult.Found(superblock, goodCopies);
+        }
+        catch (UnsupportedFormatException newer)
+        {
+            throw new DataFolderException($"{path} belongs to a newer cluster. {newer.Message}", newer);
         }
         catch (EncodingException failure)
         {
@@ -224,7 +245,7 @@ internal sealed class SuperblockFile(IDisk disk)
                 var body = Encode(superblock);
                 for (var number = 0; number < Copies; number++)
                 {
-                    WriteCopy(file, number, body, superblock.IsReconfigured);
+                    WriteCopy(file, number, body, FormatOf(superblock));
                 }
 
                 file.Sync();
@@ -257,12 +278,12 @@ internal sealed class SuperblockFile(IDisk disk)
         }
     }
 
-    private void WriteCopy(IDiskFile file, int number, ReadOnlySpan<byte> body, bool isReconfigured)
+    private void WriteCopy(IDiskFile file, int number, ReadOnlySpan<byte> body, uint format)
     {
         var bytes = new byte[Blocks.RoundUp(CopyHeaderBytes + body.Length)];
         body.CopyTo(bytes.AsSpan(CopyHeaderBytes));
         BinaryPrimitives.WriteUInt64LittleEndian(bytes, Magic);
-        BinaryPrimitives.WriteUInt32LittleEndian(bytes.AsSpan(8), isReconfigured ? FormatVersion : CompatibleFormatVersion);
+        BinaryPrimitives.WriteUInt32LittleEndian(bytes.AsSpan(8), format);
         BinaryPrimitives.WriteUInt32LittleEndian(bytes.AsSpan(12), (uint)body.Length);
         BinaryPrimitives.WriteUInt64LittleEndian(bytes.AsSpan(16), lastWriteNumber);
         BinaryPrimitives.WriteUInt64LittleEndian(bytes.AsSpan(24), (ulong)number);

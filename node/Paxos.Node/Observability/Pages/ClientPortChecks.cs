@@ -5,6 +5,7 @@ using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Telemetry;
 using Paxos.Protocol.Health;
 using Paxos.Protocol.Messages;
+using Paxos.Protocol.Reports;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Observability.Pages;

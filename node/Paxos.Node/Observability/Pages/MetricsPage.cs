@@ -3,6 +3,7 @@ using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Health;
+using Paxos.Protocol.Reports;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Observability.Pages;
@@ -47,6 +48,12 @@ internal static class MetricsPage
             ("roles", string.Join(',', status.Roles)),
             ("version", status.Version),
             ("cluster_id", status.ClusterId));
+        text.Gauge("paxos_cluster_version", "1 for the oldest program that may take part in the cluster, once the node knows it.");
+        if (status.ClusterVersion is { } version)
+        {
+            text.Sample(1, ("cluster_version", version));
+        }
+
         text.Gauge("paxos_ready", "1 when the node is ready.", Flag(status.Ready));
         text.Gauge("paxos_condition", "1 for the condition that the node is in, 0 for all others.")
             .StateSet("condition", Enum.GetValues<NodeCondition>(), status.Condition);

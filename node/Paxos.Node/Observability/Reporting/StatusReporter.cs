@@ -17,9 +17,9 @@ using Paxos.Protocol.Gossip.Swim;
 using Paxos.Protocol.Health;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Nodes;
+using Paxos.Protocol.Reports;
 using Paxos.Protocol.Roles;
 using Paxos.Protocol.Routing;
-using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Observability.Reporting;
 
@@ -230,8 +230,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         }
 
         journalGrowth.Add(now.Milliseconds, acceptor.JournalBytes);
-        var isTrimBlocked = membership.Members.Any(
-            member => ClusterFacts.IsRunning(member) && ReportedCondition.Find(member, ReportedCondition.TrimBlocked) is not null);
+        var isTrimBlocked = membership.Members.Any(member => member is { IsRunning: true, Health.IsTrimBlocked: true });
         if (!isTrimBlocked || disk is null)
         {
             return null;
@@ -243,28 +242,13 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         return freeBytes > 0 ? journalGrowth.FindTimeLeft(now.Milliseconds, freeBytes) : TimeSpan.Zero;
     }
 
-    private List<ReportedCondition> ListStatistics(NodeStatus status)
+    private HealthReport CreateHealthReport() => CapacityMapping.ToHealth(writes.Read(control => control.Report)) with
     {
-        var statistics = CapacityText.Format(writes.Read(control => control.Report))
-            .Select(entry => new ReportedCondition(entry.Name, entry.Detail))
-            .ToList();
-        if (diskFullIn is { } timeLeft)
-        {
-            statistics.Add(new ReportedCondition(ReportedCondition.DiskFullIn, ReportedCondition.FormatRoundedDown(timeLeft)));
-        }
-
-        if (ownLearner is not null && ReportedCondition.OfRestore(ownLearner) is { } restore)
-        {
-            statistics.Insert(0, restore);
-        }
-        else if (ownLearner is { Leader: "", Store.Access.State.IsEnabled: true })
-        {
-            statistics.Insert(0, new ReportedCondition(ReportedCondition.Users));
-        }
-
-        statistics.AddRange(ReportedVerdicts.Of(status));
-        return statistics;
-    }
+        DiskFullIn = diskFullIn is { } timeLeft ? RoughTime.Of(timeLeft) : null,
+        RestoreMode = ownLearner?.RestoreMode,
+        HasUsers = ownLearner is { Leader: "", Store.Access.State.IsEnabled: true },
+        Timings = timings,
+    };
 
     // The features' verdicts are inputs of the assessment, so they see the previous one.
     private NodeStatus CreateFullStatus(Assessment previous)
@@ -277,9 +261,8 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
             Obstacle = formerCluster.Obstacle,
             Refusal = client is null ? null : requests.Node.FindRefusal(),
             Writes = status.Writes,
-            Mode = Enum.TryParse<ClusterMode>(status.Mode, out var mode) ? mode : null,
-            Statistics = ListStatistics(status),
-            Timings = timings,
+            Mode = status.Mode,
+            Report = ReportedVerdicts.AddTo(CreateHealthReport(), status),
         };
         return status with { Assessment = health.Assess(facts, host, reportedAt) };
     }
@@ -311,6 +294,8 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
             Warnings = client is not null && quota.Warning is { } warning ? [warning] : [],
             Roles = [.. options.Roles.Select(NodeOptions.NameOf)],
             Version = ProgramVersion.Text,
+            ClusterVersion = membership.ClusterVersion?.ToString(),
+            VersionBlockers = facts.Configuration is { } known ? VersionBlocker.FindAll(members, known) : [],
             ClusterId = $"{facts.Configuration?.ClusterId ?? 0:x16}",
             ClusterName = options.Tls.ClusterName == TlsOptions.DefaultClusterName ? "" : options.Tls.ClusterName,
             Epoch = facts.Configuration?.Epoch ?? 0,
@@ -363,13 +348,12 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
 
     private ClusterMember ToStatus(Member member, string leader)
     {
-        var reported = ReportedCondition.Parse(member.Hints.Condition);
-        var measured = ReportedTimings.Of(member);
+        var headline = membership.IsOutdated(member.Name) ? nameof(NodeCondition.Outdated) : member.Health.Headline;
         return new ClusterMember
         {
             Name = member.Name,
             Roles = [.. member.Roles.ToList().Select(NodeOptions.NameOf)],
-            State = member.State == MemberState.Alive && reported.Count > 0 ? reported[0].Name : member.State.ToString(),
+            State = member.State == MemberState.Alive && headline is not null ? headline : member.State.ToString(),
             Incarnation = member.IncarnationNumber,
             WebAddress = member.WebAddress,
             PeerAddress = member.PeerAddress,
@@ -382,8 +366,8 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
             BehindMilliseconds = member.State == MemberState.Alive && member.Roles.Has(Role.Learner)
                 ? progress.MillisecondsBehind(reportedAt.Milliseconds, member.Hints.Applied.Number)
                 : 0,
-            SyncMilliseconds = measured.Sync,
-            RoundTripMilliseconds = measured.RoundTrip,
+            SyncMilliseconds = member.Timings.Sync,
+            RoundTripMilliseconds = member.Timings.RoundTrip,
         };
     }
 }

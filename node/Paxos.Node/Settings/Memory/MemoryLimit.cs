@@ -1,3 +1,5 @@
+using Paxos.Protocol.Reports;
+
 namespace Paxos.Node.Settings.Memory;
 
 /// <summary>How much memory the process may take.</summary>
@@ -44,15 +46,4 @@ internal sealed record MemoryLimit(long Bytes, MemorySource Source)
 
     /// <summary>The limit with its origin, for messages.</summary>
     public override string ToString() => $"{Bytes >> 20} MiB ({SettingName})";
-}
-
-/// <summary>Where a <see cref="MemoryLimit"/> comes from. The names are sent to other nodes.</summary>
-internal enum MemorySource
-{
-    Machine = 0,
-    Container = 1,
-    Setting = 2,
-
-    /// <summary>The runtime's variable, which limits the heap alone.</summary>
-    HeapLimit = 3,
 }

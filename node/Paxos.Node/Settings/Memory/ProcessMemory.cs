@@ -1,4 +1,5 @@
 using System.Globalization;
+using Paxos.Protocol.Reports;
 
 namespace Paxos.Node.Settings.Memory;
 

@@ -1,4 +1,5 @@
 using Paxos.Protocol.Health;
+using Paxos.Protocol.Reports;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Telemetry.Events;

@@ -1,7 +1,6 @@
 using Paxos.Node.Telemetry.Metering;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Health;
 
 namespace Paxos.Node.Telemetry.Health;
 
@@ -16,7 +15,7 @@ internal static class LearnerRoundTrip
     {
         // Hints are the status that the member gossips. A learner is ready if it knows a leader and reports no blocking condition.
         var isReady = member.Hints.Leader.Length > 0
-            && !ReportedCondition.Parse(member.Hints.Condition).Any(condition => condition.BlockedRoles(member.Roles).Has(Role.Learner));
+            && !member.Health.Conditions.Any(condition => condition.BlockedRoles(member.Roles).Has(Role.Learner));
         return isReady && meters.RoundTripTo(member.Name) is { Ticks: > 0 } roundTrip ? roundTrip : null;
     }
 }

@@ -1,4 +1,4 @@
-using Paxos.Protocol.Health;
+using Paxos.Protocol.Reports;
 
 namespace Paxos.Node.Telemetry.Health;
 
@@ -8,26 +8,13 @@ internal static class ReportedVerdicts
     /// <summary>The maximum tolerated offset of a node's clock from the median of all nodes' clocks.</summary>
     public const long ClockOffsetMillisecondsMax = 1_000;
 
-    public static IEnumerable<ReportedCondition> Of(NodeStatus status)
+    public static HealthReport AddTo(HealthReport report, NodeStatus status) => report with
     {
-        if (status is { Mode: { } mode, Replica: { } replica } && (replica.ReadOnly || !replica.Healthy))
-        {
-            yield return new ReportedCondition(ReportedCondition.Replica, $"{mode} {replica.State}");
-        }
-
-        if (status.Archive is { NeedsAttention: true })
-        {
-            yield return new ReportedCondition(ReportedCondition.NoArchive);
-        }
-
-        if (status.Archive is { OtherClusters: not "" })
-        {
-            yield return new ReportedCondition(ReportedCondition.NotRestored);
-        }
-
-        if (Math.Abs(status.ClockOffsetMilliseconds) > ClockOffsetMillisecondsMax)
-        {
-            yield return new ReportedCondition(ReportedCondition.WrongClock);
-        }
-    }
+        Replication = status is { Mode: { } mode, Replica: { } replica } && (replica.ReadOnly || !replica.Healthy)
+            ? (mode, replica.State)
+            : null,
+        IsArchiveUnhealthy = status.Archive is { NeedsAttention: true },
+        HasUnrestoredBackups = status.Archive is { OtherClusters: not "" },
+        HasWrongClock = Math.Abs(status.ClockOffsetMilliseconds) > ClockOffsetMillisecondsMax,
+    };
 }

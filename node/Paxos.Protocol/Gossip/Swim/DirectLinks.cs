@@ -1,3 +1,5 @@
+using Paxos.Protocol.Reports;
+
 namespace Paxos.Protocol.Gossip.Swim;
 
 /// <summary>

@@ -1,3 +1,6 @@
+using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Reports;
+
 namespace Paxos.Protocol.Gossip.Swim;
 
 /// <summary>
@@ -78,6 +81,9 @@ public sealed class Membership
     /// <inheritdoc cref="DirectLinks.Unreached"/>
     internal IReadOnlyList<string> Unreached => prober.Links.Unreached;
 
+    /// <summary>The highest cluster version that a disk, a learner or a member has shown this process; null if none has.</summary>
+    internal ClusterVersion? ClusterVersion => outbox.ClusterVersion;
+
     private bool HasLeft => table.Self.State == MemberState.Left;
 
     /// <summary>The member with this name, or null.</summary>
@@ -122,7 +128,7 @@ public sealed class Membership
     {
         hints.Check();
         givenHints = hints;
-        hints = hints with { Condition = UnreachedPeers.AppendTo(hints.Condition, Unreached) };
+        hints = Unreached.Count == 0 ? hints : hints with { Health = hints.Health with { Unreached = UnreachedPeers.Of(Unreached) } };
         if (hints != table.Self.Hints)
         {
             table.Self.AdoptHints(Self with { HintsVersion = table.Self.HintsVersion + 1, Hints = hints });
@@ -224,6 +230,13 @@ public sealed class Membership
 
     /// <summary>The events since the last call, in order.</summary>
     public IReadOnlyList<Event> TakeEvents() => updates.TakeEvents();
+
+    /// <exception cref="UnsupportedFormatException">This program is too old for the cluster, and must stop.</exception>
+    internal void LearnClusterVersion(ClusterVersion version) =>
+        outbox.ClusterVersion = ClusterVersion > version ? ClusterVersion : version.RequireKnown();
+
+    /// <summary>Whether a member's program is older than the cluster version.</summary>
+    internal bool IsOutdated(string name) => table.Find(name)?.Program < (ClusterVersion ?? Encoding.ClusterVersion.Initial);
 
     /// <summary>Sends a member an extra ping at the next tick, to measure the round trip.</summary>
     internal void RequestPing(string name) => prober.RequestPing(name);

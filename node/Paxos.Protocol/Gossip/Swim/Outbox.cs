@@ -1,3 +1,5 @@
+using Paxos.Protocol.Encoding;
+
 namespace Paxos.Protocol.Gossip.Swim;
 
 /// <summary>Builds outgoing SWIM messages, piggybacks rumours (membership updates) on them, and queues them for sending.</summary>
@@ -8,6 +10,9 @@ internal sealed class Outbox(MemberTable table, RumourQueue rumours, GossipOptio
 {
     private List<GossipEnvelope> messages = [];
     private Instant now;
+
+    /// <inheritdoc cref="Membership.ClusterVersion"/>
+    public ClusterVersion? ClusterVersion { get; set; }
 
     /// <summary>Sets the current time, from which the uptimes in later messages are computed.</summary>
     public void SetNow(Instant instant) => now = instant;
@@ -40,7 +45,14 @@ internal sealed class Outbox(MemberTable table, RumourQueue rumours, GossipOptio
         return taken;
     }
 
-    private void Add(string to, GossipMessage message) => messages.Add(new GossipEnvelope(to, message));
+    // Gossip is not stored, so it need not wait for the cluster version. That is how a node learns the version at all.
+    private void Add(string to, GossipMessage message)
+    {
+        var hasFields = KnowsFields(table.Self) && KnowsFields(table.Find(to));
+        messages.Add(new GossipEnvelope(to, hasFields ? message with { HasFields = true, ClusterVersion = ClusterVersion } : message));
+
+        static bool KnowsFields(Peer? peer) => peer?.Program >= Encoding.ClusterVersion.NumberedFields;
+    }
 
     private Member Self() => table.Self.ToMember(now);
 

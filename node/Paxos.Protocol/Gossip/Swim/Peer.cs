@@ -1,3 +1,4 @@
+using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Timing;
 
 namespace Paxos.Protocol.Gossip.Swim;
@@ -19,7 +20,7 @@ internal sealed class Peer
         Details = claim.Details;
         Hints = claim.Hints;
         HintsVersion = claim.HintsVersion;
-        Address = claim.PeerAddress;
+        Locate(claim.Details);
         Accuser = accuser;
         SetState(claim, now);
     }
@@ -45,7 +46,10 @@ internal sealed class Peer
     public MemberHints Hints { get; private set; }
 
     /// <summary>The latest address of its peer port, from itself or from a rumour of a new incarnation.</summary>
-    public string Address { get; private set; }
+    public string Address { get; private set; } = string.Empty;
+
+    /// <summary>The newest cluster version that its program knows, from the same source; null if its version is no number.</summary>
+    public ClusterVersion? Program { get; private set; }
 
     /// <summary>The suspicion against it; null unless it is suspect.</summary>
     public Suspicion? Suspicion { get; set; }
@@ -74,7 +78,7 @@ internal sealed class Peer
             Details = claim.Details;
             Hints = claim.Hints;
             HintsVersion = claim.HintsVersion;
-            Address = claim.PeerAddress;
+            Locate(claim.Details);
         }
 
         Accuser = accuser;
@@ -102,7 +106,7 @@ internal sealed class Peer
     public void RecordContact(MemberDetails details)
     {
         lastContactIncarnationId = details.IncarnationId;
-        Address = details.PeerAddress;
+        Locate(details);
     }
 
     /// <summary>The member as messages contain it.</summary>
@@ -115,6 +119,12 @@ internal sealed class Peer
         Math.Clamp(now.Since(ChangedAt), 0, GossipLimits.MillisecondsMax),
         HintsVersion,
         Hints);
+
+    private void Locate(MemberDetails details)
+    {
+        Address = details.PeerAddress;
+        Program = ClusterVersion.OfProgram(details.Version);
+    }
 
     private void SetState(Member claim, Instant now)
     {

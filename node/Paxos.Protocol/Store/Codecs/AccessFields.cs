@@ -100,7 +100,7 @@ internal static class AccessFields
         AccessOperationKind.Secrets => new SecretsOperation(reader.Text()),
         AccessOperationKind.Authorize => new AuthorizeOperation(Known((Right)reader.Byte()), reader.Keys()),
         AccessOperationKind.ExportAccess => new ExportAccessOperation((int)Math.Min(reader.Varint(), int.MaxValue)),
-        var kind => throw new EncodingException($"The kind of an operation on users must be 1 to 18. It is {kind:D}."),
+        var kind => throw new UnsupportedFormatException($"The kind of an operation on users must be 1 to 18. It is {kind:D}."),
     };
 
     private static ByteWriter Names(this ByteWriter writer, IReadOnlyList<string> names) =>

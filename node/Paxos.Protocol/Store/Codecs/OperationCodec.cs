@@ -37,6 +37,7 @@ public static class OperationCodec
             .List(it.Else, static (writer, operation) => Encode(operation, writer)),
         // A read from a view: an immutable copy of the store, used to stream large responses.
         ViewOperation it => writer.Kind(OperationKind.View).ViewOperation(it),
+        CalledOperation { Inner: ReplicaOperation inner } it => EncodeReplica(inner, it.Caller, writer),
         CalledOperation it => Encode(it.Inner, writer.Kind(OperationKind.WithCaller).Caller(it.Caller)),
         // A watch's read of events. KnownAccessVersion is the version of users and roles that the watcher last saw.
         ChangesOperation { KnownAccessVersion: 0 } it => EncodeChanges(it, writer.Kind(OperationKind.Changes)),
@@ -61,7 +62,7 @@ public static class OperationCodec
         LoadBackupOperation it => EncodeBackup(it, writer.Kind(OperationKind.LoadBackup)),
         SetQuotaOperation it => writer.Kind(OperationKind.SetQuota).Quota(it.Quota),
         QuotasOperation => writer.Kind(OperationKind.Quotas),
-        ReplicaOperation it => writer.Kind(OperationKind.Replica).ReplicaOperation(it),
+        ReplicaOperation it => EncodeReplica(it, caller: null, writer),
         _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
     };
 
@@ -69,17 +70,19 @@ public static class OperationCodec
     /// Reads what <see cref="Encode(Operation, ByteWriter)"/> wrote, all of <paramref name="source"/>; keys and values are slices of it.
     /// </summary>
     /// <exception cref="EncodingException">The bytes are not an operation.</exception>
+    /// <exception cref="UnsupportedFormatException">They may be an operation of a later version.</exception>
     public static Operation Decode(ReadOnlyMemory<byte> source)
     {
         var reader = new ByteReader(source);
+        var version = ReadVersion(source, ref reader);
         Caller? caller = null;
-        if (HasCaller(source))
+        if (HasCaller(source[^reader.Remaining..]))
         {
             reader.Byte();
             caller = reader.Caller();
         }
 
-        var operation = Decode(ref reader, depth: 0);
+        var operation = Decode(ref reader, depth: 0, version);
         reader.ExpectEnd();
         return Caller.Wrap(caller, operation);
     }
@@ -98,7 +101,49 @@ public static class OperationCodec
     internal static bool ReadsNoValue(ReadOnlyMemory<byte> source) =>
         source.Span is [(byte)OperationKind.Put or (byte)OperationKind.RenewLease, ..];
 
-    private static Operation Decode(ref ByteReader reader, int depth)
+    /// <summary>Why a learner would stop at these bytes; null if it would not. Operations on keys and leases are not decoded.</summary>
+    internal static string? FindUnknown(ReadOnlyMemory<byte> source)
+    {
+        try
+        {
+            _ = source.Span is [>= (byte)OperationKind.Append and < (byte)OperationKind.WithCaller, ..] ? null : Decode(source);
+            return null;
+        }
+        catch (EncodingException failure)
+        {
+            return (failure as UnsupportedFormatException)?.Message;
+        }
+    }
+
+    private static ByteWriter EncodeReplica(ReplicaOperation operation, Caller? caller, ByteWriter writer)
+    {
+        if (operation.Version > ClusterVersion.Initial)
+        {
+            operation.Version.Write(writer.Kind(OperationKind.AtVersion));
+        }
+
+        if (caller is not null)
+        {
+            writer.Kind(OperationKind.WithCaller).Caller(caller);
+        }
+
+        return writer.Kind(OperationKind.Replica).ReplicaOperation(operation);
+    }
+
+    private static ClusterVersion ReadVersion(ReadOnlyMemory<byte> source, ref ByteReader reader)
+    {
+        if (source.Span is not [(byte)OperationKind.AtVersion, ..])
+        {
+            return ClusterVersion.Initial;
+        }
+
+        reader.Byte();
+        return ClusterVersion.Read(ref reader).RequireKnown();
+    }
+
+    private static Operation Decode(ref ByteReader reader, int depth) => Decode(ref reader, depth, ClusterVersion.Initial);
+
+    private static Operation Decode(ref ByteReader reader, int depth, ClusterVersion version)
     {
         var kind = (OperationKind)reader.Byte();
         return kind switch
@@ -137,8 +182,8 @@ public static class OperationCodec
                 DecodeBackup(ref reader) with { SecondsLeft = reader.List(static (ref reader) => reader.SignedVarint()) },
             OperationKind.SetQuota => new SetQuotaOperation(reader.Quota()),
             OperationKind.Quotas => new QuotasOperation(),
-            OperationKind.Replica => reader.ReplicaOperation(),
-            _ => throw new EncodingException($"An operation's kind must be 1 to 31. It is {kind:D}."),
+            OperationKind.Replica => reader.ReplicaOperation(version),
+            _ => throw new UnsupportedFormatException($"An operation's kind must be 1 to 31. It is {kind:D}."),
         };
     }
 
@@ -224,14 +269,26 @@ public static class OperationCodec
         reader.Bytes());
 
     // An encoding that is nested deeper than any valid transaction would exhaust the stack.
-    private static TransactionOperation DecodeTransaction(ref ByteReader reader, int depth) =>
-        depth <= StoreLimits.TransactionDepthMax
-            ? new(
+    private static TransactionOperation DecodeTransaction(ref ByteReader reader, int depth)
+    {
+        if (depth > StoreLimits.TransactionDepthMax)
+        {
+            throw new EncodingException($"Transactions are nested at most {StoreLimits.TransactionDepthMax} deep. These are deeper.");
+        }
+
+        try
+        {
+            return new(
                 reader.List(DecodeComparison),
                 reader.List((ref reader) => Decode(ref reader, depth + 1)),
-                reader.List((ref reader) => Decode(ref reader, depth + 1)))
-            : throw new EncodingException(
-                $"Transactions are nested at most {StoreLimits.TransactionDepthMax} deep. These are deeper.");
+                reader.List((ref reader) => Decode(ref reader, depth + 1)));
+        }
+        catch (UnsupportedFormatException unknown)
+        {
+            // Client nodes do not look inside, so this must stop no learner. A new kind of step needs a new cluster version, which does.
+            throw new EncodingException(unknown.Message);
+        }
+    }
 
     // Three flags share a byte. Unknown bits are rejected, because they would be options of a newer version.
     private static ByteWriter Options(this ByteWriter writer, bool first, bool second, bool third, int doublings = 0) =>

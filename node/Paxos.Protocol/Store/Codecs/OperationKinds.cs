@@ -34,6 +34,9 @@ internal enum OperationKind : byte
     SetQuota = 29,
     Quotas = 30,
     Replica = 31,
+
+    /// <summary>A cluster version, and then an operation in the encoding of that version.</summary>
+    AtVersion = 32,
 }
 
 /// <summary>The byte after <see cref="OperationKind.Access"/>.</summary>

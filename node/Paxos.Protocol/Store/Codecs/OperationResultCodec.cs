@@ -55,8 +55,9 @@ public static class OperationResultCodec
         SurveyResult it => writer.Kind(ResultKind.Survey).SurveyResult(it),
         VersionsResult it => writer.Kind(ResultKind.Versions).VersionsResult(it),
         LeaseSurveyResult it => writer.Kind(ResultKind.LeaseSurvey).LeaseSurveyResult(it),
-        ReplicaResult { Summaries: { } page } it => writer.Kind(ResultKind.ReplicaWithSummaries).ReplicaResult(it).Summaries(page),
-        ReplicaResult it => writer.Kind(ResultKind.Replica).ReplicaResult(it),
+        ReplicaResult it when it.Version > ClusterVersion.Initial =>
+            EncodeReplica(it, it.Version.Write(writer.Kind(ResultKind.ReplicaAtVersion))),
+        ReplicaResult it => EncodeReplica(it, writer),
         _ => throw new UnreachableException($"Unknown result type: {result.GetType().Name}."),
     };
 
@@ -111,11 +112,18 @@ public static class OperationResultCodec
             ResultKind.Survey => reader.SurveyResult(),
             ResultKind.Versions => reader.VersionsResult(),
             ResultKind.LeaseSurvey => reader.LeaseSurveyResult(),
-            ResultKind.Replica => reader.ReplicaResult(),
-            ResultKind.ReplicaWithSummaries => reader.ReplicaResult() with { Summaries = reader.Summaries() },
-            _ => throw new EncodingException($"A result's kind must be 1 to 28, and kind 20 cannot be nested. It is {kind:D}."),
+            ResultKind.Replica or ResultKind.ReplicaWithSummaries => DecodeReplica(ClusterVersion.Initial, kind, ref reader),
+            ResultKind.ReplicaAtVersion => DecodeReplica(ClusterVersion.Read(ref reader), (ResultKind)reader.Byte(), ref reader),
+            _ => throw new EncodingException($"A result's kind must be 1 to 29, and kind 20 cannot be nested. It is {kind:D}."),
         };
     }
+
+    private static ByteWriter EncodeReplica(ReplicaResult result, ByteWriter writer) => result.Summaries is { } page
+        ? writer.Kind(ResultKind.ReplicaWithSummaries).ReplicaResult(result).Summaries(page)
+        : writer.Kind(ResultKind.Replica).ReplicaResult(result);
+
+    private static ReplicaResult DecodeReplica(ClusterVersion version, ResultKind kind, ref ByteReader reader) =>
+        reader.ReplicaResult(version) with { Summaries = kind == ResultKind.ReplicaWithSummaries ? reader.Summaries() : null };
 
     // The outline is the read's result without its keys, which follow in slices.
     private static ByteWriter EncodeView(ViewResult result, ByteWriter writer)

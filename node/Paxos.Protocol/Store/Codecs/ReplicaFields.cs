@@ -7,7 +7,60 @@ namespace Paxos.Protocol.Store.Codecs;
 /// <summary>Encodes the operations, results and state of replica clusters.</summary>
 internal static class ReplicaFields
 {
-    public static ByteWriter ReplicaOperation(this ByteWriter writer, ReplicaOperation operation) => operation switch
+    public static ByteWriter ReplicaOperation(this ByteWriter writer, ReplicaOperation operation) => HasFacts(operation.Version)
+        ? writer.FixedFields(operation).Facts(operation)
+        : writer.FixedFields(LegacyReplica.Pack(operation));
+
+    public static ReplicaOperation ReplicaOperation(this ref ByteReader reader, ClusterVersion version) => HasFacts(version)
+        ? reader.FixedOperation().With(NumberedFields.Read(ref reader)) with { Version = version }
+        : LegacyReplica.Unpack(reader.FixedOperation());
+
+    public static ByteWriter ReplicaResult(this ByteWriter writer, ReplicaResult result)
+    {
+        writer.SignedVarint(result.Revision).SignedVarint(result.Keys).ReplicaState(result.State, result.Version);
+        writer.Boolean(result.IsAccepted).Boolean(result.IsBlank).Boolean(result.HasAlarm);
+        writer.SignedVarint(result.CompactRevision).Grants(result.Leases);
+        return result.Digest is { } digest
+            ? writer.Boolean(true).Bytes(digest.Next.Span).SignedVarint(digest.Keys).SignedVarint(digest.Bytes).Fixed32(digest.Hash)
+            : writer.Boolean(false);
+    }
+
+    public static ReplicaResult ReplicaResult(this ref ByteReader reader, ClusterVersion version) =>
+        new(
+            reader.SignedVarint(),
+            reader.SignedVarint(),
+            reader.ReplicaState(version),
+            reader.Boolean(),
+            reader.Boolean(),
+            reader.Boolean())
+        {
+            Version = version,
+            CompactRevision = reader.SignedVarint(),
+            Leases = reader.Grants(),
+            Digest = reader.Boolean() ? new(reader.Bytes(), reader.SignedVarint(), reader.SignedVarint(), reader.Fixed32()) : null,
+        };
+
+    public static ByteWriter Summaries(this ByteWriter writer, SummaryPage page) => writer
+        .List(page.Keys, static (writer, it) => writer.KeyValue(it.Entry).SignedVarint(it.Bytes).Fixed32(it.Hash))
+        .Bytes(page.Next.Span).SignedVarint(page.StoreBytes).SignedVarint(page.IndexBytes).SignedVarint(page.LiveBytes);
+
+    public static SummaryPage Summaries(this ref ByteReader reader) =>
+        new(reader.List(static (ref reader) => new KeySummary(reader.KeyValue(), reader.SignedVarint(), reader.Fixed32())), reader.Bytes())
+        {
+            StoreBytes = reader.SignedVarint(),
+            IndexBytes = reader.SignedVarint(),
+            LiveBytes = reader.SignedVarint(),
+        };
+
+    public static ByteWriter ReplicaState(this ByteWriter writer, ReplicaState state, ClusterVersion version) =>
+        HasFacts(version) ? writer.FixedFields(state).Facts(state) : writer.FixedFields(LegacyReplica.Pack(state));
+
+    public static ReplicaState ReplicaState(this ref ByteReader reader, ClusterVersion version) =>
+        HasFacts(version) ? reader.FixedState().With(NumberedFields.Read(ref reader)) : LegacyReplica.Unpack(reader.FixedState());
+
+    private static bool HasFacts(ClusterVersion version) => version >= ClusterVersion.NumberedFields;
+
+    private static ByteWriter FixedFields(this ByteWriter writer, ReplicaOperation operation) => operation switch
     {
         ReadReplicaState => writer.Kind(ReplicaOperationKind.ReadReplicaState),
         ReadLeaseGrants it => writer.Kind(ReplicaOperationKind.ReadLeaseGrants).SignedVarint(it.From),
@@ -31,7 +84,7 @@ internal static class ReplicaFields
         _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
     };
 
-    public static ReplicaOperation ReplicaOperation(this ref ByteReader reader) => (ReplicaOperationKind)reader.Byte() switch
+    private static ReplicaOperation FixedOperation(this ref ByteReader reader) => (ReplicaOperationKind)reader.Byte() switch
     {
         ReplicaOperationKind.ReadReplicaState => new ReadReplicaState(),
         ReplicaOperationKind.ReadLeaseGrants => new ReadLeaseGrants(reader.SignedVarint()),
@@ -50,40 +103,10 @@ internal static class ReplicaFields
         ReplicaOperationKind.ReadExistingKeys => new ReadExistingKeys(reader.List(static (ref reader) => reader.Bytes())),
         ReplicaOperationKind.RequestResync => new RequestResync(reader.SignedVarint(), reader.SignedVarint()),
         ReplicaOperationKind.FeederCommand => reader.FeederCommand() with { Epoch = reader.SignedVarint() },
-        var kind => throw new EncodingException($"The kind of a replica's operation must be 1 to 17. It is {kind:D}."),
+        var kind => throw new UnsupportedFormatException($"The kind of a replica's operation must be 1 to 17. It is {kind:D}."),
     };
 
-    public static ByteWriter ReplicaResult(this ByteWriter writer, ReplicaResult result)
-    {
-        writer.SignedVarint(result.Revision).SignedVarint(result.Keys).ReplicaState(result.State);
-        writer.Boolean(result.IsAccepted).Boolean(result.IsBlank).Boolean(result.HasAlarm);
-        writer.SignedVarint(result.CompactRevision).Grants(result.Leases);
-        return result.Digest is { } digest
-            ? writer.Boolean(true).Bytes(digest.Next.Span).SignedVarint(digest.Keys).SignedVarint(digest.Bytes).Fixed32(digest.Hash)
-            : writer.Boolean(false);
-    }
-
-    public static ReplicaResult ReplicaResult(this ref ByteReader reader) =>
-        new(reader.SignedVarint(), reader.SignedVarint(), reader.ReplicaState(), reader.Boolean(), reader.Boolean(), reader.Boolean())
-        {
-            CompactRevision = reader.SignedVarint(),
-            Leases = reader.Grants(),
-            Digest = reader.Boolean() ? new(reader.Bytes(), reader.SignedVarint(), reader.SignedVarint(), reader.Fixed32()) : null,
-        };
-
-    public static ByteWriter Summaries(this ByteWriter writer, SummaryPage page) => writer
-        .List(page.Keys, static (writer, it) => writer.KeyValue(it.Entry).SignedVarint(it.Bytes).Fixed32(it.Hash))
-        .Bytes(page.Next.Span).SignedVarint(page.StoreBytes).SignedVarint(page.IndexBytes).SignedVarint(page.LiveBytes);
-
-    public static SummaryPage Summaries(this ref ByteReader reader) =>
-        new(reader.List(static (ref reader) => new KeySummary(reader.KeyValue(), reader.SignedVarint(), reader.Fixed32())), reader.Bytes())
-        {
-            StoreBytes = reader.SignedVarint(),
-            IndexBytes = reader.SignedVarint(),
-            LiveBytes = reader.SignedVarint(),
-        };
-
-    public static ByteWriter ReplicaState(this ByteWriter writer, ReplicaState state)
+    private static ByteWriter FixedFields(this ByteWriter writer, ReplicaState state)
     {
         writer.SignedVarint(state.Sequence).Byte((byte)state.Stage).Text(state.Source).Fixed64(state.SourceId);
         writer.SignedVarint(state.BaseRevision).SignedVarint(state.CopyRestarts).Copied(state.Users);
@@ -92,7 +115,7 @@ internal static class ReplicaFields
         return state.Fault is { } fault ? writer.Boolean(true).Fault(fault) : writer.Boolean(false);
     }
 
-    public static ReplicaState ReplicaState(this ref ByteReader reader) => new()
+    private static ReplicaState FixedState(this ref ByteReader reader) => new()
     {
         Sequence = reader.SignedVarint(),
         Stage = reader.Stage(),
@@ -148,7 +171,7 @@ internal static class ReplicaFields
         FeederCommandKind.StageDifference => new StageDifference(reader.SignedVarint(), reader.KeyValues()),
         FeederCommandKind.ApplyDifference => new ApplyDifference(reader.SignedVarint(), reader.SignedVarint()),
         FeederCommandKind.CopyCompaction => new CopyCompaction(reader.SignedVarint()),
-        var kind => throw new EncodingException($"The kind of a feeder's command must be 1 to 12. It is {kind:D}."),
+        var kind => throw new UnsupportedFormatException($"The kind of a feeder's command must be 1 to 12. It is {kind:D}."),
     };
 
     private static ByteWriter Report(this ByteWriter writer, FeederReport report)

@@ -31,4 +31,7 @@ internal enum ResultKind : byte
     Replica = 26,
     ReplicaWithSummaries = 27,
     LeaseSurvey = 28,
+
+    /// <summary>The cluster version, and then a replica's result with numbered fields.</summary>
+    ReplicaAtVersion = 29,
 }

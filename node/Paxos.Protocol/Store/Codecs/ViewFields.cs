@@ -75,7 +75,7 @@ internal static class ViewFields
                 return new RetainedChangesOperation(
                     readInner(ref reader) as ChangesOperation ?? throw new EncodingException("Only changes are retained."));
             case var kind:
-                throw new EncodingException($"The kind of a view's operation must be 1 to 9. It is {kind:D}.");
+                throw new UnsupportedFormatException($"The kind of a view's operation must be 1 to 9. It is {kind:D}.");
         }
     }
 

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.Unicode;
+using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Store.Values;
 using Paxos.Protocol.Store.Versions;
 using Paxos.Protocol.Store.Work;
@@ -67,6 +68,9 @@ public sealed partial class KeyValueStore
 
     /// <summary>A number that rises with every change of users or roles; 0 while authentication is disabled.</summary>
     internal long AccessVersion => Access.State.IsEnabled ? Access.State.Version : 0;
+
+    /// <summary>The cluster version. It belongs to the cluster and not to its data, so a restore does not change it.</summary>
+    internal ClusterVersion Version { get; private set; } = ClusterVersion.Initial;
 
     /// <summary>The key space, for importing a snapshot.</summary>
     internal KeySpace KeySpace => keys;
@@ -289,12 +293,16 @@ public sealed partial class KeyValueStore
     internal void Restore(StoreMetadata metadata)
     {
         ClusterTime = metadata.ClusterTime;
+        Version = metadata.Version;
         alarms.Restore(metadata.Alarms);
         keys.Restore(metadata);
         Restore(metadata.Access);
         replication.State = metadata.Replica;
         replication.Changes.Staged = metadata.StagedChanges;
     }
+
+    /// <exception cref="UnsupportedFormatException">This program does not know the version.</exception>
+    internal void RaiseVersion(ClusterVersion version) => Version = version > Version ? version.RequireKnown() : Version;
 
     /// <summary>Sets users and roles.</summary>
     internal void Restore(AccessTable table) => access = ReferenceEquals(table, Access) ? access : new AccessCheck(table, leases);
@@ -305,6 +313,7 @@ public sealed partial class KeyValueStore
     private StoreMetadata ToMetadata() => new(Revision, CompactRevision)
     {
         ClusterTime = ClusterTime,
+        Version = Version,
         Alarms = alarms.Active,
         Access = Access,
         Quotas = keys.Quotas.Quotas,

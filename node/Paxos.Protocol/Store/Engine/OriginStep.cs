@@ -1,3 +1,5 @@
+using Paxos.Protocol.Encoding;
+
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
@@ -55,13 +57,13 @@ public static class OriginStep
         store.SeparatesValues = store.Values.Bytes > ValueLimits.SeparationThresholdBytesDefault;
     }
 
-    /// <summary>Completes the restore with the cluster time and token signing key of the batch that has the restore command.</summary>
-    internal static void Begin(KeyValueStore store, long clusterTime, ReadOnlyMemory<byte> tokenKey)
+    /// <summary>Completes the restore with the cluster time, token signing key and cluster version of the restore command's slot.</summary>
+    internal static void Begin(KeyValueStore store, long clusterTime, ReadOnlyMemory<byte> tokenKey, ClusterVersion version)
     {
         var prepared = store.Current();
         var authState = store.Access.State;
         var access = store.Access with { State = authState.IsEnabled ? authState with { TokenKey = tokenKey } : authState };
-        store.Restore(prepared.Metadata with { ClusterTime = clusterTime, Access = access });
+        store.Restore(prepared.Metadata with { ClusterTime = clusterTime, Access = access, Version = version });
         var leaseStart = clusterTime + (store.Bytes / BytesPerMillisecond);
         foreach (var lease in prepared.Leases)
         {

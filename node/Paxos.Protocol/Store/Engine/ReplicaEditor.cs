@@ -57,6 +57,7 @@ internal sealed class ReplicaEditor
 
         return new ReplicaResult(store.Revision, store.KeyCount, State, isAccepted, store.IsBlank, hasAlarm)
         {
+            Version = store.Version,
             CompactRevision = store.CompactRevision,
             Leases = operation is ReadLeaseGrants page ? leases.List(page.From) : [],
             Digest = operation is ReadKeyDigest query ? KeyDigests.Read(keys.Keys, query) : null,
@@ -80,6 +81,7 @@ internal sealed class ReplicaEditor
             SourceId = it.SuccessorId,
             Term = it.Term,
             DemotedTerm = it.Term,
+            IsDemotedByFailover = it.IsFailover,
             Report = new() { Kind = SourceKind.Paxos, AwaitsPromotion = true },
         },
         ResumeSource it when it.Term > State.Term => State with { Term = it.Term },
@@ -91,13 +93,18 @@ internal sealed class ReplicaEditor
         FeederCommand it when it.Epoch == State.Epoch => await Run(it, untilRevision),
         ClaimFeeder it when it.Epoch == State.Epoch => Claim(it.Name),
         RequestFence it when State is { Stage: ReplicaStage.Streaming, Fault: null } =>
-            State with { Stage = ReplicaStage.Checking, OwnUrls = it.OwnUrls, FenceFailure = "" },
+            State with { Stage = ReplicaStage.Checking, OwnUrls = it.OwnUrls, FenceOptions = it.Options, FenceFailure = "" },
         RequestResync it => resync.Request(it),
         RequestUnfence => AbandonFence(State, "it was undone"),
 
         // A revision is skipped, so that every watch learns that its history is compacted.
-        ReinitializeReplica it when it.Term == State.Term && !State.HoldsFence =>
-            Enter(ReplicaStage.Copying) with { SourceId = 0, DemotedTerm = 0, BaseRevision = store.Revision + 2 },
+        ReinitializeReplica it when it.Term == State.Term && !State.HoldsFence => Enter(ReplicaStage.Copying) with
+        {
+            SourceId = 0,
+            DemotedTerm = 0,
+            IsDemotedByFailover = false,
+            BaseRevision = store.Revision + 2,
+        },
         PromoteReplica it when it.Term == State.Term && State.Stage == ReplicaStage.Fenced => await Promote(),
         ForcePromotion it when State.Rules.IsRestorable && it.Revision > store.Revision => await Force(it.Revision),
         ResumeSource it when it.SuccessorId == State.SourceId && it.Term == State.DemotedTerm => await Promote(),
@@ -130,6 +137,7 @@ internal sealed class ReplicaEditor
         SourceId = State.SourceId,
         Term = State.Term,
         DemotedTerm = State.DemotedTerm,
+        IsDemotedByFailover = State.IsDemotedByFailover,
         Epoch = State.Epoch + 1,
     };
 
@@ -236,7 +244,7 @@ internal sealed class ReplicaEditor
     private ReplicaState Copy(CopyUsers command)
     {
         store.Restore(ReplicaUsers.Copy(store.Access, command));
-        return State with { Users = command.IsLast ? command.Copied : default };
+        return State with { Users = command.IsLast ? command.Copied : default, IsLocked = command.Locks };
     }
 
     private ReplicaState Copy(CopyQuotas command)

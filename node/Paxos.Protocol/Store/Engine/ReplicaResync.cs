@@ -46,7 +46,7 @@ internal sealed class ReplicaResync(KeyValueStore store, ReplicaChanges changes,
         await VisitStaged(Delete);
         store.KeySpace.Advance(command.Revision);
         await VisitStaged(Put);
-        return Restart() with { Fault = null, BaseRevision = command.Revision, CopyRestarts = ReplicaState.ResynchronizedMark };
+        return Restart() with { Fault = null, BaseRevision = command.Revision, CopyRestarts = 0, IsResynchronized = true };
     }
 
     // In a new epoch the feeder starts afresh. A replica that is closed for lack of a login stays closed.

@@ -8,7 +8,7 @@ internal static class ReplicaUsers
     {
         var wanted = command.Page.State;
         var revision = Math.Max(before.State.Revision + 1, wanted.Revision);
-        var table = CopyUserPage(CopyRolePage(before, command), command, revision);
+        var table = CopyUserPage(command.Locks ? before : CopyRolePage(before, command), command, revision);
         if (command.IsLast && wanted.IsEnabled != before.State.IsEnabled)
         {
             return table with { State = new AccessState(revision, wanted.IsEnabled ? revision : 0, wanted.TokenKey) };
@@ -42,7 +42,7 @@ internal static class ReplicaUsers
     private static AccessTable CopyUserPage(AccessTable table, CopyUsers command, long revision)
     {
         var users = command.Page.Users;
-        var removed = FindRemoved(table.Users.Keys, users.Select(it => it.Name), command.AfterUser, command.IsLast);
+        var removed = command.Locks ? [] : FindRemoved(table.Users.Keys, users.Select(it => it.Name), command.AfterUser, command.IsLast);
         table = removed.Aggregate(table, (rest, name) => rest.Without(rest.Users[name]));
         foreach (var user in users)
         {

@@ -30,6 +30,7 @@ using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Telemetry.Metering;
 using Paxos.Node.Tests.Observability.Pages;
+using Paxos.Protocol.Reports;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;
 

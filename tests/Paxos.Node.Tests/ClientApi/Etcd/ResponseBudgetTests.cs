@@ -7,6 +7,7 @@ using Paxos.Node.ClientApi.Etcd.Watching;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings.Memory;
 using Paxos.Protocol;
+using Paxos.Protocol.Reports;
 using static Paxos.Node.Tests.ClientApi.Etcd.EtcdPort;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;

@@ -3,6 +3,7 @@ using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Tests.ClientApi.Etcd;
 using Paxos.Node.Tests.ClientApi.Http;
 using Paxos.Protocol.Health;
+using Paxos.Protocol.Reports;
 
 namespace Paxos.Node.Tests.Observability.Pages;
 

@@ -1,6 +1,7 @@
 using Paxos.Node.Settings.Memory;
 using Paxos.Node.Telemetry;
 using Paxos.Protocol.Health;
+using Paxos.Protocol.Reports;
 
 namespace Paxos.Node.Tests.Observability.Pages;
 

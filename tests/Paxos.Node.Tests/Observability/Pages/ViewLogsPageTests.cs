@@ -2,7 +2,7 @@ using System.Globalization;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
 using Paxos.Processes.Browsing;
-using Paxos.Protocol.Health;
+using Paxos.Protocol.Reports;
 
 namespace Paxos.Node.Tests.Observability.Pages;
 

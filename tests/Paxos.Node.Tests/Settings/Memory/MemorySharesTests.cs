@@ -1,5 +1,6 @@
 using Paxos.Node.Settings.Memory;
 using Paxos.Protocol;
+using Paxos.Protocol.Reports;
 
 namespace Paxos.Node.Tests.Settings.Memory;
 

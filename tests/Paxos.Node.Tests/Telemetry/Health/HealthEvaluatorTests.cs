@@ -63,9 +63,9 @@ public sealed class HealthEvaluatorTests
         "serves reads only: 1 of 3 acceptors can write, 2 needed; free space on the disk of acceptor1 or acceptor2")]
     [InlineData(
         "acceptor1 acceptor2",
-        "DiskStalled 12 s",
+        "DiskStalled 10 s",
         "serves reads only: 1 of 3 acceptors can write, 2 needed; "
-            + "check the stalled disk of acceptor1 (no response for 12 s) or acceptor2 (no response for 12 s)")]
+            + "check the stalled disk of acceptor1 (no response for 10 s) or acceptor2 (no response for 10 s)")]
     [InlineData(
         "acceptor3",
         "Blank",
@@ -95,7 +95,7 @@ public sealed class HealthEvaluatorTests
     public void Conditions_that_members_report_count(string names, string condition, string sentence)
     {
         var facts = Change(Healthy, names, member => member with { Hints = member.Hints with { Condition = condition } });
-        facts = facts with { Writes = WriteVerdict.Of(facts.Members.Select(CapacityText.Parse), facts.Acceptors, facts.Quorum) };
+        facts = facts with { Writes = WriteVerdict.Of(facts.Members.Select(CapacityMapping.FromMember), facts.Acceptors, facts.Quorum) };
 
         Assert.Equal(sentence, HealthEvaluator.Evaluate(facts).Sentence);
     }

@@ -1,5 +1,6 @@
 using Paxos.Node.Telemetry.Events;
 using Paxos.Protocol.Health;
+using Paxos.Protocol.Reports;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Tests.Telemetry.Health;

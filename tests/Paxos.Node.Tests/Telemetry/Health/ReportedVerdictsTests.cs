@@ -1,6 +1,7 @@
 using Paxos.Node.Telemetry.Health;
 using Paxos.Node.Tests.Observability.Pages;
 using Paxos.Protocol.Health;
+using Paxos.Protocol.Reports;
 
 namespace Paxos.Node.Tests.Telemetry.Health;
 
@@ -19,7 +20,7 @@ public sealed class ReportedVerdictsTests
             ClockOffsetMilliseconds = clockOffset,
         };
         var facts = SampleTimings.Cluster("old, old, old");
-        var hints = facts.Members[0].Hints with { Condition = ReportedCondition.Format([], [.. ReportedVerdicts.Of(status)]) };
+        var hints = facts.Members[0].Hints with { Health = ReportedVerdicts.AddTo(HealthReport.None, status) };
 
         var health = HealthEvaluator.Evaluate(facts with { Members = [facts.Members[0] with { Hints = hints }, .. facts.Members.Skip(1)] });
 

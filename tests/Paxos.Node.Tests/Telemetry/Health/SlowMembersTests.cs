@@ -1,7 +1,7 @@
 using Paxos.Node.Observability.Reporting;
 using Paxos.Protocol;
-using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Health;
+using Paxos.Protocol.Reports;
 
 namespace Paxos.Node.Tests.Telemetry.Health;
 
@@ -42,18 +42,6 @@ public sealed class SlowMembersTests
         var sync = measured is { } milliseconds ? TimeSpan.FromMilliseconds(milliseconds) : (TimeSpan?)null;
 
         Assert.Equal(expected, new ReportedTimings(before, null, 500).Follow(sync, roundTrip: null).Sync);
-    }
-
-    // Every version shows the first name as the member's state.
-    [Fact]
-    public void Timings_come_last_in_gossip_and_displace_no_condition()
-    {
-        var timings = new ReportedTimings(0.25, null, 500);
-        ReportedCondition[] many = [new("NoSpace", new string('x', GossipLimits.ConditionMax - 25)), new(ReportedCondition.StoreFull)];
-
-        Assert.Equal("Alive, Timings 0.25 - 500", ReportedCondition.Format([], [], timings));
-        Assert.Equal("Blank, Timings 0.25 - 500", ReportedCondition.Format([new("Blank")], [], timings));
-        Assert.Equal(ReportedCondition.Format(many), ReportedCondition.Format(many, [], timings));
     }
 
     [Fact]

@@ -1,4 +1,4 @@
-namespace Paxos.Protocol.Health;
+namespace Paxos.Protocol.Reports;
 
 /// <summary>The state of a node in one word. Only <see cref="Ready"/> means that it can do its role's work.</summary>
 internal enum NodeCondition
@@ -46,4 +46,7 @@ internal enum NodeCondition
 
     /// <summary>Calls through the node fail, although none of its roles knows a reason.</summary>
     NotServing = 14,
+
+    /// <summary>The node's program is older than the cluster version, so the others ignore it. No node says this of itself.</summary>
+    Outdated = 15,
 }

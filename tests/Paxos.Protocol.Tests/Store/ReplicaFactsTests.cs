@@ -1,0 +1,94 @@
+using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Lifecycle;
+using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Codecs;
+
+namespace Paxos.Protocol.Tests.Store;
+
+/// <summary>The facts that the initial cluster version keeps in other fields, and later ones in numbered fields.</summary>
+public sealed class ReplicaFactsTests
+{
+    private const long FailoverTerm = 1 << 20;
+
+    private static readonly FenceOptions Options = new() { TimeoutMilliseconds = 10_000, Promotes = true, AllowsUnreachable = true };
+
+    private static readonly FeederReport Report =
+        new() { Members = "http://east:1", FenceDeadline = 77, Problem = ReplicaProblem.LoginRequired("east") };
+
+    private static readonly ReplicaState State = new()
+    {
+        OwnUrls = "http://west:1",
+        FenceOptions = Options,
+        Report = Report,
+        IsLocked = true,
+        IsResynchronized = true,
+        DemotedTerm = FailoverTerm,
+        IsDemotedByFailover = true,
+        Fault = ReplicaFault.ForRequestedResync(40),
+    };
+
+    [Theory]
+    [InlineData(7)]
+    [InlineData(8)]
+    public void Every_fact_survives_the_encodings_of_both_versions(byte minor)
+    {
+        var version = new ClusterVersion(0, minor);
+        ReplicaOperation[] commands =
+        [
+            new RequestFence("http://west:1") { Options = Options },
+            new ReportProgress("east", Report),
+            new ChangeStage(ReplicaStage.Checking, 1, ReplicaStage.Fencing, 2, "", Report),
+            new DemoteSource(1, "west", FailoverTerm) { IsFailover = true },
+        ];
+
+        Assert.Equal((State, version), Transmit(State, version) is var result ? (result.State, result.Version) : default);
+        Assert.All(commands.Select(it => it with { Version = version }), it => Assert.Equal(it, Transmit(it)));
+        Assert.True(Transmit(LoginLock.Create(new byte[32]) with { Version = version }) is CopyUsers { Locks: true, AfterUser: "" });
+    }
+
+    [Fact]
+    public void The_initial_version_has_the_values_that_the_last_release_wrote()
+    {
+        var packed = LegacyReplica.Pack(State);
+
+        Assert.Equal(("http://west:1,#10000 1 1", "http://east:1,#77"), (packed.OwnUrls, packed.Report.Members));
+        Assert.Equal((-1, -40, new CopiedUsers(ulong.MaxValue, 0)), (packed.CopyRestarts, packed.Fault!.Revision, packed.Users));
+        Assert.Equal(new string('\uffff', 256), ((CopyUsers)LegacyReplica.Pack(LoginLock.Create(new byte[32]))).AfterUser);
+    }
+
+    // Learners of both versions must write the same snapshot, whatever was stored.
+    [Theory]
+    [InlineData("a,#30000 0 0")]
+    [InlineData("a,#1 2 3")]
+    [InlineData("a,#01")]
+    [InlineData("a,#x,#1")]
+    [InlineData(",#5")]
+    public void The_adapter_changes_no_stored_text(string text)
+    {
+        var packed = LegacyReplica.Pack(LegacyReplica.Unpack(new ReplicaState { OwnUrls = text, Report = new() { Members = text } }));
+
+        Assert.Equal((text, text), (packed.OwnUrls, packed.Report.Members));
+    }
+
+    [Fact]
+    public void With_numbered_fields_no_text_sign_or_term_stands_for_a_fact()
+    {
+        var lookalike = LegacyReplica.Pack(State) with
+        {
+            FenceOptions = FenceOptions.Default,
+            IsLocked = false,
+            IsResynchronized = false,
+            IsDemotedByFailover = false,
+            Fault = new(ReplicaCondition.SourceCompacted, -40),
+            Report = new() { Members = "east,#77", Problem = new(ReplicaCondition.SourceDenied, Report.Problem!.Detail) },
+        };
+
+        Assert.Equal(lookalike, Transmit(lookalike, ClusterVersion.Newest).State);
+    }
+
+    private static Operation Transmit(Operation operation) =>
+        Caller.Unwrap(OperationCodec.Decode(OperationCodec.Encode(Caller.Wrap(Caller.Node, operation)))).Inner;
+
+    private static ReplicaResult Transmit(ReplicaState state, ClusterVersion version) => (ReplicaResult)OperationResultCodec.Decode(
+        OperationResultCodec.Encode(new ReplicaResult(1, 0, state, true, false, false) { Version = version }));
+}
