@@ -6811,6 +6811,9 @@ spec:
                     description: "The version in the spec."
                     type: string
                     default: ""
+              clusterVersion:
+                description: "The highest cluster version that a node has reported, such as 0.8. The operator refuses a spec.version below it. Nodes before 0.8.0 report none."
+                type: string
               acceptors:
                 description: "The acceptors."
                 type: object

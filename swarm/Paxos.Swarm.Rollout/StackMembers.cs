@@ -98,6 +98,26 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
         return response.Nodes.ToDictionary(node => node.Name, StringComparer.Ordinal);
     }
 
+    /// <summary>Returns the cluster version; null if the node that responds does not know it, or none responds.</summary>
+    public async Task<string?> ReadClusterVersionAsync(CancellationToken cancellationToken)
+    {
+        // Any endpoint that is not the stack's own may belong to another cluster.
+        using var tunnel = services.Any(IsPublished)
+            ? null
+            : ConnectByTunnel(DockerCli.FromEnvironment(context.Environment), services, access);
+        try
+        {
+            var response = await (tunnel ?? OwnConnection).CallAsync(
+                Effect.None, (channel, options) => channel.Node.NodesAsync(new NodesRequest(), options), cancellationToken);
+            return response.ClusterVersion.Length > 0 ? response.ClusterVersion : null;
+        }
+        catch (CommandFailure failure)
+        {
+            Failure = failure.Message;
+            return null;
+        }
+    }
+
     /// <summary>
     /// Requests a leadership transfer, with retries, because a transfer times out after a second. If all attempts fail, the leader is
     /// stopped anyway. It tries once more during shutdown; failing that, an election briefly delays writes.

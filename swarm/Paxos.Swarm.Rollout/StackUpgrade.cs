@@ -16,31 +16,17 @@ internal sealed class StackUpgrade(CommandContext context, DockerCli docker, str
     public string Goal => image;
 
     /// <param name="timeout">The longest time for each node, and for the other nodes to become ready before it.</param>
-    /// <exception cref="CommandFailure">There is no such image, a node may not be replaced, or one does not come back.</exception>
+    /// <exception cref="CommandFailure">The image is missing or refused, a node may not be replaced, or one does not come back.</exception>
     public async Task RunAsync(bool allowDowntime, TimeSpan timeout, CancellationToken cancellationToken)
     {
         await docker.CheckManagerAsync(cancellationToken);
         var services = await StackState.ReadExistingAsync(docker, stack, cancellationToken);
         var hosts = await SwarmHosts.ReadAsync(docker, cancellationToken);
         new PlacementLabels(context, docker, hosts, stack).Check(services.SelectMany(service => service.Constraints));
-        if (ImageName.Tag(image) is { } tag && !VersionSettings.HasTls(tag) && services.Any(service => service.Tls != TlsStage.Off))
+        if (ImageName.Tag(image) is { } version)
         {
-            throw CommandFailure.Rejected($"The stack '{stack}' uses TLS, which requires version 0.4.0 or later. {image} is older: choose "
-                + "a later image, or deploy the resource without spec.tls first.");
-        }
-
-        if (ImageName.Tag(image) is { } version && !VersionSettings.ChangesAcceptors(version)
-            && await ReadEpochAsync(services, hosts, cancellationToken) is > 0 and var epoch)
-        {
-            throw CommandFailure.Rejected($"The acceptors of '{stack}' have changed (epoch {epoch}), so versions before 0.3.0 cannot read "
-                + $"its data. {image} is older: choose a later image, or restore a snapshot into a new stack.");
-        }
-
-        if (ImageName.Tag(image) is { } older && !VersionSettings.HasReplicas(older)
-            && await UsesReplicationAsync(services, hosts, cancellationToken))
-        {
-            throw CommandFailure.Rejected($"The stack '{stack}' is a replica or has spec.replicaOf, which requires version 0.6.0 or later. "
-                + $"{image} is older: choose a later image.");
+            await CheckVersionChangeAsync(version, services, hosts, cancellationToken);
+            await CheckFeaturesAsync(version, services, hosts, cancellationToken);
         }
 
         source = services.Select(service => KeptSettings.VariableOf(service.Spec, NodeStart.SourceVariable))
@@ -83,6 +69,44 @@ internal sealed class StackUpgrade(CommandContext context, DockerCli docker, str
         await docker.RunAsync(
             ["service", "update", "--detach", "--quiet", "--with-registry-auth", "--no-resolve-image", .. options, service.Name],
             cancellationToken);
+    }
+
+    private async Task CheckVersionChangeAsync(
+        string version, IReadOnlyList<StackService> services, SwarmHosts hosts, CancellationToken cancellationToken)
+    {
+        using var members = new StackMembers(context, services, hosts, access);
+        var reported = services.All(service => VersionChange.IsForward(ImageName.Tag(service.NamedImage), version))
+            ? null
+            : await members.ReadClusterVersionAsync(cancellationToken);
+        var working = services.Where(service => service.Task.Runs).Select(service => ImageName.Tag(service.NamedImage));
+        if (VersionChange.Check(version, working, reported) is { } refusal)
+        {
+            var advice = refusal.Obstacle == VersionObstacle.Unknown ? $"Try again when a client node is ready. {members.Failure}" : "";
+            throw CommandFailure.Rejected($"No service of '{stack}' was changed. {refusal.Message} {advice}".TrimEnd());
+        }
+    }
+
+    // Nodes before 0.8.0 report no cluster version, so what their cluster uses shows how far it can go back.
+    private async Task CheckFeaturesAsync(
+        string version, IReadOnlyList<StackService> services, SwarmHosts hosts, CancellationToken cancellationToken)
+    {
+        if (!VersionSettings.HasTls(version) && services.Any(service => service.Tls != TlsStage.Off))
+        {
+            throw CommandFailure.Rejected($"The stack '{stack}' uses TLS, which requires version 0.4.0 or later. {image} is older: choose "
+                + "a later image, or deploy the resource without spec.tls first.");
+        }
+
+        if (!VersionSettings.ChangesAcceptors(version) && await ReadEpochAsync(services, hosts, cancellationToken) is > 0 and var epoch)
+        {
+            throw CommandFailure.Rejected($"The acceptors of '{stack}' have changed (epoch {epoch}), so versions before 0.3.0 cannot read "
+                + $"its data. {image} is older: choose a later image, or restore a snapshot into a new stack.");
+        }
+
+        if (!VersionSettings.HasReplicas(version) && await UsesReplicationAsync(services, hosts, cancellationToken))
+        {
+            throw CommandFailure.Rejected($"The stack '{stack}' is a replica or has spec.replicaOf, which requires version 0.6.0 or later. "
+                + $"{image} is older: choose a later image.");
+        }
     }
 
     private string[] ListStartOptions(StackService service, string version)

@@ -49,7 +49,7 @@ internal static class NodesCommand
         {
             var response = await context.RetryAsync(() => ReadAsync(context, cancellationToken), cancellationToken);
             var states = response.Nodes.Select(node => $"{node.Name} {node.Status} {node.Leader} {node.Version}");
-            var summary = $"{response.Service?.Sentence} {string.Join(' ', states.Order(StringComparer.Ordinal))}";
+            var summary = string.Join(' ', [response.Service?.Sentence, response.ClusterVersion, .. states.Order(StringComparer.Ordinal)]);
             if (summary != lastSummary)
             {
                 var now = context.Environment.Time.GetUtcNow().ToUnixTimeMilliseconds();
@@ -71,6 +71,7 @@ internal static class NodesCommand
                 ["nodes"] = new JsonArray([.. nodes.Select(ToJson)]),
                 ["service"] = ServiceHealthOutput.ToJson(response.Service),
                 ["refusals"] = response.Refusals.ToJsonArray(),
+                ["clusterVersion"] = response.ClusterVersion.Length > 0 ? response.ClusterVersion : null,
             },
             output =>
             {
@@ -78,6 +79,13 @@ internal static class NodesCommand
                     output,
                     [.. NodesTable.Titles, .. wide ? WideTitles : [], "SYNC", "RTT"],
                     nodes.Select(node => Row(node, wide)));
+
+                // Scripts read the health from the last line.
+                if (response.ClusterVersion.Length > 0)
+                {
+                    output.WriteLine($"Cluster version: {PrintableText.FromText(response.ClusterVersion)}");
+                }
+
                 ServiceHealthOutput.Write(output, response.Service);
                 foreach (var refusal in response.Refusals)
                 {

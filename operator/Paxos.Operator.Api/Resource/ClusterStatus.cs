@@ -6,8 +6,8 @@ namespace Paxos.Operator.Api.Resource;
 /// <summary>
 /// The status of a PaxosCluster. Each reconciliation rebuilds it from the nodes and from Kubernetes. Only these values carry over: those
 /// that are written once (<see cref="ClusterId"/>, <see cref="Initialized"/>, <see cref="Restore"/>), the last known <see cref="Backup"/>
-/// and <see cref="Replica"/>, the conditions' transition times, <see cref="MemberStatus.SilentSince"/> and
-/// <see cref="MemberStatus.UnreadySince"/>.
+/// and <see cref="Replica"/>, the highest <see cref="ClusterVersion"/>, the conditions' transition times,
+/// <see cref="MemberStatus.SilentSince"/> and <see cref="MemberStatus.UnreadySince"/>.
 /// </summary>
 public sealed record ClusterStatus
 {
@@ -50,6 +50,10 @@ public sealed record ClusterStatus
 
     [Field("The running and the desired version.")]
     public VersionStatus? Version { get; init; }
+
+    [Field("The highest cluster version that a node has reported, such as 0.8. The operator refuses a spec.version below it. Nodes "
+        + "before 0.8.0 report none.")]
+    public string? ClusterVersion { get; init; }
 
     [Field("The acceptors.")]
     public AcceptorsStatus? Acceptors { get; init; }

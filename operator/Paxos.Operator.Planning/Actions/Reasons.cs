@@ -33,8 +33,14 @@ public static class Reasons
     /// </summary>
     public const string AcceptorsMismatch = "AcceptorsMismatch";
 
-    /// <summary>The version in the spec cannot move acceptors, read the disks of a cluster that has changed them, or speak TLS.</summary>
+    /// <summary>The version in the spec is below the cluster version, or lacks something that the cluster uses.</summary>
     public const string VersionTooOld = "VersionTooOld";
+
+    /// <summary>The version in the spec does not work beside the one that runs.</summary>
+    internal const string VersionSkipped = "VersionSkipped";
+
+    /// <summary>A downgrade waits for a node to report the cluster version.</summary>
+    internal const string ClusterVersionUnknown = "ClusterVersionUnknown";
 
     /// <summary>A membership change is prepared or in progress.</summary>
     public const string AcceptorsChanging = "AcceptorsChanging";

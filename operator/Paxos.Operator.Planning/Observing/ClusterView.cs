@@ -59,6 +59,11 @@ public sealed partial class ClusterView
     /// <summary>The cluster's id; null before it is formed, or if there are several.</summary>
     public string? ClusterId => ClusterIds is [var id] ? id : null;
 
+    /// <summary>The highest cluster version that this cluster's nodes report now; null if none does.</summary>
+    internal string? ReportedClusterVersion => VersionChange.Highest(Observed.Reports
+        .Where(report => report.ClusterId == (Cluster.Status.ClusterId ?? ClusterId))
+        .Select(report => report.ClusterVersion));
+
     internal AcceptorMembership Membership { get; }
 
     internal RestoreStatus? Restore { get; }

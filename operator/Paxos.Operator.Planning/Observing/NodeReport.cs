@@ -73,6 +73,10 @@ public sealed partial record NodeReport
     [JsonIgnore]
     public string? KnownCluster => ClusterId.Length == 0 || ClusterId == UnknownCluster ? null : ClusterId;
 
+    /// <summary>The oldest version that can run the cluster; null while the node does not know it, and before version 0.8.0.</summary>
+    [JsonInclude]
+    internal string? ClusterVersion { get; init; }
+
     /// <summary>More of the node's assessment; null before version 0.7.0.</summary>
     [JsonInclude]
     internal HealthReport? Health { get; init; }

@@ -44,6 +44,7 @@ public static class StatusReport
                 ? new LeaderStatus { Name = leader.Identity.Name, Ballot = leader.Report!.Proposer!.Ballot }
                 : null,
             Version = BuildVersion(view, reports),
+            ClusterVersion = VersionChange.Highest([cluster.Status.ClusterVersion, view.ReportedClusterVersion]),
             Acceptors = BuildAcceptors(view, plan),
             Proposers = WithCounts(new RoleStatus(), view, NodeNames.Proposer),
             Learners = BuildLearners(view),

@@ -1,4 +1,5 @@
 using k8s.Models;
+using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Api.Validation;
@@ -10,7 +11,8 @@ namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>
 /// Checks that it is safe to manage the existing claims (PVCs) and nodes, which a recreated resource finds by name. Nothing is changed if
-/// the claims belong to another cluster, if spec.version is too old for their data or for TLS, or if the operator cannot read the Secrets.
+/// the claims belong to another cluster, if spec.version does not fit their data or the running nodes, or if the operator cannot read the
+/// Secrets.
 /// </summary>
 internal static class Adoption
 {
@@ -39,6 +41,41 @@ internal static class Adoption
                 + "Install the operator's Helm chart with secrets: true.");
         }
 
+        return CheckVersionChange(view) ?? CheckFeatures(view);
+    }
+
+    private static PlannedWait? CheckVersionChange(ClusterView view)
+    {
+        var version = view.Cluster.Spec.Version;
+        var nodes = view.Nodes.Where(node => node.Pod is not null).ToList();
+        if (!view.MayBeFormed || (nodes.Count > 0 && nodes.TrueForAll(node => VersionOf(node) == version)))
+        {
+            return null;
+        }
+
+        var working = nodes.Where(node => node.IsPodReady || node.IsResponding).Select(VersionOf);
+        if (VersionChange.Check(version, working, view.ReportedClusterVersion, view.Cluster.Status.ClusterVersion) is not { } refusal)
+        {
+            return null;
+        }
+
+        var message = $"spec.version is {version}, and nothing is changed. {refusal.Message}";
+        return refusal.Obstacle switch
+        {
+            VersionObstacle.ClusterVersion => Block(view, Reasons.VersionTooOld, message),
+            VersionObstacle.Skip => Block(view, Reasons.VersionSkipped, message),
+            _ => Block(view, Reasons.ClusterVersionUnknown, $"{message} Wait until one does, or set spec.version back.") with
+            {
+                Deadline = view.UnreadySince + PlannedWait.ProgressDeadline,
+            },
+        };
+
+        static string? VersionOf(NodeView node) => node.Pod.GetLabel(ClusterLabels.Version);
+    }
+
+    // Nodes before 0.8.0 report no cluster version, so what their cluster uses shows how far it can go back.
+    private static PlannedWait? CheckFeatures(ClusterView view)
+    {
         var version = view.Cluster.Spec.Version;
         if (view.TlsStage != TlsStage.None && !NodeVersion.IsAtLeast(view.Cluster, NodeVersion.Security))
         {

@@ -108,7 +108,7 @@ internal sealed class RecoveryOptions
                 { HasLostDisk: true } or { HasFormerClaim: true } => $"The volume of {node.Name} cannot be mounted again under the claim "
                     + $"{node.Claim}. Keep its pod, and save its state with paxosctl rescue plan.",
                 _ when !NodeVersion.IsAtLeast(report.Version, NodeVersion.Modes) => $"{node.Name} runs {report.Version}. Set spec.version "
-                    + $"to {NodeVersion.Modes} or later, and then run kubectl delete pod {node.Pod} -n {view.Cluster.Metadata.Namespace}.",
+                    + $"to {NodeVersion.Modes}, and then run kubectl delete pod {node.Pod} -n {view.Cluster.Metadata.Namespace}.",
                 _ => null,
             },
         };

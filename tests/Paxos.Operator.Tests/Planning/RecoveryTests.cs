@@ -50,6 +50,19 @@ public sealed class RecoveryTests
     }
 
     [Fact]
+    public void The_new_cluster_does_not_inherit_the_recorded_cluster_version()
+    {
+        var world = WithoutMajority(NodeLayout.Combined, spec => spec with { Version = "0.8.0" });
+        world.ClusterVersion = "0.8";
+        world.PlanAndReport();
+        Request(world, Archive);
+
+        RunUntil(world, random: null, () => world.Cluster.Status.Recovery!.Phase == "Restoring");
+
+        Assert.Null(world.Cluster.Status.ClusterVersion);
+    }
+
+    [Fact]
     public void The_condition_names_both_ways_with_their_commands()
     {
         var world = WithoutMajority(NodeLayout.Combined);
@@ -183,7 +196,7 @@ public sealed class RecoveryTests
         return request;
     }
 
-    private static void RunUntil(SimulatedCluster world, Random random, Func<bool> isDone)
+    private static void RunUntil(SimulatedCluster world, Random? random, Func<bool> isDone)
     {
         for (var pass = 0; world.PlanAndReport() is var plan && !isDone(); pass++)
         {
@@ -201,7 +214,7 @@ public sealed class RecoveryTests
             var recovery = world.Cluster.Status.Recovery!;
             world.MakePods();
             AdvanceNodes(world, recovery);
-            world.Cluster = recovery.Phase != "Saving" && random.Next(4) == 0 ? world.Cluster with { Status = new() } : world.Cluster;
+            world.Cluster = recovery.Phase != "Saving" && random?.Next(4) == 0 ? world.Cluster with { Status = new() } : world.Cluster;
             world.Now += TimeSpan.FromSeconds(11);
         }
     }

@@ -69,6 +69,9 @@ internal sealed class SimulatedCluster
 
     public string? Mode { get; set; }
 
+    /// <summary>What nodes from 0.8.0 on report.</summary>
+    public string? ClusterVersion { get; set; }
+
     public List<string> Alarms { get; } = [];
 
     public List<string[]> BrokenLinks { get; } = [];
@@ -344,6 +347,7 @@ internal sealed class SimulatedCluster
         Name = pod.Node,
         Version = pod.Version,
         ClusterId = IsFormed ? ClusterId : "0000000000000000",
+        ClusterVersion = NodeVersion.IsAtLeast(pod.Version, "0.8.0") ? ClusterVersion : null,
         Leader = Leader,
         ChosenSlot = 1_000,
         Epoch = Acceptors.Changes.Count,

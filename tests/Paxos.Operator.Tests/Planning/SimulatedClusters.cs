@@ -35,11 +35,11 @@ internal static class SimulatedClusters
         Placement = spec.Placement with { AcceptorNodes = hosts },
     });
 
-    /// <summary>A settled cluster of today's version: the documented ten nodes, or three combined ones.</summary>
+    /// <summary>A settled cluster of a fixed, recent version: the documented ten nodes, or three combined ones.</summary>
     public static SimulatedCluster Settled(NodeLayout layout, Func<ClusterSpec, ClusterSpec>? change = null) => Settled(documented =>
     {
         var spec = layout == NodeLayout.Combined
-            ? Api.Samples.Valid(Api.Samples.Read("combined.yaml")).Spec
+            ? Api.Samples.Valid(Api.Samples.Read("combined.yaml")).Spec with { Version = "0.7.0" }
             : documented with { Version = "0.6.0" };
         return change?.Invoke(spec) ?? spec;
     });

@@ -38,6 +38,9 @@ internal sealed class FakeClientNode : ClientNode.ClientNodeBase, IAsyncDisposab
     /// <summary>The section <c>replica</c> of each status, as JSON.</summary>
     public string Replica { get; set; } = "null";
 
+    /// <summary>Empty for a node that reports none.</summary>
+    public string ClusterVersion { get; set; } = "";
+
     /// <summary>Why it waits for its source, and refuses all other calls; null if it does not.</summary>
     public string? Wait { get; set; }
 
@@ -93,7 +96,7 @@ internal sealed class FakeClientNode : ClientNode.ClientNodeBase, IAsyncDisposab
     public override Task<NodesResponse> Nodes(NodesRequest request, ServerCallContext context)
     {
         RefuseWhileWaiting();
-        var response = new NodesResponse();
+        var response = new NodesResponse { ClusterVersion = ClusterVersion };
         var status = StaleResponses-- > 0 ? "Forming" : "Alive";
         foreach (var (name, role) in new[] { ("proposer1", "proposer"), ("acceptor1", "acceptor"), ("learner1", "learner") })
         {

@@ -53,6 +53,13 @@ internal sealed class FakeDocker : IDisposable
               sed -i 's|"CurrentState":"[^"]*","Error":""|"CurrentState":"Rejected 1 second ago","Error":"no such file"|' "tasks/$last"
               sed -i 's|^{|{"UpdateStatus":{"State":"paused"},|' "services/$last"
             fi ;;
+          "ps --quiet") [[ ! -e container ]] || cat container ;;
+          "exec --interactive")
+            # A container's id is the port of the test's client node.
+            exec 3<> "/dev/tcp/127.0.0.1/$3"
+            cat <&3 &
+            cat >&3
+            kill $! ;;
           "service logs") echo "$last says why" ;;
           "stack ps") cat tasks/* | grep . || { echo "nothing found in stack: $last" >&2; exit 1; } ;;
           "stack deploy")
@@ -82,7 +89,7 @@ internal sealed class FakeDocker : IDisposable
         WriteHosts(Host("host1id", "host1"));
         Write("network", "{}");
         Write("images", "paxos-node:0.1.0 sha256:111\npaxos-node:0.6.0 sha256:222\npaxos-node:0.7.0 sha256:777\n");
-        Write("registry", "");
+        Write("registry", "paxos-node:0.8.0 sha256:888\n");
     }
 
     /// <summary>The program.</summary>

@@ -84,10 +84,10 @@ public sealed class UpgradeCommandTests : IDisposable
         await using var client = await FakeClientNode.StartAsync();
         docker.Run(FakeDocker.Documented(client.Port));
 
-        var outcome = await UpgradeAsync("paxos-node:9.9.9");
+        var outcome = await UpgradeAsync("paxos-node:0.6.9");
 
         Assert.Equal(1, outcome.ExitCode);
-        Assert.Contains("No such image: paxos-node:9.9.9", outcome.Error, StringComparison.Ordinal);
+        Assert.Contains("No such image: paxos-node:0.6.9", outcome.Error, StringComparison.Ordinal);
         Assert.Empty(docker.Updated);
     }
 
