@@ -7081,6 +7081,13 @@ spec:
                   waiting:
                     description: "What the rolling update is waiting for, if anything."
                     type: string
+              requestedStep:
+                description: "What the last reconciliation asked the nodes to change: spec.auth, spec.quotas, or the pod that is to give up the leadership. Absent if an action failed."
+                type: string
+              failingSince:
+                description: "Since when an action has failed in every reconciliation. Absent if none failed in the last one."
+                type: string
+                format: date-time
               service:
                 description: "The nodes' health summary: whether the cluster serves requests, and any problems. Absent while no node responds."
                 type: string

@@ -6,7 +6,7 @@ namespace Paxos.Operator.Api.Resource;
 /// <summary>
 /// The status of a PaxosCluster. Each reconciliation rebuilds it from the nodes and from Kubernetes. Only these values carry over: those
 /// that are written once (<see cref="ClusterId"/>, <see cref="Initialized"/>, <see cref="Restore"/>), the last known <see cref="Backup"/>
-/// and <see cref="Replica"/>, the highest <see cref="ClusterVersion"/>, the conditions' transition times,
+/// and <see cref="Replica"/>, the highest <see cref="ClusterVersion"/>, the conditions' transition times, <see cref="FailingSince"/>,
 /// <see cref="MemberStatus.SilentSince"/> and <see cref="MemberStatus.UnreadySince"/>.
 /// </summary>
 public sealed record ClusterStatus
@@ -72,6 +72,13 @@ public sealed record ClusterStatus
 
     [Field("The progress and reasons of a rolling update. Absent when all nodes are up to date.")]
     public RolloutStatus? Rollout { get; init; }
+
+    [Field("What the last reconciliation asked the nodes to change: spec.auth, spec.quotas, or the pod that is to give up the leadership. "
+        + "Absent if an action failed.")]
+    public string? RequestedStep { get; init; }
+
+    [Field("Since when an action has failed in every reconciliation. Absent if none failed in the last one.")]
+    public DateTimeOffset? FailingSince { get; init; }
 
     [Field("The nodes' health summary: whether the cluster serves requests, and any problems. Absent while no node responds.")]
     public string? Service { get; init; }

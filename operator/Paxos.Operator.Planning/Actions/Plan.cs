@@ -27,6 +27,9 @@ public sealed record Plan(IReadOnlyList<PlannedAction> Actions, IReadOnlyList<Pl
         && Actions.All(action => action is WriteSecret or { Reason: Reasons.StorageExpanded or Reasons.StorageReverted }
             || IsContestedRepair(action));
 
+    /// <summary>Whether <see cref="WithFailures"/> has added any.</summary>
+    internal bool HasFailed => Waits is [{ Reason: Reasons.ActionFailed }, ..];
+
     /// <summary>Whether an action repeats a drift correction (repair) that another controller reverts each time.</summary>
     public static bool IsContestedRepair(PlannedAction action) => action is ApplyObject { Reason: Reasons.FieldHeld };
 
@@ -64,7 +67,7 @@ public sealed record PlannedWait(string Subject, string Reason, string Message, 
     internal static PlannedWait ForFailure(ClusterView view, string failure) =>
         new("operator", Reasons.ActionFailed, failure, view.UnreadySince + ProgressDeadline)
         {
-            IsDegraded = view.Now >= view.UnreadySince + FailureGrace && view.Cluster.Status.Mentions(failure),
+            IsDegraded = view.Now >= view.Cluster.Status.FailingSince + FailureGrace,
         };
 }
 

@@ -5,9 +5,6 @@ namespace Paxos.Operator.Planning.Observing;
 /// <summary>Reads facts from the status that the previous reconciliation wrote.</summary>
 internal static class PreviousStatus
 {
-    public static bool Mentions(this ClusterStatus status, string text) =>
-        status.Conditions.Any(condition => condition.Message.Contains(text, StringComparison.Ordinal));
-
     public static StatusCondition? Find(this ClusterStatus status, string type) =>
         status.Conditions.FirstOrDefault(condition => condition.Type == type);
 

@@ -252,8 +252,7 @@ public static class ConditionReport
     private static string DescribeProgress(Plan plan)
     {
         var texts = plan.Actions.Take(WaitsShownMax).Select(action => $"{action.Reason}: {action.Subject}.").ToList();
-        var hasFailed = plan.Waits is [{ Reason: Reasons.ActionFailed }, ..];
-        return texts.Count > 0 && !hasFailed ? string.Join(" ", texts) : Summarize(plan.Waits, "Changes are pending.");
+        return texts.Count > 0 && !plan.HasFailed ? string.Join(" ", texts) : Summarize(plan.Waits, "Changes are pending.");
     }
 
     private static string Summarize(IReadOnlyList<PlannedWait> waits, string fallback)

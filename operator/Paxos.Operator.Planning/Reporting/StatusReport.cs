@@ -51,6 +51,8 @@ public static class StatusReport
             Clients = WithCounts(new RoleStatus(), view, NodeNames.Client),
             Members = [.. view.Nodes.Select(node => MemberReport.Build(view, plan, node))],
             Rollout = BuildRollout(view, plan),
+            RequestedStep = plan.HasFailed ? null : StuckStepRule.FindStep(plan.Actions)?.Subject,
+            FailingSince = plan.HasFailed ? cluster.Status.FailingSince ?? view.Now : null,
             Service = ServiceSummary.Find(view),
             Endpoints = new EndpointsStatus { Client = ObjectNames.ClientEndpoint(cluster) },
             Conditions = conditions,
@@ -63,6 +65,8 @@ public static class StatusReport
         {
             ObservedGeneration = cluster.Metadata.Generation,
             Phase = StalledPhase,
+            RequestedStep = null,
+            FailingSince = null,
             Service = null,
             Conditions = ConditionReport.BuildRejected(cluster, errors, now),
         };

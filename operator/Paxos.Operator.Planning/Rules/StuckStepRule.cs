@@ -10,8 +10,7 @@ internal static class StuckStepRule
     public static void Apply(ClusterView view, PlanBuilder plan)
     {
         if (plan.Waits.Count == 0 && view.Now >= view.LastDisruptedAt + PlannedWait.ProgressDeadline
-            && plan.Actions.Find(action => action is RequestLeadershipTransfer or ChangeAccess or ChangeQuotas) is { } step
-            && view.Cluster.Status.Mentions($"{step.Reason}: {step.Subject}."))
+            && FindStep(plan.Actions) is { } step && step.Subject == view.Cluster.Status.RequestedStep)
         {
             var effect = step switch
             {
@@ -22,4 +21,8 @@ internal static class StuckStepRule
                 step.Subject, Reasons.StepIneffective, $"The operator keeps asking the cluster to {effect}, without effect.", view.Now));
         }
     }
+
+    /// <summary>Returns the step that this rule watches, and that the status records for the next plan.</summary>
+    public static PlannedAction? FindStep(IEnumerable<PlannedAction> actions) =>
+        actions.FirstOrDefault(action => action is RequestLeadershipTransfer or ChangeAccess or ChangeQuotas);
 }

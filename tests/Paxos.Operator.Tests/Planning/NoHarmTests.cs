@@ -118,12 +118,21 @@ public sealed class NoHarmTests
         world.Now += TimeSpan.FromSeconds(30);
         Assert.Equal(("True", "exceeded quota"), (Refuse().Status, Refuse().Message));
 
-        StatusCondition Refuse()
-        {
-            var view = new ClusterView(world.Cluster, world.Observe(), world.Now);
-            world.Cluster = world.Cluster with { Status = StatusReport.Build(view, world.Plan().WithFailures(["exceeded quota"], view)) };
-            return world.Cluster.Status.Find("Degraded")!;
-        }
+        StatusCondition Refuse() => Fail(world, "exceeded quota");
+    }
+
+    [Fact]
+    public void Failures_are_Degraded_whatever_their_words_and_count_anew_after_a_pass_without_one()
+    {
+        var world = SimulatedClusters.Settled(NodeLayout.Combined);
+        world.EditStorage(size: "2Ti");
+
+        Fail(world, "request 1 timed out");
+        world.Now += TimeSpan.FromSeconds(30);
+        Assert.Equal("True", Fail(world, "request 2 timed out").Status);
+
+        world.PlanAndReport();
+        Assert.Equal("False", Fail(world, "request 2 timed out").Status);
     }
 
     [Fact]
@@ -141,6 +150,23 @@ public sealed class NoHarmTests
 
         world.Expect("Degraded", "True", Reasons.StepIneffective);
         Assert.DoesNotContain(world.Done, action => action is DeletePod { Node: "acceptor1" });
+
+        // The verdict does not depend on the conditions' words, and a step that was refused is not one without effect.
+        var status = world.Cluster.Status;
+        world.Cluster = world.Cluster with { Status = status with { Conditions = [.. status.Conditions.Select(Silence)] } };
+        world.Expect("Degraded", "True", Reasons.StepIneffective);
+        Fail(world, "no node can take over");
+        Assert.Empty(world.Plan().Waits);
+
+        static StatusCondition Silence(StatusCondition condition) => condition with { Message = "" };
+    }
+
+    // Runs a pass in which an action fails, and returns the condition Degraded.
+    private static StatusCondition Fail(SimulatedCluster world, string failure)
+    {
+        var view = new ClusterView(world.Cluster, world.Observe(), world.Now);
+        world.Cluster = world.Cluster with { Status = StatusReport.Build(view, world.Plan().WithFailures([failure], view)) };
+        return world.Cluster.Status.Find("Degraded")!;
     }
 
     private static TheoryData<string, NodeLayout, int> CasesOf(IEnumerable<string> names)
