@@ -104,7 +104,8 @@ internal sealed class Rehearsal(FeederContext context, string ownUrls, FenceOpti
         if (PauseMilliseconds > options.TimeoutMilliseconds)
         {
             Obstacle = $"writes would pause for about {ReplicaHealth.DescribeTime(PauseMilliseconds)}, and the deadline allows "
-                + $"{ReplicaHealth.DescribeTime(options.TimeoutMilliseconds)}: raise the --timeout of switchover, or the --deadline of fence";
+                + $"{ReplicaHealth.DescribeTime(options.TimeoutMilliseconds)}: "
+                + "raise the --timeout of switchover, or the --deadline of fence";
         }
     }
 }

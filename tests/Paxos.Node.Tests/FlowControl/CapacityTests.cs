@@ -76,7 +76,8 @@ public sealed class CapacityTests
         Assert.Equal((long)expected << 20, CapacityOf(members).Disk!.Bytes);
     }
 
-    private static StoreCapacity CapacityOf(IEnumerable<Member> members) => StoreCapacity.Of([.. members.Select(CapacityMapping.FromMember)]);
+    private static StoreCapacity CapacityOf(IEnumerable<Member> members) =>
+        StoreCapacity.Of([.. members.Select(CapacityMapping.FromMember)]);
 
     private static Member Learner(SizeLimit memory) =>
         Learner(memory.Node, LegacyHealth.Format(CapacityMapping.ToHealth(new("", RoleSet.None) { Memory = memory })));

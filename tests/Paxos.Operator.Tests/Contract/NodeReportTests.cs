@@ -32,6 +32,7 @@ public sealed class NodeReportTests
             Name = "acceptor2",
             Roles = ["acceptor"],
             Version = "0.1.0",
+            ClusterVersion = "0.8",
             ClusterId = "00c0ffee00c0ffee",
             Epoch = 4,
             Leader = "proposer1",
@@ -68,6 +69,7 @@ public sealed class NodeReportTests
                 report.Reason, report.Ready));
         Assert.Equal(new NodeReport.AcceptorReport("d1", "Active", 850), report.Acceptor);
         Assert.Null(report.Learner);
+        Assert.Equal("0.8", report.ClusterVersion);
         Assert.Equal(["a", "b"], Assert.Single(report.Health!.BrokenLinks!));
     }
 

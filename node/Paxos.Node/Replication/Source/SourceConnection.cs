@@ -152,7 +152,8 @@ internal sealed class SourceConnection : IDisposable
     private async Task<(ulong ClusterId, TResult Result)> SendAsync<TResult>(Operation operation, SourceIdentity target, TimeSpan timeout)
         where TResult : OperationResult
     {
-        var request = new Protos.ReplicaMessage { Payload = ByteString.CopyFrom(OperationCodec.Encode(operation).Span), ReadsFields = true };
+        var payload = ByteString.CopyFrom(OperationCodec.Encode(operation).Span);
+        var request = new Protos.ReplicaMessage { Payload = payload, ReadsFields = true };
         var response = await CallAsync(call => new Protos.Replica.ReplicaClient(Channel).ExchangeAsync(request, call), timeout);
         var result = OperationResultCodec.Decode(response.Payload.Memory);
 
