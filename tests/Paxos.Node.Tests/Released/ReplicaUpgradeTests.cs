@@ -19,9 +19,10 @@ public sealed class ReplicaUpgradeTests(ITestOutputHelper output) : IDisposable
     public void Dispose() => folder.Dispose();
 
     [LongTheory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task A_primary_and_its_standby_with_users_and_archives_are_upgraded_in_either_order(bool isStandbyFirst)
+    [InlineData("standby primary")]
+    [InlineData("primary standby")]
+    [InlineData("standby")]
+    public async Task A_primary_and_its_standby_with_users_and_archives_are_upgraded_in_any_order_and_switch(string order)
     {
         await File.WriteAllTextAsync(folder.Sub("password"), "top");
         await using var primary = await StartAsync("primary");
@@ -32,7 +33,7 @@ public sealed class ReplicaUpgradeTests(ITestOutputHelper output) : IDisposable
         await using var standby = await StartAsync("standby", $"replicaOf: {urls}");
         await AssertFollowsAsync(primary, standby);
 
-        foreach (var cluster in isStandbyFirst ? [standby, primary] : new[] { primary, standby })
+        foreach (var cluster in order.Split(' ').Select(name => name == "primary" ? primary : standby))
         {
             foreach (var node in cluster.Nodes)
             {

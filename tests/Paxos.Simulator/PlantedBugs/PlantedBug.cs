@@ -317,4 +317,7 @@ internal enum PlantedBug
     HealthIgnoresRivals,
     UsersWaitForLeases,
     ChainHidesLag,
+    ModeIsHiddenFromHealth,
+    ArchiveProblemIsUnsaid,
+    SnapshotForgetsVersion,
 }

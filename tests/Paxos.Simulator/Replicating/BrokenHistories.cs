@@ -14,8 +14,8 @@ internal sealed class BrokenHistories(ReplicaWorld world, ReplicaClients clients
 
     private bool IsStaging => replica.State.Fault is not null && replica.Store.Current().Metadata.StagedChanges.Count > 1;
 
-    public Action Draw() =>
-        world.Pick<Action>(Heal, Heal, LackRoom, Bump, RestoreAndCompact, RestoreBehindHeartbeat, RestoreLongAgo, FollowInChain);
+    public Action Draw() => world.Pick<Action>(
+        Heal, Heal, LackRoom, Bump, RestoreAndCompact, RestoreBehindHeartbeat, RestoreLongAgo, RestoreWithinRevision, FollowInChain);
 
     private void Heal()
     {
@@ -92,6 +92,26 @@ internal sealed class BrokenHistories(ReplicaWorld world, ReplicaClients clients
         Fork(() => WriteBefore(heartbeats: 20));
         WriteBefore(heartbeats: 20);
         world.RunUntil("a comparison after the break", 12, () => replica.State.Fault is not null);
+    }
+
+    // One value differs among more keys than are checked, and is overwritten. So only the last revision itself shows the fork.
+    private void RestoreWithinRevision()
+    {
+        // Of a revision that takes several commands, the store compares only the last part.
+        if (world.Options.CommandBytes < 4_000)
+        {
+            return;
+        }
+
+        Fork(WriteMany);
+        WriteMany();
+        Write("many20");
+        AwaitUnchanged(ReplicaCondition.SourceRestored);
+
+        void WriteMany() => source.Run(new TransactionOperation([], [.. Enumerable.Range(0, 41).Select(Put)], []));
+
+        Operation Put(int index) =>
+            index == 20 ? clients.Put("many20") : new PutOperation(ReplicaClients.Bytes($"many{index:00}"), default);
     }
 
     private void FollowInChain()
