@@ -87,7 +87,7 @@ internal sealed class Fleet
         Stop(cluster, isGraceful: false);
         Deployment.Note($"empties {cluster.Site}");
         Deployment.EmptyFolders(cluster.Site);
-        cluster.IsLost = true;
+        cluster.LostAt = Deployment.Now;
     }
 
     /// <summary>Starts a site again with empty folders.</summary>
@@ -215,8 +215,10 @@ internal sealed class Fleet
         running.ForEach(ReadStatus);
         foreach (var cluster in running.Where(cluster => cluster.Status is not null))
         {
+            // The fence of a cluster that has just been lost may still be on its way.
+            var isFencerGone = Deployment.Now - cluster.FencedBy?.LostAt >= TimeSpan.FromSeconds(1);
             Writes.Put(cluster);
-            if (cluster is { TakesWrites: true, FencedBy: { IsLost: true } or { Status.Replication: ReplicaCondition.Streaming } })
+            if (cluster.TakesWrites && (isFencerGone || cluster.FencedBy?.Status?.Replication == ReplicaCondition.Streaming))
             {
                 cluster.FencedBy = null;
             }

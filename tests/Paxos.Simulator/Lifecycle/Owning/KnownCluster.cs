@@ -15,7 +15,9 @@ internal sealed class KnownCluster(string site, DateTimeOffset createdAt)
     public bool IsUp { get; set; }
 
     /// <summary>Whether it will never run again.</summary>
-    public bool IsLost { get; set; }
+    public bool IsLost => LostAt is not null;
+
+    public DateTimeOffset? LostAt { get; set; }
 
     /// <summary>When it was last seen unable to talk to another cluster.</summary>
     public DateTimeOffset DisturbedAt { get; set; }
