@@ -1,4 +1,3 @@
-using Paxos.Protocol.Gossip.Swim;
 using Paxos.Protocol.Roles;
 
 namespace Paxos.Node.FlowControl;
