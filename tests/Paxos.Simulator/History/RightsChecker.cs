@@ -120,6 +120,12 @@ internal sealed class RightsChecker(Counters counters)
         var first = isFresh ? states.FindLastIndex(state => state.Maker?.RepliedAt < entry.InvokedAt) : 0;
         var refusal = RefusalOf(entry);
 
+        // A serializable read needs the current rights, but may have older keys.
+        while (entry.Kind == RequestKind.SerializableRead && first > 0 && ReferenceEquals(states[first - 1].Access, states[first].Access))
+        {
+            first--;
+        }
+
         // No read of the applications is about leases.
         var source = states.Skip(first).TakeWhile(state => state.Maker is null || state.Maker.InvokedAt < entry.RepliedAt)
             .Where(state => IsOf(state, entry))
