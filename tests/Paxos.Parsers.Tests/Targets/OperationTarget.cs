@@ -6,8 +6,8 @@ using Paxos.Protocol.Store.Codecs;
 namespace Paxos.Parsers.Tests.Targets;
 
 /// <summary>
-/// The operations within messages, one after another. Every learner must apply what was chosen, so no bytes may make the store throw, or
-/// lead it to a state whose snapshot is refused.
+/// The operations within messages, one after another. Every learner must apply what was chosen, so no bytes that a client node admits may
+/// make the store throw, or lead it to a state whose snapshot is refused.
 /// </summary>
 internal sealed class OperationTarget : ParserTarget
 {
@@ -30,6 +30,12 @@ internal sealed class OperationTarget : ParserTarget
             if (++count > OperationsMax)
             {
                 break;
+            }
+
+            if (OperationCodec.FindUnknown(input.AsMemory(part)) is not null)
+            {
+                isTaken = false;
+                continue;
             }
 
             var result = learner.Apply(input.AsMemory(part));
