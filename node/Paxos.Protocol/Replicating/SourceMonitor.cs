@@ -63,7 +63,7 @@ internal sealed class SourceMonitor(FeederContext context) : FeederWorker(contex
     }
 
     // A source that follows a third cluster is only as current as its own report says. The two clusters' clocks may differ, so a report
-    // counts when it is new, and is dated by the probe before it.
+    // counts when it is new, and is dated by the probe before it. A source that copies again has not measured its lag.
     private void AddSample(SourceProbe source, Instant startedAt)
     {
         var report = source.Replica.Report;
@@ -71,7 +71,7 @@ internal sealed class SourceMonitor(FeederContext context) : FeederWorker(contex
         {
             Tenure.AddSample(source.Revision, startedAt);
         }
-        else if (previous.Report is not null && previous.Report != report)
+        else if (!source.Replica.IsCopying && previous.Report is not null && previous.Report != report)
         {
             Tenure.AddSample(source.Revision, previous.At.Plus(-report.LagMilliseconds - IntervalMilliseconds));
         }
