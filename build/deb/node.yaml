@@ -209,13 +209,14 @@ autoCompactionRetention: 1h
 # beginCaFile:
 
 # How much a restore adds to the revision, so that none is reused; 0 keeps the history, and is safe only if nothing
-# was written after the restore point. Must be a whole number from 0 to 2147483647.
+# was written after the restore point. If it is not given, the revision comes from the clock where that is higher than
+# the archive's. Must be a whole number from 0 to 2147483647.
 # bumpRevision: 1000000000
 
 # The client URLs of an etcd or of a cluster of this store, which a new cluster replicates; ignored if the store has
 # data of its own or was promoted. A learner with it ignores restore-from. Client nodes read it, and the settings from
-# here to replica-auto-resync. A list; each item must be http://host:port or https://host:port, such as
-# https://etcd1:2379. Default: none.
+# here to replica-wait. A list; each item must be http://host:port or https://host:port, such as https://etcd1:2379.
+# Default: none.
 # replicaOf:
 
 # The CAs of the source's certificates, as PEM. Must be a text that is not empty. Default: the system's CAs.
@@ -237,9 +238,13 @@ autoCompactionRetention: 1h
 # 0 to 1048576.
 # replicaCompareMebibytes: 32768
 
-# Whether a replica of an etcd resynchronizes by itself after a compaction. A restored etcd can look like a compacted
-# one. Must be true or false.
+# Whether a replica resynchronizes by itself after a compaction although its source may have been restored, as an etcd
+# or a cluster that has restarted may. Must be true or false.
 # replicaAutoResync: false
+
+# For how long a primary that was down waits for its silent standby. If that was promoted, both then accept writes.
+# Must be a duration from 1s to 24h, such as 5s or 1m30s. Default: no limit.
+# replicaWait:
 
 # The certificate of the client ports and the web port, which then speak TLS: PEM, with any intermediates after it.
 # Must be a text that is not empty. Default: none.

@@ -141,6 +141,9 @@ tests:
   - {series: 'paxos_replica_compared_time_seconds{paxos_dev_cluster="stuck"}', values: 0x400}
   - {series: 'paxos_replica_read_only{paxos_dev_cluster="well"}', values: 1x400}
   - {series: 'paxos_replica_compared_time_seconds{paxos_dev_cluster="well"}', values: 0+60x400}
+  - {series: 'paxos_replica_read_only{paxos_dev_cluster="large"}', values: 1x400}
+  - {series: 'paxos_replica_compared_time_seconds{paxos_dev_cluster="large"}', values: 0x400}
+  - {series: 'paxos_replica_comparing_keys{paxos_dev_cluster="large"}', values: 0+100x400}
   - {series: 'paxos_replica_read_only{paxos_dev_cluster="promoted"}', values: 0x400}
   - {series: 'paxos_replica_compared_time_seconds{paxos_dev_cluster="promoted"}', values: 0x400}
   promql_expr_test:

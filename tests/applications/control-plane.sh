@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A control plane with three members, made by kubeadm, moves in from etcd and back by the steps of docs/operate/moving-from-etcd.md. Each
+# A control plane with three members, made by kubeadm, moves in from etcd and back by the steps of docs/operate/migrate-from-etcd.md. Each
 # machine is a folder and a network of its own. Certificates and command lines are kubeadm's, with the stale flags that joining leaves.
 set -uo pipefail
 [[ -n ${IN_OWN_NETWORK:-} ]] || IN_OWN_NETWORK=1 exec unshare --map-root-user --net --mount "${BASH_SOURCE[0]}"

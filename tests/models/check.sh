@@ -9,8 +9,8 @@ cp ./*.pml rules.h "$work"
 cd "$work" || exit
 
 readonly PROGRESS=writes_resume
-writes=1
-[[ ${PAXOS_LONG_TESTS:-} != 1 ]] || writes=3
+bounds=(-DWRITES=1 -DEVENTS=2)
+[[ ${PAXOS_LONG_TESTS:-} != 1 ]] || bounds=(-DWRITES=3 -DEVENTS=3)
 
 # Leaves the result in search.txt. Arguments: the model, one property or 0 for all those of safety, and definitions.
 search() {
@@ -41,7 +41,7 @@ is_violated() {
 }
 
 check_whole() {
-  check "$1" holds "${@:2}" "-DWRITES=$writes"
+  check "$1" holds "${@:2}" "${bounds[@]}"
   grep -o '[0-9]* states, stored' search.txt
 }
 
@@ -69,6 +69,7 @@ check_whole 'the fence of an etcd is safe' fence.pml 0 -DETCD=1
 check_whole 'the fence of an etcd ends' fence.pml "$PROGRESS" -DETCD=1
 check_whole 'the fence of this store is safe' fence.pml 0 -DETCD=0
 check_whole 'the fence of this store ends' fence.pml "$PROGRESS" -DETCD=0
+check_whole 'the primary of a lineage is safe' lineage.pml 0
 while read -r -u 3 model rule property definition; do
   check "$model without $rule violates $property" is_violated "$model" "$property" "-DWITHOUT=$rule" ${definition:+"-D$definition"}
 done 3< <(list_rules)

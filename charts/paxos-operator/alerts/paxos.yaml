@@ -269,21 +269,51 @@ groups:
       description: >-
         "kubectl get jobs -n {{ $labels.namespace }}" shows the runs that failed, and their pods' logs have the reason. Run one by hand with
         "kubectl create job -n {{ $labels.namespace }} backup-now --from=cronjob/{{ $labels.cronjob }}".
+  - alert: PaxosPrimaryAwaitsPartner
+    expr: max by (namespace, paxos_dev_cluster) (paxos_replica_state{state="AwaitingPartner"}) == 1
+    for: 1m
+    labels: {severity: critical}
+    annotations:
+      runbook_url: docs/operate/runbooks.md#paxosprimaryawaitspartner
+      summary: The primary {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} was down, and waits for its standby. Writes fail.
+      description: >-
+        The standby may have been promoted meanwhile. Start it, or find out which cluster the applications use.
+  - alert: PaxosPrimarySuperseded
+    expr: max by (namespace, paxos_dev_cluster) (paxos_replica_state{state="Superseded"}) == 1
+    for: 1m
+    labels: {severity: critical}
+    annotations:
+      runbook_url: docs/operate/runbooks.md#paxosprimarysuperseded
+      summary: Another cluster has replaced the primary {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }}, whose writes fail.
+      description: >-
+        It keeps its data, of which the last writes may exist nowhere else. "paxosctl replica status" names the other cluster.
+  - alert: PaxosClusterWaiting
+    expr: max by (namespace, paxos_dev_cluster) (paxos_replica_mode{mode="Waiting"}) == 1
+    for: 5m
+    labels: {severity: critical}
+    annotations:
+      runbook_url: docs/operate/runbooks.md#paxosclusterwaiting
+      summary: The cluster {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} is empty, and serves nobody.
+      description: >-
+        It may be a primary that has lost its disks. "paxosctl replica status" says what it waits for.
   - alert: PaxosReplicaStopped
     expr: |-
       max by (namespace, paxos_dev_cluster) (paxos_replica_state{state=~"SourceCompacted|SourceRestored|Diverged"}) == 1
+        unless max by (namespace, paxos_dev_cluster) (paxos_replica_resynchronizing) == 1
     for: 1m
     labels: {severity: critical}
     annotations:
       runbook_url: docs/operate/runbooks.md#paxosreplicastopped
-      summary: The replica {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} has stopped, and needs a new copy.
+      summary: The replica {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} has stopped, and does not heal by itself.
       description: >-
-        It keeps its data. "paxosctl replica status" has the cause.
+        It keeps its data, which may exist nowhere else. "paxosctl replica status" has the cause.
   - alert: PaxosReplicaUnhealthy
     # The excepted states have alerts of their own.
     expr: |-
       max by (namespace, paxos_dev_cluster) (paxos_replica_healthy) == 0
-        unless max by (namespace, paxos_dev_cluster) (paxos_replica_state{state=~"Lagging|SourceCompacted|SourceRestored|Diverged"}) == 1
+        unless max by (namespace, paxos_dev_cluster)
+          (paxos_replica_state{state=~"Lagging|SourceCompacted|SourceRestored|Diverged|Superseded|AwaitingPartner"}) == 1
+        unless max by (namespace, paxos_dev_cluster) (paxos_replica_mode{mode=~"Waiting|Switching"}) == 1
     for: 5m
     labels: {severity: warning}
     annotations:
@@ -295,8 +325,11 @@ groups:
     # By the lag and not by the state, which may alternate between Lagging and SourceUnreachable.
     expr: |-
       min by (namespace, paxos_dev_cluster) (paxos_replica_lag_seconds and paxos_replica_read_only == 1) > 10
-        unless max by (namespace, paxos_dev_cluster)
-          (paxos_replica_state{state=~"Copying|AwaitingPromotion|Superseded|SourceCompacted|SourceRestored|Diverged"}) == 1
+        unless (
+          max by (namespace, paxos_dev_cluster)
+            (paxos_replica_state{state=~"Copying|AwaitingPromotion|Superseded|SourceCompacted|SourceRestored|Diverged"}) == 1
+          unless max by (namespace, paxos_dev_cluster) (paxos_replica_resynchronizing) == 1
+        )
     for: 10m
     labels: {severity: warning}
     annotations:
@@ -305,10 +338,12 @@ groups:
       description: >-
         A forced promotion would lose the writes of that time. "paxosctl replica status" shows whether it is catching up.
   - alert: PaxosReplicaNotCompared
-    # The time is 0 until the first comparison has ended, so most of the wait is in "for".
+    # The time is 0 until the first comparison has ended, so most of the wait is in "for". A large store takes longer, but advances.
     expr: |-
       time() - max by (namespace, paxos_dev_cluster) (paxos_replica_compared_time_seconds) > 3600
         and max by (namespace, paxos_dev_cluster) (paxos_replica_read_only) == 1
+        unless max by (namespace, paxos_dev_cluster)
+          (changes(paxos_replica_comparing_keys[1h]) > 0 and resets(paxos_replica_comparing_keys[5h]) == 0)
     for: 5h
     labels: {severity: warning}
     annotations:
@@ -317,8 +352,13 @@ groups:
       description: >-
         A difference could go unnoticed. "paxosctl replica status" shows the progress of the comparison.
   - alert: PaxosReplicaFenced
+    # By the mode too, because the state is SourceUnreachable while the other cluster is silent.
     expr: |-
       max by (namespace, paxos_dev_cluster) (paxos_replica_state{state=~"Fencing|Fenced|Unfencing|AwaitingPromotion"}) == 1
+        or (
+          max by (namespace, paxos_dev_cluster) (paxos_replica_mode{mode="Switching"}) == 1
+          and max by (namespace, paxos_dev_cluster) (paxos_replica_healthy) == 0
+        )
     for: 5m
     labels: {severity: critical}
     annotations:

@@ -27,9 +27,11 @@ internal static class AbandonCommand
         var arguments = new ArchiveArguments(command);
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {
-            var clusterId = PointArguments.ParseCluster(parsed.GetValue(cluster))
+            // A node's status joins both IDs by a hyphen.
+            var ids = parsed.GetValue(cluster)?.Split('-', 2);
+            var clusterId = PointArguments.ParseCluster(ids?[0])
                 ?? throw CommandFailure.Usage("Name the history with --cluster-id, as 'paxosctl backup list' shows it.");
-            var timelineId = PointArguments.ParseTimeline(parsed.GetValue(timeline));
+            var timelineId = PointArguments.ParseTimeline(parsed.GetValue(timeline) ?? ids!.ElementAtOrDefault(1));
             var isUndo = parsed.GetValue(undo);
             using var archive = await arguments.OpenAsync(parsed, context, cancellationToken);
             var point = await arguments.CompleteAsync(new(), parsed, context, cancellationToken);

@@ -30,6 +30,7 @@ internal sealed class HistoryCommand(KeySelection keys, int limit)
     // The newest changes, sorted by revision and then by the order in which they were read.
     private readonly SortedDictionary<(long Revision, long Order), Change> changes = [];
     private readonly List<(long After, long Last)> archivedRanges = [];
+    private readonly SortedSet<string> gaps = new(StringComparer.Ordinal);
     private long totalChanges;
 
     public static Command Create(CommandBinder binder)
@@ -80,6 +81,7 @@ internal sealed class HistoryCommand(KeySelection keys, int limit)
         Slot? branchSlot = null;
         foreach (var timeline in catalog.ListLineage(catalog.Choose(point)))
         {
+            gaps.UnionWith(timeline.Archive.ListSuperseded().Where(it => it.To >= since).Select(it => it.Sentence));
             foreach (var chain in Chain.ListAll(timeline.Archive, progress).Where(chain => chain.To >= since))
             {
                 var end = Slot.Min(chain.End, branchSlot ?? chain.End);
@@ -202,6 +204,11 @@ internal sealed class HistoryCommand(KeySelection keys, int limit)
                 $"{change.Revision}", change.Date is { } date ? Moment.Format(date) : "", PrintableText.FromText(change.User ?? ""),
                 change.Operation, change.Operation == "put" ? GoText.Size(change.Bytes) : "", PrintableText.FromBytes(change.Key),
             ])));
+        foreach (var gap in gaps)
+        {
+            context.WriteWarning($"{gap} for a time. Its changes may be missing here, and this cluster's own of that time were given up.");
+        }
+
         if (totalChanges > limit)
         {
             context.WriteWarning($"These are the newest {limit} of {totalChanges} changes; --limit shows more.");

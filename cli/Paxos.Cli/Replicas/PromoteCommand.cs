@@ -4,6 +4,7 @@ using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Node.Protos;
+using Paxos.Protocol.Store;
 using Stage = Paxos.Node.Protos.ReplicaInfo.Types.Stage;
 
 namespace Paxos.Cli.Replicas;
@@ -15,11 +16,15 @@ internal static class PromoteCommand
     {
         var force = new Option<bool>("--force")
         {
-            Description = "Promotes without a complete fence, after a disaster. The source's last writes may be lost.",
+            Description = "Promotes without a complete fence. Add --failover or --detach. The source's last writes may be lost.",
+        };
+        var failover = new Option<bool>("--failover")
+        {
+            Description = "With --force, after a disaster: this cluster replaces the source, which then stops accepting writes.",
         };
         var detach = new Option<bool>("--detach")
         {
-            Description = "With --force, for an exercise: the source stays a primary even if it does not respond now.",
+            Description = "With --force, for an exercise: the source stays the primary, and this cluster fails /readyz/writable.",
         };
         var revision = new Option<string?>("--source-revision")
         {
@@ -27,19 +32,27 @@ internal static class PromoteCommand
             HelpName = "N",
         };
         var yes = ReplicaCommand.CreateYes();
-        var command = new Command("promote", "Makes this cluster accept writes, after a fence.") { force, detach, revision, yes };
+        var command = new Command("promote", "Makes this cluster accept writes, after a fence.")
+        {
+            force, failover, detach, revision, yes,
+        };
         return binder.Bind(command, (parsed, context, cancellationToken) =>
         {
             var request = new PromoteRequest
             {
                 DryRun = !parsed.GetValue(yes),
                 Force = parsed.GetValue(force),
+                Failover = parsed.GetValue(failover),
                 Detach = parsed.GetValue(detach),
                 SourceRevision = parsed.GetValue(revision) is { } text ? ParseRevision(text) : 0,
             };
-            return request is { Detach: true, Force: false }
-                ? throw CommandFailure.Usage("--detach is a kind of forced promotion. Add --force.")
-                : RunAsync(context, request, cancellationToken);
+            return request switch
+            {
+                { Failover: true, Detach: true } => throw CommandFailure.Usage("--failover and --detach exclude each other. Give one."),
+                { Failover: true, Force: false } => throw CommandFailure.Usage("--failover is a kind of forced promotion. Add --force."),
+                { Detach: true, Force: false } => throw CommandFailure.Usage("--detach is a kind of forced promotion. Add --force."),
+                _ => RunAsync(context, request, cancellationToken),
+            };
         });
     }
 
@@ -51,7 +64,8 @@ internal static class PromoteCommand
     {
         var replica = new ReplicaConnection(context);
         var before = await replica.ReadAsync(cancellationToken);
-        if (before is { Stage: Stage.Primary, Healthy: true, Source.Length: > 0 })
+        var isDetached = before.State == nameof(ReplicaCondition.Detached) && !request.Failover;
+        if (before is { Stage: Stage.Primary, Healthy: true, Source.Length: > 0 } || isDetached)
         {
             ReplicaOutput.PrintResult(context, before, [ReplicaText.PrimaryAlready]);
             return;
@@ -65,7 +79,13 @@ internal static class PromoteCommand
 
         // What a force overrides is read first, because the response to the promotion itself may be lost.
         var plan = request.Force || request.DryRun ? await replica.PromoteAsync(new(request) { DryRun = true }, cancellationToken) : null;
-        var losses = request.Force ? ReplicaText.Losses(plan!) : [];
+        var isUnsaid = request is { Failover: false, Detach: false };
+        var losses = request.Force ? ReplicaText.Losses(plan!, isUnsaid) : [];
+        if (losses.Length > 0 && request.Failover && plan is { Supersedes: false, SourceIsEtcd: false })
+        {
+            throw CommandFailure.Rejected("Nodes before 0.8.0 cannot fail over while the source responds. Stop the source first.");
+        }
+
         if (request.DryRun)
         {
             var steps = ReplicaText.PromotionPlan(plan!, isForced: losses.Length > 0);
@@ -76,7 +96,18 @@ internal static class PromoteCommand
         // No more is asked for than the plan needed, so that nothing is lost or superseded without a warning.
         request.Force = losses.Length > 0;
         request.Detach = request.Force && !plan!.Supersedes;
+        if (request is { Force: true, Failover: false, Detach: false })
+        {
+            context.WriteWarning(ReplicaText.AwaitsSilence);
+        }
+
         var after = await replica.PromoteAsync(request, cancellationToken);
+        if (request.Force)
+        {
+            plan!.Supersedes = after.Supersedes;
+            losses = ReplicaText.Losses(plan, isUnsaid: false);
+        }
+
         ReplicaOutput.PrintResult(context, after, ReplicaText.Promoted(after), losses);
     }
 }

@@ -72,7 +72,7 @@ internal sealed class ReplicaConnection(CommandContext context)
     {
         var clock = Stopwatch.StartNew();
         expectsResponse = true;
-        var info = await ReadAsync(limit < OutageMax ? limit : OutageMax, cancellationToken);
+        var info = await ReadAsync(limit, cancellationToken);
         return await WaitAsync(ReplicaGoal.Copy, info, limit - clock.Elapsed, cancellationToken);
     }
 
@@ -106,7 +106,7 @@ internal sealed class ReplicaConnection(CommandContext context)
         try
         {
             await Task.Delay(goal.PollInterval, cancellationToken);
-            return await ReadAsync(timeLeft < OutageMax ? timeLeft : OutageMax, cancellationToken);
+            return await ReadAsync(timeLeft < OutageMax || goal == ReplicaGoal.Copy ? timeLeft : OutageMax, cancellationToken);
         }
         catch (CommandFailure failure)
         {

@@ -36,7 +36,9 @@ internal sealed record ReplicaGoal(
 
     public static ReplicaGoal Copy { get; } = new(
         info => info is { Healthy: true, Stage: not (Stage.Copying or Stage.Replaying), State: not nameof(ReplicaCondition.Copying) },
-        info => HasStopped(info) || info.State == nameof(ReplicaCondition.Ignored) ? ReplicaText.State(info) : null,
+        info => HasStopped(info) || info.State is nameof(ReplicaCondition.Ignored) or nameof(ReplicaCondition.Detached)
+            ? ReplicaText.State(info)
+            : null,
         TimeSpan.FromMilliseconds(250),
         "The cluster continues by itself. 'paxosctl replica status --wait 1h' waits for it.");
 
@@ -51,7 +53,7 @@ internal sealed record ReplicaGoal(
         SwitchInterval,
         "While the replica runs, it completes the switchover or undoes it by its deadline: 'paxosctl replica status' shows which, and "
         + "'paxosctl replica fence --undo --yes' cancels it. Only if the replica is lost for good, run 'etcdctl alarm disarm' at a fenced "
-        + "etcd, or 'paxosctl replica promote --force' at another source.");
+        + "etcd, or 'paxosctl replica promote --force --failover' at another source.");
 
     // An incomplete copy starts again by itself.
     private static bool HasStopped(ReplicaInfo info) =>

@@ -3,6 +3,7 @@ using Paxos.Cli.Commands;
 using Paxos.Cli.Output;
 using Paxos.Node.Protos;
 using Paxos.Operator.Api;
+using Paxos.Protocol.Store;
 using Stage = Paxos.Node.Protos.ReplicaInfo.Types.Stage;
 
 namespace Paxos.Cli.Replicas;
@@ -14,6 +15,12 @@ internal static class ReplicaOutput
     {
         Table.WriteFacts(output, [.. ToFields(info).Select(field => (field.Name, PrintableText.FromText(field.Value)))]);
         output.WriteLine(ReplicaText.Sentence(info.Sentence));
+        if (info.Promotions.Count > 0)
+        {
+            output.WriteLine();
+            var rows = info.Promotions.Select(it => ToRow(it, info));
+            Table.Write(output, ["TERM", "BEGAN", "BY", "PRIMARY", "FIRST REVISION", "LINEAGE"], rows);
+        }
     });
 
     public static void PrintPlan(CommandContext context, ReplicaInfo info, string[] steps, params string[] warnings)
@@ -40,7 +47,7 @@ internal static class ReplicaOutput
         ["state"] = info.State,
         ["stage"] = info.Stage.ToString(),
         ["healthy"] = info.Healthy,
-        ["readOnly"] = info.Stage != Stage.Primary,
+        ["readOnly"] = info.Stage != Stage.Primary || info.State == nameof(ReplicaCondition.AwaitingPartner),
         ["sentence"] = info.Sentence,
         ["advice"] = info.Advice.ToJsonArray(),
         ["source"] = info.Source,
@@ -64,7 +71,30 @@ internal static class ReplicaOutput
         ["supersedes"] = info.Supersedes,
         ["promotionBlocker"] = info.PromotionBlocker,
         ["promotedRevision"] = info.PromotedRevision == 0 ? null : info.PromotedRevision,
+        ["ownRevisions"] = info.HasOwnRevisions ? info.OwnRevisions : null,
+        ["promotions"] = new JsonArray([.. info.Promotions.Select(ToJson)]),
     };
+
+    private static JsonObject ToJson(PromotionInfo promotion) => new()
+    {
+        ["term"] = promotion.Term,
+        ["date"] = TimeText.Of(promotion.UnixMilliseconds),
+        ["kind"] = promotion.Kind,
+        ["clusterId"] = $"{promotion.ClusterId:x16}",
+        ["previousRevision"] = promotion.PreviousRevision,
+        ["firstRevision"] = promotion.FirstRevision,
+        ["lineage"] = $"{promotion.Lineage:x16}",
+    };
+
+    private static IReadOnlyList<string> ToRow(PromotionInfo promotion, ReplicaInfo info) =>
+    [
+        $"{promotion.Term}",
+        TimeText.Of(promotion.UnixMilliseconds),
+        PrintableText.FromText(promotion.Kind),
+        $"{promotion.ClusterId:x16}{(promotion.ClusterId == info.ClusterId ? " (this)" : "")}",
+        $"{promotion.FirstRevision}",
+        $"{promotion.Lineage:x16}",
+    ];
 
     private static IEnumerable<(string Name, string Value)> ToFields(ReplicaInfo info)
     {

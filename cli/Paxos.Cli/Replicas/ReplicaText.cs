@@ -11,6 +11,9 @@ internal static class ReplicaText
 {
     public const string PrimaryAlready = "This cluster accepts writes already. Nothing was changed.";
 
+    public const string AwaitsSilence =
+        "--force alone waits until the source has been silent for 15s, and detaches if it responds. Add --failover or --detach.";
+
     /// <summary>A node's text, with a capital and a full stop.</summary>
     public static string Sentence(string text)
     {
@@ -83,9 +86,12 @@ internal static class ReplicaText
 
     public static string[] PromotionPlan(ReplicaInfo plan, bool isForced) =>
     [
-        isForced || plan.SourceIsEtcd
-            ? $"Stop replicating {Source(plan)}. This cannot be undone."
-            : $"Swap roles with {Source(plan)}, which then replicates this cluster.",
+        plan switch
+        {
+            { Stage: Stage.Primary } => "Begin a new term.",
+            _ when isForced || plan.SourceIsEtcd => $"Stop replicating {Source(plan)}. This cannot be undone.",
+            _ => $"Swap roles with {Source(plan)}, which then replicates this cluster.",
+        },
         $"Accept writes, continuing from revision {plan.PromotedRevision}. Every lease gets its full time to live.",
     ];
 
@@ -96,26 +102,36 @@ internal static class ReplicaText
 
     /// <summary>What a forced promotion risks; empty if no force is needed.</summary>
     /// <param name="plan">The response to its dry run.</param>
-    public static string[] Losses(ReplicaInfo plan) => plan.PromotionBlocker.Length == 0 ? [] :
+    /// <param name="isUnsaid">Whether the source's silence decides between a failover and an exercise.</param>
+    public static string[] Losses(ReplicaInfo plan, bool isUnsaid) => plan.PromotionBlocker.Length == 0 ? [] :
     [
         // The node's next step follows a colon, and no longer applies.
         Sentence(plan.PromotionBlocker.Split(": ")[0]),
-        $"Writes at the source after revision {plan.Revision} are lost. It was last seen at revision {plan.SourceRevision}, "
-            + $"and the lag is {Lag(plan)}.",
+        plan.Stage == Stage.Primary
+            ? "Writes that only the other cluster has are lost."
+            : $"Writes at the source after revision {plan.Revision} are lost. It was last seen at revision {plan.SourceRevision}, "
+                + $"and the lag is {Lag(plan)}.",
         "Recent changes of leases and users may be lost too, so a lock may get a second holder.",
         "The revision is bumped and the history is compacted, so watchers must list again.",
         "A lease whose time to live has not arrived yet gets 5 minutes.",
-        plan.Supersedes
-            ? "This is a failover: if the source returns and has this cluster in its replica-of, it stops accepting writes once it "
-                + "reaches it. Keep applications away from it until then. For an exercise, add --detach."
-            : "This detaches the replica: the source is not told, and accepts writes whenever it runs. Unless this is an exercise, "
-                + "keep it stopped.",
+        plan switch
+        {
+            _ when isUnsaid => "--force alone is a failover if the source is silent for 15s, and otherwise an exercise. "
+                + "Say which you mean: add --failover or --detach.",
+            { Supersedes: true, SourceIsEtcd: true } => "This is a failover, of which etcd is not told: keep it stopped.",
+            { Supersedes: true } => "This is a failover: the other cluster stops accepting writes once one of the two reaches the other. "
+                + "Keep applications away from it until then.",
+            _ => "This detaches the replica: the source stays the primary, and this cluster fails /readyz/writable while it has "
+                + "replica-of.",
+        },
     ];
 
     public static string[] Promoted(ReplicaInfo info) =>
     [
         $"Promoted: this cluster accepts writes, from revision {(info.PromotedRevision > 0 ? info.PromotedRevision : info.Revision)} on.",
-        "Point the applications at it.",
+        info.State == nameof(ReplicaCondition.Detached)
+            ? "It is detached. After the exercise, 'paxosctl replica reinit --yes' makes it a standby again."
+            : "Point the applications at it.",
     ];
 
     public static string[] ResyncPlan(ReplicaInfo info) => info.Healthy ? ["Leave the replica as it is, because it follows its source."] :
@@ -129,8 +145,12 @@ internal static class ReplicaText
 
     public static string[] ReinitPlan(ReplicaInfo info) =>
     [
-        $"Discard all keys of this cluster ({info.Keys}, at revision {info.Revision}). "
-            + "If the source has lost data, first run 'paxosctl snapshot save FILE'.",
+        $"Discard all keys of this cluster ({info.Keys}, at revision {info.Revision}). " + info switch
+        {
+            { HasOwnRevisions: false } => "If the source has lost data, first run 'paxosctl snapshot save FILE'.",
+            { OwnRevisions: 0 } => "None of its revisions exists only here.",
+            _ => $"Its last {info.OwnRevisions} revisions exist only here: to keep them, first run 'paxosctl snapshot save FILE'.",
+        },
         $"Copy {Source(info)} again. Until that is complete, this cluster serves no keys and cannot be promoted.",
     ];
 

@@ -21,6 +21,9 @@ internal sealed class StopCommand : IDisposable
             : throw CommandFailure.Usage($"--stop-command needs {Shell}, which is missing here. Omit it, and stop etcd when asked to.");
     }
 
+    /// <summary>How long ago the command has failed; null if it has not.</summary>
+    public TimeSpan? TimeSinceFailure => process is { HasExited: true, ExitCode: not 0 } ? DateTime.Now - process.ExitTime : null;
+
     // Standard output is kept for the result.
     public void Start() => process = Process.Start(Shell, ["-c", $"exec >&2\n{line}"]);
 

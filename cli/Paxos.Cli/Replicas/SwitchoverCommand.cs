@@ -15,6 +15,9 @@ internal static class SwitchoverCommand
     // An undo at the deadline may need a new feeder and a new connection.
     private static readonly TimeSpan UndoTimeMax = TimeSpan.FromSeconds(8);
 
+    // A command can fail although it has stopped etcd, which the replica's status shows within this time.
+    private static readonly TimeSpan FailedStopTime = TimeSpan.FromSeconds(3);
+
     public static Command Create(CommandBinder binder)
     {
         var options = new FenceOptions();
@@ -75,7 +78,14 @@ internal static class SwitchoverCommand
             stop?.Start();
         }
 
-        info = await WaitAsync(HasEnded);
+        info = await WaitAsync(it => HasEnded(it) || HasSurvivedStop(it));
+        if (!HasEnded(info))
+        {
+            context.WriteError("--stop-command has failed, and etcd still responds, so the fence is undone.");
+            info = await replica.FenceAsync(new() { Undo = true }, cancellationToken);
+            info = await WaitAsync(HasEnded);
+        }
+
         if (info.Stage != Stage.Primary)
         {
             throw info.Stage > Stage.Streaming
@@ -88,6 +98,10 @@ internal static class SwitchoverCommand
 
         Task<ReplicaInfo> WaitAsync(Func<ReplicaInfo, bool> until) =>
             replica.WaitAsync(ReplicaGoal.OfSwitchover(until), info, TimeSpan.MaxValue, cancellationToken);
+
+        // The lag of a fenced replica is the time since etcd last confirmed the fence.
+        bool HasSurvivedStop(ReplicaInfo now) => NeedsStop(now)
+            && stop?.TimeSinceFailure > FailedStopTime + TimeSpan.FromMilliseconds(now.LagMilliseconds);
 
         bool HasEnded(ReplicaInfo now)
         {

@@ -85,7 +85,7 @@ internal static class RescueCommand
         {
             context.Printer.PrintMessage(target is null
                 ? "Stop the old cluster permanently, start a new one with empty data folders, and run: paxosctl snapshot restore " + path
-                : await SnapshotRestore.RestoreAsync(snapshot, target, SnapshotRestore.BumpDefault, continues: false, cancellationToken)
+                : await SnapshotRestore.RestoreAsync(snapshot, target, bumpBy: null, continues: false, cancellationToken)
                     + ". Stop the old cluster permanently, and give applications the new one's addresses.");
         }
         catch (CommandFailure failure)

@@ -25,6 +25,7 @@ public sealed partial class ClusterArchive(Archive archive, HistoryId id)
     private const string Markers = "marker/";
     private const string Labels = "labels/";
     private const string ClockJumps = "clock/";
+    private const string Superseded = "superseded/";
 
     // Listings are sorted by last slot. Only segments of different uploaders overlap, so a short lookahead sorts them by first slot.
     private const int SegmentsAheadMax = 500;
@@ -127,6 +128,12 @@ public sealed partial class ClusterArchive(Archive archive, HistoryId id)
     public void WriteLabel(BackupLabel label) => archive.Write(PathOf(label), "label"u8);
 
     public void WriteStep(ClockStep step) => archive.Write(PathOf(step), "clock step"u8);
+
+    internal IEnumerable<SupersededTime> ListSuperseded() => List(Superseded, SupersededTime.Parse);
+
+    internal string PathOf(SupersededTime time) => folder + Superseded + time;
+
+    internal void WriteSuperseded(SupersededTime time) => archive.Write(PathOf(time), "superseded"u8);
 
     public SnapshotManifest ReadManifest(BaseName name) => Decode(PathOf(name), content =>
     {

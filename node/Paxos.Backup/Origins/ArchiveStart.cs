@@ -4,7 +4,6 @@ using Paxos.Backup.Storage;
 using Paxos.Protocol.Lifecycle;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Backup.Origins;
@@ -40,7 +39,7 @@ internal static class ArchiveStart
         var plan = RestorePlan.Make(archive, request.Decided is { } agreed ? RestorePoint.Of(agreed) : source.Point, now);
         var state = Replay.Run(plan, progress, warn, request.Spill).State;
         var store = state.Store;
-        var finding = store.Replica.Mode == ClusterMode.Primary ? ArchiveFinding.Primary : ArchiveFinding.Standby;
+        var finding = store.Replica.IsReplica ? ArchiveFinding.Standby : ArchiveFinding.Primary;
         var decision = StartRule.Decide(new StartFacts(source.Setting, Archive: finding));
         if (request.Decided is null && decision != StartDecision.Restore)
         {
@@ -57,7 +56,7 @@ internal static class ArchiveStart
                 + "If it was enabled later, add the users again, and run 'paxosctl auth enable'.");
         }
 
-        var nextRevision = source.Bump == 0 ? store.Revision : Math.Max(store.Revision, plan.HighestRevision) + source.Bump;
+        var nextRevision = source.Bump == 0 ? store.Revision : source.JumpFrom(Math.Max(store.Revision, plan.HighestRevision), now);
         return (store, new Origin(plan.History.Id.ClusterId, state.AppliedTo, store.Revision, state.Hash.Value, nextRevision));
     }
 }

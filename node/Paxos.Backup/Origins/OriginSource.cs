@@ -8,6 +8,7 @@ using Paxos.Backup.Storage;
 using Paxos.Protocol.Lifecycle;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
+using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Backup.Origins;
@@ -29,6 +30,9 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
 
     /// <summary>The archive to which the new cluster will write; null if it has none.</summary>
     internal ArchiveAccess? OwnArchive { get; init; }
+
+    /// <summary>Whether the owner has given no <see cref="Bump"/>, so that the clock gives the revision.</summary>
+    internal bool JumpsByClock { get; init; }
 
     internal RestoreSetting Setting => IsOptional ? RestoreSetting.OrBlank : RestoreSetting.Explicit;
 
@@ -110,6 +114,9 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
         }
     }
 
+    internal long JumpFrom(long highest, DateTimeOffset now) =>
+        JumpsByClock ? RevisionJump.Above(highest, now.ToUnixTimeMilliseconds()) : highest + Bump;
+
     private BackupException Mismatch(Origin agreed) => new(
         $"The cluster is being restored from {agreed}, but {Access.Location} contains different data. "
         + "Set restore-from to the same snapshot or archive on all learners.");
@@ -140,7 +147,8 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
 
             // A rescue continues its cluster's history, so the archive does not end up with two current ones.
             var clusterId = index.Head.RescuedSlot > 0 ? index.Head.ClusterId : 0;
-            return (store, new Origin(clusterId, new Slot(index.Head.RescuedSlot), store.Revision, hash, store.Revision + Bump));
+            var nextRevision = JumpFrom(store.Revision, DateTimeOffset.UtcNow);
+            return (store, new Origin(clusterId, new Slot(index.Head.RescuedSlot), store.Revision, hash, nextRevision));
         }
         catch (Exception failure) when (failure is InvalidDataException or InvalidProtocolBufferException or IOException
             or UnauthorizedAccessException)

@@ -41,6 +41,11 @@ internal sealed class ReplicaRecovery(RestorePlan plan, WorkProgress progress, V
 
     public Replay Run(Action<string> warn)
     {
+        if (plan.Point.At is { } at && plan.History.Archive.ListSuperseded().FirstOrDefault(it => it.From <= at && at <= it.To) is { } time)
+        {
+            throw CreateSupersededError(at, time.Sentence);
+        }
+
         var (result, slot) = ReplayOrFindSlot(warn);
         result ??= ReplayTo(slot);
         if (!result.State.Store.Replica.Rules.IsRestorable)
@@ -55,6 +60,13 @@ internal sealed class ReplicaRecovery(RestorePlan plan, WorkProgress progress, V
                 + $"Restore revision {resumedAt}, or one before that gap; 'paxosctl history' lists them.");
         }
 
+        if (plan.Point.Revision < result.State.Store.Revision)
+        {
+            throw new BackupException(
+                $"The cluster never had revision {plan.Point.Revision}: it jumped from an earlier one to {result.State.Store.Revision}. "
+                + "Restore that, or one before the jump; 'paxosctl history' lists them.");
+        }
+
         if (result.IsLagging && plan.Point.IsNewest)
         {
             warn(DescribeLag(result.CurrentAt));
@@ -62,6 +74,10 @@ internal sealed class ReplicaRecovery(RestorePlan plan, WorkProgress progress, V
 
         return result;
     }
+
+    private static BackupException CreateSupersededError(DateTimeOffset at, string finding) => new(
+        $"{finding}, so this archive does not have the state of {Moment.Format(at)}. Use that cluster's archive, or an earlier time. "
+        + "For what this cluster had, name a revision; 'paxosctl history' lists them.");
 
     private static BackupException CreateCopyError(Replay replay) => new(
         $"At revision {replay.State.Store.Revision} the cluster was a replica whose copy of its source was incomplete. "
@@ -86,6 +102,11 @@ internal sealed class ReplicaRecovery(RestorePlan plan, WorkProgress progress, V
     {
         var replay = new Recovery(plan, progress, warn, spill).Run();
         var replica = replay.State.Store.Replica;
+        if (plan.Point.At is { } wanted && replica.Mode == ClusterMode.Superseded)
+        {
+            throw CreateSupersededError(wanted, $"Cluster {replica.SourceId:x16} had replaced this one");
+        }
+
         if (plan.Point.At is { } at && replica.IsReplica)
         {
             return (null, CheckCurrent(replay, at, warn));

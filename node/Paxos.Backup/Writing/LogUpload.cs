@@ -14,6 +14,7 @@ internal sealed class LogUpload(ArchiveContext context)
     // The segment that would continue this learner's run of segments with one key, and its last tag of a replica's copy.
     private (HistoryId History, Slot First, ulong KeyId) nextOfRun;
     private (HistoryId History, Slot Slot) taggedCopy;
+    private (HistoryId History, SupersededTime? Time) superseded;
 
     public enum Outcome
     {
@@ -135,6 +136,12 @@ internal sealed class LogUpload(ArchiveContext context)
         if (nextOfRun != (history.Id, first, history.Keys.FirstId))
         {
             history.WriteTag(first, TagKind.LogKey);
+        }
+
+        if (SupersededTime.Of(context.Position.Replica.Supersession) is { } time && superseded != (history.Id, time))
+        {
+            history.WriteSuperseded(time);
+            superseded = (history.Id, time);
         }
 
         if (!context.Position.Replica.Rules.IsRestorable

@@ -65,7 +65,8 @@ public sealed class Retention(Archiver archiver, Func<Archive> open, ArchiveOpti
         var paths = history.ListBases().Where(name => name.Slot < oldestKept).Select(history.PathOf)
             .Concat(history.ListPartPaths(slot => slot < oldestKept))
             .Concat(history.ListLabels().Where(label => label.Slot < oldestKept).Select(history.PathOf))
-            .Concat(history.ListSteps().TakeWhile(step => step.Slot < oldestKept).SkipLast(clockJumpsKept).Select(history.PathOf));
+            .Concat(history.ListSteps().TakeWhile(step => step.Slot < oldestKept).SkipLast(clockJumpsKept).Select(history.PathOf))
+            .Concat(oldestKept == AfterAllSlots ? history.ListSuperseded().Select(history.PathOf) : []);
         return paths.Concat(ListSegmentsTo(history, oldestKept)).Concat(ListTagsBefore(history, oldestKept));
     }
 

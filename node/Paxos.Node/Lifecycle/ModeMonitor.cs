@@ -52,6 +52,7 @@ internal sealed class ModeMonitor : ITickObserver, IStatusContributor
         mode = known.Mode;
         awaitsData = known.AwaitsData;
         gate.Closure = known.Closure;
+        gate.IsAskingPartner = known.IsAskingPartner;
     }
 
     public NodeStatus AddTo(NodeStatus status) => status with { Mode = mode };

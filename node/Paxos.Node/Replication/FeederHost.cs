@@ -16,6 +16,7 @@ namespace Paxos.Node.Replication;
 internal sealed class FeederHost(
     SharedFeeder feeder,
     SourceClient source,
+    PartnerClients partners,
     ReadBarrier barrier,
     EtcdStore store,
     NodeGate node,
@@ -40,7 +41,7 @@ internal sealed class FeederHost(
             }
 
             feeder.ClusterId = status.Last.ClusterNumber;
-            UpdateCapacity();
+            UpdateFromGossip();
             var routines = feeder.Use(it => it.Routines).Select(routine => RunAsync(routine, stoppingToken));
             await await Task.WhenAny([.. routines, RefreshAsync(stoppingToken), barrier.RunAsync(stoppingToken)]);
         }
@@ -62,7 +63,7 @@ internal sealed class FeederHost(
         {
             if (feeder.Use(it => it.Mode) != ClusterMode.Primary)
             {
-                UpdateCapacity();
+                UpdateFromGossip();
             }
 
             if (slot != status.Last.AppliedSlot || feeder.Use(it => it.Known) is null)
@@ -74,10 +75,11 @@ internal sealed class FeederHost(
         }
     }
 
-    private void UpdateCapacity()
+    private void UpdateFromGossip()
     {
         var capacity = writes.Capacity;
-        feeder.Use(it => it.Capacity = capacity);
+        var mayRaiseVersion = status.Last.VersionBlockers is [];
+        feeder.Use(it => (it.Capacity, it.MayRaiseVersion) = (capacity, mayRaiseVersion));
     }
 
     // A node without callers must know of users before it loses its learners, or it would then show its status and log to anybody.
@@ -111,6 +113,7 @@ internal sealed class FeederHost(
             {
                 Pause pause => feeder.WaitAsync(pause, cancellationToken),
                 StoreCall own => RunAsync(own, cancellationToken),
+                CallPartners calls => partners.RunAsync(calls).WaitAsync(cancellationToken),
                 OpenSourceWatch or ReadSourceChanges => WatchAsync((SourceCall)call).WaitAsync(cancellationToken),
                 _ => source.RunAsync((SourceCall)call).WaitAsync(cancellationToken),
             });

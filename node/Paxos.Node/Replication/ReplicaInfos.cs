@@ -12,7 +12,6 @@ internal static class ReplicaInfos
         var known = feeder.Known!;
         var health = feeder.Health;
         var mode = feeder.Mode;
-        var age = feeder.ObservationAgeMilliseconds;
 
         // The API has no stage before the copy.
         known = mode == ClusterMode.Waiting ? known with { State = known.State with { Stage = ReplicaStage.Copying } } : known;
@@ -39,10 +38,23 @@ internal static class ReplicaInfos
             Feeder = state.Feeder,
             FenceFailure = state.FenceFailure,
             FenceBlocker = ReplicaPlans.Fence(known, health, source: null, ownId, ownUrls: "").Blocker,
-            PromotionBlocker = PromotionPlans.Promote(known, new(IsForced: false), new(Probe: null, [], age)).Blocker,
+            PromotionBlocker = PromotionPlans.Promote(known, new(IsForced: false), feeder.ToEvidence(probe: null, [])).Blocker,
             CurrentUnixMilliseconds = mode is ClusterMode.Standby or ClusterMode.Switching ? state.Report.CurrentAt : 0,
             FenceMillisecondsLeft = feeder.FenceMillisecondsLeft,
             EtcdMembers = { state.HoldsFence ? EtcdMembers.Split(state.Report.Members) : [] },
+            ClusterId = ownId,
+            Promotions = { state.History.Entries.Select(Describe) },
         };
     }
+
+    private static PromotionInfo Describe(Promotion promotion) => new()
+    {
+        Lineage = promotion.Lineage,
+        Term = promotion.Term,
+        Kind = promotion.Kind.ToString(),
+        ClusterId = promotion.ClusterId,
+        PreviousRevision = promotion.PreviousRevision,
+        FirstRevision = promotion.FirstRevision,
+        UnixMilliseconds = promotion.Date,
+    };
 }

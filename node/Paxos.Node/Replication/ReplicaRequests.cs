@@ -1,6 +1,7 @@
 using Grpc.Core;
 using Paxos.Node.Protos;
 using Paxos.Node.Settings;
+using Paxos.Protocol.Replicating;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Replication;
@@ -22,6 +23,17 @@ internal static class ReplicaRequests
 
         return string.Join(',', given);
     }
+
+    public static PromotionRequest ToPromotion(PromoteRequest request) => new(request.Force, SourceRevision: request.SourceRevision)
+    {
+        Kind = (request.Failover, request.Detach) switch
+        {
+            (true, true) => throw new RpcException(new Status(StatusCode.InvalidArgument, "Set either failover or detach. Both are set.")),
+            (true, false) => PromotionKind.Failover,
+            (false, true) => PromotionKind.Detachment,
+            _ => null,
+        },
+    };
 
     public static FenceOptions ToOptions(FenceRequest request, bool promotes) => new()
     {

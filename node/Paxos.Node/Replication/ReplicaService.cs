@@ -22,6 +22,8 @@ internal sealed class ReplicaService(
     SharedFeeder feeder, SourceClient source, EtcdStore store, MemberAttributes members, INodeStatusSource status, NodeOptions options)
     : Replica.ReplicaBase
 {
+    private static readonly TimeSpan SilencePollInterval = TimeSpan.FromMilliseconds(250);
+
     public override async Task<ReplicaInfo> GetStatus(GetReplicaStatusRequest request, ServerCallContext context)
     {
         var (known, access) = await ReadAsNodeAsync(context);
@@ -37,6 +39,10 @@ internal sealed class ReplicaService(
         if (lacksRoot)
         {
             info.Sentence += ". It is locked and has no user root: before a promotion, restart a node with initial-root-password-file";
+        }
+        else if (!access.State.IsEnabled && feeder.Use(it => it.IsMoreOpenThanSource))
+        {
+            info.Sentence += $". It {Feeder.CertificateAdvice}";
         }
 
         return info;
@@ -59,17 +65,21 @@ internal sealed class ReplicaService(
 
     public override async Task<ReplicaInfo> Promote(PromoteRequest request, ServerCallContext context)
     {
-        var known = await ReadAsync(context);
-        var evidence = await Inquire(known).GatherEvidenceAsync(known.State);
-        var plan = AtVersion(PromotionPlans.Promote(known, new(request.Force, request.Detach, request.SourceRevision), evidence), known);
-        var info = await CarryOutAsync(plan, request.DryRun, context);
-        if (!request.DryRun && plan.Supersession is { } supersession)
+        var (known, plan) = await PlanPromotionAsync(request, context);
+        while (plan.IsEarly && !request.DryRun)
         {
-            // The caller may be gone, and the failover must not stay half done.
-            await store.RunAsync<ReplicaResult>(Credentials.Node, supersession, RequestKind.Write, CancellationToken.None);
+            await Task.Delay(SilencePollInterval, context.CancellationToken);
+            (known, plan) = await PlanPromotionAsync(request, context);
         }
 
-        info.Supersedes = plan.Supersession is not null;
+        var info = await CarryOutAsync(plan, request.DryRun, context);
+        if (!request.DryRun && plan.Mark is { } mark)
+        {
+            // The caller may be gone, and the failover must not stay half done.
+            await store.RunAsync<ReplicaResult>(Credentials.Node, mark, RequestKind.Write, CancellationToken.None);
+        }
+
+        info.Supersedes = plan.IsFailover || (plan.Command is null && known.State.History.Last?.Kind == PromotionKind.Failover);
         info.PromotionBlocker = plan.Blocker;
         info.PromotedRevision = (plan.Command as ForcePromotion)?.Revision ?? known.Revision;
         return info;
@@ -82,6 +92,11 @@ internal sealed class ReplicaService(
         var probe = await new SourceInquiry(feeder, anySource, TargetOf(known) with { ClusterId = 0 }).ProbeAsync(Timeout.InfiniteTimeSpan);
         var info = await CarryOutAsync(ReplicaPlans.Reinitialize(known, probe), request.DryRun, context, caller);
         info.Source = probe.Failure is null ? probe.Result.Urls : info.Source;
+        if (probe.Failure is null && ReplicaPlans.CountOwnRevisions(known, probe.Result) is { } count)
+        {
+            info.OwnRevisions = count;
+        }
+
         return info;
     }
 
@@ -114,8 +129,23 @@ internal sealed class ReplicaService(
         var root = new AuthorizeOperation(Right.Root);
         store.Cast<OperationResult>(await store.AuthorizeAsync(
             Credentials.Of(context), root, RequestKind.LinearizableRead, store.DeadlineOf(context), context.CancellationToken));
-        var response = await RunAsync(Decode(request.Payload), Credentials.Of(context), context);
-        return Encode(response is ReplicaResult own && !request.ReadsFields ? own with { Version = ClusterVersion.Initial } : response);
+        var operation = Decode(request.Payload);
+        var response = await RunAsync(MayRun(operation) ? operation : new ReadReplicaState(), Credentials.Of(context), context);
+        if (response is not ReplicaResult own)
+        {
+            return Encode(response);
+        }
+
+        var shown = feeder.Use(it => it.Present(own, urls: ""));
+        var message = Encode(own with { State = shown.Replica, Version = request.ReadsFields ? own.Version : ClusterVersion.Initial });
+        message.Learners.AddRange(shown.Learners);
+        message.IsDetached = shown.IsDetached;
+        return message;
+
+        // Only this cluster knows whether its members allow a new cluster version.
+        bool MayRun(Operation operation) => operation is not ReplicaOperation { Version: var version }
+            || version <= feeder.Use(it => it.Known?.Version ?? ClusterVersion.Initial)
+            || status.Current.VersionBlockers is [];
 
         ReplicaMessage Encode(OperationResult result) =>
             new() { Payload = ByteString.CopyFrom(OperationResultCodec.Encode(result).Span), ClusterId = store.Cluster.Id };
@@ -127,15 +157,8 @@ internal sealed class ReplicaService(
         try
         {
             var operation = OperationCodec.Decode(payload.Memory);
-
-            // Only this cluster knows whether its members allow a new cluster version.
-            if (operation is ReplicaOperation { Version: var version } && version > ClusterVersion.Initial)
-            {
-                throw new EncodingException($"It would raise the cluster version to {version}.");
-            }
-
             return operation is ReadReplicaState or ReadLeaseGrants or ExportAccessOperation or QuotasOperation
-                or DemoteSource or ResumeSource
+                or DemoteSource or ResumeSource or RecordStandby
                 ? operation
                 : throw new EncodingException($"It is a {operation.GetType().Name}.");
         }
@@ -143,6 +166,14 @@ internal sealed class ReplicaService(
         {
             throw new RpcException(new Status(StatusCode.InvalidArgument, $"The payload must be a replica's request. {failure.Message}"));
         }
+    }
+
+    private async Task<(ReplicaResult Known, ReplicaPlan Plan)> PlanPromotionAsync(PromoteRequest request, ServerCallContext context)
+    {
+        var wanted = ReplicaRequests.ToPromotion(request);
+        var known = await ReadAsync(context);
+        var evidence = await Inquire(known).GatherEvidenceAsync(known.State);
+        return (known, AtVersion(PromotionPlans.Promote(known, wanted, evidence), known));
     }
 
     private async Task<ReplicaInfo> FenceAsync(FenceRequest request, bool promotes, ServerCallContext context)
@@ -180,7 +211,8 @@ internal sealed class ReplicaService(
 
     private SourceInquiry Inquire(ReplicaResult known) => new(feeder, source, TargetOf(known));
 
-    private SourceIdentity TargetOf(ReplicaResult known) => new(known.State.Source, known.State.SourceId, store.Cluster.Id);
+    private SourceIdentity TargetOf(ReplicaResult known) =>
+        new(known.State.Source, known.State.IsReplica ? known.State.SourceId : 0, store.Cluster.Id);
 
     private async Task<ReplicaResult> ReadAsync(ServerCallContext context) =>
         (ReplicaResult)await RunAsync(new ReadReplicaState(), Credentials.Of(context), context);

@@ -18,6 +18,7 @@ internal static class ReplicationServices
         {
             services.AddHook<IStatusContributor, SharedFeeder>();
             services.AddSingleton(_ => new SourceClient(options.Replica));
+            services.AddSingleton(_ => new PartnerClients(options.Replica));
             services.AddSingleton<ReadBarrier>();
             services.AddSingleton<ReplicaService>();
             services.AddHostedService<FeederHost>();

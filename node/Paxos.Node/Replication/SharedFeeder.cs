@@ -32,7 +32,10 @@ internal sealed partial class SharedFeeder : IStatusContributor
             EntryBytesMax = Math.Min(options.MaxRequestBytes, StoreLimits.EntryBytesMax),
             QuotaBytes = options.QuotaBytes,
             ComparisonDailyBytes = options.Replica.ComparisonDailyBytes,
-            ResyncsFromEtcd = options.Replica.ResyncsFromEtcd,
+            ResyncsWithoutProof = options.Replica.ResyncsWithoutProof,
+            LacksCertificateCheck = options.Replica.CertFile is not null
+                && (options.Tls.Server?.RequiresCertificate != true || options.Tls.AllowsPlain(PortKind.Client)),
+            PartnerWaitMilliseconds = (long?)options.Replica.PartnerWait?.TotalMilliseconds,
             TokenKey = RandomNumberGenerator.GetBytes(AccessTable.TokenKeyBytes),
         };
         feeder = new Feeder(Options);
@@ -78,6 +81,7 @@ internal sealed partial class SharedFeeder : IStatusContributor
     public NodeStatus AddTo(NodeStatus status)
     {
         var (known, health, mode, start) = Use(it => (it.Known, it.Health, it.Mode, it.Start));
+        status = status with { HasAskedPartner = !Use(it => it.IsAskingPartner) };
         var isReadOnly = !ModeRules.Of(mode).AcceptsWrites;
         var state = known?.State ?? ReplicaState.Initial;
         if ((health.Condition, start) != logged && known is not null)
@@ -107,7 +111,9 @@ internal sealed partial class SharedFeeder : IStatusContributor
                 LagMilliseconds = health.LagMilliseconds,
                 ComparedAt = compared.At == 0 ? null : DateTimeOffset.FromUnixTimeMilliseconds(compared.At),
                 ComparedRevision = compared.Revision,
+                ComparingKeys = state.Report.ComparingKeys,
                 Feeder = state.Feeder,
+                Resynchronizing = Use(it => it.IsResynchronizing),
             },
         };
     }

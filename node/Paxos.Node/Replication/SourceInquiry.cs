@@ -12,15 +12,8 @@ internal sealed class SourceInquiry(SharedFeeder feeder, SourceClient source, So
     public async Task<ProbeSource> ProbeAsync(TimeSpan limit)
     {
         var probe = new ProbeSource { Target = target };
-        try
-        {
-            await source.RunAsync(probe).WaitAsync(limit);
-            return probe;
-        }
-        catch (TimeoutException)
-        {
-            return probe with { Failure = new(ReplicaCondition.SourceUnreachable, $"{target.Urls}: no response in time") };
-        }
+        await source.RunAsync(probe, limit);
+        return probe;
     }
 
     public async Task<SourceEvidence> GatherEvidenceAsync(ReplicaState state)
@@ -30,7 +23,8 @@ internal sealed class SourceInquiry(SharedFeeder feeder, SourceClient source, So
         var probing = ProbeAsync(MemberChecks.Timeout);
         await source.RunAsync(members);
         var running = members.Result.Where(it => it.State == MemberState.Running).Select(it => it.Url);
-        return new SourceEvidence(await probing, [.. running], feeder.Use(it => it.ObservationAgeMilliseconds));
+        var probe = await probing;
+        return feeder.Use(it => it.ToEvidence(probe, [.. running]));
     }
 
     /// <summary>Makes the calls of a rehearsal or a comparison.</summary>

@@ -123,7 +123,7 @@ internal static class ArchiveSettings
         $"{OriginSource.BumpDefault}",
         SettingRule.Number(0, int.MaxValue),
         "How much a restore adds to the revision, so that none is reused; 0 keeps the history, and is safe only if nothing was written "
-            + "after the restore point");
+            + "after the restore point. If it is not given, the revision comes from the clock where that is higher than the archive's");
 
     public static IReadOnlyList<Setting> All { get; } =
     [
@@ -157,6 +157,7 @@ internal static class ArchiveSettings
         {
             AllowsEmpty = settings.Text(RestoreAllowEmpty) == "true",
             OwnArchive = BindAccess(settings),
+            JumpsByClock = !settings.Has(Bump),
         };
     }
 

@@ -1,3 +1,5 @@
+using Paxos.Api.Text;
+
 namespace Paxos.Node.Settings;
 
 /// <summary>The rows of <see cref="SettingTable"/> for replicating another cluster.</summary>
@@ -13,7 +15,7 @@ internal static class ReplicaSettings
         new("http://host:port or https://host:port, such as https://etcd1:2379", IsUrl),
         "The client URLs of an etcd or of a cluster of this store, which a new cluster replicates; ignored if the store has data of its "
         + "own or was promoted. A learner with it ignores restore-from. Client nodes read it, and the settings from here to "
-        + "replica-auto-resync")
+        + "replica-wait")
     {
         IsList = true,
         DefaultText = "none",
@@ -57,10 +59,21 @@ internal static class ReplicaSettings
         "word",
         "false",
         SettingRule.Boolean,
-        "Whether a replica of an etcd resynchronizes by itself after a compaction. A restored etcd can look like a compacted one");
+        "Whether a replica resynchronizes by itself after a compaction although its source may have been restored, as an etcd or a "
+            + "cluster that has restarted may");
+
+    public static Setting PartnerWait { get; } = new(
+        "replica-wait",
+        "duration",
+        null,
+        SettingRule.Duration("1s", "24h"),
+        "For how long a primary that was down waits for its silent standby. If that was promoted, both then accept writes")
+    {
+        DefaultText = "no limit",
+    };
 
     public static IReadOnlyList<Setting> All { get; } =
-        [Source, CaFile, CertFile, KeyFile, User, PasswordFile, CompareMebibytes, AutoResync];
+        [Source, CaFile, CertFile, KeyFile, User, PasswordFile, CompareMebibytes, AutoResync, PartnerWait];
 
     public static bool IsUrl(string text) =>
         text.Split("://", 2) is ["http" or "https", var address] && NamedEndpoint.IsAddress(address.TrimEnd('/'))
@@ -97,7 +110,8 @@ internal static class ReplicaSettings
         User = settings.Text(User),
         PasswordFile = settings.Optional(PasswordFile),
         ComparisonDailyBytes = (long)settings.Number(CompareMebibytes) << 20,
-        ResyncsFromEtcd = settings.Text(AutoResync) == "true",
+        ResyncsWithoutProof = settings.Text(AutoResync) == "true",
+        PartnerWait = settings.Optional(PartnerWait) is { } wait ? DurationText.Parse(wait) : null,
     };
 }
 
@@ -119,5 +133,7 @@ internal sealed record ReplicaOptions
 
     public long ComparisonDailyBytes { get; init; }
 
-    public bool ResyncsFromEtcd { get; init; }
+    public bool ResyncsWithoutProof { get; init; }
+
+    public TimeSpan? PartnerWait { get; init; }
 }

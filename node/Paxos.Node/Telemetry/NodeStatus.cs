@@ -187,6 +187,10 @@ internal sealed record NodeStatus
     /// <summary>The cluster's mode, such as <c>Standby</c>; null unless this is a client node that knows it.</summary>
     public ClusterMode? Mode { get; init; }
 
+    /// <summary>Whether this is a client node that has asked its cluster's partner, or need not.</summary>
+    [JsonIgnore]
+    public bool HasAskedPartner { get; init; }
+
     /// <summary>Why a learner neither restores nor starts blank, such as <c>WaitBesideBackups</c>; otherwise null.</summary>
     public string? Start { get; init; }
 

@@ -31,6 +31,12 @@ internal sealed record ReplicaStatus
 
     public required long ComparedRevision { get; init; }
 
+    /// <summary>The keys that the running comparison has covered.</summary>
+    public long ComparingKeys { get; init; }
+
     /// <summary>The client node that reads from the source; empty if none does.</summary>
     public required string Feeder { get; init; }
+
+    /// <summary>Whether it heals from the state SourceCompacted, and needs no administrator.</summary>
+    public bool Resynchronizing { get; init; }
 }

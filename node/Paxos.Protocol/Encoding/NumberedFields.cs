@@ -42,6 +42,14 @@ internal sealed class NumberedFields
             ? value
             : null;
 
+    /// <summary>The default if the field is absent.</summary>
+    /// <exception cref="EncodingException">The field is not such a record.</exception>
+    public TValue? Record<TValue>(ulong number, ItemReader<TValue> read)
+    {
+        var reader = new ByteReader(Bytes(number));
+        return Flag(number) ? read(ref reader) : default;
+    }
+
     /// <summary>Empty if the field is absent.</summary>
     public ReadOnlyMemory<byte> Bytes(ulong number) => values.GetValueOrDefault(number);
 }

@@ -92,7 +92,7 @@ internal sealed record Assessment(NodeCondition Condition, string Reason, Cluste
             HasLeader = node.KnowsLeader && shown == CallFailure.None,
             CommitsFail = facts.Evidence?.Writes == CallOutcome.Fails,
             Mode = facts.Mode ?? facts.Replication?.Mode,
-            LacksSource = facts.Replication is { Mode: not ClusterMode.Primary, Condition: >= ReplicaCondition.Lagging },
+            LacksSource = facts.Replication is (var mode, >= ReplicaCondition.Lagging) && !ModeRules.Of(mode).AcceptsWrites,
             BrokenLinks = [.. LinkFaults.Find(facts).Where(LinkFaults.CarriesCalls).Select(it => new[] { it.One.Name, it.Other.Name })],
             Limit = facts.Writes.Limit,
             Alarms = [.. Enum.GetValues<AlarmKind>().Where(facts.HasAlarm)],
@@ -115,7 +115,7 @@ internal sealed record Assessment(NodeCondition Condition, string Reason, Cluste
     /// <param name="allowsFull">Whether a store that is out of space passes.</param>
     public string? FindWriteObstacle(bool allowsFull) => this switch
     {
-        { Rules.AcceptsWrites: false } => $"the cluster's mode is {Mode}",
+        { Rules.AcceptsWrites: false } or { Mode: ClusterMode.Detached } => $"the cluster's mode is {Mode}",
         { Limit: LimitKind.AcceptorDisk or LimitKind.LearnerDisk } => allowsFull ? null : "the cluster's disks are full",
         { CommitsFail: true } => "nothing is committed",
         _ => null,

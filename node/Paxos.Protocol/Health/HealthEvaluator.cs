@@ -119,9 +119,13 @@ internal static class HealthEvaluator
     private static IEnumerable<string> ListWarnings(ClusterFacts facts)
     {
         var warnings = Problem.FindAll(facts).Where(problem => problem.Hint is not null).Select(problem => problem.Text + problem.Hint);
-        return facts.Replication is { Mode: not ClusterMode.Primary } state
-            ? warnings.Append($"it is a read-only replica ({state.Condition})")
-            : warnings;
+        return facts.Replication switch
+        {
+            null or { Mode: ClusterMode.Primary } => warnings,
+            { Mode: ClusterMode.Detached } => warnings.Append("it is detached for an exercise"),
+            { Mode: ClusterMode.AwaitingPartner } => warnings.Append("it accepts no writes until its standby responds"),
+            { Condition: var condition } => warnings.Append($"it is a read-only replica ({condition})"),
+        };
     }
 
     private static ClusterHealth WithDiskWarning(ClusterHealth health, ClusterFacts facts) => facts.Members

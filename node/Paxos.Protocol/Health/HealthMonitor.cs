@@ -96,6 +96,8 @@ internal sealed class HealthMonitor(Membership membership, Client? client, IRead
         IsStoreCorrupt = roles.Alarms.Contains(AlarmKind.Corrupt),
         IsTrimBlocked = roles.IsTrimBlocked,
         IsSwitchingEpoch = roles.IsSwitching,
+        HasAskedPartner = host.Report.HasAskedPartner
+            || membership.Members.Any(it => it is { IsRunning: true, Health.HasAskedPartner: true }),
         IsLeaderSlow = roles.Configuration is { } configuration
             && SlowMembers.IsLeaderAlone(host.Report.Timings.RoundTrip, roles.Leader, configuration, membership),
     };

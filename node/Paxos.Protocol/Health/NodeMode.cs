@@ -21,6 +21,9 @@ internal sealed record NodeMode(
     bool HasSourceLogin,
     bool IsOpen)
 {
+    /// <inheritdoc cref="Feeder.IsAskingPartner"/>
+    public bool IsAskingPartner { get; init; }
+
     /// <summary>Null if it is not known.</summary>
     public ClusterMode? Mode => Restore?.Mode ?? Stored;
 
@@ -38,10 +41,13 @@ internal sealed record NodeMode(
     /// <summary>Whether the cluster waits or restores, so that it is not known yet whose users it will have.</summary>
     public bool AwaitsData => Stored == ClusterMode.Waiting || Restore is not null;
 
+    /// <summary>Gives the feeder what gossip says, and collects the mode.</summary>
     /// <param name="own">The learner of the same process, if it has one.</param>
     /// <param name="isRootPending">Whether the node has a first password for root, and has not created that user yet.</param>
     public static NodeMode Of(Feeder feeder, Learner? own, Membership membership, bool isOpen, bool isRootPending, bool hasSourceLogin)
     {
+        feeder.Members = membership.Members;
+
         // A learner without the restore's settings serves a blank store, in which one write would prevent the restore. Once the store has
         // data, a restoring learner is only behind.
         ClusterMode? stored = feeder.Known is null ? null : feeder.Mode;
@@ -51,7 +57,10 @@ internal sealed record NodeMode(
             feeder.Known is { IsBlank: false } ? null : FindRestore(own, membership),
             ExpectsUsers: (isRootPending && stored != ClusterMode.Waiting) || (!isOpen && membership.Members.Any(ReportsUsers)),
             hasSourceLogin,
-            isOpen);
+            isOpen)
+        {
+            IsAskingPartner = feeder.IsAskingPartner,
+        };
     }
 
     private static (ClusterMode, string)? FindRestore(Learner? own, Membership membership)

@@ -89,7 +89,9 @@ internal sealed class AppliedState(ProtocolOptions options)
         Invariant.Check(Machine.Store.IsBlank, $"O1: {command.Origin} would replace a store at revision {Machine.Store.Revision}");
 
         // Prepare the restored store for this cluster, with the current cluster time and a new token signing key.
-        OriginStep.Begin(restored, Math.Max(Machine.ClusterTime, batch.ClusterTime), command.TokenKey, Machine.Store.Version);
+        var clusterTime = Math.Max(Machine.ClusterTime, batch.ClusterTime);
+        OriginStep.Begin(restored, clusterTime, command.TokenKey, Machine.Store.Version);
+        OriginStep.MoveTo(restored, command.Origin.NextRevision);
         Machine = new(options.SessionTimeToLiveMilliseconds, restored, Machine.Sessions) { Reconfiguration = Machine.Reconfiguration };
         restored.Budget.BeginStep(visitsPerStep);
         RestoredIn = AppliedTo.Next;

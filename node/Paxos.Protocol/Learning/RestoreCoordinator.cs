@@ -129,7 +129,7 @@ internal sealed class RestoreCoordinator(BaseNode node, AppliedState state, Snap
 
         // Restoring an empty store needs no source, so the source's current content does not matter.
         var localState = command.Origin == Origin.Empty ? OriginLoaded.CreateEmpty() : loadedState;
-        var matchesCommand = localState?.Command.Origin == command.Origin;
+        var matchesCommand = localState is not null && AreAlike(localState.Command.Origin, command.Origin);
         loadedState = null;
         chosenSource = matchesCommand ? null : command.Origin;
         if (matchesCommand)
@@ -140,6 +140,11 @@ internal sealed class RestoreCoordinator(BaseNode node, AppliedState state, Snap
 
         return matchesCommand;
     }
+
+    // Each learner takes the next revision from its own clock, which must not make it load the source again.
+    private static bool AreAlike(Origin loaded, Origin chosen) => loaded == chosen
+        || (loaded with { NextRevision = chosen.NextRevision } == chosen
+            && Math.Min(loaded.NextRevision, chosen.NextRevision) > chosen.Revision);
 
     private void EndLoad()
     {

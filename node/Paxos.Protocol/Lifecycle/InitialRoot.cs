@@ -27,7 +27,7 @@ internal sealed record InitialRoot(ReadOnlyMemory<byte> PasswordHash, ReadOnlyMe
 
         // A promoted replica keeps its source's choice. Stamp shows that nothing but these steps has followed root's creation, so
         // 'auth disable' lasts.
-        return owner != UserOwner.Cluster || !replica.IsInitial ? null : root switch
+        return owner != UserOwner.Cluster || replica.Epoch > 0 ? null : root switch
         {
             null => new AddUserOperation(AccessTable.Root, PasswordHash),
             { IsRoot: false } when hasPassword && access.Revision == root.Stamp => new GrantRoleOperation(root.Name, AccessTable.Root),

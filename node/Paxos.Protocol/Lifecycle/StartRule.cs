@@ -51,7 +51,7 @@ internal enum SourceFinding
     /// <summary>It has not responded, or has refused.</summary>
     Silent,
 
-    /// <summary>It is a replica that does not reach its own source, which may have been this cluster.</summary>
+    /// <summary>It is a replica that does not reach its own source, or is detached from it. That may have been this cluster.</summary>
     StandbyWithoutPrimary,
 
     /// <summary>It is a primary, or follows its own source.</summary>

@@ -35,6 +35,7 @@ internal sealed class ChangeStream(FeederContext context) : FeederWorker(context
 
     private IEnumerable<FeederCall> CheckAndFollow(long breaks)
     {
+        var learners = Tenure.Probe!.Learners;
         var history = new HistoryCheck(Context, this);
         foreach (var call in history.Run())
         {
@@ -49,6 +50,11 @@ internal sealed class ChangeStream(FeederContext context) : FeederWorker(context
         }
 
         Tenure.CheckedBreaks = breaks;
+        if (history.IsConclusive)
+        {
+            Tenure.Report = Tenure.Report with { Witness = learners is [var first, ..] ? first : null };
+        }
+
         var calls = AwaitsUsers ? [Wait(IdleMilliseconds, () => !AwaitsUsers || !Tenure.MayFollow)] : RecheckTooLarge().Concat(Follow());
         foreach (var call in calls)
         {

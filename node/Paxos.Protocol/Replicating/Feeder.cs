@@ -1,4 +1,5 @@
 using Paxos.Protocol.FlowControl;
+using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Lifecycle;
 using Paxos.Protocol.Store;
 
@@ -10,6 +11,9 @@ namespace Paxos.Protocol.Replicating;
 /// </summary>
 public sealed partial class Feeder
 {
+    internal const string CertificateAdvice = "serves nobody, because it shows its source a certificate, and has neither users nor "
+        + "client-cert-auth: require certificates on its client ports, or enable authentication at the source";
+
     private readonly FeederContext context;
     private readonly FeederElection election;
 
@@ -21,7 +25,7 @@ public sealed partial class Feeder
         Routines =
         [
             election, new SourceMonitor(context), new ChangeStream(context), new Switchover(context), new StoreComparison(context),
-            new Resynchronization(context), new FenceKeeper(context), new SuccessorWatch(context),
+            new Resynchronization(context), new FenceKeeper(context), new PartnerWatch(context), new HistoryCopy(context),
         ];
     }
 
@@ -41,15 +45,31 @@ public sealed partial class Feeder
     /// <summary>What the own cluster can hold, by gossip.</summary>
     internal StoreCapacity Capacity { get => context.Capacity; set => context.Capacity = value; }
 
+    /// <inheritdoc cref="FeederContext.Members"/>
+    internal IReadOnlyList<Member> Members { get => context.Members; set => context.Members = value; }
+
+    /// <inheritdoc cref="FeederContext.MayRaiseVersion"/>
+    internal bool MayRaiseVersion { get => context.MayRaiseVersion; set => context.MayRaiseVersion = value; }
+
+    /// <summary>Whether requests that need a primary must wait, because the partner is asked after all nodes were down.</summary>
+    internal bool IsAskingPartner => !context.HasAskedPartner;
+
     /// <summary>What a waiting cluster waits for; null in other modes.</summary>
     internal StartDecision? Start => Mode == ClusterMode.Waiting ? election.Start.Decision : null;
 
     internal IReadOnlyList<ReplicaAdvice> Advice => ReplicaHealth.Advise(Health.Condition, Mode, Start);
 
     /// <summary>Why the node must refuse every caller unless the store has authentication enabled; null if it need not.</summary>
-    internal string? Closure => ModeRules.KnowsRights(Mode, context.State)
-        ? null
-        : $"this replica serves nobody until it has a copy of its source's users: {Health.Sentence}";
+    internal string? Closure => context switch
+    {
+        _ when !ModeRules.KnowsRights(Mode, context.State) =>
+            $"this replica serves nobody until it has a copy of its source's users: {Health.Sentence}",
+        _ when IsMoreOpenThanSource => $"this replica {CertificateAdvice}",
+        _ => null,
+    };
+
+    /// <summary>Whether callers whom the source would refuse could use this node, unless the store has users.</summary>
+    internal bool IsMoreOpenThanSource => context.Options.LacksCertificateCheck && ModeRules.Of(Mode).Users == UserOwner.Source;
 
     /// <summary>See <see cref="SourceEvidence.AgeMilliseconds"/>. Only the date covers a suspended machine.</summary>
     internal long ObservationAgeMilliseconds => Math.Max(Health.LagMilliseconds, context.Date - context.State.Report.CurrentAt);
@@ -72,6 +92,22 @@ public sealed partial class Feeder
 
     /// <summary>Says that the cluster may have been fenced. A cluster that accepts writes does not poll, so that it can be idle.</summary>
     public void Refresh() => election.IsStale = true;
+
+    /// <summary>What another cluster's probe gets. It must not take a primary that has only started for one that writes.</summary>
+    internal SourceProbe Present(ReplicaResult own, string urls) => SourceProbe.Of(context.ClusterId, urls, own) with
+    {
+        Replica = IsAskingPartner && !own.State.IsReplica ? own.State with { AwaitsPartner = true } : own.State,
+        IsDetached = ModeRules.ModeOf(own, hasSetting: context.Options.Source.Length > 0) == ClusterMode.Detached,
+        Learners = [.. Members.Where(it => it.IsRunning && it.Roles.Has(Role.Learner)).Select(it => it.Details.IncarnationId)],
+    };
+
+    internal SourceEvidence ToEvidence(ProbeSource? probe, IReadOnlyList<string> runningMembers) =>
+        new(probe, runningMembers, ObservationAgeMilliseconds)
+        {
+            SilenceMilliseconds = context.Now.Since(context.SourceHeardAt),
+            OwnId = context.ClusterId,
+            Date = context.Date,
+        };
 
     internal ReplicaPlan PlanResync(ProbeSource probe) => ResyncRules.Plan(context, probe);
 

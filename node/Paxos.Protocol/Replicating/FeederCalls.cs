@@ -80,6 +80,9 @@ public sealed record SetSourceAlarm(ulong MemberId, bool IsRaised) : SourceCall;
 /// <summary>Demotes or resumes a source of this store.</summary>
 public sealed record CommandSource(ReplicaOperation Operation) : SourceCall;
 
+/// <summary>Makes several calls at once, each at the one URL of its target, for at most a few seconds. It does not fail.</summary>
+internal sealed record CallPartners(IReadOnlyList<SourceCall> Calls) : SourceCall;
+
 /// <summary>Says which cluster is the source.</summary>
 /// <param name="Urls">Those of the replicated state. The host also tries those of its settings.</param>
 /// <param name="ClusterId">0 for any cluster but the own.</param>
@@ -117,6 +120,12 @@ public sealed record SourceProbe(ulong ClusterId, long Revision, SourceKind Kind
 
     /// <summary>0 if the source does not tell it.</summary>
     internal long CompactRevision { get; init; }
+
+    /// <summary>The processes of the source's running learners; empty if it does not tell them, as before 0.8.0.</summary>
+    internal IReadOnlyList<ulong> Learners { get; init; } = [];
+
+    /// <summary>Whether the source is in the mode Detached, which also depends on its settings.</summary>
+    internal bool IsDetached { get; init; }
 
     internal static SourceProbe Of(ulong id, string urls, ReplicaResult store) => new(id, store.Revision, SourceKind.Paxos, urls)
     {

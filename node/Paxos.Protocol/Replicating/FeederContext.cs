@@ -1,5 +1,6 @@
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.FlowControl;
+using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Protocol.Replicating;
@@ -37,16 +38,38 @@ internal sealed class FeederContext(FeederOptions options)
     /// <summary>Null unless this node is the feeder.</summary>
     public Tenure? Tenure { get; set; }
 
-    /// <summary>Whether the configured source was seen to be a replica of this cluster.</summary>
-    public bool NamesOwnReplica { get; set; }
+    /// <summary>The own cluster's members, by gossip.</summary>
+    public IReadOnlyList<Member> Members
+    {
+        get;
+        set
+        {
+            field = value;
+            HasAskedPartner = HasAskedPartner || value.Any(member => member is { IsRunning: true, Health.HasAskedPartner: true });
+        }
+    } = [];
+
+    /// <summary>Whether every member knows the newest cluster version.</summary>
+    public bool MayRaiseVersion { get; set; }
+
+    /// <summary>At a primary: the last probe of each URL of the setting.</summary>
+    public IReadOnlyList<ProbeSource> Partners { get; set; } = [];
+
+    /// <summary>See <see cref="Reports.HealthReport.HasAskedPartner"/>.</summary>
+    public bool HasAskedPartner { get; set; } = options.Source.Length == 0;
+
+    /// <summary>When a report last said that the source responds, or else when this process first read the state.</summary>
+    public Instant SourceHeardAt { get; private set; }
 
     public ReplicaState State => Known?.State ?? ReplicaState.Initial;
 
-    /// <summary>A node with a source also waits while it has not read the store.</summary>
-    public ClusterMode Mode => Options.Source.Length > 0 && Known is not { IsBlank: false } ? ClusterMode.Waiting : State.Mode;
+    public ClusterMode Mode => ModeRules.ModeOf(Known, hasSetting: Options.Source.Length > 0);
 
     /// <summary>The cluster version for which commands are encoded. An older one than the cluster's does no harm.</summary>
     public ClusterVersion Version => Known?.Version ?? ClusterVersion.Initial;
+
+    /// <summary>Whether a command may record what the initial cluster version cannot.</summary>
+    public bool MayRecord => Version >= ClusterVersion.NumberedFields || MayRaiseVersion;
 
     public long Revision => Known?.Revision ?? 0;
 
@@ -68,6 +91,9 @@ internal sealed class FeederContext(FeederOptions options)
             return;
         }
 
+        var isHeard = result.State.Sequence > State.Sequence && !result.State.Report.IsCutOff;
+        SourceHeardAt = Known is null || isHeard ? Now : SourceHeardAt;
+        HasAskedPartner |= !PartnerRules.MustAsk(result);
         HasSeenReport |= Known is not null && result.State.Report != State.Report;
         if (result.State.Sequence > State.Sequence)
         {

@@ -92,7 +92,7 @@ internal sealed class FeederElection(FeederContext context) : FeederRoutine(cont
 
         var probe = new ProbeSource();
         yield return probe;
-        Start.OnProbe(probe.Result.Replica);
+        Start.OnProbe(probe.Result);
         yield return Start.Decision == StartDecision.Copy
             ? new StoreCall(new StartReplica(Context.Options.Source))
             : WaitAsPrimary(SourceMonitor.IntervalMilliseconds);

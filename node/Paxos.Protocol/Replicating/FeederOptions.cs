@@ -28,8 +28,14 @@ public sealed record FeederOptions(string Name, string Source)
     /// <summary>The most that the background comparison reads from the source in a day; 0 turns it off.</summary>
     internal long ComparisonDailyBytes { get; init; } = 32L << 30;
 
-    /// <summary>Whether a replica of an etcd is resynchronized without a request.</summary>
-    internal bool ResyncsFromEtcd { get; init; }
+    /// <summary>Whether a replica is resynchronized without a request although its source may have been restored.</summary>
+    internal bool ResyncsWithoutProof { get; init; }
+
+    /// <summary>Whether the node shows its source a certificate, and admits callers without one.</summary>
+    internal bool LacksCertificateCheck { get; init; }
+
+    /// <summary>For how long a primary waits for a silent standby; null for no limit.</summary>
+    internal long? PartnerWaitMilliseconds { get; init; }
 
     /// <summary>The store's quota; 0 for none.</summary>
     internal long QuotaBytes { get; init; }

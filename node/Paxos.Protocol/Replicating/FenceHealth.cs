@@ -61,11 +61,11 @@ internal static class FenceHealth
             $"the source may be fenced, and is unavailable ({detail}): check the network, or run {Undo}. {DescribeDeadline(context)}",
         { Stage: ReplicaStage.Unfencing } it =>
             $"the fence is undone here, but the source is unavailable ({detail}), and may refuse writes: start it or repair the network, "
-            + $"or run '{(it.Report.Kind == SourceKind.Etcd ? "etcdctl alarm disarm" : "paxosctl replica promote --force")}' there. "
-            + "Only if it is lost, run 'paxosctl replica promote --force' here",
+            + $"or run {(it.Report.Kind == SourceKind.Etcd ? "'etcdctl alarm disarm'" : ReplicaHealth.Failover)} there. "
+            + $"Only if it is lost, run {ReplicaHealth.Failover} here",
         { Stage: ReplicaStage.Streaming, Report.AwaitsPromotion: true } it =>
             $"this cluster is fenced by {it.Source}, which is unavailable ({detail}) and may be the primary by now: see its status, and "
-            + $"run {Undo} there if it is not. Only if it is lost, run 'paxosctl replica promote --force' here",
+            + $"run {Undo} there if it is not. Only if it is lost, run {ReplicaHealth.Failover} here",
         _ => null,
     };
 }

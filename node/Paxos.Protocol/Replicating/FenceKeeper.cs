@@ -36,25 +36,53 @@ internal sealed class FenceKeeper(FeederContext context) : StageWorker(context, 
             isReady = check.Result.Count > 0 && check.Result.All(member => member.State == MemberState.Stopped);
         }
 
+        var promotion = new Promotion(PromotionKind.Switchover, Context.ClusterId, Context.Date)
+        {
+            Term = Tenure.Probe?.Replica.History.Last?.Term ?? 0,
+        };
         var isRecent = Tenure.CreateReport().LagMilliseconds <= PromotionPlans.FenceAgeMillisecondsMax;
         yield return isReady && isRecent && Tenure.Fence.FindTimeLeft() > 0
-            ? new StoreCall(new PromoteReplica(State.Term))
+            ? new StoreCall(new PromoteReplica(State.Term) { Promotion = promotion, Version = Context.Version })
             : Wait(PollMilliseconds);
     }
 
     // An undo bars the promotion. So it waits until the source responds: an etcd may have been stopped just too late.
     private IEnumerable<FeederCall> UndoOverdue()
     {
-        yield return new ProbeSource();
+        foreach (var call in CallAnyMember(new ProbeSource()))
+        {
+            yield return call;
+        }
+
         var missed = ReplicaPlans.NeedsStoppedSource(State) ? "etcd was not seen to stop" : "the replica was not promoted";
         yield return MoveTo(ReplicaStage.Unfencing, $"{missed} within {Timeout}");
     }
 
     private IEnumerable<FeederCall> Lift()
     {
-        yield return SourceFence.Lift(Tenure.Report.Kind, Context.ClusterId, State.Term);
+        foreach (var call in CallAnyMember(SourceFence.Lift(Tenure.Report.Kind, Context.ClusterId, State.Term)))
+        {
+            yield return call;
+        }
+
         ClearProblem();
         Tenure.Report = Tenure.Report with { FenceObstacle = "" };
         yield return MoveTo(ReplicaStage.Streaming);
+    }
+
+    // The fence fails etcd's probes, so a load balancer in the settings may lead to no member until it is lifted.
+    private IEnumerable<FeederCall> CallAnyMember(SourceCall call)
+    {
+        var urls = Tenure.Report is { IsCutOff: true, Kind: SourceKind.Etcd } ? Tenure.Fence.Members : [];
+        var direct = urls.Select(url => call with { Target = Context.Source with { Urls = url } }).ToList();
+        if (direct.Count > 0)
+        {
+            yield return new CallPartners(direct);
+        }
+
+        if (!direct.Exists(it => it.Failure is null))
+        {
+            yield return call;
+        }
     }
 }

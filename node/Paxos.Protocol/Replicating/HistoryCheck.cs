@@ -15,6 +15,9 @@ internal sealed class HistoryCheck(FeederContext context, FeederWorker worker)
     /// <summary>After the check: whether anything may be taken from the source.</summary>
     public bool HasPassed { get; private set; }
 
+    /// <summary>After the check: whether the source still had the replica's revision or the next, and the keys agreed there.</summary>
+    public bool IsConclusive { get; private set; }
+
     /// <summary>The check between reading the users and writing them, because the source may have been restored unnoticed.</summary>
     /// <param name="version">The result of <see cref="ReadUsersVersion"/>.</param>
     public IEnumerable<FeederCall> RunForUsers((ulong Version, bool IsExact) version)
@@ -56,7 +59,8 @@ internal sealed class HistoryCheck(FeederContext context, FeederWorker worker)
 
             // Across a gap, a few keys prove little. But a resynchronization has compared all, and a locked standby serves nobody, not
             // even its administrator, until it has the users.
-            HasPassed = readAt != 0 || context.State.Fault is not null || context.State.IsLocked;
+            IsConclusive = readAt != 0;
+            HasPassed = IsConclusive || context.State.Fault is not null || context.State.IsLocked;
             yield break;
         }
     }

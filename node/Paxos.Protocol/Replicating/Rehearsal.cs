@@ -56,7 +56,11 @@ internal sealed class Rehearsal(FeederContext context, string ownUrls, FenceOpti
     {
         var list = new ReadSourceMembers();
         yield return list;
-        var urls = list.Members.SelectMany(it => it.Urls).Union(EtcdMembers.Split(source.Urls));
+
+        // A URL that several members advertise is a load balancer, which does not show the stop of any.
+        var advertised = list.Members.SelectMany(it => it.Urls.Distinct()).ToList();
+        var shared = advertised.Where(url => advertised.Count(it => it == url) > 1).ToList();
+        var urls = advertised.Union(EtcdMembers.Split(source.Urls)).Except(shared);
         var check = new CheckMembers([.. urls], AwaitsStop: options.Promotes && !isDryRun) { NeedsIds = true };
         yield return check;
         var running = check.Result.Where(it => it.State == MemberState.Running).ToList();
@@ -66,7 +70,7 @@ internal sealed class Rehearsal(FeederContext context, string ownUrls, FenceOpti
             var found = running.Find(it => it.MemberId == member.Id || (it.MemberId == 0 && member.Urls.Contains(it.Url)));
 
             // A switchover would wait in vain for the stop of a member that is allowed to be silent.
-            var unseen = options.Promotes ? [] : member.Urls;
+            var unseen = options.Promotes ? [] : member.Urls.Except(shared);
             Members.AddRange(found is null ? unseen : [found.Url]);
             if (found is null && !options.AllowsUnreachable)
             {

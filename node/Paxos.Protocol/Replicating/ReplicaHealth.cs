@@ -7,6 +7,8 @@ namespace Paxos.Protocol.Replicating;
 /// <param name="Sentence">The condition as text, with the next step.</param>
 public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
 {
+    internal const string Failover = "'paxosctl replica promote --force --failover'";
+
     private const long LagMillisecondsMax = 10_000;
     private const int CopyRestartsMax = 2;
     private const string Reinitialize = "run 'paxosctl replica reinit' to copy the source again";
@@ -39,7 +41,8 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
                 [ReplicaAdvice.Resynchronize, ReplicaAdvice.Reinitialize, ReplicaAdvice.ForcePromote],
             ReplicaCondition.SourceCompacted or ReplicaCondition.SourceRestored or ReplicaCondition.Diverged
                 when mode != ClusterMode.Copying => [ReplicaAdvice.Reinitialize, ReplicaAdvice.ForcePromote],
-            ReplicaCondition.Superseded => [ReplicaAdvice.Reinitialize, ReplicaAdvice.ForcePromote],
+            ReplicaCondition.Superseded or ReplicaCondition.Detached => [ReplicaAdvice.Reinitialize, ReplicaAdvice.ForcePromote],
+            ReplicaCondition.AwaitingPartner => [ReplicaAdvice.ReachSource, ReplicaAdvice.ForcePromote],
             ReplicaCondition.Fenced => [ReplicaAdvice.Promote, ReplicaAdvice.UndoFence],
             _ => [],
         };
@@ -50,7 +53,7 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
         var state = context.State;
         if (!state.IsReplica)
         {
-            return OfPrimary(context, election);
+            return context.Mode == ClusterMode.Waiting ? OfBlank(context, election) : PrimaryHealth.Of(context);
         }
 
         // A report is read up to two heartbeats after it was made. Beyond that, the silence is lag.
@@ -66,7 +69,7 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
             : state.Report.Problem;
         var health = state switch
         {
-            { Mode: ClusterMode.Superseded } => OfSuperseded(context),
+            { Mode: ClusterMode.Superseded } => PrimaryHealth.OfSuperseded(context),
             { MayResynchronize: true, Fault: { } fault } => new(fault.Condition, ResyncRules.Describe(context)),
             { Fault: { } fault } => Of(fault, context.Revision),
             _ when election.Problem is { } own => Of(own, state.Mode),
@@ -88,41 +91,22 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
         $"a new copy needs the source at revision {needed} or later, because a store's revision never decreases, and it is at {revision}: "
         + "wait for more writes, or recreate the replica with empty data folders";
 
-    private static ReplicaHealth OfPrimary(FeederContext context, FeederElection election)
-    {
-        var source = context.Options.Source;
-        if (source.Length == 0 || !context.State.IsInitial || context.NamesOwnReplica)
-        {
-            return new(ReplicaCondition.Primary, "the cluster is not a replica, and accepts writes");
-        }
-
-        if (context.Known is { IsBlank: false })
-        {
-            return new(
-                ReplicaCondition.Ignored,
-                $"replica-of is ignored, because the store has data of its own. If {source} is this cluster's standby, repair that one, "
-                + "and keep this data. To discard this data and become a replica, start all nodes with empty data folders; otherwise "
-                + "remove the setting");
-        }
-
-        return election.Problem is null && context.Known is not null
-            ? OfWaiting(election.Start, source)
+    private static ReplicaHealth OfBlank(FeederContext context, FeederElection election) =>
+        election.Problem is null && context.Known is not null
+            ? OfWaiting(election.Start, context.Options.Source)
             : Of(election.Problem ?? new(ReplicaCondition.NoFeeder, "the node has not read the store yet"), ClusterMode.Waiting);
-    }
-
-    private static ReplicaHealth OfSuperseded(FeederContext context) => new(
-        ReplicaCondition.Superseded,
-        $"{context.State.Source} was promoted in this cluster's absence, so this one has stopped at revision {context.Revision}. Salvage "
-        + "its last writes by serializable reads, and run 'paxosctl replica reinit' to make it a standby. If its data is the better, stop "
-        + "the other cluster, and run 'paxosctl replica promote --force'");
 
     private static ReplicaHealth OfWaiting(ReplicaStart start, string source) => start switch
     {
         { Problem: { } problem } => Of(problem, ClusterMode.Waiting),
+        { IsSourceDetached: true } => new(
+            ReplicaCondition.SourceUnreachable,
+            $"{source} was detached from {start.Upstream} for an exercise, and lacks the writes since. If that was this cluster, "
+            + $"{Restore}, or run {Failover} at {source}"),
         { Decision: StartDecision.WaitForPromotion } => new(
             ReplicaCondition.SourceUnreachable,
             $"{source} is itself a replica, and has not been seen to follow its source {start.Upstream}. If that was this cluster, "
-            + $"run 'paxosctl replica promote --force' at {source}, or {Restore}"),
+            + $"run {Failover} at {source}, or {Restore}"),
         _ => new(ReplicaCondition.Copying, $"connecting to {source}"),
     };
 
@@ -137,7 +121,7 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
         return new(
             fault.Condition,
             $"{finding}. The replica keeps its data at revision {revision}, and its users are frozen: {Reinitialize}, "
-            + "or 'paxosctl replica promote --force' if the replica's data is the better");
+            + $"or {Failover} if the replica's data is the better");
     }
 
     private static ReplicaHealth Of(ReplicaProblem problem, ClusterMode mode)
@@ -146,7 +130,7 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
         var ifLost = Advise(problem.Condition, mode) switch
         {
             [_, ReplicaAdvice.Restore, ..] => $"; if the source is lost, {Restore}",
-            [_, ReplicaAdvice.ForcePromote, ..] => "; if the source is lost, run 'paxosctl replica promote --force'",
+            [_, ReplicaAdvice.ForcePromote, ..] => $"; if the source is lost, run {Failover}",
             _ => "",
         };
         var frozen = mode != ClusterMode.Waiting ? ". Until then, the replica's users are frozen" : "";

@@ -16,8 +16,13 @@ public sealed record ReplicaPlan(ReplicaOperation? Command, string Blocker = "")
     /// <summary>Whether the fence must be undone before the refusal, because the feeder may never see what this node has seen.</summary>
     internal bool EndsFence => IsRefused && Blocker == ReplicaPlans.FenceIsGone;
 
-    /// <summary>For a failover: the second command, by which the old primary will learn that it is superseded.</summary>
-    internal ReplicaOperation? Supersession { get; init; }
+    internal bool IsFailover { get; init; }
+
+    /// <summary>Whether the request must be decided again later, because the source may only pause.</summary>
+    internal bool IsEarly { get; init; }
+
+    /// <summary>For a failover: a second command, by which an old primary without a history learns that it is superseded.</summary>
+    internal ReplicaOperation? Mark { get; init; }
 
     /// <summary>
     /// Encodes the command for the cluster version. A fence raises that version, and is refused while a member cannot follow. A forced
@@ -39,8 +44,8 @@ public sealed record ReplicaPlan(ReplicaOperation? Command, string Blocker = "")
 /// <summary>Decides on fences and new copies. The store checks each command again against its state.</summary>
 public static partial class ReplicaPlans
 {
-    /// <summary>What a forced promotion adds to the revision, so that none that the source has used is used again.</summary>
-    public const long Bump = 1_000_000_000;
+    /// <summary>What a forced promotion adds to the revision if the clock gives no higher one.</summary>
+    public const long Bump = RevisionJump.Fixed;
 
     internal const string FenceIsGone = "the fence was lifted at the source: wait until the replica is Streaming, and switch again";
 
@@ -80,14 +85,29 @@ public static partial class ReplicaPlans
     /// <param name="probe">A completed probe of whichever cluster is at the source's address now.</param>
     public static ReplicaPlan Reinitialize(ReplicaResult known, ProbeSource probe) => known.State switch
     {
-        { IsReplica: false } => NotReplica,
+        { IsReplica: false, Mode: not ClusterMode.Detached } => NotReplica,
         { HoldsFence: true } => new(null, "the source is fenced: run 'paxosctl replica fence --undo' first"),
         { Stage: ReplicaStage.Copying, SourceId: 0 } => Done,
         _ when probe.Failure is { } failure => new(null, $"the source cannot be read ({failure.Detail}): make it available first"),
+        { History.Last: { Jump: > 0 } own } it when probe.Result.Revision < own.FirstRevision && own.ClusterId == probe.Target.OwnId =>
+            new(new ReinitializeReplica(it.Term) { Rewinds = true, Version = known.Version }),
         _ when known.Revision > KeyValueStore.FirstRevision && probe.Result.Revision < known.Revision + 2 =>
             new(null, ReplicaHealth.DescribeLowRevision(probe.Result.Revision, known.Revision + 2)),
         var state => new(new ReinitializeReplica(state.Term)),
     };
+
+    /// <summary>How many revisions exist here and not at the source, by the two histories; null if they do not tell.</summary>
+    internal static long? CountOwnRevisions(ReplicaResult known, SourceProbe source)
+    {
+        var (own, other) = (known.State.History, source.Replica.History);
+        if (own.ListAfterFork(other) is not { } mine || other.ListAfterFork(own) is not { } theirs || (mine, theirs) is ([], []))
+        {
+            return null;
+        }
+
+        var fork = mine.Take(1).Concat(theirs.Take(1)).Min(it => it.PreviousRevision);
+        return Math.Max(0, known.Revision - fork - mine.Sum(it => it.Jump));
+    }
 
     /// <summary>Plans a fence or a switchover. A complete fence is confirmed only by the source (rule Y8 in protocol.md).</summary>
     /// <param name="probe">A probe that has just ended.</param>

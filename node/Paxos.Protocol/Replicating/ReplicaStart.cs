@@ -22,6 +22,8 @@ internal sealed class ReplicaStart
     /// <summary>The URLs that the source itself replicates, if it is a replica.</summary>
     public string Upstream { get; private set; } = "";
 
+    public bool IsSourceDetached { get; private set; }
+
     public void OnFailure(ReplicaProblem problem)
     {
         finding = SourceFinding.Silent;
@@ -30,13 +32,15 @@ internal sealed class ReplicaStart
 
     // A cluster that has lost its disks has a new id, and its URLs can have any spelling. So it cannot recognize its own standby, and
     // takes a replica as its source only after seeing that one reach a source of its own.
-    public void OnProbe(ReplicaState source)
+    public void OnProbe(SourceProbe probe)
     {
+        var source = probe.Replica;
         var report = source.Report;
         firstCurrentAt = firstCurrentAt == 0 ? report.CurrentAt : Math.Min(firstCurrentAt, report.CurrentAt);
         var follows = source is { Mode: ClusterMode.Standby, Fault: null, Report.Problem: null }
             && report.CurrentAt > firstCurrentAt + ReportAgeMillisecondsMax + (2 * report.WriteMilliseconds);
-        finding = source.Mode == ClusterMode.Primary || follows ? SourceFinding.Current : SourceFinding.StandbyWithoutPrimary;
+        IsSourceDetached = probe.IsDetached;
+        finding = (!source.IsReplica && !probe.IsDetached) || follows ? SourceFinding.Current : SourceFinding.StandbyWithoutPrimary;
         Problem = null;
         Upstream = source.Source;
     }

@@ -8,8 +8,8 @@ internal static class ResyncRules
 {
     private const string Resync = "run 'paxosctl replica resync'";
 
-    // A forced promotion or a restore adds this much to the revision, less what was lost. Writes would need weeks for it.
-    private const long JumpMin = ReplicaPlans.Bump / 2;
+    // A jump that no history records, as by a restore. Writes would need weeks for it.
+    private const long JumpMin = RevisionJump.Fixed / 2;
 
     /// <summary>Whether the feeder should try, as far as the replicated state tells.</summary>
     public static bool IsWanted(FeederContext context) =>
@@ -25,20 +25,26 @@ internal static class ResyncRules
     public static string? FindDoubt(FeederContext context, SourceProbe? source)
     {
         var approved = context.State.Fault!.ApprovedRevision;
+        var needsProof = approved == 0 && !context.Options.ResyncsWithoutProof;
         if ((source?.Kind ?? context.State.Report.Kind) == SourceKind.Etcd)
         {
-            return approved > 0 || context.Options.ResyncsFromEtcd ? null : "A restored etcd can look the same";
+            return needsProof ? "A restored etcd can look the same" : null;
         }
 
         var trusted = Math.Max(context.Revision, approved);
-        if ((source?.Revision ?? context.State.Report.SourceRevision) - trusted >= JumpMin)
+        if ((source?.Revision ?? context.State.Report.SourceRevision) - trusted >= JumpMin
+            || source?.Replica.History.Entries.Any(it => it.Jump > 0 && it.FirstRevision - 1 > trusted) == true)
         {
             return "The source's revision has jumped, as after a forced promotion, so it may lack writes that the replica has";
         }
 
-        return source?.Replica is { IsResynchronized: false } state && state.BaseRevision > trusted
-            ? "The source has discarded its data for a new copy, so it may lack writes that the replica has"
-            : null;
+        if (source?.Replica is { IsResynchronized: false } state && state.BaseRevision > trusted)
+        {
+            return "The source has discarded its data for a new copy, so it may lack writes that the replica has";
+        }
+
+        var hasProof = context.State.Report.Witness is { } witness && source?.Learners.Contains(witness) != false;
+        return needsProof && !hasProof ? "The source may have been restarted from older disks, which would look the same" : null;
     }
 
     /// <summary>Whether the source's revision alone shows a restore: it has gone back, or an etcd's was bumped.</summary>
@@ -78,7 +84,7 @@ internal static class ResyncRules
         {
             var failure = problem is null ? "" : $" (last problem: {problem.Detail})";
             return $"{finding}, so the keys that differ are copied: {context.State.Report.ComparingKeys} of {context.Known!.Keys} are "
-                + $"compared{failure}. {kept} until then; if the source is lost, run 'paxosctl replica promote --force'";
+                + $"compared{failure}. {kept} until then; if the source is lost, run {ReplicaHealth.Failover}";
         }
 
         var detail = problem?.Condition == context.State.Fault!.Condition ? problem.Detail : null;
@@ -89,6 +95,6 @@ internal static class ResyncRules
             _ => (FindDoubt(context, source: null) ?? detail, $"{Resync} to copy the keys that differ"),
         };
         return $"{finding}. {reason}. {kept}: {step}, or 'paxosctl replica reinit' to copy the source again, "
-            + "or 'paxosctl replica promote --force' if the replica's data is the better";
+            + $"or {ReplicaHealth.Failover} if the replica's data is the better";
     }
 }

@@ -10,7 +10,8 @@ internal static class SourceFence
 {
     public const string Broken = "it was lifted at the source";
 
-    private const ulong TermMask = FailoverTerm.FenceMask;
+    // The low bits of an alarm's member id are those of the term.
+    private const ulong TermMask = (1 << 20) - 1;
 
     public static SourceCall Raise(SourceKind kind, ulong ownId, ReplicaState state) => kind == SourceKind.Etcd
         ? new SetSourceAlarm(AlarmId(ownId, state.Term), IsRaised: true)
@@ -24,7 +25,7 @@ internal static class SourceFence
     public static IEnumerable<long> FindTerms(SourceProbe source, ulong ownId, ReplicaState own) =>
         source.Replica is { IsReplica: true, Mode: not ClusterMode.Superseded, DemotedTerm: > 0 } it && it.SourceId == ownId
             ? [it.DemotedTerm]
-            : source.Alarms.Where(alarm => IsOwn(alarm, ownId)).Select(alarm => FailoverTerm.Below(own.Term) + (long)(alarm & TermMask));
+            : source.Alarms.Where(alarm => IsOwn(alarm, ownId)).Select(alarm => (long)(((ulong)own.Term & ~TermMask) | (alarm & TermMask)));
 
     /// <summary>Whether the source has the fence of this cluster's present term.</summary>
     public static bool Holds(SourceProbe source, ulong ownId, ReplicaState own) => FindTerms(source, ownId, own).Contains(own.Term);
@@ -51,6 +52,11 @@ internal static class SourceFence
         if (source.Replica.IsReplica)
         {
             return $"the source is itself a replica of {source.Replica.Source}: promote it first";
+        }
+
+        if (source.Replica.AwaitsPartner)
+        {
+            return "the source does not know yet whether it is the primary: see 'paxosctl replica status' there";
         }
 
         // Before 3.6, clearing one kind of alarm lifts both until a member restarts, and the members then diverge.

@@ -35,6 +35,13 @@ internal sealed class SourceMonitor(FeederContext context) : FeederWorker(contex
             yield return undo;
         }
 
+        // A source can restart between two probes.
+        if (Tenure.Report.Witness is { } witness && !source.Learners.Contains(witness))
+        {
+            Tenure.Breaks++;
+            Tenure.Report = Tenure.Report with { Witness = null };
+        }
+
         ClearProblem();
         Tenure.Probe = source;
         AddSample(source, startedAt);

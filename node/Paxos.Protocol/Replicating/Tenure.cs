@@ -120,4 +120,5 @@ internal enum FeederTask
     Keeper,
     Resync,
     Comparison,
+    History,
 }

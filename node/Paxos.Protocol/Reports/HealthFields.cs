@@ -34,6 +34,7 @@ internal static class HealthFields
         .Field(21, ToMicroseconds(report.Timings.RoundTrip))
         .Field(22, ToMicroseconds(report.Timings.ElectionTimeout))
         .Field(23, report.Unreached.Hashes.SelectMany(hash => new[] { (byte)(hash & 0xFF), (byte)(hash >> 8) }).ToArray())
+        .Field(24, report.HasAskedPartner)
         .EndFields();
 
     public static HealthReport Health(this ref ByteReader reader)
@@ -62,6 +63,7 @@ internal static class HealthFields
             HasUnrestoredBackups = fields.Flag(17),
             HasWrongClock = fields.Flag(18),
             IsLeaderSlow = fields.Flag(19),
+            HasAskedPartner = fields.Flag(24),
             Timings = new(Milliseconds(20), Milliseconds(21), Milliseconds(22)),
             Unreached = new(hashes.Select(hash => BinaryPrimitives.ReadUInt16LittleEndian(hash))),
         };

@@ -47,6 +47,12 @@ internal sealed record HealthReport
     /// <summary>The mode and the state of replication, as a client node of a replica knows them.</summary>
     public (ClusterMode Mode, ReplicaCondition Condition)? Replication { get; init; }
 
+    /// <summary>
+    /// Since all nodes were last down, a client node has asked the partner, or had no need to. Every node passes this on, so that a rolling
+    /// restart does not wait for the partner.
+    /// </summary>
+    public bool HasAskedPartner { get; init; }
+
     public bool IsArchiveUnhealthy { get; init; }
 
     /// <summary>The cluster began empty beside another one's backups.</summary>

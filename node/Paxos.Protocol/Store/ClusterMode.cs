@@ -23,6 +23,12 @@ internal enum ClusterMode
 
     /// <summary>A former primary that has seen its standby promoted in its absence. It keeps its data for salvage.</summary>
     Superseded = 6,
+
+    /// <summary>A former standby that was promoted for an exercise.</summary>
+    Detached = 7,
+
+    /// <summary>A primary that was down, and whose standby may have been promoted meanwhile.</summary>
+    AwaitingPartner = 8,
 }
 
 /// <summary>Whose users may use a cluster's client ports.</summary>

@@ -16,16 +16,28 @@ internal readonly record struct ModeRules(bool AcceptsWrites, bool ServesReads, 
         ClusterMode.Switching => new(AcceptsWrites: false, ServesReads: true, UserOwner.Source, IsRestorable: true),
         ClusterMode.Primary => new(AcceptsWrites: true, ServesReads: true, UserOwner.Cluster, IsRestorable: true),
         ClusterMode.Superseded => new(AcceptsWrites: false, ServesReads: true, UserOwner.Cluster, IsRestorable: true),
+        ClusterMode.Detached => new(AcceptsWrites: true, ServesReads: true, UserOwner.Cluster, IsRestorable: true),
+        ClusterMode.AwaitingPartner => new(AcceptsWrites: false, ServesReads: true, UserOwner.Cluster, IsRestorable: true),
     };
 
     /// <summary>The mode of a store that has started.</summary>
     public static ClusterMode ModeOf(ReplicaState state) => state.Stage switch
     {
-        ReplicaStage.Primary => ClusterMode.Primary,
+        ReplicaStage.Primary when state.AwaitsPartner => ClusterMode.AwaitingPartner,
+        ReplicaStage.Primary => state.IsDetached ? ClusterMode.Detached : ClusterMode.Primary,
         ReplicaStage.Copying or ReplicaStage.Replaying => ClusterMode.Copying,
         ReplicaStage.Streaming or ReplicaStage.Checking when state.IsDemotedByFailover => ClusterMode.Superseded,
         ReplicaStage.Streaming => state.Report.AwaitsPromotion ? ClusterMode.Switching : ClusterMode.Standby,
         ReplicaStage.Checking or ReplicaStage.Fencing or ReplicaStage.Fenced or ReplicaStage.Unfencing => ClusterMode.Switching,
+    };
+
+    /// <summary>The mode at a client node. With <c>replica-of</c> a blank store waits, and without it an exercise has ended.</summary>
+    /// <param name="known">Null while the node has not read the store.</param>
+    public static ClusterMode ModeOf(ReplicaResult? known, bool hasSetting) => known switch
+    {
+        null or { IsBlank: true } => hasSetting ? ClusterMode.Waiting : ClusterMode.Primary,
+        { State.Mode: ClusterMode.Detached } when !hasSetting => ClusterMode.Primary,
+        _ => known.State.Mode,
     };
 
     /// <summary>Whether a store without authentication is meant to be open (rule U4 in protocol.md).</summary>

@@ -65,4 +65,10 @@ public enum ReplicaCondition
 
     /// <summary>This cluster's standby was promoted in its absence, so it has stopped accepting writes.</summary>
     Superseded = 20,
+
+    /// <summary>This cluster was promoted for an exercise. It accepts writes, but is not its applications' primary.</summary>
+    Detached = 21,
+
+    /// <summary>This primary was down, and accepts no writes until it knows that its standby was not promoted meanwhile.</summary>
+    AwaitingPartner = 22,
 }

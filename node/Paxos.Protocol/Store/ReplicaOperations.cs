@@ -42,20 +42,42 @@ public sealed record RequestFence(string OwnUrls) : ReplicaOperation
 public sealed record RequestUnfence : ReplicaOperation;
 
 /// <summary>Asks the feeder to start a new copy.</summary>
-public sealed record ReinitializeReplica(long Term) : ReplicaOperation;
+public sealed record ReinitializeReplica(long Term) : ReplicaOperation
+{
+    /// <summary>Whether the store goes back to its first revision, because the source has never followed its jump.</summary>
+    internal bool Rewinds { get; init; }
+}
 
 /// <summary>Makes the replica accept writes, if the fence of this term is complete.</summary>
-public sealed record PromoteReplica(long Term) : ReplicaOperation;
+public sealed record PromoteReplica(long Term) : ReplicaOperation
+{
+    /// <summary>What the history gets; null below the cluster version 0.8. The store adds lineage, term and revisions.</summary>
+    internal Promotion? Promotion { get; init; }
+}
 
 /// <summary>Makes the replica accept writes whatever its source does. The store is bumped to a revision, and compacted there.</summary>
-public sealed record ForcePromotion(long Revision) : ReplicaOperation;
+public sealed record ForcePromotion(long Revision) : ReplicaOperation
+{
+    /// <inheritdoc cref="PromoteReplica.Promotion"/>
+    internal Promotion? Promotion { get; init; }
+}
 
 /// <summary>At the source: makes it a replica of its successor.</summary>
 public sealed record DemoteSource(ulong SuccessorId, string SuccessorUrls, long Term) : ReplicaOperation
 {
     /// <summary>Whether the successor was promoted in this cluster's absence.</summary>
     internal bool IsFailover { get; init; }
+
+    /// <summary>For a failover: what both clusters' histories say of it; null if one has none.</summary>
+    internal Supersession? Supersession { get; init; }
 }
+
+/// <summary>At a primary: records a standby.</summary>
+/// <param name="Term">The last entry of the primary's history, or its first one if it has none.</param>
+internal sealed record RecordStandby(Promotion Term, KnownStandby Standby) : ReplicaOperation;
+
+/// <summary>At a primary: begins or ends the mode AwaitingPartner, unless the state has changed since the partner was asked.</summary>
+internal sealed record SetPartnerWait(long Sequence, bool Waits) : ReplicaOperation;
 
 /// <summary>At the source: undoes the demotion of this term, or prevents it if it has not arrived yet.</summary>
 public sealed record ResumeSource(ulong SuccessorId, long Term) : ReplicaOperation;
@@ -110,6 +132,9 @@ public sealed record CopyQuotas(IReadOnlyList<PrefixQuota> Quotas) : FeederComma
 
 /// <summary>Compacts the history that the source has compacted, unless the replica has done so itself.</summary>
 public sealed record CopyCompaction(long Revision) : FeederCommand;
+
+/// <summary>Takes the source's history of promotions.</summary>
+internal sealed record CopyHistory(PromotionHistory History) : FeederCommand;
 
 /// <summary>A lease with its granted time to live, or 0 where that is not known.</summary>
 public readonly record struct LeaseGrant(long Id, long Seconds);

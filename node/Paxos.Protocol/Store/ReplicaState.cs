@@ -57,8 +57,8 @@ public sealed record ReplicaState
     /// <summary>Whether snapshots can omit this state, and so keep the formats of releases without replicas.</summary>
     public bool IsInitial => Sequence == 0;
 
-    /// <summary>Whether applications' writes are refused.</summary>
-    public bool IsReplica => Mode != ClusterMode.Primary;
+    /// <summary>Whether the cluster has a source, and so refuses applications' writes.</summary>
+    public bool IsReplica => Stage != ReplicaStage.Primary;
 
     /// <summary>Whether the initial copy is incomplete, so that no keys are served.</summary>
     public bool IsCopying => Mode == ClusterMode.Copying;
@@ -81,6 +81,25 @@ public sealed record ReplicaState
 
     /// <summary>Whether <see cref="DemotedTerm"/> is that of a failover, and not of a fence.</summary>
     internal bool IsDemotedByFailover { get; init; }
+
+    /// <summary>Who may write (rule Y9 in protocol.md). A replica has its source's, up to its own revision.</summary>
+    internal PromotionHistory History { get; init; }
+
+    /// <summary>The standbys of this cluster's last term as the primary.</summary>
+    internal ValueList<KnownStandby> Standbys { get; init; }
+
+    /// <summary>Whether this primary was down, and does not know yet that no standby was promoted meanwhile.</summary>
+    internal bool AwaitsPartner { get; init; }
+
+    /// <summary>The last time that this cluster was superseded; null if that is not recorded.</summary>
+    internal Supersession? Supersession { get; init; }
+
+    /// <summary>How often the store has gone back to its first revision. Each time, all watches end.</summary>
+    internal long Rewinds { get; init; }
+
+    /// <summary>Whether it was promoted for an exercise, and has not been paired with a standby of its own since.</summary>
+    internal bool IsDetached =>
+        History.Last?.Kind == PromotionKind.Detachment && !Standbys.Any(it => it is { Url.Length: > 0, ClusterId: not 0 });
 
     /// <summary>Whether the cluster undoes its fence by itself. A complete one waits for its owner, unless it is a switchover's.</summary>
     internal bool HasFenceDeadline => Stage == ReplicaStage.Fencing || (HoldsFence && FenceOptions.Promotes);
@@ -203,6 +222,12 @@ public sealed record FeederReport
 
     /// <summary>The date at which the last fence is undone; null before the first.</summary>
     internal long? FenceDeadline { get; init; }
+
+    /// <summary>
+    /// The process of one of the source's learners that ran when the replica last followed; null if none is known. While it runs, the
+    /// source's disks have not gone back.
+    /// </summary>
+    internal ulong? Witness { get; init; }
 }
 
 /// <summary>A comparison that found both stores equal: the date of its end, the revision of its last page, and its keys.</summary>

@@ -13,6 +13,12 @@ public static class NodeReplica
     /// <summary>The state in which no node replicates, or the reporting node cannot tell.</summary>
     public const string NoFeeder = "NoFeeder";
 
+    /// <summary>The state of a cluster that was promoted for an exercise.</summary>
+    internal const string Detached = "Detached";
+
+    /// <summary>The state of a primary that was down, and may have been replaced.</summary>
+    internal const string AwaitingPartner = "AwaitingPartner";
+
     /// <summary>Whether a reported state proves that a cluster accepts writes although it names a source.</summary>
     public static bool IsPrimary(string? state) => state is "Primary" or "Ignored";
 

@@ -62,6 +62,8 @@ internal sealed class SwitchoverPlanner(ClusterView view, Plan plan, StatusCondi
     {
         { Status: "Unknown" } => Follow(evidence),
         _ when !IsRequested => new(Condition: null),
+        null or { Reason: Pending } when evidence.Replica is { State: NodeReplica.Detached or NodeReplica.AwaitingPartner } it =>
+            Fail($"{Field} means a switchover, which needs a standby. {NodeReplica.ToSentence(it.Sentence)}"),
         null when !WasChanged => Say(NotAttempted, $"{Field} was set before this cluster had its copy, so nothing is switched. {Again}"),
         null or { Reason: Pending } => Begin(evidence),
 
@@ -120,6 +122,7 @@ internal sealed class SwitchoverPlanner(ClusterView view, Plan plan, StatusCondi
     private SwitchoverStep Follow(SwitchoverEvidence evidence) => evidence.Replica switch
     {
         null => Say(previous!.Reason == Starting ? Starting : Running, $"The switchover cannot be observed: {evidence.Failure}"),
+        { Stage: Stage.Primary, State: NodeReplica.Detached } => Fail("it was detached meanwhile"),
         { Stage: Stage.Primary } => Finish(),
         { Stage: <= Stage.Streaming } when previous!.Reason == Starting =>
             now < previous.LastTransitionTime + StartTimeout ? new(previous) : Fail("the request got no response, and is not repeated"),

@@ -40,9 +40,9 @@ public sealed class ClusterStartTests
 
         await LoseDisksAsync(primary);
 
-        await primary.UntilRefusesAsync("put a 1", $"promote --force' at {standby.Urls}");
+        await primary.UntilRefusesAsync("put a 1", $"promote --force --failover' at {standby.Urls}");
         await standby.AssertRefusesAsync("replica reinit --yes", "has no data");
-        await standby.RunAsync("replica promote --force --yes", "put colour red");
+        await standby.RunAsync("replica promote --force --failover --yes", "put colour red");
         await primary.RunAsync("replica status --wait 50s");
         await primary.AssertEqualsAsync(standby);
     }

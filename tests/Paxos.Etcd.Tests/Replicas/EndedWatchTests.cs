@@ -25,7 +25,7 @@ public sealed class EndedWatchTests
             await etcd.StartAsync();
         });
 
-        await replica.RunAsync("replica promote --force --yes");
+        await replica.RunAsync("replica promote --force --failover --yes");
         await Task.WhenAll(replica.Cluster.Clients.Select(async client =>
         {
             using var watch = new Watch.WatchClient(client.Channel).Watch(deadline: DateTime.UtcNow + TimeLimits.Process);
@@ -43,7 +43,7 @@ public sealed class EndedWatchTests
         await east.RunAsync("put colour/1 green");
         await west.ReplicateAsync(east);
         await east.KillAsync();
-        await west.RunAsync("replica promote --force --yes");
+        await west.RunAsync("replica promote --force --failover --yes");
         await west.KillAsync();
         east.SetSource(west);
         await east.StartAsync();

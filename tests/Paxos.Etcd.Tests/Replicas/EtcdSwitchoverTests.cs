@@ -41,6 +41,44 @@ public sealed class EtcdSwitchoverTests : ReplicaOfEtcd
     }
 
     [Fact]
+    public async Task A_stop_command_that_fails_ends_the_fence_before_the_deadline()
+    {
+        await Replica.ReplicateAsync(Source);
+
+        await Replica.AssertRefusesAsync("replica switchover --yes --timeout 1h --stop-command false", "etcd still responds");
+
+        await Source.RunAsync("put colour red");
+    }
+
+    [Fact]
+    public async Task A_fence_is_lifted_at_a_member_if_the_settings_lead_to_none()
+    {
+        using var balancer = new Link(Source.Ports, isCut: false);
+        Replica.Variables["PAXOS_REPLICA_OF"] = balancer.Urls;
+        await Replica.StartAsync();
+        await Replica.RunAsync("replica status --wait 50s", "replica fence --yes");
+        balancer.SetCut(isCut: true);
+
+        await Replica.RunAsync("replica fence --undo --yes");
+
+        await Source.RunAsync("put colour red");
+    }
+
+    [Fact]
+    public async Task A_replica_without_certificates_or_users_serves_nobody_for_an_etcd_that_demands_one()
+    {
+        await using var guarded = new EtcdSite(hasTls: true);
+        await guarded.StartAsync();
+        await guarded.RunAsync("put secret 1");
+
+        await Replica.ReplicateAsync(guarded);
+
+        await Replica.AssertRefusesAsync("get secret --consistency s --timeout 2s", "shows its source a certificate");
+        await Replica.AssertRefusesAsync("replica fence --yes --timeout 2s", "shows its source a certificate");
+        await guarded.RunAsync("put secret 2");
+    }
+
+    [Fact]
     public async Task A_fence_that_was_lifted_unseen_is_not_confirmed()
     {
         using var link = new Link(Source.Ports, isCut: false);

@@ -9,7 +9,7 @@ namespace Paxos.Etcd.Tests.Replicas;
 /// <summary>Debian's HAProxy with the configuration of the manual, in which only addresses and paths are replaced.</summary>
 internal sealed class LoadBalancer : Site
 {
-    private const string Page = "docs/operate/load-balancer.md";
+    private static readonly string[] Pages = ["docs/operate/standby.md", "docs/operate/migrate-from-etcd.md"];
 
     private readonly string folder = ServerFolder.Create();
     private readonly ConcurrentQueue<string> log = new();
@@ -54,11 +54,11 @@ internal sealed class LoadBalancer : Site
 
     private string Configure(Dictionary<string, Site?> sites)
     {
-        var page = File.ReadAllText(Path.Combine(Repository.Root, Page));
+        var page = string.Concat(Pages.Select(name => File.ReadAllText(Path.Combine(Repository.Root, name))));
         var blocks = Regex.Matches(page, "```haproxy\n([^`]*)```").Select(block => block.Groups[1].Value).ToArray();
         var text = blocks is [var main, var forTls, var forEtcd]
             ? Regex.Replace(main, "defaults\n", Tls is null ? "$0" : $"$0{forTls}") + (sites["etcd"] is null ? "" : forEtcd)
-            : throw new InvalidOperationException($"{Page} must have three blocks for HAProxy. It has {blocks.Length}.");
+            : throw new InvalidOperationException($"The manual must have three blocks for HAProxy. It has {blocks.Length}.");
         text = Regex.Replace(text, @"bind \S+", $"bind 127.0.0.1:{Ports[0]}").Replace("/etc/haproxy", folder, StringComparison.Ordinal);
         return Regex.Replace(text, @" server (\S+) \S+", server =>
         {

@@ -43,6 +43,21 @@ internal sealed class PaxosSite : Site
         }
     }
 
+    /// <summary>Takes the certificates of another site's client ports, so that one address can lead to both.</summary>
+    public void ShareCertificatesOf(PaxosSite other)
+    {
+        foreach (var (from, to) in ListFiles(other.Tls!).Zip(ListFiles(Tls!)))
+        {
+            File.Copy(from, to, overwrite: true);
+        }
+
+        static string[] ListFiles(ClusterTls tls) =>
+        [
+            tls.Files.Server.CertificateFile, tls.Files.Server.KeyFile, tls.Files.ClientsAuthority.TrustFile,
+            tls.Files.User("root").CertificateFile, tls.Files.User("root").KeyFile,
+        ];
+    }
+
     public void SetSourceLogin(string user, string password)
     {
         File.WriteAllText($"{Folder}/password", $"{password}\n");

@@ -60,7 +60,7 @@ public sealed class ReplicaAccessTests : ReplicaOfEtcd
         Replica.SetInitialRoot("rescue");
         await Replica.RestartAsync();
 
-        await Replica.UntilSucceedsAsync("replica promote --force --yes --user root:rescue");
+        await Replica.UntilSucceedsAsync("replica promote --force --failover --yes --user root:rescue");
         Assert.Equal("green", await Replica.GetAsync("colour --user root:rescue"));
     }
 

@@ -34,7 +34,7 @@ public sealed class ReplicaFailureTests(ITestOutputHelper output) : ReplicaOfEtc
         await Replica.AssertRefusesAsync("put colour red", "replica");
         await Replica.AssertRefusesAsync("get colour --consistency s --timeout 10s", "(?i)cop");
         await Replica.UntilStateAsync("SourceUnreachable");
-        await Replica.AssertRefusesAsync("replica promote --force --yes", "(?i)cop");
+        await Replica.AssertRefusesAsync("replica promote --force --failover --yes", "(?i)cop");
         await Source.StartAsync();
         await AssertRecoversAsync();
     }
@@ -105,7 +105,7 @@ public sealed class ReplicaFailureTests(ITestOutputHelper output) : ReplicaOfEtc
 
         await AssertStateAsync("Diverged", "reinit");
         await Source.RunAsync("put still writable");
-        await Replica.RunAsync("replica promote --force --yes", "put a 1");
+        await Replica.RunAsync("replica promote --force --failover --yes", "put a 1");
     }
 
     [LongFact]

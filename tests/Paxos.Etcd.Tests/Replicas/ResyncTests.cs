@@ -60,7 +60,7 @@ public sealed class ResyncTests : ReplicaOfEtcd
         await Replica.AssertRefusesAsync("replica resync --yes", "SourceRestored");
 
         await Replica.AssertRefusesAsync("replica compare", "colour");
-        await Replica.RunAsync("replica promote --force --yes");
+        await Replica.RunAsync("replica promote --force --failover --yes");
         Assert.Equal("green", await Replica.GetAsync("colour"));
     }
 
@@ -71,7 +71,7 @@ public sealed class ResyncTests : ReplicaOfEtcd
         await Replica.ReplicateAsync(Source);
         await last.ReplicateAsync(Replica);
 
-        await Replica.RunAsync("replica promote --force --yes", "put colour red");
+        await Replica.RunAsync("replica promote --force --failover --yes", "put colour red");
 
         await last.UntilRefusesAsync("replica status --wait 50s", "forced promotion");
         Assert.Equal("green", await last.GetAsync("colour --consistency s"));

@@ -27,6 +27,8 @@ public sealed class ReplicaCommandTests : IAsyncLifetime
     {
         var ours = At(Stage.Streaming, it => it.SourceIsEtcd = false);
         var forced = At(Stage.Streaming, it => it.PromotedRevision = 1_000_000_040);
+        var promoted = At(Stage.Primary, it => (it.Supersedes, it.ClusterId) = (true, 2));
+        promoted.Promotions.Add(new PromotionInfo { Kind = "Failover", Term = 17, ClusterId = 2, Lineage = 1, FirstRevision = 901 });
         (string Line, object[] Responses)[] runs =
         [
             ("status", [At(Stage.Streaming), Rehearsed]),
@@ -44,10 +46,13 @@ public sealed class ReplicaCommandTests : IAsyncLifetime
             ("promote --yes", [At(Stage.Fenced), At(Stage.Primary)]),
             ("promote --yes", [At(Stage.Primary)]),
             ("promote --force --detach", [forced]),
-            ("promote --force --yes", [ours, new ReplicaInfo(ours) { Supersedes = true }, At(Stage.Primary)]),
+            ("promote --force", [ours]),
+            ("promote --force --failover --yes", [ours, new ReplicaInfo(ours) { Supersedes = true }, promoted]),
+            ("status", [promoted]),
             ("promote --source-revision 40", [At(Stage.Fenced, it => (it.LagMilliseconds, it.PromotedRevision) = (400_000, 40))]),
             ("promote --force --yes", [At(Stage.Fenced), At(Stage.Fenced), At(Stage.Primary)]),
             ("reinit", [At(Stage.Streaming)]),
+            ("reinit", [At(Stage.Streaming, it => it.OwnRevisions = 20)]),
             ("reinit --yes", [At(Stage.Copying), At(Stage.Streaming)]),
         ];
         var transcript = new List<string>();
@@ -146,6 +151,8 @@ public sealed class ReplicaCommandTests : IAsyncLifetime
     [Theory]
     [InlineData("status", 1, "is an etcd, or a node older than 0.6.0")]
     [InlineData("promote --detach --yes", 2, "Add --force")]
+    [InlineData("promote --failover --yes", 2, "Add --force")]
+    [InlineData("promote --force --failover --detach", 2, "exclude each other")]
     [InlineData("promote --source-revision 0 --yes", 2, "It is '0'")]
     [InlineData("fence --yes --client-urls west:6001", 2, "One is 'west:6001'")]
     [InlineData("fence --yes --client-urls https://west", 2, "One is 'https://west'")]

@@ -50,6 +50,18 @@ public sealed class SwitchoverTests
         Assert.Equal([SwitchoverCall.None, SwitchoverCall.Start, SwitchoverCall.Undo, SwitchoverCall.MoveServices], calls.Order());
     }
 
+    [Theory]
+    [InlineData("Detached")]
+    [InlineData("AwaitingPartner")]
+    public void A_cluster_that_only_looks_like_a_primary_gets_no_Service(string state)
+    {
+        replica = new() { Stage = Stage.Primary, State = state };
+        Ask(true);
+
+        Assert.Equal(SwitchoverCall.None, Step());
+        Assert.Equal(PromotedCondition.Failed, Promoted!.Reason);
+    }
+
     [Fact]
     public void A_standby_that_is_created_with_the_field_does_not_switch()
     {

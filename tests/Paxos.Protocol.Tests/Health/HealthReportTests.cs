@@ -27,17 +27,19 @@ public sealed class HealthReportTests
         ("Alive, Cut 3fa2 0b01", new() { Unreached = new([0x3fa2, 0x0b01]) }),
     ];
 
+    private static readonly HealthReport[] Reports = [.. Samples.Select(it => it.Report), new() { HasAskedPartner = true }];
+
     [Fact]
     public void Every_limit_can_be_reported() => Assert.Equal(Enum.GetNames<LimitKind>(), Enum.GetNames<ReportedLimit>());
 
     [Fact]
     public void Every_fact_survives_the_numbered_fields() =>
-        Assert.All(Samples, sample => Assert.Equal(sample.Report, Decode(new ByteWriter().Health(sample.Report))));
+        Assert.All(Reports, report => Assert.Equal(report, Decode(new ByteWriter().Health(report))));
 
     [Fact]
     public void The_samples_have_every_fact() => Assert.All(
         typeof(HealthReport).GetProperties().Where(property => property.CanWrite),
-        property => Assert.Contains(Samples, it => !Equals(property.GetValue(it.Report), property.GetValue(HealthReport.None))));
+        property => Assert.Contains(Reports, it => !Equals(property.GetValue(it), property.GetValue(HealthReport.None))));
 
     [Fact]
     public void A_neighbour_of_the_last_release_gets_and_gives_its_own_text() => Assert.All(Samples, sample =>

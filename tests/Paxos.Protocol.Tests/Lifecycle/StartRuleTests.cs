@@ -50,11 +50,13 @@ public sealed class StartRuleTests
     public void A_replica_is_copied_only_after_it_was_seen_to_reach_its_own_source(ReplicaStage stage, long later, bool isCopied)
     {
         var start = new ReplicaStart();
-        start.OnProbe(new() { Stage = stage, Report = new() { CurrentAt = 10_000 } });
+        start.OnProbe(Probe(new() { Stage = stage, Report = new() { CurrentAt = 10_000 } }));
         Assert.Equal(StartDecision.WaitForPromotion, start.Decision);
 
-        start.OnProbe(new() { Stage = stage, Report = new() { CurrentAt = 10_000 + later } });
+        start.OnProbe(Probe(new() { Stage = stage, Report = new() { CurrentAt = 10_000 + later } }));
 
         Assert.Equal(isCopied, start.Decision == StartDecision.Copy);
     }
+
+    private static SourceProbe Probe(ReplicaState state) => new(1, 1, SourceKind.Paxos, "") { Replica = state };
 }

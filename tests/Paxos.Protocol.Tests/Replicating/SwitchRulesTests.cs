@@ -68,15 +68,22 @@ public sealed class SwitchRulesTests
 
     [Theory]
     [Trait("Rule", "Y9")]
-    [InlineData(ReplicaCondition.SourceUnreachable, false, true)]
-    [InlineData(ReplicaCondition.SourceUnreachable, true, false)]
-    [InlineData(ReplicaCondition.SourceDenied, false, false)]
-    public void Only_a_promotion_in_the_absence_of_the_source_supersedes_it(ReplicaCondition failure, bool detaches, bool supersedes)
+    [InlineData(ReplicaCondition.SourceUnreachable, "", 14_999, "too early")]
+    [InlineData(ReplicaCondition.SourceUnreachable, "", 15_000, "Failover")]
+    [InlineData(ReplicaCondition.SourceUnreachable, "Failover", 0, "Failover")]
+    [InlineData(ReplicaCondition.SourceUnreachable, "Detachment", 15_000, "Detachment")]
+    [InlineData(ReplicaCondition.SourceDenied, "", 15_000, "Detachment")]
+    [InlineData(ReplicaCondition.SourceDenied, "Failover", 0, "Failover")]
+    public void Force_is_what_the_owner_says_and_alone_a_failover_only_after_a_silence(
+        ReplicaCondition failure, string said, long silence, string expected)
     {
-        var plan = PromotionPlans.Promote(At(Fenced with { Stage = ReplicaStage.Streaming }), new(true, detaches), Ask(failure, age: 0));
+        var request = new PromotionRequest(IsForced: true, said == "" ? null : Enum.Parse<PromotionKind>(said));
+        var evidence = Ask(failure, age: 0) with { SilenceMilliseconds = silence, OwnId = 7 };
 
-        Assert.IsType<ForcePromotion>(plan.Command);
-        Assert.Equal(supersedes, plan.Supersession is not null);
+        var plan = PromotionPlans.Promote(At(Fenced with { Stage = ReplicaStage.Streaming }), request, evidence);
+
+        Assert.Equal(expected, plan.IsEarly ? "too early" : $"{Assert.IsType<ForcePromotion>(plan.Command).Promotion!.Kind}");
+        Assert.Equal(expected != "Detachment", plan.Mark is not null);
     }
 
     [Theory]
@@ -98,6 +105,24 @@ public sealed class SwitchRulesTests
     [Fact]
     public void An_absent_member_blocks_no_fence_once_the_version_has_risen() =>
         Assert.False(new ReplicaPlan(new RequestFence("")).AtVersion(ClusterVersion.Newest, [new("n3", null)]).IsRefused);
+
+    [Fact]
+    public void A_url_that_several_members_advertise_stands_for_none()
+    {
+        var rehearsal = new Rehearsal(new FeederContext(new("node", "")), "", FenceOptions.Default, isDryRun: true);
+        foreach (var call in rehearsal.Run().TakeWhile(_ => rehearsal.Members.Count == 0))
+        {
+            (call as ProbeSource)?.Result = new(1, 1, SourceKind.Etcd, "shared");
+            (call as ReadSourceMembers)?.Members = [new(1, ["shared", "one"]), new(2, ["shared", "two"])];
+            if (call is CheckMembers check)
+            {
+                var running = Protocol.Replicating.MemberState.Running;
+                check.Result = [.. check.Urls.Select(url => new MemberFinding(url, running, url == "one" ? 1U : 2U))];
+            }
+        }
+
+        Assert.Equal(["one", "two"], rehearsal.Members);
+    }
 
     private static ReplicaResult At(ReplicaState state) => new(Revision: 40, Keys: 7, state, true, false, false);
 

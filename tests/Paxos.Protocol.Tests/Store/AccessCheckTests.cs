@@ -1,3 +1,4 @@
+using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
 using Paxos.Testing.Store;
@@ -61,6 +62,8 @@ public sealed class AccessCheckTests
         new ApplyChanges([], false, true), new CopyLeases([new(1, 0)], true), new CopyCompaction(2),
         new ReadKeySummaries(default, 1), new ReadRecentKeys(), new ReadExistingKeys([]), new RequestResync(1, 9),
         new StageDifference(0, []), new ApplyDifference(1, 9),
+        new RecordStandby(new(PromotionKind.Start, 1, 1), new("", 2)) { Version = ClusterVersion.Newest },
+        new SetPartnerWait(0, true) { Version = ClusterVersion.Newest }, new CopyHistory(default) { Version = ClusterVersion.Newest },
         new CopyUsers(new(new(2, 0, default), [], []), "", "", IsLast: true, default),
     ];
 

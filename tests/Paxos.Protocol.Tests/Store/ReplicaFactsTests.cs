@@ -47,6 +47,33 @@ public sealed class ReplicaFactsTests
     }
 
     [Fact]
+    public void The_records_of_who_may_write_survive_the_numbered_fields()
+    {
+        var promotion = new Promotion(PromotionKind.Failover, 1, 2) { Lineage = 3, Term = 4, PreviousRevision = 5, FirstRevision = 6 };
+        var supersession = new Supersession(1, 2, ulong.MaxValue, 4, 5);
+        var report = Report with { Witness = ulong.MaxValue };
+        var state = State with
+        {
+            Report = report,
+            History = default(PromotionHistory).With(promotion).With(promotion with { Term = 9 }),
+            Standbys = new([new("", 1), new("http://west:1", 0)]),
+            AwaitsPartner = true,
+            Supersession = supersession,
+            Rewinds = 2,
+        };
+        ReplicaOperation[] commands =
+        [
+            new ReportProgress("east", report), new RecordStandby(promotion, state.Standbys[1]), new SetPartnerWait(7, Waits: true),
+            new PromoteReplica(1) { Promotion = promotion }, new ForcePromotion(9) { Promotion = promotion },
+            new CopyHistory(state.History),
+            new DemoteSource(1, "west", 2) { Supersession = supersession }, new ReinitializeReplica(1) { Rewinds = true },
+        ];
+
+        Assert.Equal(state, Transmit(state, ClusterVersion.Newest).State);
+        Assert.All(commands.Select(it => it with { Version = ClusterVersion.Newest }), it => Assert.Equal(it, Transmit(it)));
+    }
+
+    [Fact]
     public void The_initial_version_has_the_values_that_the_last_release_wrote()
     {
         var packed = LegacyReplica.Pack(State);

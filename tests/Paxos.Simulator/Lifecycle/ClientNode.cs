@@ -5,6 +5,7 @@ using Paxos.Protocol.Messages;
 using Paxos.Protocol.Replicating;
 using Paxos.Protocol.Roles;
 using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Engine;
 using Paxos.Simulator.Faults;
 using Paxos.Simulator.Lifecycle.Owning;
 using Paxos.Simulator.Replicating;
@@ -60,6 +61,12 @@ internal sealed class ClientNode
     /// <summary>Whether the last command was refused only because a member has the older version.</summary>
     public bool AdvisesUpgrade { get; private set; }
 
+    /// <summary>Whether the cluster version may rise, as far as this node knows.</summary>
+    public bool MayRaiseVersion => !Programs.IsOlder(process) && Blockers is [];
+
+    private IReadOnlyList<VersionBlocker> Blockers =>
+        VersionBlocker.FindAll(process.Membership!.Members, site.World.Checkers.Configurations[^1]);
+
     /// <summary>A call at the client port, which passes the gate of modes.</summary>
     public void Serve(Caller? caller, Operation operation, RequestKind kind, Action<OperationResult?> respond)
     {
@@ -68,7 +75,12 @@ internal sealed class ClientNode
 
         void Admit()
         {
-            if (Mode.Closure is null)
+            if (Mode.IsAskingPartner && ReplicaRules.NeedsPrimary(operation, kind == RequestKind.LinearizableRead))
+            {
+                var mayWait = IsOpen && region.Agenda.Now - start < GateMilliseconds;
+                region.Agenda.After(StartPollMilliseconds, mayWait ? Admit : () => respond(null));
+            }
+            else if (Mode.Closure is null)
             {
                 Send(caller, operation, kind, respond);
             }
@@ -113,7 +125,13 @@ internal sealed class ClientNode
         }
 
         var draft = Plan(command, known);
-        var blockers = VersionBlocker.FindAll(process.Membership!.Members, site.World.Checkers.Configurations[^1]);
+        while (draft.IsEarly && IsOpen)
+        {
+            region.Agenda.Run(1_000);
+            draft = Plan(command, known);
+        }
+
+        var blockers = Blockers;
         var plan = Programs.IsOlder(process) ? draft : draft.AtVersion(known.Version, blockers);
         AdvisesUpgrade = plan.IsRefused && !draft.IsRefused && blockers.Any(blocker => blocker.IsRunning);
         if (plan.IsRefused)
@@ -123,7 +141,7 @@ internal sealed class ClientNode
         }
 
         var isDone = (plan.Command is null || Call(plan.Command, RequestKind.Write) is ReplicaResult { IsAccepted: true })
-            && (plan.Supersession is null || Call(plan.Supersession, RequestKind.Write) is ReplicaResult);
+            && (plan.Mark is null || Call(plan.Mark, RequestKind.Write) is ReplicaResult);
         return isDone ? Outcome.Done : Outcome.Unknown;
 
         OperationResult? Call(Operation operation, RequestKind kind) => isOpenToAnybody
@@ -133,7 +151,7 @@ internal sealed class ClientNode
 
     private ReplicaPlan Plan(OwnerCommand command, ReplicaResult known)
     {
-        var sourceId = known.State.SourceId;
+        var sourceId = known.State.IsReplica ? known.State.SourceId : 0;
         return command switch
         {
             OwnerCommand.Fence or OwnerCommand.Switchover => ReplicaPlans.Fence(
@@ -143,13 +161,18 @@ internal sealed class ClientNode
                 new RequestFence(site.Name) { Options = new() { Promotes = command == OwnerCommand.Switchover } }),
             OwnerCommand.UndoFence => ReplicaPlans.Unfence(known.State),
             OwnerCommand.Reinitialize => ReplicaPlans.Reinitialize(known, Probe(clusterId: 0)),
-            _ => PromotionPlans.Promote(known, new(IsForced: command == OwnerCommand.ForcePromotion), ToEvidence(Probe(sourceId))),
+            OwnerCommand.Promote => Promote(new(IsForced: false)),
+            OwnerCommand.Force => Promote(new(IsForced: true)),
+            OwnerCommand.Detach => Promote(new(IsForced: true, PromotionKind.Detachment)),
+            _ => Promote(new(IsForced: true, PromotionKind.Failover)),
         };
 
-        SourceEvidence ToEvidence(ProbeSource probe) => new(
-            probe,
-            ReplicaPlans.NeedsStoppedSource(known.State) && probe.Failure is null ? [Sites.Etcd] : [],
-            Feeder.ObservationAgeMilliseconds);
+        ReplicaPlan Promote(PromotionRequest request)
+        {
+            var probe = Probe(sourceId);
+            string[] running = ReplicaPlans.NeedsStoppedSource(known.State) && probe.Failure is null ? [Sites.Etcd] : [];
+            return PromotionPlans.Promote(known, request, Feeder.ToEvidence(probe, running));
+        }
 
         ProbeSource Probe(ulong clusterId)
         {
@@ -193,6 +216,10 @@ internal sealed class ClientNode
                 respond(result is null ? new(ReplicaCondition.NoFeeder, "the store does not respond") : null);
             });
         }
+        else if (call is CallPartners partners)
+        {
+            link.Send(partners, () => respond(null));
+        }
         else
         {
             link.Send((SourceCall)call, respond);
@@ -208,6 +235,7 @@ internal sealed class ClientNode
 
         if (hasOpened)
         {
+            Feeder.MayRaiseVersion = MayRaiseVersion;
             loop.Refresh();
         }
         else if (process.NodeOf(Role.Client)!.NotReadyReason.Length == 0)

@@ -126,6 +126,8 @@ internal sealed class ClusterSite : ISite
             IsWaiting = node.Feeder.Mode == ClusterMode.Waiting,
             Start = node.Feeder.Start,
             IsCopying = state.IsCopying,
+            IsWritable = node.Mode is { Mode: ClusterMode.Primary, IsAskingPartner: false },
+            HasHistory = state.History.Last is not null,
             Replication = health.Condition,
             SourceId = state.IsReplica ? state.SourceId : 0,
             Lag = TimeSpan.FromMilliseconds(health.LagMilliseconds),
@@ -164,6 +166,7 @@ internal sealed class ClusterSite : ISite
             {
                 RestoreMode = (process.NodeOf(Role.Learner) as Protocol.Roles.Learner)?.RestoreMode,
                 Replication = mode is { } known && (isReplica || !replication!.IsHealthy) ? (known, replication!.Condition) : null,
+                HasAskedPartner = client?.Feeder.IsAskingPartner == false,
                 IsArchiveUnhealthy = archiver?.EvaluateHealth().IsHealthy == false,
             },
         };

@@ -10,7 +10,7 @@ namespace Paxos.Simulator.Lifecycle;
 internal sealed class Region : TimeProvider
 {
     /// <summary>The Unix time at which a run begins, in milliseconds. It is a midnight, so a time of day is the trace's time.</summary>
-    public const long StartDate = 1_767_225_600_000;
+    public const long StartDate = 1_798_761_600_000;
 
     public Region(Scenario scenario)
     {

@@ -11,7 +11,11 @@ internal static class Restores
     public static RestorePoint PointOf(RestoreSource restore) => new() { At = restore.At, ClusterId = restore.ClusterId };
 
     public static OriginSource SourceOf(RestoreSource restore) =>
-        new(Bucket.AccessTo(restore.Archive), PointOf(restore), OriginSource.BumpDefault) { AllowsEmpty = restore.AllowsEmpty };
+        new(Bucket.AccessTo(restore.Archive), PointOf(restore), OriginSource.BumpDefault)
+        {
+            AllowsEmpty = restore.AllowsEmpty,
+            JumpsByClock = true,
+        };
 
     /// <exception cref="Backup.Storage.BackupException">The restore is refused.</exception>
     public static OriginLoaded Load(Region region, Manifest manifest, LoadOrigin request, bool isNode, Action<string> warn)

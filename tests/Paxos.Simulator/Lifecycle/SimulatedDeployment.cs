@@ -16,6 +16,8 @@ internal sealed class SimulatedDeployment(Region region) : IDeployment
 
     private static readonly RangeOperation AllKeys = new("k"u8.ToArray(), "l"u8.ToArray(), 0, 0, 0);
 
+    private readonly Dictionary<long, string> jumpedRevisions = [];
+
     public DateTimeOffset Now => region.GetUtcNow();
 
     public DeploymentTimes Times { get; } = new(
@@ -63,6 +65,7 @@ internal sealed class SimulatedDeployment(Region region) : IDeployment
         var result = Call(site, Login.Root, new PutOperation(name, ValueOf(key)), RequestKind.Write);
         if (result is WrittenResult written)
         {
+            CheckUnused(written.Revision, site);
             SideTraffic.Follow(region.Sites[site], written.Revision);
             return Outcome.Done;
         }
@@ -158,6 +161,15 @@ internal sealed class SimulatedDeployment(Region region) : IDeployment
     }
 
     private ClusterSite At(string site) => (ClusterSite)region.Sites[site];
+
+    // Every blank store begins with the same low revisions.
+    private void CheckUnused(long revision, string site)
+    {
+        if (revision > RevisionJump.Fixed && !jumpedRevisions.TryAdd(revision, site))
+        {
+            throw new ViolationException("durability", $"{site} uses revision {revision}, which {jumpedRevisions[revision]} has used");
+        }
+    }
 
     private Outcome RunAtClient(ClusterSite cluster, OwnerCommand command)
     {

@@ -47,6 +47,27 @@ internal sealed class SourceLink(Region region, ClusterSite own)
         }
     }
 
+    public void Send(CallPartners partners, Action respond)
+    {
+        var left = partners.Calls.Count;
+        foreach (var call in partners.Calls)
+        {
+            Travel(() => Serve(call.Target.Urls, call, problem => Travel(() =>
+            {
+                call.Failure = region.Random.Chance(region.LossRate) ? NoResponse : problem;
+                if (--left == 0)
+                {
+                    respond();
+                }
+            })));
+        }
+
+        if (left == 0)
+        {
+            Travel(respond);
+        }
+    }
+
     private static ReplicaProblem? Set<T>(SourceCall<T> call, T result)
     {
         call.Result = result;
@@ -69,9 +90,11 @@ internal sealed class SourceLink(Region region, ClusterSite own)
                 var probe = new ProbeSource { Target = new(check.OwnUrls, own.Id, cluster.Id) };
                 new SourceLink(region, cluster).Send(probe, problem => respond(Set(check, problem?.Detail ?? "")));
                 break;
-            case ClusterSite cluster:
+            case ClusterSite cluster when cluster.PickClient() is { } node:
                 var (operation, kind) = Translate(call);
-                cluster.Send(Login, operation, kind, result => respond(Complete(cluster, call, result)));
+                var mayRun = operation is not ReplicaOperation it || it.Version <= cluster.NewestStore.Version || node.MayRaiseVersion;
+                operation = mayRun ? operation : new ReadReplicaState();
+                node.Serve(Login, operation, kind, result => respond(Complete(cluster, node, call, result)));
                 break;
             default:
                 respond(NoResponse);
@@ -103,12 +126,12 @@ internal sealed class SourceLink(Region region, ClusterSite own)
         _ => (new ReadReplicaState(), RequestKind.LinearizableRead),
     };
 
-    private ReplicaProblem? Complete(ClusterSite source, SourceCall call, OperationResult? result)
+    private ReplicaProblem? Complete(ClusterSite source, ClientNode node, SourceCall call, OperationResult? result)
     {
         nextRevision = (call as OpenSourceWatch)?.From ?? (result as ChangesResult)?.Next ?? nextRevision;
         return (call, result) switch
         {
-            (ProbeSource it, ReplicaResult known) => Set(it, SourceProbe.Of(source.Id, source.Name, known)),
+            (ProbeSource it, ReplicaResult known) => Set(it, node.Feeder.Present(known, source.Name)),
             (SourceCall<SourcePage> it, _) when SourceReads.ToPage(result) is { } page => Set(it, page),
             (CountSourceKeys it, RangeResult all) => Set(it, all.Count),
             (ReadSourceChanges it, ChangesResult news) =>

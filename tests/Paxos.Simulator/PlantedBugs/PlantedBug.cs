@@ -320,4 +320,11 @@ internal enum PlantedBug
     ModeIsHiddenFromHealth,
     ArchiveProblemIsUnsaid,
     SnapshotForgetsVersion,
+    PrimaryDoesNotWait,
+    StartStopsPrimary,
+    SuccessorDoesNotTell,
+    ExerciseIsWritable,
+    JumpIgnoresClock,
+    ArchiveIgnoresSuccessor,
+    ResyncNeedsNoProof,
 }

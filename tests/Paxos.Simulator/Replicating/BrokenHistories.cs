@@ -1,3 +1,4 @@
+using Paxos.Protocol.Encoding;
 using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Replicating;
 using Paxos.Protocol.Store;
@@ -15,14 +16,15 @@ internal sealed class BrokenHistories(ReplicaWorld world, ReplicaClients clients
     private bool IsStaging => replica.State.Fault is not null && replica.Store.Current().Metadata.StagedChanges.Count > 1;
 
     public Action Draw() => world.Pick<Action>(
-        Heal, Heal, LackRoom, Bump, RestoreAndCompact, RestoreBehindHeartbeat, RestoreLongAgo, RestoreWithinRevision, FollowInChain);
+        Heal, Heal, LackRoom, Bump, RestoreAndCompact, RestoreBehindHeartbeat, RestoreLongAgo, RestoreWithinRevision, FollowInChain,
+        LoseKeysAndCompact);
 
     private void Heal()
     {
         source.Run(new AddRoleOperation("gap"));
         source.Run(new DeleteRangeOperation(ReplicaClients.Bytes("a"), ReplicaClients.Bytes("b3")));
         CompactPast();
-        if (source.IsEtcd && !world.Options.ResyncsFromEtcd)
+        if (NeedsConsent(replica))
         {
             AwaitUnchanged(ReplicaCondition.SourceCompacted);
             RequestResync();
@@ -70,6 +72,19 @@ internal sealed class BrokenHistories(ReplicaWorld world, ReplicaClients clients
         AwaitUnchanged(ReplicaCondition.SourceRestored);
     }
 
+    // Keys that were created after the backup look like deleted ones.
+    private void LoseKeysAndCompact()
+    {
+        if (world.Options.ResyncsWithoutProof)
+        {
+            return;
+        }
+
+        Fork(() => Write("only-copy"));
+        CompactPast(writes: 12);
+        AwaitUnchanged(ReplicaCondition.SourceCompacted, ReplicaCondition.SourceRestored);
+    }
+
     private void RestoreBehindHeartbeat()
     {
         Fork(() =>
@@ -98,15 +113,13 @@ internal sealed class BrokenHistories(ReplicaWorld world, ReplicaClients clients
     private void RestoreWithinRevision()
     {
         // Of a revision that takes several commands, the store compares only the last part.
-        if (world.Options.CommandBytes < 4_000)
-        {
-            return;
-        }
-
+        source.KeepsRevisionsWhole = true;
         Fork(WriteMany);
         WriteMany();
         Write("many20");
-        AwaitUnchanged(ReplicaCondition.SourceRestored);
+
+        // A comparison that is under way may notice it first.
+        AwaitUnchanged(ReplicaCondition.SourceRestored, ReplicaCondition.Diverged);
 
         void WriteMany() => source.Run(new TransactionOperation([], [.. Enumerable.Range(0, 41).Select(Put)], []));
 
@@ -131,6 +144,12 @@ internal sealed class BrokenHistories(ReplicaWorld world, ReplicaClients clients
         CompactPast();
         world.RunUntil("the fault", 60, () => replica.State.Fault is not null || replica.Store.Revision == source.Store.Revision);
         RequestResync();
+        if (NeedsConsent(last))
+        {
+            world.RunUntil("the fault", 120, () => last.State.Fault is not null || last.Store.Revision == source.Store.Revision);
+            RequestResync(last);
+        }
+
         world.RunUntil("a healed chain", 120, () => last.Store.Revision == source.Store.Revision);
         last.Nodes[0].Restart(afterMilliseconds: int.MaxValue);
         world.Clusters.Remove(last);
@@ -176,11 +195,17 @@ internal sealed class BrokenHistories(ReplicaWorld world, ReplicaClients clients
 
     private void SetCapacity(StoreCapacity capacity) => replica.Nodes.ForEach(node => node.SetCapacity(capacity));
 
-    private void RequestResync()
+    // The initial cluster version cannot record the proof that the source has kept its disks.
+    private bool NeedsConsent(StoreCluster cluster) => !world.Options.ResyncsWithoutProof
+        && (world.At(cluster.State.Source).IsEtcd || cluster.Store.Version == ClusterVersion.Initial);
+
+    private void RequestResync() => RequestResync(replica);
+
+    private void RequestResync(StoreCluster cluster)
     {
-        if (world.Pick([.. replica.Nodes]).PlanResync().Command is { } command)
+        if (world.Pick([.. cluster.Nodes]).PlanResync().Command is { } command)
         {
-            replica.Run(command, asNode: true);
+            cluster.Run(command, asNode: true);
         }
     }
 

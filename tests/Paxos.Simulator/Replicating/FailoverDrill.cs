@@ -18,7 +18,7 @@ internal sealed class FailoverDrill(ReplicaWorld world, ReplicaClients clients, 
         source.IsStopped = world.Random.Chance(0.75);
         var isFailover = source.IsStopped && world.Random.Chance(0.7);
         world.Judge.IsSuspended = true;
-        Force(replica, detaches: source.IsStopped && !isFailover);
+        Force(replica, detaches: !isFailover);
         var lease = replica.Store.Current().Leases.Single(it => it.Id == Lease);
         Expect(lease.TimeToLiveSeconds == LeaseSeconds, "a failover changes the time of a lease");
         if (source.IsEtcd)
@@ -60,7 +60,7 @@ internal sealed class FailoverDrill(ReplicaWorld world, ReplicaClients clients, 
 
     private void Force(StoreCluster cluster, bool detaches)
     {
-        admin.Promote(cluster, new(IsForced: true, detaches));
+        admin.Promote(cluster, new(IsForced: true, detaches ? PromotionKind.Detachment : PromotionKind.Failover));
         world.RunUntil("the forced promotion", 2, () => cluster.AcceptsWrites, stepMilliseconds: 1);
     }
 

@@ -1,3 +1,4 @@
+using Paxos.Protocol;
 using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Replicating;
 using Paxos.Protocol.Store;
@@ -9,6 +10,11 @@ internal sealed class FeederNode(ReplicaWorld world, StoreCluster cluster, Feede
 {
     private const long WatchPollMilliseconds = 100;
 
+    // A cluster's nodes restart one at a time here.
+    private static readonly Protocol.Gossip.Member RunningPeer = new(
+        "peer", new(RoleSet.None, "", "", "", "", 0), IncarnationNumber: 0, Protocol.Gossip.MemberState.Alive, 0, 0, 0,
+        Protocol.Gossip.MemberHints.None with { Health = new() { HasAskedPartner = true } });
+
     private readonly long clockOffset = 1_800_000_000_000 + world.Random.Next(-2_000, 2_000);
     private FeederLoop? loop;
     private ModelSource source = new(world);
@@ -19,8 +25,6 @@ internal sealed class FeederNode(ReplicaWorld world, StoreCluster cluster, Feede
 
     public ReplicaHealth Health => loop!.Feeder.Health;
 
-    public long ObservationAgeMilliseconds => loop!.Feeder.ObservationAgeMilliseconds;
-
     private ReplicaProblem? Cut => IsCutOff ? new(ReplicaCondition.SourceUnreachable, "no route") : null;
 
     /// <summary>Starts anew, with the loss of all that it knew.</summary>
@@ -30,6 +34,8 @@ internal sealed class FeederNode(ReplicaWorld world, StoreCluster cluster, Feede
         loop?.Stop();
         loop = new FeederLoop(world.Agenda, options, clockOffset, () => cluster.Id, Run) { FrozenUntil = loop?.FrozenUntil ?? 0 };
         source = new ModelSource(world);
+        loop.Feeder.Members = [RunningPeer];
+        loop.Feeder.MayRaiseVersion = cluster.IsUpgraded && world.Clusters.TrueForAll(it => it.IsUpgraded);
         loop.Start(afterMilliseconds);
     }
 
@@ -44,6 +50,8 @@ internal sealed class FeederNode(ReplicaWorld world, StoreCluster cluster, Feede
     public void Refresh() => loop!.Refresh();
 
     public void SetCapacity(StoreCapacity capacity) => loop!.Feeder.Capacity = capacity;
+
+    public SourceEvidence ToEvidence(ProbeSource probe, string[] runningMembers) => loop!.Feeder.ToEvidence(probe, runningMembers);
 
     public ReplicaPlan PlanResync() => loop!.Feeder.PlanResync(Probe(ReadState().State.SourceId));
 
@@ -68,6 +76,14 @@ internal sealed class FeederNode(ReplicaWorld world, StoreCluster cluster, Feede
         {
             world.Call(own.Operation is not ReplicaQuery, () => Apply(own), respond, () => cluster.Run(own.Operation, asNode: true));
         }
+        else if (call is CallPartners partners)
+        {
+            world.Agenda.After(world.Random.Next(1, world.LatencyMax), () =>
+            {
+                partners.Calls.ToList().ForEach(it => it.Failure = Cut ?? source.Serve(it));
+                respond(null);
+            });
+        }
         else
         {
             Send(source, (SourceCall)call, respond, waited: 0);
@@ -82,6 +98,7 @@ internal sealed class FeederNode(ReplicaWorld world, StoreCluster cluster, Feede
 
     private void Send(ModelSource link, SourceCall call, Action<ReplicaProblem?> respond, long waited)
     {
+        call.Target = call.Target.Urls.Length > 0 ? call.Target : call.Target with { Urls = options.Source };
         if (call is ReadSourceChanges && waited < 1_000 && !link.HasChanges(call))
         {
             world.Agenda.After(WatchPollMilliseconds, () => Send(link, call, respond, waited + WatchPollMilliseconds));

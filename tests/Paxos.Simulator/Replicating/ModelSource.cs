@@ -61,7 +61,10 @@ internal sealed class ModelSource(ReplicaWorld world)
 
     private static SourceProbe Probe(StoreCluster source) => source.IsEtcd
         ? new(source.Id, source.Store.Revision, SourceKind.Etcd, source.Name) { Alarms = [.. source.Alarms], IsFull = source.IsFull }
-        : SourceProbe.Of(source.Id, source.Name, (ReplicaResult)source.Store.Read(Caller.Wrap(Caller.Node, new ReadReplicaState())));
+        : SourceProbe.Of(source.Id, source.Name, (ReplicaResult)source.Store.Read(Caller.Wrap(Caller.Node, new ReadReplicaState()))) with
+        {
+            Learners = [(ulong)source.Incarnation],
+        };
 
     private static ReplicaProblem? ListMembers(StoreCluster source, ReadSourceMembers list)
     {
@@ -122,6 +125,8 @@ internal sealed class ModelSource(ReplicaWorld world)
                 _ = alarm.IsRaised ? source.Alarms.Add(alarm.MemberId) : source.Alarms.Remove(alarm.MemberId);
                 world.Note(source.Name, $"alarm {alarm.MemberId:x} {alarm.IsRaised}");
                 break;
+            case CommandSource { Operation: var operation } when operation.Version > source.Store.Version && !source.IsUpgraded:
+                break;
             default:
                 source.Run(((CommandSource)call).Operation);
                 break;
@@ -145,7 +150,7 @@ internal sealed class ModelSource(ReplicaWorld world)
         }
 
         var changes = new List<KeyValue>();
-        var count = world.Random.Next(1, Math.Max(3, world.Options.CommandBytes / 20));
+        var count = source.KeepsRevisionsWhole ? received.Count : world.Random.Next(1, Math.Max(3, world.Options.CommandBytes / 20));
         while (changes.Count < count && received.TryDequeue(out var change))
         {
             changes.Add(change);

@@ -18,7 +18,7 @@ internal sealed class ReplicaAdmin(ReplicaWorld world, ReplicaClients clients)
     {
         var source = world.At(known.State.Source);
         string[] running = ReplicaPlans.NeedsStoppedSource(known.State) && !source.IsStopped ? ["etcd"] : [];
-        var plan = PromotionPlans.Promote(known, request, new(node.Probe(known.State.SourceId), running, node.ObservationAgeMilliseconds));
+        var plan = PromotionPlans.Promote(known, request, node.ToEvidence(node.Probe(known.State.SourceId), running));
         var isBesideEtcd = plan.Command is PromoteReplica && source is { IsEtcd: true, IsStopped: false };
         ReplicaWorld.Expect(!isBesideEtcd, "replica-lease", () => "Y5: a replica is promoted while etcd renews leases.");
         return plan;
@@ -83,9 +83,9 @@ internal sealed class ReplicaAdmin(ReplicaWorld world, ReplicaClients clients)
 
     private static ReplicaProblem? Apply(StoreCluster cluster, ReplicaPlan plan)
     {
-        if (cluster.Run(plan.Command!, asNode: true) is ReplicaResult { IsAccepted: true } && plan.Supersession is { } supersession)
+        if (cluster.Run(plan.Command!, asNode: true) is ReplicaResult { IsAccepted: true } && plan.Mark is { } mark)
         {
-            cluster.Run(supersession, asNode: true);
+            cluster.Run(mark, asNode: true);
         }
 
         return null;

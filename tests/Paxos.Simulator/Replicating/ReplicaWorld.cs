@@ -28,7 +28,7 @@ internal sealed class ReplicaWorld
             PageKeys = Pick(3, 100),
             HistoryRevisions = Pick(3, 1_000),
             ComparisonPauseMilliseconds = Pick(10_000, 40_000),
-            ResyncsFromEtcd = Random.Chance(0.5),
+            ResyncsWithoutProof = Random.Chance(0.5),
         };
     }
 

@@ -46,6 +46,9 @@ internal sealed class StoreCluster(ReplicaWorld world, string name)
 
     public bool IsStopped { get; set; }
 
+    /// <summary>Whether a read of a watch takes all that has arrived, so that no revision comes in parts.</summary>
+    public bool KeepsRevisionsWhole { get; set; }
+
     /// <summary>Counts the restarts, each of which ends all watches.</summary>
     public int Incarnation { get; set; }
 

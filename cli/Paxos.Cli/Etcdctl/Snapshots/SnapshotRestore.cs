@@ -7,6 +7,7 @@ using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Streams;
 using Paxos.Node.Protos;
+using Paxos.Protocol.Store;
 
 namespace Paxos.Cli.Etcdctl.Snapshots;
 
@@ -20,17 +21,15 @@ namespace Paxos.Cli.Etcdctl.Snapshots;
 /// </remarks>
 internal static class SnapshotRestore
 {
-    // The default of --bump-revision, from etcd's recovery guide: more revisions than even a busy store writes after a snapshot.
-    public const long BumpDefault = 1_000_000_000;
-
     public static Command Create(CommandBinder binder)
     {
         var file = Operand.Create("FILE", "A snapshot of this store or of etcd.");
         var bump = new Option<long>("--bump-revision")
         {
-            Description = "Added to the snapshot's revision; must exceed the number of revisions written since the snapshot.",
+            Description = "Added to the snapshot's revision; must exceed the number of revisions written since the snapshot. "
+                + "If it is not given, the revision comes from the clock where that is higher than the snapshot's.",
             HelpName = "NUMBER",
-            DefaultValueFactory = _ => BumpDefault,
+            DefaultValueFactory = _ => RevisionJump.Fixed,
         };
         var marksCompacted = new Option<bool>("--mark-compacted")
         {
@@ -53,7 +52,7 @@ internal static class SnapshotRestore
             using var snapshot = File.OpenRead(parsed.GetValue(file) is { Length: > 0 } path
                 ? path
                 : throw EtcdctlFailure.BadArguments("snapshot restore requires exactly one argument"));
-            var bumpBy = parsed.GetValue(bump);
+            long? bumpBy = parsed.GetResult(bump) is { Implicit: false } ? parsed.GetValue(bump) : null;
             if (bumpBy is < 0 or > SavedSnapshot.RevisionMax)
             {
                 throw EtcdctlFailure.BadFeature($"--bump-revision must be 0 to {SavedSnapshot.RevisionMax}. It is {bumpBy}.");
@@ -74,10 +73,10 @@ internal static class SnapshotRestore
         });
     }
 
-    /// <param name="bumpBy">What is added to the snapshot's revision.</param>
+    /// <param name="bumpBy">What is added to the snapshot's revision; null to take the revision from the clock.</param>
     /// <returns>A summary message of what was restored.</returns>
     public static Task<string> RestoreAsync(
-        FileStream snapshot, CommandContext context, long bumpBy, bool continues, CancellationToken cancellationToken) =>
+        FileStream snapshot, CommandContext context, long? bumpBy, bool continues, CancellationToken cancellationToken) =>
         RestoreAsync(Read(snapshot, checksHash: true, context, cancellationToken), context, bumpBy, continues, cancellationToken);
 
     private static void LeaveOutUsers(BackupIndex index, CommandContext context)
@@ -101,7 +100,7 @@ internal static class SnapshotRestore
     }
 
     private static async Task<string> RestoreAsync(
-        BackupIndex index, CommandContext context, long bumpBy, bool continues, CancellationToken cancellationToken)
+        BackupIndex index, CommandContext context, long? bumpBy, bool continues, CancellationToken cancellationToken)
     {
         var header = index.Head;
         var restoredKeys = new RestoredKeys(context);
@@ -174,9 +173,10 @@ internal static class SnapshotRestore
     // Bumps the revision, because clients of the original cluster have seen later revisions than the snapshot's. A restore into the same
     // cluster needs no bump: its revisions continue anyway.
     private static async Task BumpRevisionAsync(
-        CommandContext context, SnapshotHead header, long bumpBy, CancellationToken cancellationToken)
+        CommandContext context, SnapshotHead header, long? bumpBy, CancellationToken cancellationToken)
     {
-        var request = new AdvanceRequest { Revision = header.Revision + bumpBy };
+        var date = context.Environment.Time.GetUtcNow().ToUnixTimeMilliseconds();
+        var request = new AdvanceRequest { Revision = header.Revision + bumpBy ?? RevisionJump.Above(header.Revision, date) };
         var revision = await context.RunAsync(
             Effect.None,
             async (channel, options) =>

@@ -11,12 +11,32 @@ internal sealed class ModeGate(TimeProvider time)
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
 
     private volatile Closure? closure;
+    private volatile bool isAskingPartner;
 
     /// <summary>Null while the rights are known.</summary>
     public Closure? Closure
     {
         get => closure;
         set => closure = value;
+    }
+
+    /// <inheritdoc cref="NodeMode.IsAskingPartner"/>
+    public bool IsAskingPartner
+    {
+        get => isAskingPartner;
+        set => isAskingPartner = value;
+    }
+
+    /// <returns>Whether the partner has been asked in time.</returns>
+    public async Task<bool> WaitForPartnerAsync(TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        var start = time.GetTimestamp();
+        while (IsAskingPartner && time.GetElapsedTime(start) < timeout)
+        {
+            await Task.Delay(PollInterval, time, cancellationToken);
+        }
+
+        return !IsAskingPartner;
     }
 
     /// <returns>The closure that still holds afterwards, if any.</returns>

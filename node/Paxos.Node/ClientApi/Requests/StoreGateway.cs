@@ -89,6 +89,12 @@ internal class StoreGateway(RequestStages stages, INodeStatusSource status, Time
             return violation;
         }
 
+        if (stages.Mode.IsAskingPartner && ReplicaRules.NeedsPrimary(operation, kind == RequestKind.LinearizableRead))
+        {
+            await AwaitPartnerAsync(left, cancellationToken);
+            left = TimeLeft(deadline, start);
+        }
+
         for (var tried = Remedies.None; ; left = TimeLeft(deadline, start))
         {
             var result = stages.Caller.TryAttach(credentials, operation) is { } withCaller
@@ -136,6 +142,17 @@ internal class StoreGateway(RequestStages stages, INodeStatusSource status, Time
         if (FindModeRefusal(isAccessCheck) is { } refusal)
         {
             throw refusal;
+        }
+    }
+
+    /// <summary>After all nodes were down, waits until this one has asked whether its standby was promoted.</summary>
+    /// <exception cref="RpcException">That has not happened in time.</exception>
+    public async Task AwaitPartnerAsync(TimeSpan deadline, CancellationToken cancellationToken)
+    {
+        if (!await stages.Mode.WaitForPartnerAsync(deadline, cancellationToken))
+        {
+            const string Reason = "this node does not know yet whether its cluster is the primary";
+            throw conventions.ToException(new ClientResponse(0, ClientResponseKind.Unavailable, default, Reason), status.Last.Service);
         }
     }
 

@@ -68,11 +68,13 @@ internal sealed class ClientPortChecks(EtcdStore store, INodeStatusSource status
 
         try
         {
+            await store.AwaitPartnerAsync(RequestTimeouts.Maximum, cancellationToken);
             var result = await store.TryRunAsync(
                 Credentials.Node, new ReadReplicaState(), RequestKind.LinearizableRead, RequestTimeouts.Maximum, cancellationToken);
             var known = store.Cast<ReplicaResult>(result);
             var alarms = known.HasAlarm ? await QueryAlarmsAsync(RequestTimeouts.Maximum, cancellationToken) : [];
-            return (Assessment with { Mode = known.State.Mode }).FindWriteObstacle(allowsFull) ?? Describe(alarms, allowsFull);
+            var mode = ModeRules.ModeOf(known, hasSetting: status.ForProbe.Replica is not null);
+            return (Assessment with { Mode = mode }).FindWriteObstacle(allowsFull) ?? Describe(alarms, allowsFull);
         }
         catch (RpcException error)
         {

@@ -31,7 +31,7 @@ internal static class MetricsPage
         WriteLearner(text, status.Learner);
         WriteQuotas(text, status.Learner?.Quotas, hidesPrefixes);
         WriteArchive(text, status.Archive);
-        WriteReplica(text, status.Replica);
+        WriteReplica(text, status.Replica, status.Mode);
         WriteClient(text, status.Client);
         WriteTls(text, status.Tls);
         WriteTelemetry(text, logs, events);
@@ -178,7 +178,7 @@ internal static class MetricsPage
         text.Counter("paxos_archive_gaps_total", "Archive incidents on this learner: log gaps, damage, new timelines.", archive.Gaps);
     }
 
-    private static void WriteReplica(PrometheusText text, ReplicaStatus? replica)
+    private static void WriteReplica(PrometheusText text, ReplicaStatus? replica, ClusterMode? mode)
     {
         if (replica is null)
         {
@@ -189,6 +189,15 @@ internal static class MetricsPage
         text.Gauge("paxos_replica_healthy", "1 unless the replication lags, fails or has stopped.", Flag(replica.Healthy));
         text.Gauge("paxos_replica_state", "1 for the state of the replication, 0 for all others.")
             .StateSet("state", Enum.GetValues<ReplicaCondition>(), replica.State);
+        if (mode is { } known)
+        {
+            text.Gauge("paxos_replica_mode", "1 for the cluster's mode, 0 for all others.")
+                .StateSet("mode", Enum.GetValues<ClusterMode>(), known);
+        }
+
+        text.Gauge("paxos_replica_comparing_keys", "The keys that the running comparison has covered.", replica.ComparingKeys);
+        text.Gauge("paxos_replica_resynchronizing",
+            "1 while the replica heals from a compaction by itself.", Flag(replica.Resynchronizing));
         text.Gauge("paxos_replica_lag_seconds",
             "For how long the replica has not been known to have all of the source's changes.", Seconds(replica.LagMilliseconds));
         text.Gauge("paxos_replica_source_revision", "The highest revision that was seen at the source.", replica.SourceRevision);

@@ -14,6 +14,9 @@ internal sealed class MemberChecks(ReplicaOptions options)
     /// <summary>Writers wait for it if a stopped member's host drops packets. It allows for a handshake at round trips of 600 ms.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2.5);
 
+    // Nobody waits for a rehearsal's checks, which must not fail on a busy machine.
+    private static readonly TimeSpan RehearsalTimeout = TimeSpan.FromSeconds(8);
+
     // From a rehearsal to the end of its fence. Every check prolongs it.
     private static readonly TimeSpan StreamLifetime = TimeSpan.FromSeconds(15);
 
@@ -30,7 +33,8 @@ internal sealed class MemberChecks(ReplicaOptions options)
     {
         var until = DateTime.UtcNow + StreamLifetime;
         var isOpen = call.AwaitsStop && streams.TryGetValue(url, out var before) && streams.TryUpdate(url, until, before);
-        var finding = isOpen && !call.NeedsIds ? new(url, MemberState.Running) : await AskAsync(url, call.Target.ClusterId);
+        var timeout = call.NeedsIds ? RehearsalTimeout : Timeout;
+        var finding = isOpen && !call.NeedsIds ? new(url, MemberState.Running) : await AskAsync(url, call.Target.ClusterId, timeout);
         if (call.AwaitsStop && !isOpen && finding.State == MemberState.Running && streams.TryAdd(url, until))
         {
             _ = KeepStreamAsync(url);
@@ -40,7 +44,7 @@ internal sealed class MemberChecks(ReplicaOptions options)
     }
 
     // The status is the one call that a learner serves too. A refusal also shows that a member runs.
-    private async Task<MemberFinding> AskAsync(string url, ulong clusterId)
+    private async Task<MemberFinding> AskAsync(string url, ulong clusterId, TimeSpan timeout)
     {
         var hasRefused = false;
         try
@@ -49,12 +53,12 @@ internal sealed class MemberChecks(ReplicaOptions options)
             var maintenance = new Maintenance.MaintenanceClient(connection.Channel);
             try
             {
-                return Identify(await maintenance.StatusAsync(new(), deadline: DateTime.UtcNow + Timeout));
+                return Identify(await maintenance.StatusAsync(new(), deadline: DateTime.UtcNow + timeout));
             }
             catch (RpcException failure) when (SourceException.IsAboutLogin(failure.Status))
             {
                 hasRefused = true;
-                return Identify(await connection.CallAsync(call => maintenance.StatusAsync(new(), call)).WaitAsync(Timeout));
+                return Identify(await connection.CallAsync(call => maintenance.StatusAsync(new(), call)).WaitAsync(timeout));
             }
         }
         catch (Exception failure) when (SourceException.IsExpected(failure) || failure is TimeoutException)

@@ -49,6 +49,23 @@ internal sealed class SourceClient(ReplicaOptions options) : IDisposable
         Task WorkAsync(SourceConnection connection) => new SourceCalls(connection, call.Target).RunAsync(call);
     }
 
+    /// <summary>The same, but it fails after a time. A connection that is being opened is kept for the next call.</summary>
+    public async Task RunAsync(SourceCall call, TimeSpan limit)
+    {
+        // A late result must not change a call that has failed.
+        var attempt = call with { };
+        try
+        {
+            await RunAsync(attempt).WaitAsync(limit);
+            call.Failure = attempt.Failure;
+            (call as ProbeSource)?.Result = ((ProbeSource)attempt).Result;
+        }
+        catch (TimeoutException)
+        {
+            call.Failure = new(ReplicaCondition.SourceUnreachable, $"{call.Target.Urls}: no response in time");
+        }
+    }
+
     /// <summary>Closes the connection. A later call opens a new one.</summary>
     public void Dispose() => Close(current);
 

@@ -92,9 +92,13 @@ internal sealed class SourceConnection : IDisposable
         {
             try
             {
-                var (clusterId, result) = await SendAsync<ReplicaResult>(new ReadReplicaState(), target, CallTimeout);
+                var (response, result) = await SendAsync<ReplicaResult>(new ReadReplicaState(), target, CallTimeout);
                 kind = SourceKind.Paxos;
-                return SourceProbe.Of(clusterId, Urls, result);
+                return SourceProbe.Of(response.ClusterId, Urls, result) with
+                {
+                    Learners = response.Learners,
+                    IsDetached = response.IsDetached,
+                };
             }
             catch (RpcException failure) when (failure.StatusCode == StatusCode.Unimplemented)
             {
@@ -149,7 +153,8 @@ internal sealed class SourceConnection : IDisposable
         http.Dispose();
     }
 
-    private async Task<(ulong ClusterId, TResult Result)> SendAsync<TResult>(Operation operation, SourceIdentity target, TimeSpan timeout)
+    private async Task<(Protos.ReplicaMessage Response, TResult Result)> SendAsync<TResult>(
+        Operation operation, SourceIdentity target, TimeSpan timeout)
         where TResult : OperationResult
     {
         var payload = ByteString.CopyFrom(OperationCodec.Encode(operation).Span);
@@ -160,7 +165,7 @@ internal sealed class SourceConnection : IDisposable
         // A cluster that has no data yet has not replaced the source.
         Check(new ResponseHeader { ClusterId = response.ClusterId }, result is FailedResult ? target with { ClusterId = 0 } : target);
         return result is TResult expected
-            ? (response.ClusterId, expected)
+            ? (response, expected)
             : throw new InvalidDataException((result as FailedResult)?.Message ?? $"the response is not a {typeof(TResult).Name}");
     }
 

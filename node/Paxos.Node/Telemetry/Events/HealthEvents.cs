@@ -26,7 +26,7 @@ internal sealed class HealthEvents(string node, Action<string, bool> add)
 
         if (mode is not null && assessment.Mode is { } next && next != mode)
         {
-            add($"the cluster's mode is {next}", next == ClusterMode.Superseded);
+            add($"the cluster's mode is {next}", next is ClusterMode.Superseded or ClusterMode.AwaitingPartner);
         }
 
         problems = assessment.Problems;

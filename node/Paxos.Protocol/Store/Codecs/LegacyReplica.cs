@@ -11,6 +11,7 @@ internal static class LegacyReplica
     private const string NumbersSeparator = ",#";
     private const string LoginPrefix = "a login is required by ";
     private const long ResynchronizedMark = -1;
+    private const long FenceCountMask = (1 << 20) - 1;
 
     private static readonly string BehindAllNames = new(char.MaxValue, AccessTable.NameBytesMax);
     private static readonly CopiedUsers LockedMark = new(Version: ulong.MaxValue, At: 0);
@@ -63,7 +64,24 @@ internal static class LegacyReplica
         _ => operation,
     };
 
-    private static bool IsOfFailover(long term) => term > 0 && term == FailoverTerm.Below(term);
+    /// <summary>
+    /// The second command of a failover to this revision. A primary without a history learns of the failover only by its standby's
+    /// <see cref="ReplicaState.Term"/>, which this raises to the revision without its low bits.
+    /// </summary>
+    public static ResumeSource? MarkFailover(long revision) => MarkOf(revision) is > 0 and var mark ? new(SuccessorId: 0, mark) : null;
+
+    /// <summary>The mark of the last failover that a cluster has taken part in; 0 for none. A later jump must pass it.</summary>
+    public static long FindFailoverMark(ReplicaState state) => MarkOf(state.Term);
+
+    /// <summary>The term in which a primary is superseded by its former standby's mark; null if it is not.</summary>
+    public static long? FindFailover(ReplicaResult own, ulong ownId, ReplicaState other) =>
+        other.SourceId == ownId && other.Rules.AcceptsWrites && MarkOf(other.Term) > Math.Max(own.Revision, own.State.Term)
+            ? MarkOf(other.Term)
+            : null;
+
+    private static long MarkOf(long number) => number & ~FenceCountMask;
+
+    private static bool IsOfFailover(long term) => term > 0 && term == MarkOf(term);
 
     // A problem that needs a login has the prefix in its text anyway.
     private static FeederReport Pack(FeederReport report) =>

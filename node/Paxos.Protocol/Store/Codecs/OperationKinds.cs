@@ -96,6 +96,8 @@ internal enum ReplicaOperationKind : byte
     ReadRecentKeys = 15,
     ReadExistingKeys = 16,
     RequestResync = 17,
+    RecordStandby = 18,
+    SetPartnerWait = 19,
 }
 
 /// <summary>The byte after <see cref="ReplicaOperationKind.FeederCommand"/>.</summary>
@@ -113,4 +115,5 @@ internal enum FeederCommandKind : byte
     CopyCompaction = 10,
     StageDifference = 11,
     ApplyDifference = 12,
+    CopyHistory = 13,
 }

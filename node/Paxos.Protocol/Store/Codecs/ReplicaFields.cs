@@ -80,6 +80,8 @@ internal static class ReplicaFields
         ReadExistingKeys it =>
             writer.Kind(ReplicaOperationKind.ReadExistingKeys).List(it.Keys, static (writer, key) => writer.Bytes(key.Span)),
         RequestResync it => writer.Kind(ReplicaOperationKind.RequestResync).SignedVarint(it.Revision).SignedVarint(it.SourceRevision),
+        RecordStandby it => writer.Kind(ReplicaOperationKind.RecordStandby).Promotion(it.Term).Standby(it.Standby),
+        SetPartnerWait it => writer.Kind(ReplicaOperationKind.SetPartnerWait).SignedVarint(it.Sequence).Boolean(it.Waits),
         FeederCommand it => writer.Kind(ReplicaOperationKind.FeederCommand).FeederCommand(it).SignedVarint(it.Epoch),
         _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
     };
@@ -102,8 +104,10 @@ internal static class ReplicaFields
         ReplicaOperationKind.ReadRecentKeys => new ReadRecentKeys(),
         ReplicaOperationKind.ReadExistingKeys => new ReadExistingKeys(reader.List(static (ref reader) => reader.Bytes())),
         ReplicaOperationKind.RequestResync => new RequestResync(reader.SignedVarint(), reader.SignedVarint()),
+        ReplicaOperationKind.RecordStandby => new RecordStandby(reader.Promotion(), reader.Standby()),
+        ReplicaOperationKind.SetPartnerWait => new SetPartnerWait(reader.SignedVarint(), reader.Boolean()),
         ReplicaOperationKind.FeederCommand => reader.FeederCommand() with { Epoch = reader.SignedVarint() },
-        var kind => throw new UnsupportedFormatException($"The kind of a replica's operation must be 1 to 17. It is {kind:D}."),
+        var kind => throw new UnsupportedFormatException($"The kind of a replica's operation must be 1 to 19. It is {kind:D}."),
     };
 
     private static ByteWriter FixedFields(this ByteWriter writer, ReplicaState state)
@@ -152,6 +156,7 @@ internal static class ReplicaFields
         StageDifference it => writer.Kind(FeederCommandKind.StageDifference).SignedVarint(it.Part).KeyValues(it.Changes),
         ApplyDifference it => writer.Kind(FeederCommandKind.ApplyDifference).SignedVarint(it.Parts).SignedVarint(it.Revision),
         CopyCompaction it => writer.Kind(FeederCommandKind.CopyCompaction).SignedVarint(it.Revision),
+        CopyHistory it => writer.Kind(FeederCommandKind.CopyHistory).History(it.History),
         _ => throw new UnreachableException($"Unknown operation type: {command.GetType().Name}."),
     };
 
@@ -171,7 +176,8 @@ internal static class ReplicaFields
         FeederCommandKind.StageDifference => new StageDifference(reader.SignedVarint(), reader.KeyValues()),
         FeederCommandKind.ApplyDifference => new ApplyDifference(reader.SignedVarint(), reader.SignedVarint()),
         FeederCommandKind.CopyCompaction => new CopyCompaction(reader.SignedVarint()),
-        var kind => throw new UnsupportedFormatException($"The kind of a feeder's command must be 1 to 12. It is {kind:D}."),
+        FeederCommandKind.CopyHistory => new CopyHistory(reader.History()),
+        var kind => throw new UnsupportedFormatException($"The kind of a feeder's command must be 1 to 13. It is {kind:D}."),
     };
 
     private static ByteWriter Report(this ByteWriter writer, FeederReport report)

@@ -449,5 +449,8 @@ public sealed partial class KeyValueStore
     }
 
     private StatisticsResult ReadStatistics() =>
-        new(Revision, CompactRevision, KeyCount, Bytes, alarms.Active) { SeparatedBytes = Bytes - IndexBytes };
+        new(Revision, ReplicaRules.FindFirstWatchable(Replica, CompactRevision), KeyCount, Bytes, alarms.Active)
+        {
+            SeparatedBytes = Bytes - IndexBytes,
+        };
 }

@@ -57,6 +57,15 @@ public static class OriginStep
         store.SeparatesValues = store.Values.Bytes > ValueLimits.SeparationThresholdBytesDefault;
     }
 
+    /// <summary>Replaces the revision to which a store was bumped. It has no history, so nothing else depends on that.</summary>
+    internal static void MoveTo(KeyValueStore store, long nextRevision)
+    {
+        if (nextRevision > KeyValueStore.FirstRevision && nextRevision != store.Revision && store.CompactRevision == store.Revision)
+        {
+            store.Restore(store.Current().Metadata with { Revision = nextRevision, CompactRevision = nextRevision });
+        }
+    }
+
     /// <summary>Completes the restore with the cluster time, token signing key and cluster version of the restore command's slot.</summary>
     internal static void Begin(KeyValueStore store, long clusterTime, ReadOnlyMemory<byte> tokenKey, ClusterVersion version)
     {

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Store.Work;
 
 namespace Paxos.Protocol.Store.Engine;
@@ -33,10 +34,10 @@ internal sealed class ReplicaEditor
     /// <param name="untilRevision">For a restore: later revisions are left out.</param>
     public async Resumable<OperationResult> Run(ReplicaOperation operation, bool hasAlarm, long untilRevision)
     {
-        var replacesKeys = operation is BeginCopy or ApplyDifference;
+        var replacesKeys = operation is BeginCopy or ApplyDifference or ReinitializeReplica { Rewinds: true };
         SizeBefore = replacesKeys ? (store.Bytes, store.IndexBytes) : SizeBefore;
         var isAccepted = operation is ReplicaQuery;
-        if (!isAccepted && (State.IsReplica ? await RunAsReplica(operation, untilRevision) : RunAsPrimary(operation)) is { } next)
+        if (!isAccepted && await (State.IsReplica ? RunAsReplica(operation, untilRevision) : RunAsPrimary(operation)) is { } next)
         {
             Changes.Staged = next.Epoch == State.Epoch && next.Fault == State.Fault ? Changes.Staged : [];
             State = next with { Sequence = State.Sequence + 1 };
@@ -50,6 +51,11 @@ internal sealed class ReplicaEditor
             while (isAccepted && store.IsSweeping)
             {
                 await store.SweepInSteps();
+            }
+
+            if (isAccepted && operation is ReinitializeReplica)
+            {
+                keys.Restore(new StoreMetadata(KeyValueStore.FirstRevision, CompactRevision: 0));
             }
 
             SizeBefore = null;
@@ -72,19 +78,17 @@ internal sealed class ReplicaEditor
         _ => state,
     };
 
-    private ReplicaState? RunAsPrimary(ReplicaOperation operation) => operation switch
+    private async Resumable<ReplicaState?> RunAsPrimary(ReplicaOperation operation) => operation switch
     {
         StartReplica it when store.IsBlank => Enter(ReplicaStage.Copying) with { Source = it.Source },
-        DemoteSource it when it.Term > State.Term => Enter(ReplicaStage.Streaming) with
-        {
-            Source = it.SuccessorUrls,
-            SourceId = it.SuccessorId,
-            Term = it.Term,
-            DemotedTerm = it.Term,
-            IsDemotedByFailover = it.IsFailover,
-            Report = new() { Kind = SourceKind.Paxos, AwaitsPromotion = true },
-        },
+        DemoteSource { Supersession: { } ended } it when ended.EndedTerm == State.History.Last?.Term => Demote(it),
+        DemoteSource { Supersession: null } it when it.Term > State.Term => Demote(it),
         ResumeSource it when it.Term > State.Term => State with { Term = it.Term },
+        RecordStandby it when !store.IsBlank && (State.History.Last ?? it.Term) == it.Term => Record(it),
+        SetPartnerWait { Waits: true } it when it.Sequence == State.Sequence && !store.IsBlank => State with { AwaitsPartner = true },
+        SetPartnerWait it when it.Sequence == State.Sequence && State.AwaitsPartner => await EndPartnerWait(),
+        ForcePromotion { Promotion: not null } it when State.Mode != ClusterMode.Primary && it.Revision > store.Revision => await Force(it),
+        ReinitializeReplica it when it.Term == State.Term && State.Mode == ClusterMode.Detached => await Reinitialize(it),
         _ => null,
     };
 
@@ -96,18 +100,11 @@ internal sealed class ReplicaEditor
             State with { Stage = ReplicaStage.Checking, OwnUrls = it.OwnUrls, FenceOptions = it.Options, FenceFailure = "" },
         RequestResync it => resync.Request(it),
         RequestUnfence => AbandonFence(State, "it was undone"),
-
-        // A revision is skipped, so that every watch learns that its history is compacted.
-        ReinitializeReplica it when it.Term == State.Term && !State.HoldsFence => Enter(ReplicaStage.Copying) with
-        {
-            SourceId = 0,
-            DemotedTerm = 0,
-            IsDemotedByFailover = false,
-            BaseRevision = store.Revision + 2,
-        },
-        PromoteReplica it when it.Term == State.Term && State.Stage == ReplicaStage.Fenced => await Promote(),
-        ForcePromotion it when State.Rules.IsRestorable && it.Revision > store.Revision => await Force(it.Revision),
-        ResumeSource it when it.SuccessorId == State.SourceId && it.Term == State.DemotedTerm => await Promote(),
+        ReinitializeReplica it when it.Term == State.Term && !State.HoldsFence => await Reinitialize(it),
+        PromoteReplica it when it.Term == State.Term && State.Stage == ReplicaStage.Fenced => await Promote(it.Promotion, store.Revision),
+        ForcePromotion it when State.Rules.IsRestorable && it.Revision > store.Revision => await Force(it),
+        ResumeSource it when it.SuccessorId == State.SourceId && it.Term == State.DemotedTerm && !State.IsDemotedByFailover =>
+            await Promote(request: null, store.Revision),
         _ => null,
     };
 
@@ -125,6 +122,7 @@ internal sealed class ReplicaEditor
         CopyLeases it => Copy(it),
         CopyUsers it => Copy(it),
         CopyQuotas it => Copy(it),
+        CopyHistory it => State with { History = it.History },
         CopyCompaction it => store.Compact(it.Revision) is CompactedResult ? State : null,
         _ => throw new UnreachableException($"Unknown operation type: {command.GetType().Name}."),
     };
@@ -139,7 +137,72 @@ internal sealed class ReplicaEditor
         DemotedTerm = State.DemotedTerm,
         IsDemotedByFailover = State.IsDemotedByFailover,
         Epoch = State.Epoch + 1,
+        History = State.History,
+        Standbys = State.Standbys,
+        Supersession = State.Supersession,
+        Rewinds = State.Rewinds,
     };
+
+    // The revision of the last copy still lacks its deletions. Version 0.7.0 forgets which one that is.
+    private ReplicaState ChangeRole(ReplicaStage stage) => store.Version < ClusterVersion.NumberedFields
+        ? Enter(stage)
+        : Enter(stage) with { BaseRevision = State.BaseRevision, IsResynchronized = State.IsResynchronized };
+
+    private ReplicaState Demote(DemoteSource demotion) => ChangeRole(ReplicaStage.Streaming) with
+    {
+        Source = demotion.SuccessorUrls,
+        SourceId = demotion.SuccessorId,
+        Term = Math.Max(demotion.Term, State.Term),
+        DemotedTerm = demotion.Term,
+        IsDemotedByFailover = demotion.IsFailover,
+        Supersession = demotion.Supersession ?? State.Supersession,
+        Report = new() { Kind = SourceKind.Paxos, AwaitsPromotion = true },
+    };
+
+    private async Resumable<ReplicaState> Reinitialize(ReinitializeReplica command)
+    {
+        var next = Enter(ReplicaStage.Copying) with
+        {
+            SourceId = 0,
+            DemotedTerm = 0,
+            IsDemotedByFailover = false,
+            History = default,
+            Standbys = default,
+        };
+        if (!command.Rewinds)
+        {
+            // A revision is skipped, so that every watch learns that its history is compacted.
+            return next with { BaseRevision = store.Revision + 2 };
+        }
+
+        var compacted = store.Revision + 2;
+        await DeleteAllKeys();
+        keys.Advance(compacted);
+        return next with { Rewinds = State.Rewinds + 1 };
+    }
+
+    private Resumable<long> DeleteAllKeys()
+    {
+        keys.BeginOperation(keys.Keys.Root.AllKeys);
+        return keys.Delete(KeyRange.OfPrefix(default), onDeleting: null);
+    }
+
+    private ReplicaState Record(RecordStandby record)
+    {
+        var others = State.Standbys.Where(it => record.Standby.Url.Length == 0 ? it != record.Standby : it.Url != record.Standby.Url);
+        return State with
+        {
+            History = State.History.Last is null ? State.History.With(record.Term) : State.History,
+            Standbys = new(others.TakeLast(KnownStandby.CountMax - 1).Append(record.Standby)),
+        };
+    }
+
+    // Nobody could renew a lease meanwhile.
+    private async Resumable<ReplicaState> EndPartnerWait()
+    {
+        await leases.Restart(store.ClusterTime);
+        return State with { AwaitsPartner = false };
+    }
 
     // Interrupted checks are not resumed, or the source could be fenced hours after anybody asked for it.
     private ReplicaState Claim(string name)
@@ -149,16 +212,29 @@ internal sealed class ReplicaEditor
         return isInterrupted ? AbandonFence(next, "its checks were interrupted") : next;
     }
 
-    private async Resumable<ReplicaState> Promote()
+    private async Resumable<ReplicaState> Promote(Promotion? request, long revision)
     {
         await leases.Restart(store.ClusterTime);
-        return Enter(ReplicaStage.Primary) with { Report = new() { Kind = State.Report.Kind } };
+        var next = ChangeRole(ReplicaStage.Primary) with { Report = new() { Kind = State.Report.Kind } };
+        if (request is null)
+        {
+            return next;
+        }
+
+        var entry = request with { PreviousRevision = store.Revision, FirstRevision = revision + 1 };
+        var swapsRoles = request.Kind == PromotionKind.Switchover && State.Report.Kind == SourceKind.Paxos;
+        return next with
+        {
+            History = State.History.Promote(entry, State.Supersession?.KnownTerm ?? 0, State.SourceId),
+            Standbys = swapsRoles ? new([new KnownStandby(Url: "", State.SourceId)]) : default,
+            IsDemotedByFailover = false,
+        };
     }
 
-    private async Resumable<ReplicaState> Force(long revision)
+    private async Resumable<ReplicaState> Force(ForcePromotion promotion)
     {
-        var promoted = await Promote();
-        keys.Advance(revision);
+        var promoted = await Promote(promotion.Promotion, promotion.Revision);
+        keys.Advance(promotion.Revision);
         return promoted;
     }
 
@@ -196,8 +272,7 @@ internal sealed class ReplicaEditor
             return null;
         }
 
-        keys.BeginOperation(keys.Keys.Root.AllKeys);
-        await keys.Delete(KeyRange.OfPrefix(default), onDeleting: null);
+        await DeleteAllKeys();
         if (copy.Revision > KeyValueStore.FirstRevision)
         {
             keys.Advance(copy.Revision);

@@ -1,3 +1,5 @@
+using Paxos.Protocol.Encoding;
+
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
@@ -14,16 +16,27 @@ public static class ReplicaRules
     private static readonly FailedResult Stopped = new(
         StoreError.ReplicaUnavailable, "this replica has stopped, and serves only serializable reads: see 'paxosctl replica status'");
 
+    private static readonly FailedResult Unconfirmed = new(
+        StoreError.ReplicaUnavailable,
+        "this cluster was down, and serves only serializable reads until it knows that its standby was not promoted: "
+        + "see 'paxosctl replica status'");
+
+    private static readonly ReplicaState Awaiting = new() { AwaitsPartner = true };
+
     private static readonly FailedResult NotCaughtUp = new(StoreError.NeedsSourceRevision, "this replica may be behind its source");
 
     /// <summary>Why a linearizable read cannot be served from the local state (rule Y4 in protocol.md); null if it can.</summary>
     /// <param name="isCaughtUp">Whether the store has a revision that the source reported after the read began.</param>
     public static FailedResult? FindLinearizableRefusal(ReplicaState state, Operation read, bool isCaughtUp)
     {
-        if (!state.IsReplica || !state.Rules.ServesReads
-            || Caller.Unwrap(read).Inner is not (RangeOperation or TransactionOperation or BoundedReadOperation))
+        if (state.Rules.AcceptsWrites || !state.Rules.ServesReads || !ReadsKeys(Caller.Unwrap(read).Inner))
         {
             return null;
+        }
+
+        if (state.AwaitsPartner)
+        {
+            return Unconfirmed;
         }
 
         if (state.Fault is not null || state.Mode == ClusterMode.Superseded)
@@ -48,8 +61,19 @@ public static class ReplicaRules
             return state.Rules.ServesReads ? null : Incomplete;
         }
 
-        return new(StoreError.ReadOnlyReplica, $"this cluster is a read-only replica of {state.Source}: write there, or promote it");
+        var source = state is { Source: "", Supersession: not null } ? $"cluster {state.SourceId:x16}" : state.Source;
+        return state.AwaitsPartner
+            ? Unconfirmed
+            : new(StoreError.ReadOnlyReplica, $"this cluster is a read-only replica of {source}: write there, or promote it");
     }
+
+    /// <summary>A copy or a resynchronization lacks the deletions of its own revision, so that counts as compacted for a watch.</summary>
+    internal static long FindFirstWatchable(ReplicaState state, long compactRevision) =>
+        compactRevision > KeyValueStore.FirstRevision && compactRevision == state.BaseRevision ? compactRevision + 1 : compactRevision;
+
+    /// <summary>Whether the mode AwaitingPartner refuses a request.</summary>
+    internal static bool NeedsPrimary(Operation operation, bool isLinearizable) =>
+        FindRefusal(Awaiting, operation) is not null || (isLinearizable && ReadsKeys(operation));
 
     internal static FailedResult? Check(ReplicaOperation operation) => operation switch
     {
@@ -63,8 +87,13 @@ public static class ReplicaRules
         ? change is { Key.Length: > 0 and <= StoreLimits.EntryBytesMax, Value.IsEmpty: true, CreateRevision: 0, Lease: 0 }
         : BackupLoader.IsWellFormed(change);
 
+    private static bool ReadsKeys(Operation read) => read is RangeOperation or TransactionOperation or BoundedReadOperation;
+
     private static bool IsWellFormed(ReplicaOperation operation) => operation switch
     {
+        // An older learner would skip them.
+        RecordStandby or SetPartnerWait or CopyHistory when operation.Version < ClusterVersion.NumberedFields => false,
+        RecordStandby it => it.Standby.Url.Length <= UrlsLengthMax,
         ReadKeyDigest it => it.KeysMax > 0,
         ReadKeySummaries it => it.KeysMax > 0,
         RequestResync it => it.SourceRevision > 0,

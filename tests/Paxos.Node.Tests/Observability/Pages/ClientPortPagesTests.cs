@@ -62,6 +62,7 @@ public sealed class ClientPortPagesTests
                 CommitsFail = state != "Serves",
             });
         using var http = JsonGatewayTests.Client(port);
+        await port.PutAsync("not blank", "");
 
         foreach (var path in "/livez /health /health?serializable=true /readyz /readyz/writable".Split(' '))
         {

@@ -102,6 +102,7 @@ internal sealed class AdviceFollower(Fleet fleet, Habits habits)
         _ when cluster is { Site: Sites.Etcd, FencedBy.IsLost: true } => Run(cluster, OwnerCommand.DisarmAlarms),
         { Replication: ReplicaCondition.Primary or ReplicaCondition.Ignored } when cluster != fleet.Primary => Recreate(cluster),
         { Replication: ReplicaCondition.SourceRestored, IsCopying: true } => Recreate(cluster),
+        { Replication: ReplicaCondition.AwaitingPartner } => AdviseWait(cluster),
         var it when it.Advises(ReplicaAdvice.GiveLogin) && !cluster.Manifest.HasSourceLogin => GiveLogin(cluster),
         var it when it.Advises(ReplicaAdvice.UndoFence) => Run(cluster, OwnerCommand.UndoFence),
         _ when cluster == fleet.Primary && cluster.FindPrimary() is { TakesWrites: true } other && other != cluster =>
@@ -111,6 +112,14 @@ internal sealed class AdviceFollower(Fleet fleet, Habits habits)
         var it when (it.Advises(ReplicaAdvice.ReachSource) || it.Advises(ReplicaAdvice.GiveLogin)) && HasLostSource(cluster) =>
             NamePrimary(cluster),
         _ => null,
+    };
+
+    // Every partner that still exists has been started.
+    private Action? AdviseWait(KnownCluster cluster) => fleet.At(cluster.Manifest.Source) switch
+    {
+        not null => cluster.Manifest.HasSourceLogin ? null : GiveLogin(cluster),
+        _ when cluster != fleet.Primary => NamePrimary(cluster),
+        _ => habits.Chance(0.5) ? Force(cluster) : Restart(cluster, cluster.Manifest with { Source = null }),
     };
 
     private Action? AdviseArchive(KnownCluster cluster) => cluster.Status switch
@@ -140,7 +149,7 @@ internal sealed class AdviceFollower(Fleet fleet, Habits habits)
 
     private Action Run(KnownCluster cluster, OwnerCommand command) => () => fleet.Run(cluster, command);
 
-    private Action Force(KnownCluster cluster) => () => fleet.Promote(cluster, OwnerCommand.ForcePromotion);
+    private Action Force(KnownCluster cluster) => () => fleet.Promote(cluster, OwnerCommand.FailOver);
 
     private Action Restart(KnownCluster cluster, Manifest manifest) => () => fleet.Start(cluster.Site, manifest);
 
@@ -174,7 +183,7 @@ internal sealed class AdviceFollower(Fleet fleet, Habits habits)
 
     private void KeepOrRecreate(KnownCluster cluster)
     {
-        if (!fleet.Promote(cluster, OwnerCommand.ForcePromotion))
+        if (!fleet.Promote(cluster, OwnerCommand.FailOver))
         {
             Recreate(cluster)!();
         }

@@ -63,6 +63,7 @@ internal sealed class Fleet
 
         Stop(cluster, isGraceful: true);
         Deployment.Note($"starts {site}: {manifest}");
+        cluster.Successor = manifest.Source == cluster.Successor?.Site ? cluster.Successor : null;
         cluster.Manifests.Add(manifest);
         Deployment.Start(site, manifest);
         cluster.IsUp = true;
@@ -204,7 +205,8 @@ internal sealed class Fleet
 
     private static Write? FindOwedByForce(KnownCluster standby)
     {
-        var currentAt = standby.Status?.At - standby.Status?.Lag - LagPrecision;
+        var lag = standby.Status?.Replication == ReplicaCondition.Superseded ? null : standby.Status?.Lag;
+        var currentAt = standby.Status?.At - lag - LagPrecision;
         var owed = Write.ListAll(standby.Source?.Newest).FirstOrDefault(it => it.Cluster == standby.Source && it.DoneAt < currentAt);
         return Write.Includes(standby.Newest, owed) ? standby.Newest : owed;
     }
@@ -286,13 +288,15 @@ internal sealed class Fleet
                 source.FencedBy = command == OwnerCommand.Switchover ? cluster : source.FencedBy;
                 cluster.Promotion = new Promotion(source, IsForced: false, source.Newest);
                 break;
-            case OwnerCommand.ForcePromotion:
-                cluster.Source?.IsReplaced |= !cluster.Source.IsUp;
+            case OwnerCommand.Force or OwnerCommand.FailOver or OwnerCommand.Detach:
+                cluster.Source?.IsReplaced |= command == OwnerCommand.FailOver || !cluster.Source.IsUp;
+                cluster.Successor = null;
                 cluster.Promotion = new Promotion(cluster.Source, IsForced: true, FindOwedByForce(cluster));
                 cluster.Sightings.Add(new Sighting(Deployment.Now, cluster.Newest, Current: null));
                 break;
             case OwnerCommand.Reinitialize:
                 cluster.Newest = null;
+                cluster.Successor = null;
                 cluster.Rights = Rights.Open;
                 cluster.Sightings.Clear();
                 cluster.Lineage?.Writer = cluster.Lineage.Writer == cluster ? null : cluster.Lineage.Writer;

@@ -152,7 +152,12 @@ internal enum OwnerCommand
     Fence,
     UndoFence,
     Promote,
-    ForcePromotion,
+
+    /// <summary><c>promote --force</c> alone.</summary>
+    Force,
+
+    FailOver,
+    Detach,
     Reinitialize,
 
     /// <summary><c>etcdctl alarm disarm</c>.</summary>

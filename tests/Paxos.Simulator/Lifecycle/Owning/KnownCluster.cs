@@ -37,6 +37,9 @@ internal sealed class KnownCluster(string site, DateTimeOffset createdAt)
     /// <summary>Whether its standby was promoted by force while it was down.</summary>
     public bool IsReplaced { get; set; }
 
+    /// <summary>The cluster of which it must learn before its first write, if its settings name that one.</summary>
+    public KnownCluster? Successor { get; set; }
+
     /// <summary>The promotion that was requested, until its first write.</summary>
     public Promotion? Promotion { get; set; }
 

@@ -14,6 +14,7 @@ internal sealed class Owner
     private readonly AdviceFollower advice;
     private readonly ArchiveProcedures archives;
     private readonly ReplicaProcedures replicas;
+    private readonly FailoverProcedures failovers;
 
     public Owner(IDeployment deployment, Feature features, Prng random)
     {
@@ -23,6 +24,7 @@ internal sealed class Owner
         advice = new AdviceFollower(fleet, habits);
         archives = new ArchiveProcedures(fleet, habits);
         replicas = new ReplicaProcedures(fleet, habits);
+        failovers = new FailoverProcedures(fleet, habits, replicas, advice);
     }
 
     /// <summary>Whether it also makes the mistakes that replication is known not to survive.</summary>
@@ -113,7 +115,7 @@ internal sealed class Owner
     }
 
     private IEnumerable<Action> ListEpisodes() =>
-        ListAccidents().Concat(ListChores()).Concat(archives.ListEpisodes()).Concat(replicas.ListEpisodes());
+        [.. ListAccidents(), .. ListChores(), .. archives.ListEpisodes(), .. replicas.ListEpisodes(), .. failovers.ListEpisodes()];
 
     private IEnumerable<Action> ListChores() => habits.Select(
         (KillNode, Feature.None, habits.Has(Feature.Faults)),

@@ -3,12 +3,12 @@ using Paxos.Simulator.Features;
 
 namespace Paxos.Simulator.Lifecycle.Owning;
 
-/// <summary>The procedures of docs/operate/replica.md, with a person's mistakes.</summary>
+/// <summary>The manual's procedures for standbys and planned switches, with a person's mistakes.</summary>
 internal sealed class ReplicaProcedures(Fleet fleet, Habits habits)
 {
-    private DeploymentTimes Times => fleet.Deployment.Times;
+    public List<KnownCluster> Standbys => fleet.Present.FindAll(it => it.Source == fleet.Primary && it.Status is { IsCopying: false });
 
-    private List<KnownCluster> Standbys => fleet.Present.FindAll(it => it.Source == fleet.Primary && it.Status is { IsCopying: false });
+    private DeploymentTimes Times => fleet.Deployment.Times;
 
     public IEnumerable<Action> ListEpisodes() => habits.Select(
         (AddStandby, Feature.Standby, fleet.FreeSite is not null && (fleet.Present.Count == 1 || habits.Chance(0.4))),
@@ -18,7 +18,6 @@ internal sealed class ReplicaProcedures(Fleet fleet, Habits habits)
         (Switch, Feature.Switchover, Standbys.Count > 0),
         (SwitchByOneCommand, Feature.Switchover, Standbys.Count > 0),
         (AbandonSwitch, Feature.Switchover, Standbys.Count > 0),
-        (FailOver, Feature.Failover, Standbys.Count > 0),
         (ClearAlarm, Feature.None, habits.Has(Feature.Switchover) && Standbys.Count > 0 && fleet.PrimarySite == Sites.Etcd));
 
     public void AddStandby()
@@ -26,6 +25,42 @@ internal sealed class ReplicaProcedures(Fleet fleet, Habits habits)
         var site = fleet.FreeSite!;
         var source = Standbys.Count > 0 && habits.Chance(0.3) ? habits.Pick(Standbys) : fleet.Primary;
         InterruptCopy(fleet.Start(site, habits.WriteManifest(site) with { Source = source.Site }));
+    }
+
+    public void SwitchTo(KnownCluster standby)
+    {
+        var old = fleet.Primary;
+        var stopsEtcd = old.Site == Sites.Etcd && habits.Chance(0.7);
+        NameStandby(standby);
+        if (fleet.Promote(standby, OwnerCommand.Switchover, AwaitEnd))
+        {
+            habits.Exercised |= Feature.Switchover;
+        }
+
+        bool AwaitEnd()
+        {
+            if (habits.Chance(0.3))
+            {
+                fleet.Glance(standby, status => status.Replication != ReplicaCondition.Checking);
+                fleet.CutOff(habits.Pick([standby, old.Site == Sites.Etcd ? standby : old]));
+                fleet.Pass(1, 10);
+                fleet.HealNetwork();
+            }
+
+            if (stopsEtcd && AwaitFence(standby))
+            {
+                fleet.Stop(old, isGraceful: false);
+            }
+
+            return fleet.Await(() => standby.TakesWrites || HasGivenUp(), Times.Patience)
+                ? standby.TakesWrites
+                : throw new ViolationException("one-primary", $"a switchover has not ended: {old}; {standby}");
+        }
+
+        bool HasGivenUp() => old.TakesWrites && standby.Status is
+        {
+            Replication: ReplicaCondition.Streaming or > ReplicaCondition.SourceUnreachable and not ReplicaCondition.NoFeeder,
+        };
     }
 
     private void CopyAgain()
@@ -71,41 +106,7 @@ internal sealed class ReplicaProcedures(Fleet fleet, Habits habits)
         Promote(old, standby);
     }
 
-    private void SwitchByOneCommand()
-    {
-        var (old, standby) = (fleet.Primary, habits.Pick(Standbys));
-        var stopsEtcd = old.Site == Sites.Etcd && habits.Chance(0.7);
-        NameStandby(standby);
-        if (fleet.Promote(standby, OwnerCommand.Switchover, AwaitEnd))
-        {
-            habits.Exercised |= Feature.Switchover;
-        }
-
-        bool AwaitEnd()
-        {
-            if (habits.Chance(0.3))
-            {
-                fleet.Glance(standby, status => status.Replication != ReplicaCondition.Checking);
-                fleet.CutOff(habits.Pick([standby, old.Site == Sites.Etcd ? standby : old]));
-                fleet.Pass(1, 10);
-                fleet.HealNetwork();
-            }
-
-            if (stopsEtcd && AwaitFence(standby))
-            {
-                fleet.Stop(old, isGraceful: false);
-            }
-
-            return fleet.Await(() => standby.TakesWrites || HasGivenUp(), Times.Patience)
-                ? standby.TakesWrites
-                : throw new ViolationException("one-primary", $"a switchover has not ended: {old}; {standby}");
-        }
-
-        bool HasGivenUp() => old.TakesWrites && standby.Status is
-        {
-            Replication: ReplicaCondition.Streaming or > ReplicaCondition.SourceUnreachable and not ReplicaCondition.NoFeeder,
-        };
-    }
+    private void SwitchByOneCommand() => SwitchTo(habits.Pick(Standbys));
 
     private void Promote(KnownCluster old, KnownCluster standby)
     {
@@ -193,43 +194,4 @@ internal sealed class ReplicaProcedures(Fleet fleet, Habits habits)
     private bool AwaitFence(KnownCluster standby) =>
         fleet.Await(() => standby.Status is { Replication: not (ReplicaCondition.Checking or ReplicaCondition.Fencing) }, Times.Patience)
         && standby.Status!.Replication == ReplicaCondition.Fenced;
-
-    private void FailOver()
-    {
-        var (old, standby) = (fleet.Primary, habits.Pick(Standbys));
-        if (habits.Chance(0.4))
-        {
-            fleet.CutOff(standby);
-            fleet.Pass(1, 10);
-        }
-
-        fleet.Stop(old, isGraceful: false);
-        fleet.Pass(1, 4);
-        if (!fleet.Promote(standby, OwnerCommand.ForcePromotion))
-        {
-            return;
-        }
-
-        habits.Exercised |= Feature.Failover;
-        if (!old.IsLost && habits.Chance(0.4))
-        {
-            fleet.Start(old.Site, habits.Chance(0.6) ? old.Manifest with { Source = standby.Site, HasSourceLogin = true } : old.Manifest);
-            fleet.Pass(2, 6);
-            if (old.Manifest.Source == standby.Site && old.Manifest.HasSourceLogin && RejoinSuperseded(old))
-            {
-                return;
-            }
-        }
-
-        // An old primary that does not name its successor cannot learn of it, so it must be emptied before the next accident.
-        if (!old.IsLost && !(old.IsUp && habits.TriesKnownLimits))
-        {
-            fleet.Replace(old, old.Manifest with { Source = standby.Site });
-        }
-    }
-
-    private bool RejoinSuperseded(KnownCluster old) =>
-        fleet.Await(() => old is { TakesWrites: false, Status.Replication: ReplicaCondition.Superseded }, Times.Patience)
-            ? fleet.Run(old, OwnerCommand.Reinitialize) == Outcome.Done
-            : throw new ViolationException("one-primary", $"{old} reaches its successor, and is not superseded");
 }

@@ -20,6 +20,12 @@ internal sealed record SiteStatus(DateTimeOffset At, ulong ClusterId, string Tex
 
     public ReplicaCondition Replication { get; init; }
 
+    /// <summary>Whether it passes the probe by which applications find the primary.</summary>
+    public bool IsWritable { get; init; }
+
+    /// <summary>Whether it has a history of promotions, which it cannot while a member of either cluster has the older version.</summary>
+    public bool HasHistory { get; init; }
+
     /// <summary>0 for a primary, also for one that was promoted.</summary>
     public ulong SourceId { get; init; }
 

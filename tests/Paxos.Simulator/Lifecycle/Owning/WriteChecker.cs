@@ -29,6 +29,11 @@ internal sealed class WriteChecker(IDeployment deployment)
         var sentAt = deployment.Now;
         var outcome = deployment.Put(cluster.Site, key);
         var doneAt = deployment.Now;
+        if (outcome == Outcome.Done && cluster.Successor is { IsLost: false } successor)
+        {
+            throw new ViolationException(OnePrimary, $"{cluster} was down, and takes a write although {successor} has replaced it");
+        }
+
         cluster.TakesWrites = outcome == Outcome.Done && (IsWriter(cluster) || TryBeginWriting(cluster));
         if (cluster.TakesWrites)
         {

@@ -15,6 +15,7 @@ internal sealed class WatchGate(EtcdStore store) : IDisposable
     private readonly Lock gate = new();
     private CancellationTokenSource closed = new();
     private long sequence;
+    private long rewinds;
     private volatile string lastReason = string.Empty;
 
     private CancellationToken Closed
@@ -39,14 +40,17 @@ internal sealed class WatchGate(EtcdStore store) : IDisposable
             }
 
             sequence = state.Sequence;
-            if (FindReason(state) is { } reason)
+            var reason = FindReason(state);
+            if (reason is not null || state.Rewinds != rewinds)
             {
-                lastReason = reason;
+                lastReason = reason ?? "this cluster has discarded its revisions";
+                rewinds = state.Rewinds;
 
                 // Asynchronously, so that the callbacks do not delay the event loop.
                 _ = closed.CancelAsync();
             }
-            else if (closed.IsCancellationRequested)
+
+            if (reason is null && closed.IsCancellationRequested)
             {
                 closed = new CancellationTokenSource();
             }

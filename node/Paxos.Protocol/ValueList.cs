@@ -1,6 +1,6 @@
 using System.Collections;
 
-namespace Paxos.Protocol.Reports;
+namespace Paxos.Protocol;
 
 /// <summary>An immutable list that is compared by its items, as the records that hold it are by their fields.</summary>
 internal readonly record struct ValueList<T> : IReadOnlyList<T>

@@ -1,0 +1,185 @@
+using Paxos.Protocol.Store;
+using Paxos.Simulator.Features;
+
+namespace Paxos.Simulator.Lifecycle.Owning;
+
+/// <summary>The manual's procedures around <c>promote --force</c>, by a person whose mind changes.</summary>
+internal sealed class FailoverProcedures(Fleet fleet, Habits habits, ReplicaProcedures replicas, AdviceFollower advice)
+{
+    private const string OnePrimary = "one-primary";
+
+    private DeploymentTimes Times => fleet.Deployment.Times;
+
+    public IEnumerable<Action> ListEpisodes()
+    {
+        var hasStandby = replicas.Standbys.Count > 0;
+        var isOurs = hasStandby && fleet.PrimarySite != Sites.Etcd;
+        return habits.Select(
+            (FailOver, Feature.Failover, hasStandby),
+            (AbandonFailover, Feature.Failover, isOurs),
+            (FailBack, Feature.Failover, isOurs),
+            (Exercise, Feature.Failover, hasStandby && habits.Chance(0.5)));
+    }
+
+    private static bool Reaches(KnownCluster cluster, KnownCluster other) =>
+        cluster.Manifest.Source == other.Site && cluster.Manifest.HasSourceLogin;
+
+    private static Manifest Naming(KnownCluster cluster, KnownCluster other) =>
+        cluster.Manifest with { Source = other.Site, HasSourceLogin = true };
+
+    // It comes in any state, so the two may not know of each other yet.
+    private void FailOver()
+    {
+        var (old, standby) = (fleet.Primary, habits.Pick(replicas.Standbys));
+        if (habits.Chance(0.4))
+        {
+            fleet.CutOff(standby);
+            fleet.Pass(1, 10);
+        }
+
+        if (!StopAndPromote(old, standby) || old.IsLost)
+        {
+            return;
+        }
+
+        if (habits.Chance(0.5))
+        {
+            fleet.Start(old.Site, habits.Chance(0.6) ? Naming(old, standby) : old.Manifest);
+            fleet.Pass(2, 6);
+        }
+
+        if (old.IsUp && Reaches(old, standby))
+        {
+            AwaitSuperseded(old);
+        }
+        else if (!(old.IsUp && habits.TriesKnownLimits))
+        {
+            fleet.Replace(old, old.Manifest with { Source = standby.Site });
+        }
+    }
+
+    // The old primary returns before any application has moved. Its standby's machines boot later.
+    private void AbandonFailover()
+    {
+        if (PreparePair() is not var (old, standby) || !StopAndPromote(old, standby))
+        {
+            return;
+        }
+
+        fleet.Pass(0, 3);
+        fleet.Stop(standby, isGraceful: habits.Chance(0.5));
+        fleet.PrimarySite = old.Site;
+        old.IsReplaced = false;
+        old.Successor = standby;
+        fleet.Start(old.Site, habits.Chance(0.6) ? Naming(old, standby) : old.Manifest);
+        if (old.Successor is not null)
+        {
+            Await(old, () => old.Status?.Replication == ReplicaCondition.AwaitingPartner, "does not wait for its standby");
+            fleet.Pass(0, 5);
+            fleet.Promote(old, habits.Pick([OwnerCommand.Force, OwnerCommand.FailOver]));
+        }
+
+        Await(old, () => old.TakesWrites, "takes no writes after the failover was abandoned");
+        fleet.Pass(2, 6);
+        standby.IsReplaced = true;
+        standby.Successor = old;
+        fleet.Start(standby.Site, Naming(standby, old));
+        AwaitSuperseded(standby);
+    }
+
+    // The successor may switch over to a third cluster before the old primary returns.
+    private void FailBack()
+    {
+        if (PreparePair() is not var (old, standby) || !StopAndPromote(old, standby))
+        {
+            return;
+        }
+
+        Await(standby, () => standby.TakesWrites, "takes no writes after its promotion");
+        var (written, writtenAt) = (standby.Newest, fleet.Deployment.Now);
+        fleet.Pass(1, 4);
+        if (fleet.FreeSite is { } site && habits.Chance(0.4))
+        {
+            var third = fleet.Start(site, habits.WriteManifest(site) with { Source = standby.Site, HasSourceLogin = true });
+            Await(third, () => third.Status?.Replication == ReplicaCondition.Streaming, "does not follow the promoted cluster");
+            replicas.SwitchTo(third);
+        }
+
+        // Without the setting, it depends on being told.
+        var isTold = fleet.Primary == standby && Reaches(standby, old) && habits.Chance(0.3);
+        old.Successor = standby;
+        fleet.Start(old.Site, isTold ? old.Manifest with { Source = null } : Naming(old, standby));
+        AwaitSuperseded(old);
+        advice.Settle(isThorough: true);
+        CheckArchive(old, written, writtenAt);
+        if (replicas.Standbys.Contains(old) && habits.Chance(0.5))
+        {
+            replicas.SwitchTo(old);
+        }
+    }
+
+    // The advice of the detached cluster's status ends it, at some later time.
+    private void Exercise()
+    {
+        var (primary, standby) = (fleet.Primary, habits.Pick(replicas.Standbys));
+        if (habits.Chance(0.3))
+        {
+            fleet.CutOff(standby);
+        }
+
+        fleet.Run(standby, OwnerCommand.Detach);
+        fleet.Pass(2, 10);
+        fleet.HealNetwork();
+        if (standby is { Status: { HasHistory: true, IsWritable: true }, Source: null } && standby.Manifest.Source == primary.Site)
+        {
+            throw new ViolationException(OnePrimary, $"{standby} is an exercise, and passes for the primary");
+        }
+
+        fleet.Pass(3, 6);
+    }
+
+    // Null while a member of either cluster has the older version.
+    private (KnownCluster Primary, KnownCluster Standby)? PreparePair()
+    {
+        advice.Settle(isThorough: true);
+        fleet.Pass(6, 8);
+        var standbys = replicas.Standbys.FindAll(it => it.Status is { HasHistory: true, Replication: ReplicaCondition.Streaming });
+        return standbys.Count > 0 && fleet.Primary.Status is { HasHistory: true } ? (fleet.Primary, habits.Pick(standbys)) : null;
+    }
+
+    private bool StopAndPromote(KnownCluster old, KnownCluster standby)
+    {
+        fleet.Stop(old, isGraceful: false);
+        fleet.Pass(1, 4);
+        var isPromoted = fleet.Promote(standby, habits.Chance(0.2) ? OwnerCommand.Force : OwnerCommand.FailOver);
+        habits.Exercised |= isPromoted ? Feature.Failover : Feature.None;
+        return isPromoted;
+    }
+
+    private void AwaitSuperseded(KnownCluster old) =>
+        Await(old, () => old is { TakesWrites: false, Status.Replication: ReplicaCondition.Superseded }, "is not superseded");
+
+    private void CheckArchive(KnownCluster old, Write? written, DateTimeOffset at)
+    {
+        if (old is not { IsLost: false, Manifest.Archive: { } archive })
+        {
+            return;
+        }
+
+        fleet.Pass(Times.RecoveryPoint);
+        var source = new RestoreSource(archive, At: at, ClusterId: old.Id);
+        if (fleet.Deployment.TryRestore(source, old.Manifest.Keys) is { Keys: { } keys, IsBeyondEnd: false }
+            && !Write.Includes(fleet.Writes.Identify(keys, "recovery", $"the archive of {old.Site}"), written))
+        {
+            throw new ViolationException("recovery", $"the archive of {old} gives a state without {written} for a time after it");
+        }
+    }
+
+    private void Await(KnownCluster cluster, Func<bool> holds, string otherwise)
+    {
+        if (!fleet.Await(holds, Times.Patience))
+        {
+            throw new ViolationException(OnePrimary, $"{cluster} {otherwise}");
+        }
+    }
+}
