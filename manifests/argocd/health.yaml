@@ -25,6 +25,13 @@ data:
     if is.Degraded and is.Degraded.status == "True" then
       return {status = "Degraded", message = is.Degraded.message}
     end
+    local switch = is.Promoted and is.Promoted.reason
+    if switch == "SwitchoverFailed" or switch == "SwitchoverNotAttempted" then
+      return {status = "Degraded", message = is.Promoted.message}
+    end
+    if switch == "SwitchoverPending" or (is.Promoted and is.Promoted.status == "Unknown") then
+      return {status = "Progressing", message = is.Promoted.message}
+    end
     if is.Ready and is.Ready.status == "True" then
       return {status = "Healthy", message = is.Ready.message}
     end

@@ -17,14 +17,12 @@ public static class Planner
     public static Plan Plan(PaxosCluster cluster, ObservedState observed, DateTimeOffset now) =>
         Plan(new ClusterView(cluster, observed, now));
 
-    public static Plan Plan(ClusterView view)
-    {
-        if (view.Cluster.Metadata.DeletionTimestamp is not null)
-        {
-            // Kubernetes deletes what the resource owns. Retained claims have no owner.
-            return new Plan([], []);
-        }
+    // Kubernetes deletes what a deleted resource owns. Retained claims have no owner.
+    public static Plan Plan(ClusterView view) =>
+        view.Cluster.Metadata.DeletionTimestamp is null ? SwitchoverRule.AddTo(PlanOwnObjects(view), view) : new Plan([], []);
 
+    private static Plan PlanOwnObjects(ClusterView view)
+    {
         // Change nothing if the existing PVCs and nodes are not safe to manage.
         if (Adoption.Check(view) is { } obstacle)
         {
@@ -57,6 +55,7 @@ public static class Planner
         AccessRule.Apply(view, plan);
         QuotaRule.Apply(view, plan);
         Inheritance.Apply(view, plan);
+        PrimaryAddress.Apply(view, plan);
         CertificateRule.AddMigrationWait(view, plan);
         CapacityRule.Apply(view, plan);
         ServiceRule.Apply(view, plan);

@@ -19,7 +19,7 @@ public sealed class LayoutChangeTests(ITestOutputHelper output) : RealHostsTests
         await old.ApplyAsync(Versions, Combined, Users);
         await old.UntilReadyAsync();
         var login = await old.SecretAsync("orders-user-app");
-        await using var workload = await Workload.StartAsUserAsync(old, "layout", "app", sharing: Sharing.Replica);
+        await using var workload = await Workload.StartAsUserAsync(old, "layout", "app", "node-endpoints", Sharing.Replica);
 
         await heir.ApplyAsync(Versions, Separate, Users, Block("inheritFrom"), "  promote: true");
         await heir.UntilConditionAsync("ReplicaHealthy", "True", "Streaming");
@@ -33,6 +33,10 @@ public sealed class LayoutChangeTests(ITestOutputHelper output) : RealHostsTests
         {
             output.WriteLine(await SwitchAsync(standby, "True", "SwitchoverComplete"));
             await workload.UntilWritingAsync();
+            foreach (var address in login["node-endpoints"].Split(','))
+            {
+                await CallAsync(new(login) { ["host"] = new Uri(address).Host }, "put", "primary", standby.Name);
+            }
         }
 
         await old.KubectlAsync("delete", "pxc", old.Name);

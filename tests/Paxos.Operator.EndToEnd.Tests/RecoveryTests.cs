@@ -107,16 +107,4 @@ public sealed class RecoveryTests(ITestOutputHelper output) : ExclusiveHostsTest
         output.WriteLine(string.Join('\n', runs.SelectMany(text => text.Split('\n')).Distinct()));
         output.WriteLine($"Recovered in {clock.Elapsed.TotalSeconds:0} s, with {runs.Count} runs and {Hosts.Crashes} killed operators.");
     }
-
-    // Uses only what the application had before the disaster.
-    private async Task<string> CallAsync(Dictionary<string, string> secret, params string[] command)
-    {
-        var authority = Path.Combine(RealHosts.Folder, Hosts.Namespace, "ca.crt");
-        await File.WriteAllTextAsync(authority, secret["ca.crt"]);
-        var (code, text) = await Shell.TryAsync(await Programs.PaxosctlAsync(), [
-            "--endpoints", $"https://{secret["host"]}:{secret["port"]}", "--cacert", authority,
-            "--user", $"{secret["username"]}:{secret["password"]}", "--timeout", "60s", .. command]);
-        Assert.True(code == 0, text);
-        return text.Trim();
-    }
 }

@@ -1,4 +1,6 @@
+using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Observing;
+using Paxos.Operator.Planning.Switching;
 
 namespace Paxos.Operator.Planning.Actions;
 
@@ -16,15 +18,18 @@ public sealed record Plan(IReadOnlyList<PlannedAction> Actions, IReadOnlyList<Pl
     /// <summary>Null for a cluster without TLS.</summary>
     public CertificateState? Certificates { get; init; }
 
+    /// <summary>The state of <c>spec.replicaOf.promote</c>; null while no switchover is asked for.</summary>
+    internal StatusCondition? Promoted { get; init; }
+
     /// <summary>Whether to reconcile again soon, because the plan may change without any Kubernetes event.</summary>
     public bool IsChanging => !IsSettled || Actions.Any(action => action is WriteSecret) || Certificates?.WaitsForNodes == true;
 
     /// <summary>
     /// Whether there is nothing to do or wait for. Repairs that another controller keeps reverting are ignored, because they never finish.
-    /// So are Secret writes and automatic volume expansions, during which the cluster stays ready.
+    /// So are Secret writes, switchovers and automatic volume expansions, during which the cluster stays ready.
     /// </summary>
     public bool IsSettled => Waits.Count == 0
-        && Actions.All(action => action is WriteSecret or { Reason: Reasons.StorageExpanded or Reasons.StorageReverted }
+        && Actions.All(action => action is WriteSecret or CallReplica or { Reason: Reasons.StorageExpanded or Reasons.StorageReverted }
             || IsContestedRepair(action));
 
     /// <summary>Whether <see cref="WithFailures"/> has added any.</summary>

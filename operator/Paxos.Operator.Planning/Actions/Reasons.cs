@@ -235,8 +235,17 @@ public static class Reasons
     /// <summary>A cluster or a CA whose applications this cluster should take over does not exist.</summary>
     internal const string InheritanceIncomplete = nameof(InheritanceIncomplete);
 
-    /// <summary>The client Service of a cluster that accepts writes points to another cluster.</summary>
-    internal const string ServiceHandedOver = nameof(ServiceHandedOver);
+    /// <summary>A client Service is pointed to the primary.</summary>
+    internal const string ServiceMoved = nameof(ServiceMoved);
+
+    /// <summary>The replica is asked to start, finish or undo a switchover.</summary>
+    internal const string SwitchoverRequested = nameof(SwitchoverRequested);
+
+    /// <summary>Two clusters that share an address both are primaries.</summary>
+    internal const string TwoPrimaries = nameof(TwoPrimaries);
+
+    /// <summary>The cluster is neither a primary nor in contact with one.</summary>
+    internal const string NoPrimary = nameof(NoPrimary);
 
     /// <summary>A replica has not followed its source for some time.</summary>
     public const string ReplicationFailing = "ReplicationFailing";

@@ -76,7 +76,9 @@ internal sealed record DesiredPair(string Name, CertificateProfile Profile, stri
         var namespaceName = cluster.Metadata.Namespace ?? "default";
         string[] domains = [$".{namespaceName}", $".{namespaceName}.svc", $".{namespaceName}.svc.cluster.local"];
         var services = Inheritance.ServiceNames(cluster).SelectMany(service => domains.Prepend("").Select(domain => service + domain));
-        string[] forApplications = isClient ? [.. services, .. tls.ServerNames] : [];
+        var nodes = Inheritance.Predecessors(cluster).Prepend(cluster).SelectMany(ObjectNames.NodeServices)
+            .Select(service => $"{service}.{namespaceName}.svc");
+        string[] forApplications = isClient ? [.. services, .. nodes, .. tls.ServerNames] : [];
         string[] hosts = [.. forApplications, peers, .. domains.Select(domain => $"*.{peers}{domain}"), "localhost", "127.0.0.1", "::1"];
         var profile = CertificateProfile.Server(hosts[0], hosts.Select(CertificateHosts.Normalize).Distinct());
         return tls is { Source: TlsSource.CertManager, ServerSecret: null }

@@ -10,12 +10,13 @@ namespace Paxos.Operator.Planning.Issuing;
 /// </summary>
 internal static class InheritedSecrets
 {
-    public static IEnumerable<string> Names(ClusterSpec spec) => spec.InheritFrom.Select(name => new ClusterSecrets(name))
-        .SelectMany(names => spec.Auth.Users.Select(user => names.OfUser(user.Name)).Append(names.ClientsAuthority).Append(names.Root));
+    public static IEnumerable<string> Names(ClusterView view) => ListDonors(view).Select(name => new ClusterSecrets(name))
+        .SelectMany(names =>
+            view.Cluster.Spec.Auth.Users.Select(user => names.OfUser(user.Name)).Append(names.ClientsAuthority).Append(names.Root));
 
     /// <summary>Returns the predecessor's counterpart of one of this cluster's Secrets; null if none is to be copied.</summary>
     public static StoredSecret? Find(ClusterView view, string name) =>
-        view.Cluster.Spec.InheritFrom is [var first, ..] && Copies(view, name)
+        ListDonors(view) is [var first, ..] && Copies(view, name)
             ? (view.Observed.Secrets with { Names = new(first) }).Own(first + name[view.Cluster.Metadata.Name.Length..])
             : null;
 
@@ -32,6 +33,11 @@ internal static class InheritedSecrets
 
         return password is not null && UserPasswords.IsValid(password) && !password.Contains('\n') ? password : null;
     }
+
+    // A predecessor that is created again must not give its applications a CA that the primary at their address lacks.
+    private static IReadOnlyList<string> ListDonors(ClusterView view) => view.Cluster.Spec.InheritFrom is []
+        ? [.. view.Observed.Linked.Where(it => it.WasPrimary && it.InheritsFrom(view.Cluster)).Select(it => it.Name)]
+        : view.Cluster.Spec.InheritFrom;
 
     private static bool Copies(ClusterView view, string name) =>
         view.Observed.Secrets.Own(name) is null || view.Replica.Report is { ReadOnly: true, State: not "AwaitingPromotion" };

@@ -23,7 +23,7 @@ public static class SecretNeeds
         [
             .. workloads.SelectMany(workload => workload.Desired.Select(desired => desired.Source).Append(workload.Name)),
             .. view.Observed.Objects.OfType<V1StatefulSet>().Select(workload => ClusterSecrets.OfWorkload(workload.Name())),
-            .. InheritedSecrets.Names(view.Cluster.Spec),
+            .. InheritedSecrets.Names(view),
             view.Cluster.Spec.Tls.ClientCaSecret,
             .. auth.PresentUsers.Select(user => user.PasswordSecret?.Name),
             .. auth.Users.Select(user => view.Observed.Secrets.Names.OfUser(user.Name)),

@@ -1,4 +1,5 @@
 using Paxos.Operator.Api;
+using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
@@ -10,7 +11,7 @@ namespace Paxos.Operator.Planning.Issuing;
 internal sealed class SecretWrites(ClusterView view, PlanBuilder plan)
 {
     /// <summary>
-    /// Plans a write unless the Secret already has these entries (parts) and is owned by the cluster. An entry that must be generated,
+    /// Plans a write unless the Secret already has these entries (parts) and the right owner. An entry that must be generated,
     /// unlike a <see cref="KnownText"/>, always needs a write. Keys that others have added are ignored.
     /// </summary>
     public void Ensure(string name, string reason, IReadOnlyList<SecretPart> parts)
@@ -23,10 +24,11 @@ internal sealed class SecretWrites(ClusterView view, PlanBuilder plan)
                     + $"{ClusterLabels.Cluster}={view.Cluster.Metadata.Name}. Give the cluster another name, or delete that "
                     + "Secret.", view.Now));
         }
-        else if (existing?.Secret.Metadata.OwnerReferences?.Any(owner => owner.Uid == view.Cluster.Metadata.Uid) != true
+        else if (existing is null || IsOwned(existing) == IsRetained(name)
             || !parts.All(part => part is KnownText known && (existing.Text(known.Name) ?? "") == known.Text))
         {
-            plan.Actions.Add(new WriteSecret(ObjectMetadata.Owned(view.Cluster, name), parts, reason));
+            var metadata = IsRetained(name) ? ObjectMetadata.Unowned(view.Cluster, name) : ObjectMetadata.Owned(view.Cluster, name);
+            plan.Actions.Add(new WriteSecret(metadata, parts, reason));
         }
     }
 
@@ -41,5 +43,16 @@ internal sealed class SecretWrites(ClusterView view, PlanBuilder plan)
         return (InheritedSecrets.FindPassword(view, name) ?? kept) is { } password
             ? new KnownText(ClusterSecrets.PasswordKey, password)
             : new NewPassword(ClusterSecrets.PasswordKey);
+    }
+
+    private bool IsOwned(StoredSecret secret) =>
+        secret.Secret.Metadata.OwnerReferences?.Any(it => it.Uid == view.Cluster.Metadata.Uid) == true;
+
+    // A store on retained claims still has these passwords, and its applications still trust this CA.
+    private bool IsRetained(string name)
+    {
+        var (spec, names) = (view.Cluster.Spec, view.Observed.Secrets.Names);
+        return spec.Acceptors.Storage.ReclaimPolicy == ReclaimPolicy.Retain
+            && spec.Auth.Users.Select(user => names.OfUser(user.Name)).Concat([names.Root, names.ClientsAuthority]).Contains(name);
     }
 }

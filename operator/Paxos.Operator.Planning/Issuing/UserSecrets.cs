@@ -1,6 +1,5 @@
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Certificates;
-using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
@@ -66,16 +65,13 @@ internal sealed class UserSecrets(ClusterView view, Authority clients, PlanBuild
         writes.Ensure(name, keepsCredentials ? Reasons.ObjectChanged : creation, parts);
     }
 
-    // A Service routes to a dead host for most of a minute, so a client needs a connection to each node to go on at once. The Service
-    // stays in the list for an application that outlives all these pods. A user-provided certificate need not have the pods' names.
+    // The client Service stays in the list for an application that outlives the others.
     private string ListNodeEndpoints()
     {
         var cluster = view.Cluster;
-        var domain = $"{ObjectNames.PeerService(cluster)}.{cluster.Metadata.Namespace ?? "default"}.svc";
-        var pods = view.OfRole(NodeNames.Client)
-            .Where(node => node.IsWanted && cluster.Spec.Tls.ServerSecret is null)
-            .Select(node => $"{node.Identity.Pod}.{domain}:{NodeImage.ClientPort}");
-        return string.Join(',', pods.Append(ObjectNames.ClientEndpoint(cluster)).Select(address => $"https://{address}"));
+        var nodes = Services.ForNodes(cluster, view.Membership.Layout)
+            .Select(service => $"{service.Metadata.Name}.{cluster.Metadata.Namespace ?? "default"}.svc:{ObjectNames.ClientPort(cluster)}");
+        return string.Join(',', nodes.Append(ObjectNames.ClientEndpoint(cluster)).Select(address => $"https://{address}"));
     }
 
     private IReadOnlyList<SecretPart> CertificateOf(AuthUser user, string name, StoredPair signer) => secrets.Own(name)?.Pair() is { } pair

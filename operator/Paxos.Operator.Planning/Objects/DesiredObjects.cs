@@ -34,6 +34,7 @@ public static class DesiredObjects
             .Select(identity => Claims.Build(cluster, identity, clusterId, layout)));
         objects.Add(Services.Peers(cluster));
         objects.Add(Services.Client(cluster));
+        objects.AddRange(Services.ForNodes(cluster, layout));
         if (cluster.Spec.NetworkPolicy.Enabled)
         {
             objects.Add(NetworkPolicies.Nodes(cluster));

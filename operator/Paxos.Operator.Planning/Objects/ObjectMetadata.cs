@@ -112,7 +112,10 @@ public static class ObjectMetadata
     /// Returns the metadata of an object that outlives the cluster. It omits the app.kubernetes.io labels, by which other tools would adopt
     /// an ownerless object.
     /// </summary>
-    public static V1ObjectMeta Retained(PaxosCluster cluster, string name, string role, string node) => new()
+    public static V1ObjectMeta Retained(PaxosCluster cluster, string name, string role, string node) => Unowned(cluster, name, role, node);
+
+    /// <summary>The same, also for an object of no node.</summary>
+    internal static V1ObjectMeta Unowned(PaxosCluster cluster, string name, string? role = null, string? node = null) => new()
     {
         Name = name,
         NamespaceProperty = cluster.Metadata.Namespace,
@@ -140,6 +143,9 @@ public static class ObjectMetadata
 /// <summary>The names of a cluster's shared objects, such as its Services.</summary>
 public static class ObjectNames
 {
+    // As many as a cluster of combined nodes can have.
+    private const int NodeServicesMax = 9;
+
     /// <summary>Returns the name of the headless service, whose domain has the names of the pods.</summary>
     public static string PeerService(PaxosCluster cluster) => $"{cluster.Metadata.Name}-peers";
 
@@ -154,6 +160,10 @@ public static class ObjectNames
     public static string ClientEndpoint(PaxosCluster cluster) => $"{ClientHost(cluster)}:{ClientPort(cluster)}";
 
     public static string ClientHost(PaxosCluster cluster) => $"{ClientService(cluster)}.{cluster.Metadata.Namespace ?? "default"}.svc";
+
+    /// <summary>The names that the Services of single client nodes can have. Certificates have them all, so scaling renews none.</summary>
+    internal static IEnumerable<string> NodeServices(PaxosCluster cluster) =>
+        Enumerable.Range(1, NodeServicesMax).Select(number => $"{ClientService(cluster)}-{number}");
 
     internal static int ClientPort(PaxosCluster cluster) => cluster.Spec.Clients.Service.Port ?? NodeImage.ClientPort;
 }

@@ -4,9 +4,11 @@ using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Planning.Objects;
 
-/// <summary>Builds the two services of a cluster.</summary>
+/// <summary>Builds the services of a cluster.</summary>
 internal static class Services
 {
+    private const string PodNameLabel = "statefulset.kubernetes.io/pod-name";
+
     /// <summary>
     /// Returns the headless Service. It also publishes unready pods, because nodes must reach each other to become ready.
     /// </summary>
@@ -54,6 +56,46 @@ internal static class Services
             },
         };
     }
+
+    /// <summary>
+    /// Returns a Service for each client node, for the users' Secrets. The client Service routes to a dead host for most of a minute, so a
+    /// client needs a connection to each node. The pods' own names would not follow a switchover.
+    /// </summary>
+    public static IEnumerable<V1Service> ForNodes(PaxosCluster cluster, AcceptorLayout layout)
+    {
+        // A user-provided certificate need not have these names.
+        var isWanted = cluster.Spec.Tls is { IsEnabled: true, ServerSecret: null } && cluster.Spec.Auth.PresentUsers.Any();
+        var count = isWanted ? ListClientPods(cluster, layout).Count : 0;
+        return ObjectNames.NodeServices(cluster).Take(count).Select((name, index) => new V1Service
+        {
+            ApiVersion = "v1",
+            Kind = "Service",
+            Metadata = ObjectMetadata.Owned(cluster, name),
+            Spec = new V1ServiceSpec
+            {
+                Type = "ClusterIP",
+                IpFamilyPolicy = cluster.Spec.Network.IpFamilyPolicy?.ToString(),
+                IpFamilies = FamiliesOf(cluster),
+                Selector = SelectNode(cluster, layout, index),
+                Ports = [Port("client", ObjectNames.ClientPort(cluster))],
+            },
+        });
+    }
+
+    /// <param name="index">From 0. A predecessor may have had more client nodes, whose Services then share this cluster's.</param>
+    public static IDictionary<string, string> SelectNode(PaxosCluster cluster, AcceptorLayout layout, int index)
+    {
+        var pods = ListClientPods(cluster, layout);
+        var selector = Client(cluster).Spec.Selector;
+        selector[PodNameLabel] = pods[index % pods.Count].Pod;
+        return selector;
+    }
+
+    // A replacement takes its predecessor's position, so the other Services keep their nodes.
+    private static List<PodIdentity> ListClientPods(PaxosCluster cluster, AcceptorLayout layout) =>
+        NodeNames.PodRoleOf(cluster.Spec, NodeNames.Client) == NodeNames.Acceptor
+            ? [.. layout.Wanted.OrderBy(AcceptorNumbers.PositionOf).Select(number => PodIdentity.Of(cluster, NodeNames.Acceptor, number))]
+            : [.. PodIdentity.ForRole(cluster, NodeNames.Client, cluster.Spec.Clients.Replicas)];
 
     private static List<string>? FamiliesOf(PaxosCluster cluster) =>
         cluster.Spec.Network.IpFamilies.Count == 0 ? null : [.. cluster.Spec.Network.IpFamilies];

@@ -3,6 +3,7 @@ using k8s.Models;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Planning.Switching;
 
 namespace Paxos.Operator.Planning.Observing;
 
@@ -43,6 +44,12 @@ public sealed record ObservedState
 
     /// <summary>The Services of the clusters in <c>spec.inheritFrom</c>.</summary>
     internal IReadOnlyList<V1Service> PredecessorServices { get; init; } = [];
+
+    /// <summary>The other clusters with which this one shares an address by <c>spec.inheritFrom</c>, in either direction.</summary>
+    internal IReadOnlyList<LinkedCluster> Linked { get; init; } = [];
+
+    /// <summary>Read only while a switchover is asked for and has not ended.</summary>
+    internal SwitchoverEvidence Switchover { get; init; } = new(Replica: null);
 
     /// <summary>Whether the cluster waits for its data, restores it or copies it. No node with a disk is removed meanwhile.</summary>
     internal bool AwaitsData => Reports.Any(report => report.Mode is "Waiting" or "Restoring" or "Copying");

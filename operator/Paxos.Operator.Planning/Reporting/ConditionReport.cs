@@ -133,7 +133,11 @@ public static class ConditionReport
         var unresponsive = view.Nodes.Count(node => !node.IsResponding);
         var isReady = unready + unresponsive == 0 && availability.AcceptsWrites == true && plan.IsSettled && plan.Withheld.Count == 0
             && !view.Nodes.Any(node => node.IsOutdated);
-        if (isReady)
+        if (isReady && ReplicaConditions.FindLackOfPrimary(view) is { } lack)
+        {
+            conditions.Add(Ready, false, Reasons.NoPrimary, lack);
+        }
+        else if (isReady)
         {
             conditions.Add(Ready, true, Reasons.AllNodesReady, ServiceSummary.PrependTo(view,
                 $"All {view.Nodes.Count} nodes are ready, and {view.Leader!.Identity.Name} leads."));

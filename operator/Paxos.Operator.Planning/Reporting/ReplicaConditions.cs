@@ -69,6 +69,13 @@ public static class ReplicaConditions
             ? problem with { Reason = Reasons.ReplicationFailing }
             : null;
 
+    /// <summary>Why the cluster is neither a primary nor follows one, although its nodes are well; null if it does.</summary>
+    internal static string? FindLackOfPrimary(ClusterView view) => view.Replica.Report is { Healthy: false } report
+        && (view.Observed.AwaitsData || report.State is "SourceUnreachable" or "SourceReplaced" or "Superseded" or NodeReplica.Detached
+            or NodeReplica.AwaitingPartner)
+            ? NodeReplica.ToSentence(report.Sentence)
+            : null;
+
     /// <summary>A cluster that accepts writes needs the Secrets only after a switchover, so a missing one is just a warning.</summary>
     internal static IEnumerable<PlannedAdvice> Advise(ClusterView view) => view.Replica.MayBeReadOnly ? [] : MissingSecrets(view).Take(1);
 

@@ -7,6 +7,7 @@ using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Planning.Rules;
+using Paxos.Operator.Planning.Switching;
 
 namespace Paxos.Operator.Planning.Reporting;
 
@@ -22,7 +23,7 @@ public static class StatusReport
     {
         if (RecoveryRule.IsStopping(view))
         {
-            return RecoveryReport.BuildStopping(view, plan);
+            return RecoveryReport.BuildStopping(view, plan).WithPromoted(plan.Promoted);
         }
 
         var cluster = view.Cluster;
@@ -56,7 +57,7 @@ public static class StatusReport
             Service = ServiceSummary.Find(view),
             Endpoints = new EndpointsStatus { Client = ObjectNames.ClientEndpoint(cluster) },
             Conditions = conditions,
-        });
+        }).WithPromoted(plan.Promoted);
     }
 
     /// <summary>Builds the status of an invalid resource. The operator changes nothing until it is corrected.</summary>

@@ -31,6 +31,11 @@ internal static class ObjectRule
 
             if (current is null)
             {
+                if (desired is V1Service service)
+                {
+                    PrimaryAddress.FitNewService(view, service);
+                }
+
                 plan.Actions.Add(new ApplyObject(desired, IsNew: true, Reasons.ObjectMissing));
             }
             else if (NodeView.ToUtc(current.Metadata.DeletionTimestamp) is { } deletedAt)
@@ -39,7 +44,7 @@ internal static class ObjectRule
                 plan.AddWait(new PlannedWait(
                     name, Reasons.ObjectTerminating, $"{name} is being deleted and will be created again.", deletedAt + DeletionTimeout));
             }
-            else if (!Inheritance.IsHandedOver(current))
+            else if (!PrimaryAddress.PointsElsewhere(view.Cluster, current))
             {
                 DriftCorrection.Plan(view, desired, current, Reasons.ObjectChanged, plan);
             }

@@ -1,4 +1,3 @@
-using k8s;
 using k8s.Models;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Resource;
@@ -14,24 +13,21 @@ namespace Paxos.Operator.Planning.Switching;
 /// </summary>
 internal static class Inheritance
 {
-    /// <summary>On a client Service: the other cluster to which it points.</summary>
-    public const string TargetAnnotation = $"{ClusterLabels.Prefix}points-to";
+    // An operator of 0.7.0 would take a Service without this back to its standby. This version does not read it.
+    private const string TargetAnnotation = $"{ClusterLabels.Prefix}points-to";
 
     /// <summary>Returns this cluster under each predecessor's name.</summary>
     public static IEnumerable<PaxosCluster> Predecessors(PaxosCluster cluster) =>
         cluster.Spec.InheritFrom.Distinct().Select(name => cluster with { Metadata = cluster.Metadata with { Name = name } });
 
-    /// <summary>The Services that point to this cluster after its promotion.</summary>
+    /// <summary>The client Services that point to this cluster after its promotion.</summary>
     public static IEnumerable<string> ServiceNames(PaxosCluster cluster) =>
         Predecessors(cluster).Prepend(cluster).Select(ObjectNames.ClientService);
 
-    /// <summary>Whether an object is a Service that points to a successor, so that its own cluster must not correct it.</summary>
-    public static bool IsHandedOver(IKubernetesObject<V1ObjectMeta> current) => current.GetAnnotation(TargetAnnotation) is not null;
-
     /// <summary>Returns the fields that point a Service to this cluster, and let it outlive its own.</summary>
-    public static V1Service PointHere(PaxosCluster cluster, V1Service service)
+    public static V1Service PointHere(PaxosCluster cluster, V1Service service, IDictionary<string, string> selector)
     {
-        var isOwn = service.Name() == ObjectNames.ClientService(cluster);
+        var isOwn = service.GetLabel(ClusterLabels.Cluster) == cluster.Metadata.Name;
         var owners = (service.Metadata.OwnerReferences ?? [])
             .Where(owner => owner.Controller == true || owner.Kind != PaxosCluster.KindName);
         return new V1Service
@@ -41,7 +37,7 @@ internal static class Inheritance
                 Annotations = new Dictionary<string, string?> { [TargetAnnotation] = isOwn ? null : cluster.Metadata.Name },
                 OwnerReferences = [.. owners.Append(CoOwner(cluster)).DistinctBy(owner => owner.Uid)],
             },
-            Spec = new V1ServiceSpec { Selector = Services.Client(cluster).Spec.Selector },
+            Spec = new V1ServiceSpec { Selector = selector },
         };
     }
 
@@ -53,7 +49,6 @@ internal static class Inheritance
             return;
         }
 
-        AdviseOnOwnService(view, plan);
         var services = view.Observed.PredecessorServices.Select(service => service.Name()).ToList();
         foreach (var deleted in Predecessors(view.Cluster).Where(it => view.IsFormed && !services.Contains(ObjectNames.PeerService(it))))
         {
@@ -120,16 +115,6 @@ internal static class Inheritance
         {
             plan.Advice.Add(new(Reasons.InheritanceIncomplete,
                 $"spec.inheritFrom begins with {first.Metadata.Name}, which is no PaxosCluster of this namespace. Correct or remove it."));
-        }
-    }
-
-    private static void AdviseOnOwnService(ClusterView view, PlanBuilder plan)
-    {
-        if (view.Observed.Find<V1Service>(ObjectNames.ClientService(view.Cluster)) is { } service && IsHandedOver(service))
-        {
-            plan.Advice.Add(new(Reasons.ServiceHandedOver,
-                $"This cluster accepts writes, but Service/{service.Name()} points to {service.GetAnnotation(TargetAnnotation)}. To take "
-                    + $"it back: kubectl annotate service {service.Name()} -n {service.Namespace()} {TargetAnnotation}-"));
         }
     }
 }

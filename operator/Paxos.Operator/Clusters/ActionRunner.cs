@@ -9,6 +9,7 @@ using Paxos.Operator.Planning;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Planning.Rules;
+using Paxos.Operator.Planning.Switching;
 using Paxos.Operator.Runtime;
 using Paxos.Operator.Runtime.Client;
 
@@ -18,7 +19,13 @@ namespace Paxos.Operator.Clusters;
 /// Executes a plan. The other actions continue when one fails, and a later reconciliation repeats it if it is still planned.
 /// </summary>
 internal sealed class ActionRunner(
-    KubernetesClient client, ClusterObserver observer, INodeProbe nodes, AccessAdmin users, ClusterHistory history, TimeProvider time)
+    KubernetesClient client,
+    ClusterObserver observer,
+    INodeProbe nodes,
+    AccessAdmin users,
+    SwitchoverAdmin switchovers,
+    ClusterHistory history,
+    TimeProvider time)
 {
     /// <summary>The only conflict that a retry cannot solve.</summary>
     private const string AlreadyExists = "AlreadyExists";
@@ -84,6 +91,12 @@ internal sealed class ActionRunner(
             case ApplyObject apply:
                 await client.ApplyAsync(apply.Target, cancellationToken);
                 history.RecordRepair(KeyOf(cluster), apply.Target);
+                return true;
+            case PointService point:
+                await client.MergeAsync(point.Target, point.Patch, cancellationToken);
+                return true;
+            case CallReplica call:
+                await switchovers.CallAsync(KeyOf(cluster), cluster, observed, call, cancellationToken);
                 return true;
             case WriteSecret write:
                 await client.ApplyAsync(SecretIssuer.Build(write), cancellationToken);

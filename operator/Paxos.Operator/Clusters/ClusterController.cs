@@ -1,3 +1,4 @@
+using k8s.Models;
 using Microsoft.Extensions.Logging;
 using Paxos.Kubernetes;
 using Paxos.Operator.Api.Resource;
@@ -22,7 +23,6 @@ internal sealed partial class ClusterController(
     ClusterObserver observer,
     ActionRunner actions,
     BackupReconciler backups,
-    SwitchoverReconciler switchovers,
     TransitionEvents events,
     ClusterHistory history,
     SummaryPoller healthPoller,
@@ -36,6 +36,12 @@ internal sealed partial class ClusterController(
     /// </summary>
     private static readonly TimeSpan ChangingInterval = TimeSpan.FromSeconds(2);
 
+    /// <summary>The requeue interval between the steps of a switchover, during which writes pause.</summary>
+    private static readonly TimeSpan SwitchingInterval = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>The requeue interval while a switchover cannot start or go on. It never backs off.</summary>
+    private static readonly TimeSpan SwitchRetryInterval = TimeSpan.FromSeconds(1);
+
     /// <summary>The requeue interval while the cluster is stable. A pod change triggers a reconciliation at once.</summary>
     private static readonly TimeSpan SettledInterval = TimeSpan.FromSeconds(20);
 
@@ -44,7 +50,12 @@ internal sealed partial class ClusterController(
 
     public async Task<ReconciliationResult> ReconcileAsync(ClusterResource entity, CancellationToken cancellationToken)
     {
-        entity = await switchovers.RefreshAsync(entity, cancellationToken);
+        if (PromotedCondition.IsOpen(entity.Read().Cluster))
+        {
+            // The cache may lack the record of a switchover, which would then be repeated.
+            entity = await client.GetAsync<ClusterResource>(entity.Name(), entity.Namespace(), cancellationToken) ?? entity;
+        }
+
         var (cluster, result) = entity.Read();
         healthPoller.Forget(ObjectKey.Of(entity));
         if (!await DecideManagementAsync(entity, cluster, cancellationToken))
@@ -80,9 +91,11 @@ internal sealed partial class ClusterController(
                 failures = [.. failures, $"The PaxosBackups or the verification CronJob cannot be updated: {failure.Message}"];
             }
 
-            if (await SwitchAndReportAsync(entity, view, plan.WithFailures(failures, view), cancellationToken) is { } interval)
+            await UpdateStatusAsync(entity, cluster, StatusReport.Build(view, plan.WithFailures(failures, view)), cancellationToken);
+            if (PromotedCondition.IsOpen(plan.Promoted))
             {
-                return ReconciliationResult.Success(interval);
+                var isFollowed = plan.Promoted!.Status == "Unknown" && observed.Switchover.Replica is not null && failures.Count == 0;
+                return ReconciliationResult.Success(isFollowed ? SwitchingInterval : SwitchRetryInterval);
             }
         }
 
@@ -153,24 +166,7 @@ internal sealed partial class ClusterController(
         return ReconciliationResult.Failure(text, requeueAfter: retryAfter);
     }
 
-    // Returns the requeue interval while a switchover is open.
-    private Task<TimeSpan?> SwitchAndReportAsync(ClusterResource entity, ClusterView view, Plan plan, CancellationToken cancellationToken)
-    {
-        var cluster = view.Cluster;
-        var status = StatusReport.Build(view, plan);
-        return switchovers.ReconcileAsync(view, plan, StoreAsync, cancellationToken);
-
-        async Task<bool> StoreAsync(StatusCondition? promoted)
-        {
-            var next = status.WithPromoted(promoted);
-            var isStored = await UpdateStatusAsync(entity, cluster, next, cancellationToken);
-            entity = new() { Metadata = entity.Metadata, Status = StatusJson.Write(next with { KeptBy = history.OperatorName }) };
-            cluster = cluster with { Status = next };
-            return isStored;
-        }
-    }
-
-    private async Task<bool> UpdateStatusAsync(
+    private async Task UpdateStatusAsync(
         ClusterResource entity, PaxosCluster cluster, ClusterStatus status, CancellationToken cancellationToken)
     {
         try
@@ -182,13 +178,10 @@ internal sealed partial class ClusterController(
             {
                 await events.PublishChangesAsync(entity, cluster.Status, status, cancellationToken);
             }
-
-            return true;
         }
         catch (ApiServerException failure) when (failure.IsNotFound || failure.IsConflict)
         {
             // The resource was deleted, or also created again, since it was read. If it exists, the next call updates its status.
-            return false;
         }
     }
 

@@ -3,6 +3,7 @@ using k8s;
 using k8s.Models;
 using Paxos.Operator.Planning;
 using Paxos.Operator.Planning.Observing;
+using Paxos.Operator.Planning.Switching;
 using Paxos.Operator.Runtime;
 
 namespace Paxos.Operator.Clusters;
@@ -28,6 +29,9 @@ internal sealed class ClusterHistory(OperatorSettings settings, TimeProvider tim
 
     /// <summary>The users and roles that were read last.</summary>
     public ConcurrentDictionary<ObjectKey, AccessReading> Access { get; } = new();
+
+    /// <summary>The request of the latest switchover.</summary>
+    public ConcurrentDictionary<ObjectKey, SwitchoverRequest> Switchovers { get; } = new();
 
     /// <summary>The recent drift corrections (repairs) of a cluster's objects.</summary>
     public IReadOnlyList<Repair> RepairsOf(ObjectKey cluster) => repairs.GetValueOrDefault(cluster) ?? [];
@@ -57,6 +61,7 @@ internal sealed class ClusterHistory(OperatorSettings settings, TimeProvider tim
     {
         Secrets.TryRemove(cluster, out _);
         Access.TryRemove(cluster, out _);
+        Switchovers.TryRemove(cluster, out _);
         repairs.TryRemove(cluster, out _);
         confirmations.TryRemove(cluster, out _);
     }

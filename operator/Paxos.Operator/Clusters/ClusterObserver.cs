@@ -4,6 +4,7 @@ using Paxos.Kubernetes;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Observing;
+using Paxos.Operator.Planning.Switching;
 using Paxos.Operator.Runtime;
 using Paxos.Operator.Runtime.Client;
 using Paxos.Operator.Runtime.Watching;
@@ -16,8 +17,10 @@ internal sealed class ClusterObserver(
     INodeProbe probe,
     SecretReader secrets,
     AccessAdmin access,
+    SwitchoverAdmin switchovers,
     ClusterHistory history,
     TimeProvider time,
+    EntityStore<ClusterResource> resources,
     EntityStore<V1Pod> pods,
     EntityStore<V1StatefulSet> workloads,
     EntityStore<V1PersistentVolumeClaim> claims,
@@ -46,9 +49,13 @@ internal sealed class ClusterObserver(
         };
 
         // Read key-prefix quotas only if the spec or the store has managed ones, because building a ClusterView is expensive.
-        return !observed.HasQuotasToKeep(resource) ? observed : observed with
+        observed = !observed.HasQuotasToKeep(resource) ? observed : observed with
         {
             Quotas = await QuotaAdmin.ReadAsync(new ClusterView(resource, observed, time.GetUtcNow()), observed.Secrets, cancellationToken),
+        };
+        return !PromotedCondition.IsOpen(resource) ? observed : observed with
+        {
+            Switchover = await switchovers.ReadAsync(cluster, new ClusterView(resource, observed, time.GetUtcNow()), cancellationToken),
         };
     }
 
@@ -81,7 +88,15 @@ internal sealed class ClusterObserver(
         bool withUsers,
         CancellationToken cancellationToken)
     {
-        var observed = new ObservedState { Objects = objects, Pods = clusterPods, Reports = [], Repairs = history.RepairsOf(cluster) };
+        var neighbours = resources.All.Where(it => it.Namespace() == cluster.Namespace && it.Metadata.DeletionTimestamp is null);
+        var observed = new ObservedState
+        {
+            Objects = objects,
+            Pods = clusterPods,
+            Reports = [],
+            Repairs = history.RepairsOf(cluster),
+            Linked = LinkedCluster.FindAll(resource, neighbours.Select(it => it.Read().Cluster)),
+        };
         if (!TlsMove.HasTls(resource, observed))
         {
             return await QueryNodesAsync(observed, cancellationToken);

@@ -25,7 +25,7 @@ internal static class ClusterServices
         services.AddSingleton<ClusterObserver>();
         services.AddSingleton<ActionRunner>();
         services.AddSingleton<BackupReconciler>();
-        services.AddSingleton<SwitchoverReconciler>();
+        services.AddSingleton<SwitchoverAdmin>();
         services.AddSingleton<TransitionEvents>();
         services.AddKubernetesOperator(connection, settings);
         services.AddController<ClusterController, ClusterResource>();

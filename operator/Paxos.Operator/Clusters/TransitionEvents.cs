@@ -83,6 +83,7 @@ internal sealed class TransitionEvents(EventRecorder events)
     {
         ChangeAccess access => access.Changes.Select(change => change.Text),
         ChangeQuotas quotas => quotas.Changes.Select(change => change.Text),
+        CallReplica call => [$"{action.Subject} to {call.Call.ToString().ToLowerInvariant()}"],
         _ => [action.Subject],
     };
 
@@ -91,6 +92,7 @@ internal sealed class TransitionEvents(EventRecorder events)
         DeletePod or DeleteObject => "Deleted",
         RequestLeadershipTransfer => "Requested a leadership transfer:",
         ChangeAccess or ChangeQuotas => "Asked the cluster to",
+        CallReplica => "For the switchover, asked",
         GrowClaim { Reason: Reasons.StorageReverted } => "Lowered the request of",
         GrowClaim => "Grew",
         SaveRescue => "Requested the surviving state of",

@@ -18,7 +18,7 @@ internal sealed class GoSample(Process writer, Process watcher) : IDisposable
         await Command.RunAsync(Repository.Root, "bash", "tests/samples/prepare.sh", "go");
         var authority = Path.Combine(folder, "ca.crt");
         await File.WriteAllTextAsync(authority, secret["ca.crt"]);
-        var watched = secret["node-endpoints"].Split(',').Single(address => address.Contains(witness.Name, StringComparison.Ordinal));
+        var watched = $"https://{witness.Name}.{secret["host"].Replace("-client.", "-peers.", StringComparison.Ordinal)}:6001";
         var election = $"/{secret["username"]}/{key}";
         var sample = new GoSample(Start(secret[key], "election", election, "go"), Start(watched, "watch", $"{election}-work"));
         await sample.UntilWritingAsync();

@@ -1,3 +1,5 @@
+using Paxos.Processes.Isolation;
+
 namespace Paxos.Operator.EndToEnd.Tests.Testbeds;
 
 /// <summary>Gives each test a testbed. The tests of a class run one after another, and classes beside each other.</summary>
@@ -18,6 +20,18 @@ public abstract class RealHostsTests : IAsyncLifetime
     {
         // Also called when the start has failed.
         await using var testbed = Testbed;
+    }
+
+    /// <summary>Runs paxosctl with nothing but what a user's Secret has.</summary>
+    private protected async Task<string> CallAsync(Dictionary<string, string> secret, params string[] command)
+    {
+        var authority = Path.Combine(RealHosts.Folder, Hosts.Namespace, "ca.crt");
+        await File.WriteAllTextAsync(authority, secret["ca.crt"]);
+        var (code, text) = await Shell.TryAsync(await Programs.PaxosctlAsync(), [
+            "--endpoints", $"https://{secret["host"]}:{secret["port"]}", "--cacert", authority,
+            "--user", $"{secret["username"]}:{secret["password"]}", "--timeout", "60s", .. command]);
+        Assert.True(code == 0, text);
+        return text.Trim();
     }
 }
 

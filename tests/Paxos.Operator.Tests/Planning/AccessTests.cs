@@ -159,7 +159,7 @@ public sealed class AccessTests
         simulation.Run(passes: 4);
 
         var after = simulation.Secrets.All["paxos-user-checkout"];
-        var pods = Enumerable.Range(1, 3).Select(number => $"https://paxos-client-{number}.paxos-peers.prod.svc:6001");
+        var pods = Enumerable.Range(1, 3).Select(number => $"https://paxos-client-{number}.prod.svc:6001");
         Assert.Equal([.. pods, before.Text("endpoints")!], after.Text("node-endpoints")!.Split(','));
         Assert.Equal(before.Password(), after.Password());
     }

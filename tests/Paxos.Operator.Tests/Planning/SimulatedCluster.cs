@@ -11,6 +11,7 @@ using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Planning.Reporting;
+using Paxos.Operator.Planning.Switching;
 
 namespace Paxos.Operator.Tests.Planning;
 
@@ -82,6 +83,8 @@ internal sealed class SimulatedCluster
 
     public IReadOnlyList<V1Service> PredecessorServices { get; set; } = [];
 
+    public IReadOnlyList<PaxosCluster> Neighbours { get; set; } = [];
+
     /// <summary>The store's revision; 1 while it is blank.</summary>
     public long Revision { get; set; } = 1;
 
@@ -109,6 +112,7 @@ internal sealed class SimulatedCluster
         Secrets = new(Secrets.Names, Secrets.All),
         SourceSecrets = new(Secrets.Names, Secrets.All),
         PredecessorServices = PredecessorServices,
+        Linked = LinkedCluster.FindAll(Cluster, Neighbours),
         Access = Access is null ? null : new("paxos-client-1", Access),
         Acceptors = Pods.Values.Any(pod => pod.Node == Leader && pod.IsResponding && NodeVersion.CanReconfigure(pod.Version))
             ? Acceptors.Report(ClusterId)
@@ -150,6 +154,10 @@ internal sealed class SimulatedCluster
         Done.Add(action);
         switch (action)
         {
+            case PointService point:
+                point.Target.Spec.Selector = point.Patch.Spec.Selector;
+                point.Target.Metadata.OwnerReferences = point.Patch.Metadata.OwnerReferences;
+                break;
             case WriteSecret write:
                 Secrets.All[write.Metadata.Name] = new(SecretIssuer.Build(write));
                 break;

@@ -1,5 +1,6 @@
 using k8s.Models;
 using Paxos.Node.Protos;
+using Paxos.Operator.Api;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Planning.Reporting;
@@ -8,12 +9,15 @@ using Stage = Paxos.Node.Protos.ReplicaInfo.Types.Stage;
 
 namespace Paxos.Operator.Tests.Planning;
 
-/// <summary><c>spec.replicaOf.promote</c>. Each step has a new planner, as after a restart of the operator.</summary>
+/// <summary><c>spec.replicaOf.promote</c>. Each step is a pass of the operator.</summary>
 public sealed class SwitchoverTests
 {
+    private const string Move = nameof(PointService);
+
     private readonly SimulatedCluster simulation = SimulatedClusters.Settled(NodeLayout.Separate);
     private ReplicaInfo? replica = new() { Stage = Stage.Streaming, FenceMillisecondsLeft = 30_000 };
     private V1StatefulSet? etcd;
+    private SwitchoverRequest request;
 
     public SwitchoverTests()
     {
@@ -29,25 +33,54 @@ public sealed class SwitchoverTests
     {
         var random = new Random(7);
         var mayStart = false;
-        var calls = new HashSet<SwitchoverCall>();
-        for (var round = 0; round < 400; round++)
+        var seen = new HashSet<string>();
+        for (var round = 0; round < 800; round++)
         {
-            if (random.Next(5) == 0)
+            if (random.Next(6) == 0)
             {
                 mayStart = simulation.Cluster.Spec.ReplicaOf!.Promote != true;
                 Ask(mayStart);
             }
 
-            replica = random.Next(14) is not 0 and var it ? new() { Stage = it > 8 ? Stage.Streaming : (Stage)(it - 1) } : null;
+            // A restarted operator has forgotten its request, and the former primary may have taken the Service back.
+            request = random.Next(8) == 0 ? default : request;
+            simulation.Find<V1Service>("paxos-client").Spec.Selector[ClusterLabels.Cluster] = random.Next(2) == 0 ? "old" : "paxos";
+            replica = random.Next(20) is not 0 and var it ? new() { Stage = it > 8 ? Stage.Streaming : (Stage)(it - 1) } : null;
             simulation.Now += TimeSpan.FromSeconds(random.Next(20));
-            var call = Step();
-            Assert.True(call != SwitchoverCall.Start || mayStart, $"Round {round} starts a second attempt.");
-            Assert.True(call != SwitchoverCall.MoveServices || replica!.Stage == Stage.Primary, $"Round {round} moves to a replica.");
-            mayStart &= call != SwitchoverCall.Start;
-            calls.Add(call);
+            var step = Step();
+            Assert.True(step != "Start" || mayStart, $"Round {round} starts a second attempt.");
+            Assert.True(step != Move || replica!.Stage == Stage.Primary, $"Round {round} moves to a replica.");
+            mayStart &= step != "Start";
+            seen.Add(step);
         }
 
-        Assert.Equal([SwitchoverCall.None, SwitchoverCall.Start, SwitchoverCall.Undo, SwitchoverCall.MoveServices], calls.Order());
+        Assert.Equal(["", Move, "Start", "Undo"], seen.Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
+    public void The_switchover_is_complete_only_when_the_Service_has_moved_even_if_the_cluster_is_paused()
+    {
+        simulation.Find<V1Service>("paxos-client").Spec.Selector[ClusterLabels.Cluster] = "old";
+        Start();
+        simulation.Edit(spec => spec with { Paused = true });
+        replica!.Stage = Stage.Primary;
+
+        Expect(PromotedCondition.Running, Move);
+        Expect(PromotedCondition.Complete);
+    }
+
+    [Theory]
+    [InlineData(RequestState.Refused, "the source is silent")]
+    [InlineData(RequestState.Unknown, "got no response")]
+    [InlineData(RequestState.Accepted, "was undone")]
+    internal void A_request_without_effect_fails_the_attempt_and_is_not_repeated(RequestState state, string words)
+    {
+        Start();
+        request = new(state, "the source is silent");
+        simulation.Now += TimeSpan.FromMinutes(1);
+
+        Expect(PromotedCondition.Failed);
+        Assert.Contains(words, Promoted!.Message, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -58,7 +91,7 @@ public sealed class SwitchoverTests
         replica = new() { Stage = Stage.Primary, State = state };
         Ask(true);
 
-        Assert.Equal(SwitchoverCall.None, Step());
+        Assert.Empty(Step());
         Assert.Equal(PromotedCondition.Failed, Promoted!.Reason);
     }
 
@@ -77,7 +110,7 @@ public sealed class SwitchoverTests
     {
         Start();
         replica!.Stage = Stage.Primary;
-        Expect(PromotedCondition.Complete, SwitchoverCall.MoveServices);
+        Expect(PromotedCondition.Complete);
 
         simulation.Cluster = simulation.Cluster with { Status = StatusReport.BuildRejected(simulation.Cluster, [], simulation.Now) };
         replica.Stage = Stage.Streaming;
@@ -135,7 +168,7 @@ public sealed class SwitchoverTests
             Status = new() { Replicas = pods, ObservedGeneration = observed },
         };
 
-        Expect(promotes ? PromotedCondition.Running : PromotedCondition.StopEtcd, promotes ? SwitchoverCall.Promote : SwitchoverCall.None);
+        Expect(promotes ? PromotedCondition.Running : PromotedCondition.StopEtcd, promotes ? "Promote" : "");
     }
 
     [Fact]
@@ -152,18 +185,30 @@ public sealed class SwitchoverTests
     {
         Ask(true);
         Assert.Empty(simulation.Plan().Actions);
-        Expect(PromotedCondition.Starting, SwitchoverCall.Start);
+        Expect(PromotedCondition.Starting);
+        Expect(PromotedCondition.Starting, "Start");
     }
 
-    private void Expect(string reason, SwitchoverCall call = SwitchoverCall.None) =>
-        Assert.Equal((call, reason), (Step(), Promoted?.Reason));
+    private void Expect(string reason, string step = "") => Assert.Equal((step, reason), (Step(), Promoted?.Reason));
 
-    private SwitchoverCall Step()
+    // Returns what was done for the switchover.
+    private string Step()
     {
-        var view = new ClusterView(simulation.Cluster, simulation.Observe(), simulation.Now);
+        request = Promoted is { Status: "Unknown" } ? request : new(RequestState.Unsent);
+        var observed = simulation.Observe() with { Switchover = new(replica, etcd) { Request = request } };
+        var view = new ClusterView(simulation.Cluster, observed, simulation.Now);
         var plan = Operator.Planning.Planner.Plan(view);
-        var step = new SwitchoverPlanner(view, plan, Promoted, simulation.Now).Next(new(replica, etcd));
-        simulation.Cluster = simulation.Cluster with { Status = StatusReport.Build(view, plan).WithPromoted(step.Condition) };
-        return step.Call;
+        simulation.Cluster = simulation.Cluster with { Status = StatusReport.Build(view, plan) };
+        switch (plan.Actions is [var first, ..] ? first : null)
+        {
+            case CallReplica call:
+                request = call.Call == SwitchoverCall.Start ? new(RequestState.Unknown) : request;
+                return $"{call.Call}";
+            case PointService point:
+                simulation.Execute(point);
+                return Move;
+            default:
+                return "";
+        }
     }
 }

@@ -9,32 +9,8 @@ using Stage = Paxos.Node.Protos.ReplicaInfo.Types.Stage;
 
 namespace Paxos.Operator.Planning.Switching;
 
-internal enum SwitchoverCall
-{
-    None,
-
-    /// <summary>Made only after the step's condition is stored, so that a restarted operator does not fence the source again.</summary>
-    Start,
-
-    /// <summary>Tells the replica that etcd has stopped, which it cannot see: a deleted pod refuses no connection.</summary>
-    Promote,
-    Undo,
-
-    /// <summary>Made before the step's condition is stored, so that a restarted operator completes it.</summary>
-    MoveServices,
-}
-
-/// <param name="Condition">Null while no switchover is asked for.</param>
-internal sealed record SwitchoverStep(StatusCondition? Condition, SwitchoverCall Call = SwitchoverCall.None);
-
-/// <param name="Replica">A linearizable status; null if it was not read.</param>
-/// <param name="Etcd">The StatefulSet that the spec names; null if there is none.</param>
-/// <param name="Failure">Why the status was not read.</param>
-internal sealed record SwitchoverEvidence(ReplicaInfo? Replica, V1StatefulSet? Etcd = null, string Failure = "no client node is ready");
-
-/// <summary>Decides the next step of <c>spec.replicaOf.promote</c>. The replica itself fences, promotes and undoes.</summary>
-/// <param name="previous">The stored condition.</param>
-internal sealed class SwitchoverPlanner(ClusterView view, Plan plan, StatusCondition? previous, DateTimeOffset now)
+/// <summary>Plans the next step of <c>spec.replicaOf.promote</c>. The replica itself fences, promotes and undoes.</summary>
+internal sealed class SwitchoverRule(ClusterView view, SwitchoverEvidence evidence)
 {
     private const string Field = "spec.replicaOf.promote";
     private const string Again = $"To switch, set {Field} to false, and then to true.";
@@ -51,6 +27,8 @@ internal sealed class SwitchoverPlanner(ClusterView view, Plan plan, StatusCondi
         (". To switch anyway, add --allow-unreachable", ""),
     ];
 
+    private readonly StatusCondition? previous = view.Cluster.Status.Find(PromotedCondition.Type);
+
     private ReplicaSpec? Spec => view.Cluster.Spec.ReplicaOf;
 
     private bool IsRequested => Spec?.Promote == true;
@@ -58,34 +36,44 @@ internal sealed class SwitchoverPlanner(ClusterView view, Plan plan, StatusCondi
     // The last status was written while the field was not set, for a store with all its data.
     private bool WasChanged => view.Cluster.Status.Replica is { State: "Primary" } or { ReadOnly: true, State: not NodeReplica.Copying };
 
-    public SwitchoverStep Next(SwitchoverEvidence evidence) => previous switch
+    /// <summary>Adds the step before all others, also under <c>spec.paused</c>: applications cannot write until an attempt ends.</summary>
+    public static Plan AddTo(Plan plan, ClusterView view)
     {
-        { Status: "Unknown" } => Follow(evidence),
+        var step = new SwitchoverRule(view, view.Observed.Switchover).Next(plan);
+        var others = plan.Actions.Where(action => action is not PointService || step.Actions.All(it => it.Subject != action.Subject));
+        return plan with { Actions = [.. step.Actions, .. others], Promoted = step.Condition };
+    }
+
+    /// <summary>Whether an attempt runs, and this evidence gives the operator nothing to do or to tell.</summary>
+    public bool IsWaiting() => previous is { Status: "Unknown" } && evidence.Replica is not null
+        && Follow() is { Actions: [], Condition.Reason: var reason } && (reason == Running || reason == previous.Reason);
+
+    private SwitchoverStep Next(Plan plan) => previous switch
+    {
+        { Status: "Unknown" } => Follow(),
         _ when !IsRequested => new(Condition: null),
         null or { Reason: Pending } when evidence.Replica is { State: NodeReplica.Detached or NodeReplica.AwaitingPartner } it =>
             Fail($"{Field} means a switchover, which needs a standby. {NodeReplica.ToSentence(it.Sentence)}"),
         null when !WasChanged => Say(NotAttempted, $"{Field} was set before this cluster had its copy, so nothing is switched. {Again}"),
-        null or { Reason: Pending } => Begin(evidence),
+        null or { Reason: Pending } => Begin(plan),
 
         // The nodes' reports lag behind the promotion.
-        { Reason: Complete } when view.Replica.Report is { ReadOnly: true } && now >= previous.LastTransitionTime + StartTimeout =>
+        { Reason: Complete } when view.Replica.Report is { ReadOnly: true } && view.Now >= previous.LastTransitionTime + StartTimeout =>
             Say(Demoted, $"This cluster was promoted, and is a replica again. {Again}"),
         _ => Say(previous.Reason, previous.Message),
     };
 
-    public SwitchoverStep Accepted() => Say(Running, "The stores are compared. The source still accepts writes.");
-
-    public SwitchoverStep Fail(string cause)
+    private SwitchoverStep Fail(string cause)
     {
         cause = Translations.Aggregate(cause, (text, it) => text.Replace(it.Option, it.Field, StringComparison.Ordinal));
         return Say(Failed, $"This cluster was not promoted: {cause.TrimEnd('.')}. {Again}");
     }
 
-    private SwitchoverStep Begin(SwitchoverEvidence evidence)
+    private SwitchoverStep Begin(Plan plan)
     {
         // Nobody expects a switch long after the commit, also if the operator was away meanwhile.
-        var obstacle = FindObstacle(evidence);
-        if (now >= previous?.LastTransitionTime + PlannedWait.ProgressDeadline)
+        var obstacle = FindObstacle(plan);
+        if (view.Now >= previous?.LastTransitionTime + PlannedWait.ProgressDeadline)
         {
             return Fail($"it could not start within {PlannedWait.ProgressDeadline.TotalMinutes} minutes{obstacle?.Insert(0, ", as ")}");
         }
@@ -102,13 +90,13 @@ internal sealed class SwitchoverPlanner(ClusterView view, Plan plan, StatusCondi
                 Fail($"spec.version must be {NodeVersion.Switchover} or later, and is {view.Cluster.Spec.Version}"),
             Stage.Streaming when Spec!.StatefulSet is { } name && evidence.Etcd is not { Spec.Replicas: > 0 } =>
                 Fail($"spec.replicaOf.statefulSet must name the running etcd in this namespace, and StatefulSet/{name} has no replicas"),
-            Stage.Streaming => Say(Starting, "The switchover is requested.", SwitchoverCall.Start),
+            Stage.Streaming => Say(Starting, "The switchover is requested."),
             _ => Fail($"it must follow its source first. {NodeReplica.ToSentence(evidence.Replica.Sentence)}"),
         };
     }
 
     // The same commit may have changed the pods, or the names in the certificates.
-    private string? FindObstacle(SwitchoverEvidence evidence) => evidence.Replica?.Stage switch
+    private string? FindObstacle(Plan plan) => evidence.Replica?.Stage switch
     {
         _ when view.Cluster.Spec.Paused => "spec.paused is true",
         null => evidence.Failure.TrimEnd('.'),
@@ -118,20 +106,28 @@ internal sealed class SwitchoverPlanner(ClusterView view, Plan plan, StatusCondi
         _ => plan.Advice.FirstOrDefault(advice => advice.Reason == Reasons.InheritanceIncomplete)?.Message.TrimEnd('.'),
     };
 
-    // An attempt is finished even under spec.paused, because applications cannot write until it is.
-    private SwitchoverStep Follow(SwitchoverEvidence evidence) => evidence.Replica switch
+    private SwitchoverStep Follow() => evidence.Replica switch
     {
         null => Say(previous!.Reason == Starting ? Starting : Running, $"The switchover cannot be observed: {evidence.Failure}"),
         { Stage: Stage.Primary, State: NodeReplica.Detached } => Fail("it was detached meanwhile"),
         { Stage: Stage.Primary } => Finish(),
-        { Stage: <= Stage.Streaming } when previous!.Reason == Starting =>
-            now < previous.LastTransitionTime + StartTimeout ? new(previous) : Fail("the request got no response, and is not repeated"),
+        { Stage: <= Stage.Streaming } when previous!.Reason == Starting && evidence.Request.State != RequestState.Accepted => Start(),
         { Stage: <= Stage.Streaming } it => Fail(it.FenceFailure.Length > 0 ? it.FenceFailure : "the switchover was undone"),
         { Stage: Stage.Unfencing } it => Say(Running, NodeReplica.ToSentence(it.Sentence)),
-        _ when !IsRequested => Say(Running, $"{Field} was taken back, so the switchover is undone.", SwitchoverCall.Undo),
-        { Stage: Stage.Checking } => Accepted(),
+        _ when !IsRequested => Say(Running, $"{Field} was taken back, so the switchover is undone.", Call(SwitchoverCall.Undo)),
+        { Stage: Stage.Checking } => Say(Running, "The stores are compared. The source still accepts writes."),
         { Stage: Stage.Fenced, SourceIsEtcd: true } it => AwaitStop(it, evidence.Etcd),
         _ => Say(Running, "The source is fenced, so writes pause."),
+    };
+
+    // The request follows only once the resource records the attempt, so that a restarted operator does not fence the source again.
+    private SwitchoverStep Start() => evidence.Request switch
+    {
+        { State: RequestState.Refused, Refusal: var cause } => Fail(cause),
+        { State: RequestState.Unsent } when !IsRequested => new(Condition: null),
+        _ when view.Now >= previous!.LastTransitionTime + StartTimeout => Fail("the request got no response, and is not repeated"),
+        { State: RequestState.Unsent } => new(previous, Call(SwitchoverCall.Start)),
+        _ => new(previous),
     };
 
     private SwitchoverStep AwaitStop(ReplicaInfo replica, V1StatefulSet? etcd)
@@ -140,7 +136,8 @@ internal sealed class SwitchoverPlanner(ClusterView view, Plan plan, StatusCondi
         {
             return replica.PromotionBlocker.Length > 0
                 ? Say(Running, $"etcd has stopped, but {replica.PromotionBlocker}.")
-                : Say(Running, $"StatefulSet/{etcd.Name()} has stopped. Promotion follows unless etcd responds.", SwitchoverCall.Promote);
+                : Say(Running, $"StatefulSet/{etcd.Name()} has stopped. Promotion follows unless etcd responds.",
+                    Call(SwitchoverCall.Promote));
         }
 
         var how = etcd is null
@@ -154,10 +151,14 @@ internal sealed class SwitchoverPlanner(ClusterView view, Plan plan, StatusCondi
     private SwitchoverStep Finish()
     {
         var services = string.Join(", ", Inheritance.ServiceNames(view.Cluster).Select(name => $"Service/{name}"));
-        return Say(Complete, $"This cluster accepts writes at {services}.", SwitchoverCall.MoveServices);
+        return PrimaryAddress.PlanMoves(view) is [_, ..] moves
+            ? Say(Running, $"This cluster is promoted, and takes {services}.", moves)
+            : Say(Complete, $"This cluster accepts writes at {services}.");
     }
 
-    private SwitchoverStep Say(string reason, string message, SwitchoverCall call = SwitchoverCall.None)
+    private CallReplica Call(SwitchoverCall call) => new(evidence.Pod, call);
+
+    private SwitchoverStep Say(string reason, string message, params IReadOnlyList<PlannedAction> actions)
     {
         var condition = new StatusCondition
         {
@@ -166,8 +167,8 @@ internal sealed class SwitchoverPlanner(ClusterView view, Plan plan, StatusCondi
             Reason = reason,
             Message = message,
             ObservedGeneration = view.Cluster.Metadata.Generation,
-            LastTransitionTime = previous?.Status == StatusOf(reason) ? previous.LastTransitionTime : now,
+            LastTransitionTime = previous?.Status == StatusOf(reason) ? previous.LastTransitionTime : view.Now,
         };
-        return new(condition, call);
+        return new(condition, actions);
     }
 }

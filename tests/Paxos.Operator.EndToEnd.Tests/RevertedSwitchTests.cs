@@ -1,0 +1,76 @@
+using Paxos.Operator.EndToEnd.Tests.Clusters;
+using Paxos.Operator.EndToEnd.Tests.Testbeds;
+using Xunit.Abstractions;
+using static Paxos.Operator.EndToEnd.Tests.Clusters.SwitchoverManual;
+
+namespace Paxos.Operator.EndToEnd.Tests;
+
+/// <summary>An owner exercises, reverts and rebuilds the manual's switch. The application keeps its first Secret.</summary>
+public sealed class RevertedSwitchTests(ITestOutputHelper output) : RealHostsTests
+{
+    private const string Combined = "layout: Combined";
+
+    [LocalFact(isLong: true)]
+    public async Task The_applications_address_serves_the_primary_or_the_resource_says_why_not()
+    {
+        var old = new TestCluster(Testbed, "orders");
+        var heir = new TestCluster(Testbed, "orders2");
+        await ApplyOldAsync(hasWayBack: false);
+        await old.UntilReadyAsync();
+        var login = await old.SecretAsync("orders-user-app");
+        var atHeir = new Dictionary<string, string>(login) { ["host"] = $"orders2{login["host"]["orders".Length..]}" };
+        await ApplyHeirAsync(promotes: false);
+        await heir.UntilConditionAsync("ReplicaHealthy", "True", "Streaming");
+        await ApplyOldAsync(hasWayBack: true);
+        await Task.WhenAll(old.UntilReadyAsync(), heir.UntilReadyAsync());
+
+        await CallAsync(atHeir, "replica", "promote", "--force", "--detach", "--yes");
+        await ApplyHeirAsync(promotes: true);
+        output.WriteLine(await heir.UntilConditionAsync("Promoted", "False", "SwitchoverFailed"));
+        await ExpectPrimaryAsync(old, "an exercise and promote: true");
+        await CallAsync(atHeir, "replica", "reinit", "--yes");
+        await ApplyHeirAsync(promotes: false);
+        await heir.UntilConditionAsync("ReplicaHealthy", "True", "Streaming");
+        await ApplyHeirAsync(promotes: true);
+        await heir.UntilConditionAsync("Promoted", "True", "SwitchoverComplete");
+
+        await old.KubectlAsync("delete", "service", "orders-client");
+        await ExpectPrimaryAsync(heir, "the Service's deletion");
+
+        await old.KubectlAsync("delete", "pxc", old.Name);
+        await heir.ApplyAsync(Versions, Combined, Users, "inheritFrom: [orders]");
+        await heir.UntilReadyAsync();
+        await Task.WhenAll(ApplyOldAsync(hasWayBack: true), ApplyHeirAsync(promotes: true));
+        await old.UntilConditionAsync("ReplicaHealthy", "True", "Streaming");
+        await ExpectPrimaryAsync(heir, "the revert of step 4");
+
+        await old.KubectlAsync("delete", "pxc", old.Name, heir.Name, "--cascade=foreground");
+        await Task.WhenAll(ApplyOldAsync(hasWayBack: true), ApplyHeirAsync(promotes: true));
+        await Task.WhenAll(old.UntilConditionAsync("ReplicaHealthy", "True", "Streaming"), heir.UntilReadyAsync());
+        await ExpectPrimaryAsync(heir, "both resources are applied anew");
+
+        await ApplyOldAsync(hasWayBack: false);
+        await heir.KubectlAsync("delete", "pxc", heir.Name);
+        output.WriteLine(await old.UntilConditionAsync("Ready", "False", "NoPrimary"));
+        var atNode = new Dictionary<string, string>(login) { ["host"] = $"orders-acceptor1-0.orders-peers.{old.Namespace}.svc" };
+        await CallAsync(atNode, "replica", "promote", "--force", "--failover", "--yes");
+        await ExpectPrimaryAsync(old, "the revert of steps 1 to 3, and the advised failover");
+
+        Task ApplyOldAsync(bool hasWayBack) => old.ApplyAsync(Versions, Combined, Users, hasWayBack ? Block("orders2-client") : "");
+
+        Task ApplyHeirAsync(bool promotes) =>
+            heir.ApplyAsync(Versions, Combined, Users, Block("inheritFrom"), $"  promote: {(promotes ? "true" : "false")}");
+
+        async Task ExpectPrimaryAsync(TestCluster primary, string after)
+        {
+            string[] selector = ["get", "service", "orders-client", "-o", @"jsonpath={.spec.selector.paxos\.dev/cluster}"];
+            await primary.EventuallyAsync(
+                $"the Service selects {primary.Name} after {after}",
+                async () => await old.TryKubectlAsync(null, selector) == (0, primary.Name));
+            await CallAsync(login, "put", "last", after);
+            var present = await old.SecretAsync("orders-user-app");
+            Assert.Equal((login["ca.crt"], login["password"]), (present["ca.crt"], present["password"]));
+            output.WriteLine($"After {after}: {primary.Name} serves.");
+        }
+    }
+}
