@@ -26,7 +26,8 @@ data:
       return {status = "Degraded", message = is.Degraded.message}
     end
     local switch = is.Promoted and is.Promoted.reason
-    if switch == "SwitchoverFailed" or switch == "SwitchoverNotAttempted" then
+    local isStandby = status.replica and status.replica.readOnly
+    if switch == "SwitchoverFailed" or (switch == "SwitchoverNotAttempted" and isStandby) then
       return {status = "Degraded", message = is.Promoted.message}
     end
     if switch == "SwitchoverPending" or (is.Promoted and is.Promoted.status == "Unknown") then

@@ -60,7 +60,12 @@ internal sealed class ReplicaService(
         using var successor = new SourceClient(options.Replica);
         var target = new SourceIdentity(ReplicaRequests.JoinUrls(request.ClientUrls), request.ClusterId, store.Cluster.Id);
         var probe = await new SourceInquiry(feeder, successor, target).ProbeAsync(2 * MemberChecks.Timeout);
-        return new() { Failure = probe.Failure?.Detail ?? "", LacksReplicaOf = feeder.Options.Source.Length == 0 };
+        return new()
+        {
+            Failure = probe.Failure?.Detail ?? "",
+            LacksReplicaOf = feeder.Options.Source.Length == 0,
+            RestoresItself = feeder.Use(it => it.RestoresItself),
+        };
     }
 
     public override async Task<ReplicaInfo> Promote(PromoteRequest request, ServerCallContext context)

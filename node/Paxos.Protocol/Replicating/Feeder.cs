@@ -54,6 +54,9 @@ public sealed partial class Feeder
     /// <summary>Whether requests that need a primary must wait, because the partner is asked after all nodes were down.</summary>
     internal bool IsAskingPartner => !context.HasAskedPartner;
 
+    /// <summary>Whether this cluster would be a primary with its old data after a loss of all its disks.</summary>
+    internal bool RestoresItself => context.Options.Source.Length == 0 && Members.Any(member => member.Health.HasRestoreSource);
+
     /// <summary>What a waiting cluster waits for; null in other modes.</summary>
     internal StartDecision? Start => Mode == ClusterMode.Waiting ? election.Start.Decision : null;
 

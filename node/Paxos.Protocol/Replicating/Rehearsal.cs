@@ -50,6 +50,11 @@ internal sealed class Rehearsal(FeederContext context, string ownUrls, FenceOpti
             Obstacle = $"the source cannot call this cluster ({check.Result}), and could not follow it: give the source replica-of, "
                 + "replica-ca-file and a login for this cluster, or name other --client-urls. To switch anyway, add --allow-unreachable";
         }
+        else if (check.RestoresItself)
+        {
+            Obstacle = "the source has restore-from, and would restore itself as a second primary if it lost its disks: give it "
+                + "replica-of for this cluster. To switch anyway, add --allow-unreachable";
+        }
     }
 
     private IEnumerable<FeederCall> ReachMembers(SourceProbe source)

@@ -13,6 +13,9 @@ internal sealed record CheckWayBack(string OwnUrls) : SourceCall<string>
 {
     /// <summary>Whether the source has no source in its settings, and so would start as a primary after a loss of its disks.</summary>
     public bool LacksSetting { get; set; }
+
+    /// <inheritdoc cref="Feeder.RestoresItself"/>
+    public bool RestoresItself { get; set; }
 }
 
 /// <summary>A voter or learner of etcd, with its advertised client URLs.</summary>

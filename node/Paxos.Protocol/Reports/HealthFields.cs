@@ -35,6 +35,7 @@ internal static class HealthFields
         .Field(22, ToMicroseconds(report.Timings.ElectionTimeout))
         .Field(23, report.Unreached.Hashes.SelectMany(hash => new[] { (byte)(hash & 0xFF), (byte)(hash >> 8) }).ToArray())
         .Field(24, report.HasAskedPartner)
+        .Field(25, report.HasRestoreSource)
         .EndFields();
 
     public static HealthReport Health(this ref ByteReader reader)
@@ -64,6 +65,7 @@ internal static class HealthFields
             HasWrongClock = fields.Flag(18),
             IsLeaderSlow = fields.Flag(19),
             HasAskedPartner = fields.Flag(24),
+            HasRestoreSource = fields.Flag(25),
             Timings = new(Milliseconds(20), Milliseconds(21), Milliseconds(22)),
             Unreached = new(hashes.Select(hash => BinaryPrimitives.ReadUInt16LittleEndian(hash))),
         };

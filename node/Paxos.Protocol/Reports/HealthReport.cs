@@ -53,6 +53,9 @@ internal sealed record HealthReport
     /// </summary>
     public bool HasAskedPartner { get; init; }
 
+    /// <summary>Whether it is a learner with <c>restore-from</c>.</summary>
+    public bool HasRestoreSource { get; init; }
+
     public bool IsArchiveUnhealthy { get; init; }
 
     /// <summary>The cluster began empty beside another one's backups.</summary>

@@ -22,6 +22,8 @@ internal sealed class SwitchoverRule(ClusterView view, SwitchoverEvidence eviden
     private static readonly (string Option, string Field)[] Translations =
     [
         ("replica-of, replica-ca-file and a login for this cluster, or name other --client-urls", "a spec.replicaOf for this cluster"),
+        ("has restore-from", "has spec.bootstrap"),
+        ("it replica-of for", "it a spec.replicaOf for"),
         ("the --timeout of switchover, or the --deadline of fence", "spec.replicaOf.timeoutSeconds"),
         ("its URL to replica-of", "its URL to spec.replicaOf.endpoints"),
         (". To switch anyway, add --allow-unreachable", ""),

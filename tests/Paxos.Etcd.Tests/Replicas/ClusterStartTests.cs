@@ -113,6 +113,23 @@ public sealed class ClusterStartTests
         });
     }
 
+    [Fact]
+    public async Task No_switch_begins_from_a_source_that_would_restore_itself_beside_its_successor()
+    {
+        await using var east = new PaxosSite(new ClusterShape(Proposers: 1, Acceptors: 1, Learners: 1).Place());
+        await using var west = new PaxosSite();
+        SetRecovery(east);
+        await east.StartAsync();
+        await east.UntilSucceedsAsync("put a 1");
+        await west.ReplicateAsync(east);
+
+        await west.AssertRefusesAsync("replica switchover --yes", "has restore-from.*give it replica-of");
+
+        east.SetSource(west);
+        await east.RestartAsync();
+        await west.UntilSucceedsAsync("replica switchover --yes");
+    }
+
     private static void SetRecovery(PaxosSite site)
     {
         site.Variables["PAXOS_ARCHIVE"] = site.Variables["PAXOS_RESTORE_FROM"] = CreateArchive(site, "archive");

@@ -27,7 +27,8 @@ public sealed class HealthReportTests
         ("Alive, Cut 3fa2 0b01", new() { Unreached = new([0x3fa2, 0x0b01]) }),
     ];
 
-    private static readonly HealthReport[] Reports = [.. Samples.Select(it => it.Report), new() { HasAskedPartner = true }];
+    private static readonly HealthReport[] Reports =
+        [.. Samples.Select(it => it.Report), new() { HasAskedPartner = true }, new() { HasRestoreSource = true }];
 
     [Fact]
     public void Every_limit_can_be_reported() => Assert.Equal(Enum.GetNames<LimitKind>(), Enum.GetNames<ReportedLimit>());

@@ -166,6 +166,7 @@ internal sealed class ClusterSite : ISite
             {
                 RestoreMode = (process.NodeOf(Role.Learner) as Protocol.Roles.Learner)?.RestoreMode,
                 Replication = mode is { } known && (isReplica || !replication!.IsHealthy) ? (known, replication!.Condition) : null,
+                HasRestoreSource = process.Plan.Has(Role.Learner) && Manifest.Restore is not null,
                 HasAskedPartner = client?.Feeder.IsAskingPartner == false,
                 IsArchiveUnhealthy = archiver?.EvaluateHealth().IsHealthy == false,
             },

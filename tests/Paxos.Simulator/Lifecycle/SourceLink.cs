@@ -87,6 +87,7 @@ internal sealed class SourceLink(Region region, ClusterSite own)
                 cluster.Send(Login, new ReadReplicaState(), RequestKind.LinearizableRead, it => respond(FindProblem(url, it) ?? stranger));
                 break;
             case ClusterSite { IsUp: true } cluster when call is CheckWayBack check:
+                check.RestoresItself = cluster.PickClient()?.Feeder.RestoresItself == true;
                 var probe = new ProbeSource { Target = new(check.OwnUrls, own.Id, cluster.Id) };
                 new SourceLink(region, cluster).Send(probe, problem => respond(Set(check, problem?.Detail ?? "")));
                 break;

@@ -37,7 +37,7 @@ internal sealed record SimulatorArguments
           --first-seed N        the first of them (default 1)
           --preset NAME         count seeds from the first one of this preset; an unknown name prints them all
           --features A,B        these features are on in the place of the seed's own; an unknown name prints them all
-          --known-limits        owners also make the mistakes that replication is known not to survive
+          --known-limits        owners also leave an old primary running that cannot learn of its successor
           --jobs N              threads to run them on (1 to 64, default 2)
           --trace               print every line of the trace
           --without A,B         faults that do not happen; an unknown name prints them all

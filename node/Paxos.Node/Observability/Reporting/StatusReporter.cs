@@ -247,6 +247,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         DiskFullIn = diskFullIn is { } timeLeft ? RoughTime.Of(timeLeft) : null,
         RestoreMode = ownLearner?.RestoreMode,
         HasUsers = ownLearner is { Leader: "", Store.Access.State.IsEnabled: true },
+        HasRestoreSource = options.RestoreFrom is not null,
         Timings = timings,
     };
 

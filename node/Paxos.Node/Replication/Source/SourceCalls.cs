@@ -193,6 +193,7 @@ internal sealed class SourceCalls(SourceConnection source, SourceIdentity target
             var client = new Protos.Replica.ReplicaClient(source.Channel);
             var response = await source.CallAsync(call => client.CheckSuccessorAsync(request, call));
             check.LacksSetting = response.LacksReplicaOf;
+            check.RestoresItself = response.RestoresItself;
             return SourceException.ToDetail(response.Failure);
         }
         catch (RpcException failure) when (failure.StatusCode == StatusCode.Unimplemented)

@@ -46,6 +46,12 @@ internal sealed class AccessChecker(IDeployment deployment)
             return;
         }
 
+        // A replica that has stopped copies no users, as the manual says.
+        if (cluster.Status is { HasStopped: true })
+        {
+            cluster.DisturbedAt = deployment.Now;
+        }
+
         // Without a login, a standby learns only that its source wants one.
         var visible = cluster.Manifest.HasSourceLogin || source.Rights == Rights.Open ? source.Rights : Rights.NeedsLogin;
         var inTouchSince = new[] { source.RightsSince, source.DisturbedAt, cluster.DisturbedAt }.Max();

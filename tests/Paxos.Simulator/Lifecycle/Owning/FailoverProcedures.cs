@@ -48,8 +48,10 @@ internal sealed class FailoverProcedures(Fleet fleet, Habits habits, ReplicaProc
             fleet.Pass(2, 6);
         }
 
-        if (old.IsUp && Reaches(old, standby))
+        // Where neither can call the other, it is as behind a partition.
+        if (old.IsUp && (Reaches(old, standby) || (Reaches(standby, old) && standby.Status is { HasHistory: true })))
         {
+            fleet.HealNetwork();
             AwaitSuperseded(old);
         }
         else if (!(old.IsUp && habits.TriesKnownLimits))

@@ -152,24 +152,13 @@ internal sealed class Owner
 
     private void RestrictUsers()
     {
-        // A standby that a compaction has stopped keeps its old users, so all must get the change first.
-        var isCareful = !habits.TriesKnownLimits && (habits.Has(Feature.Compaction) || fleet.Present.Count > 2);
-        if (isCareful)
-        {
-            advice.Settle(isThorough: true);
-        }
-
         fleet.Run(fleet.Primary, fleet.Primary.Rights == Rights.Open ? OwnerCommand.EnableUsers : OwnerCommand.RevokeGuest);
-        if (fleet.Present.Count > 1 && (isCareful || habits.Chance(0.5)))
+        if (fleet.Present.Count > 1 && habits.Chance(0.6))
         {
             fleet.Pass(fleet.Deployment.Times.Users);
         }
 
         fleet.Pass(0, 5);
-        if (isCareful)
-        {
-            advice.Settle(isThorough: true);
-        }
     }
 
     // The manifest is applied again as it is, with whatever earlier episodes have left in it.

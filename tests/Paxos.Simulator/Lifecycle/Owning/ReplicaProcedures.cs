@@ -176,8 +176,7 @@ internal sealed class ReplicaProcedures(Fleet fleet, Habits habits)
     {
         var old = fleet.Primary;
         var isPrepared = old.Site == Sites.Etcd || (old.Manifest.Source == standby.Site && old.Manifest.HasSourceLogin);
-        var heedsWarning = old.Manifest is { Source: null, Restore: not null } && !habits.TriesKnownLimits;
-        if (!isPrepared && (heedsWarning || habits.Chance(0.75)))
+        if (!isPrepared && habits.Chance(0.75))
         {
             fleet.Start(old.Site, old.Manifest with { Source = standby.Site, HasSourceLogin = true });
             fleet.Await(() => old.TakesWrites && standby.Status?.Replication == ReplicaCondition.Streaming, Times.Users);

@@ -39,6 +39,10 @@ internal sealed record SiteStatus(DateTimeOffset At, ulong ClusterId, string Tex
     /// <summary>Whether the archive's status asks to abandon another history.</summary>
     public bool HasRivals { get; init; }
 
+    /// <summary>Whether it takes nothing from its source until it has resynchronized, or copies again.</summary>
+    public bool HasStopped => Replication is ReplicaCondition.SourceCompacted or ReplicaCondition.SourceRestored
+        or ReplicaCondition.Superseded;
+
     /// <summary>Whether the replica's status names this step.</summary>
     public bool Advises(ReplicaAdvice step)
     {
