@@ -35,7 +35,7 @@ public sealed class LayoutChangeTests(ITestOutputHelper output) : RealHostsTests
             await workload.UntilWritingAsync();
             foreach (var address in login["node-endpoints"].Split(','))
             {
-                await CallAsync(new(login) { ["host"] = new Uri(address).Host }, "put", "primary", standby.Name);
+                await UntilWritableAsync(standby, new(login) { ["host"] = new Uri(address).Host });
             }
         }
 

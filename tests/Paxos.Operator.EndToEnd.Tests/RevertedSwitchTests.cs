@@ -18,6 +18,7 @@ public sealed class RevertedSwitchTests(ITestOutputHelper output) : RealHostsTes
         await ApplyOldAsync(hasWayBack: false);
         await old.UntilReadyAsync();
         var login = await old.SecretAsync("orders-user-app");
+        var last = "";
         var atHeir = new Dictionary<string, string>(login) { ["host"] = $"orders2{login["host"]["orders".Length..]}" };
         await ApplyHeirAsync(promotes: false);
         await heir.UntilConditionAsync("ReplicaHealthy", "True", "Streaming");
@@ -67,7 +68,9 @@ public sealed class RevertedSwitchTests(ITestOutputHelper output) : RealHostsTes
             await primary.EventuallyAsync(
                 $"the Service selects {primary.Name} after {after}",
                 async () => await old.TryKubectlAsync(null, selector) == (0, primary.Name));
-            await CallAsync(login, "put", "last", after);
+            await UntilWritableAsync(primary, login);
+            Assert.Equal(last, await CallAsync(login, "get", "last", "--print-value-only"));
+            await CallAsync(login, "put", "last", last = after);
             var present = await old.SecretAsync("orders-user-app");
             Assert.Equal((login["ca.crt"], login["password"]), (present["ca.crt"], present["password"]));
             output.WriteLine($"After {after}: {primary.Name} serves.");

@@ -63,13 +63,14 @@ internal static class PrimaryAddress
         }
     }
 
-    /// <summary>Returns the moves that make this cluster serve at its own and its predecessors' addresses.</summary>
+    /// <summary>Returns the moves that make this cluster serve at its own and its predecessors' addresses, in a stable order.</summary>
     public static IReadOnlyList<PlannedAction> PlanMoves(ClusterView view)
     {
         var cluster = view.Cluster;
         var layout = view.Membership.Layout;
         var services = view.Observed.PredecessorServices.Concat(view.Observed.Objects.OfType<V1Service>())
-            .Where(service => service.Metadata.DeletionTimestamp is null);
+            .Where(service => service.Metadata.DeletionTimestamp is null)
+            .OrderBy(service => service.Name(), StringComparer.Ordinal);
         return
         [
             .. from service in services

@@ -23,6 +23,7 @@ internal sealed partial class ClusterController(
     ClusterObserver observer,
     ActionRunner actions,
     BackupReconciler backups,
+    SwitchoverAdmin switchovers,
     TransitionEvents events,
     ClusterHistory history,
     SummaryPoller healthPoller,
@@ -76,6 +77,15 @@ internal sealed partial class ClusterController(
         var plan = Planner.Plan(view);
         var (done, failures, advice, retryAfter) = await actions.RunAsync(cluster, observed, plan, cancellationToken);
         plan = plan with { Advice = [.. advice, .. plan.Advice] };
+        if (done.Any(action => action is CallReplica))
+        {
+            // Writes pause until the next step, so it does not wait for another observation of the whole cluster.
+            observed = observed with { Switchover = await switchovers.ReadAsync(ObjectKey.Of(entity), view, cancellationToken) };
+            var step = SwitchoverRule.AddTo(new([], []), new ClusterView(cluster, observed, time.GetUtcNow()));
+            done = [.. done, .. (await actions.RunAsync(cluster, observed, step, cancellationToken)).Done];
+            plan = plan with { Promoted = step.Promoted };
+        }
+
         LogSteps(ObjectKey.Of(entity).ToString(), done);
         await events.PublishActionsAsync(entity, done, cancellationToken);
         var isBackingUp = false;

@@ -1,3 +1,4 @@
+using Paxos.Operator.EndToEnd.Tests.Clusters;
 using Paxos.Processes.Isolation;
 
 namespace Paxos.Operator.EndToEnd.Tests.Testbeds;
@@ -25,13 +26,22 @@ public abstract class RealHostsTests : IAsyncLifetime
     /// <summary>Runs paxosctl with nothing but what a user's Secret has.</summary>
     private protected async Task<string> CallAsync(Dictionary<string, string> secret, params string[] command)
     {
-        var authority = Path.Combine(RealHosts.Folder, Hosts.Namespace, "ca.crt");
-        await File.WriteAllTextAsync(authority, secret["ca.crt"]);
-        var (code, text) = await Shell.TryAsync(await Programs.PaxosctlAsync(), [
-            "--endpoints", $"https://{secret["host"]}:{secret["port"]}", "--cacert", authority,
-            "--user", $"{secret["username"]}:{secret["password"]}", "--timeout", "60s", .. command]);
+        var (code, text) = await TryCallAsync(secret, command);
         Assert.True(code == 0, text);
         return text.Trim();
+    }
+
+    /// <summary>Waits until the Secret's address leads to a primary. A standby refuses the deletion, and it makes no revision.</summary>
+    private protected Task UntilWritableAsync(TestCluster primary, Dictionary<string, string> secret) => primary.EventuallyAsync(
+        $"{secret["host"]} accepts writes", async () => (await TryCallAsync(secret, "del", "absent")).Code == 0);
+
+    private async Task<(int Code, string Text)> TryCallAsync(Dictionary<string, string> secret, params string[] command)
+    {
+        var authority = Path.Combine(RealHosts.Folder, Hosts.Namespace, "ca.crt");
+        await File.WriteAllTextAsync(authority, secret["ca.crt"]);
+        return await Shell.TryAsync(await Programs.PaxosctlAsync(), [
+            "--endpoints", $"https://{secret["host"]}:{secret["port"]}", "--cacert", authority,
+            "--user", $"{secret["username"]}:{secret["password"]}", "--timeout", "60s", .. command]);
     }
 }
 
