@@ -1,6 +1,5 @@
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Observing;
-using Paxos.Operator.Planning.Switching;
 
 namespace Paxos.Operator.Planning.Actions;
 

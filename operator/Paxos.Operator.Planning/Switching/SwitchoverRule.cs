@@ -9,6 +9,9 @@ using Stage = Paxos.Node.Protos.ReplicaInfo.Types.Stage;
 
 namespace Paxos.Operator.Planning.Switching;
 
+/// <param name="Condition">Null while no switchover is asked for.</param>
+internal sealed record SwitchoverStep(StatusCondition? Condition, params IReadOnlyList<PlannedAction> Actions);
+
 /// <summary>Plans the next step of <c>spec.replicaOf.promote</c>. The replica itself fences, promotes and undoes.</summary>
 internal sealed class SwitchoverRule(ClusterView view, SwitchoverEvidence evidence)
 {

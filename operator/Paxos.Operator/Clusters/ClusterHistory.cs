@@ -3,7 +3,6 @@ using k8s;
 using k8s.Models;
 using Paxos.Operator.Planning;
 using Paxos.Operator.Planning.Observing;
-using Paxos.Operator.Planning.Switching;
 using Paxos.Operator.Runtime;
 
 namespace Paxos.Operator.Clusters;

@@ -3,6 +3,7 @@ using k8s.Models;
 using Paxos.Node.Protos;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Planning.Switching;
 using Paxos.Operator.Runtime;

@@ -2,6 +2,7 @@ using k8s.Models;
 using Paxos.Node.Protos;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Planning.Reporting;
 using Paxos.Operator.Planning.Switching;
