@@ -180,13 +180,18 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         foreach (var name in names)
         {
             prepare?.Invoke(cluster[name]);
+            var began = load.Now;
             await RollAsync(cluster, load, program, name);
+            output.WriteLine($"{prefix}: {name} rolled from {began.TotalSeconds:F1} to {load.Now.TotalSeconds:F1} s.");
         }
 
         var verdict = await Audit.CheckAsync(load, client);
         output.WriteLine($"{load.Prefix}: {load.Writes.Count} writes, {load.Recorder.Failures.Values.Sum()} failed: {verdict.Kind}");
         Assert.True(verdict.IsLinearizable, verdict.ToString());
-        Assert.Empty(load.Recorder.Failures);
+        var failed = load.Recorder.Calls.Where(call => !call.IsAnswered)
+            .Select(call => $"{call.Process} at {CallRecorder.Time(call.InvokedAt).TotalSeconds:F1} s");
+        var failures = load.Recorder.Failures;
+        Assert.True(failures.Count == 0, $"{prefix}: {string.Join(", ", failures)}: {string.Join(", ", failed)}");
     }
 
     private static async Task RollAsync(ProcessCluster cluster, ClientLoad load, string program, params string[] names)

@@ -37,6 +37,8 @@ internal sealed class FailoverProcedures(Fleet fleet, Habits habits, ReplicaProc
             fleet.Pass(1, 10);
         }
 
+        // A forced promotion begins a history in any case, but it cannot stop a primary that has recorded none.
+        var isRecorded = old.Status is { HasHistory: true } || standby.Status is { HasHistory: true };
         if (!StopAndPromote(old, standby) || old.IsLost)
         {
             return;
@@ -49,7 +51,7 @@ internal sealed class FailoverProcedures(Fleet fleet, Habits habits, ReplicaProc
         }
 
         // Where neither can call the other, it is as behind a partition.
-        if (old.IsUp && (Reaches(old, standby) || (Reaches(standby, old) && standby.Status is { HasHistory: true })))
+        if (old.IsUp && (Reaches(old, standby) || (Reaches(standby, old) && isRecorded && standby.Status is { HasHistory: true })))
         {
             fleet.HealNetwork();
             AwaitSuperseded(old);
