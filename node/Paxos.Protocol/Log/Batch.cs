@@ -135,7 +135,7 @@ public sealed class Batch : IEquatable<Batch>
         KeepAlive it => writer.Kind(CommandKind.KeepAlive).Session(it.Session),
         // Timestamps and archiver messages are encoded as commands of impossible sessions, which older versions skip.
         CommitDate it => writer.Kind(CommandKind.KeepAlive).Session(it.Session),
-        ArchiveNote it => WriteCommand(writer, new Execute(ArchiveNote.Session, 0, 0, it.Payload)),
+        ArchiveNote it => writer.Kind(CommandKind.Execute).Session(ArchiveNote.Session).Varint(0).Varint(0).ImmutableBytes(it.Payload),
         PassTime => writer.Kind(CommandKind.PassTime),
         ChangeAcceptors it => writer.Kind(CommandKind.ChangeAcceptors).Configuration(it.To).Configuration(it.From),
         EpochStarted it => writer.Kind(CommandKind.EpochStarted).Fixed32(it.Epoch),

@@ -25,6 +25,16 @@ public sealed class AnnotationTests
     }
 
     [Fact]
+    [Trait("Rule", "U3")]
+    public void A_note_that_begins_like_a_newer_operation_stops_no_older_learner()
+    {
+        var plain = Batch.Of(5, [new ArchiveNote(new byte[] { 0, 0, 8 })]).Bytes.ToArray();
+
+        Assert.All(Enumerable.Range(0, 256), first =>
+            Assert.Equal(plain[..^3], Batch.Of(5, [new ArchiveNote(new byte[] { (byte)first, 0, 8 })]).Bytes[..^3].ToArray()));
+    }
+
+    [Fact]
     public void Only_a_leader_dates_a_batch()
     {
         Assert.Null(Batch.Noop.ReadDate());
