@@ -41,7 +41,7 @@ apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
   annotations:
-    paxos.dev/applied-hash: "77488716d78156cf"
+    paxos.dev/applied-hash: fccee16357089bfa
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -68,6 +68,15 @@ spec:
   - paxos-client.prod
   - paxos-client.prod.svc
   - paxos-client.prod.svc.cluster.local
+  - paxos-client-1.prod.svc
+  - paxos-client-2.prod.svc
+  - paxos-client-3.prod.svc
+  - paxos-client-4.prod.svc
+  - paxos-client-5.prod.svc
+  - paxos-client-6.prod.svc
+  - paxos-client-7.prod.svc
+  - paxos-client-8.prod.svc
+  - paxos-client-9.prod.svc
   - orders.example.com
   - paxos-peers
   - "*.paxos-peers.prod"
