@@ -48,6 +48,21 @@ starts_for_apisix() {
     --env ALLOW_NONE_AUTHENTICATION=yes "$@" "$ETCD_IMAGE"
 }
 
+# Arguments: a part of the message, and those of 'docker run'.
+does_not_start() {
+  ends_with 2 "$1" timeout 60 docker run --rm "${@:2}"
+}
+
+refuses_layer_beside_volume() {
+  mkdir -p "$work/unused" && echo 'name: one' > "$work/etcd.yaml" \
+    && does_not_start 'to /default.etcd' --volume "$work/unused:/default.etcd" "$ETCD_IMAGE" \
+    && does_not_start 'to /data.etcd' --volume "$work/unused:/data.etcd" "$ETCD_IMAGE" etcd --data-dir=data.etcd \
+    && does_not_start 'to /bitnami/etcd' --volume "$work/unused:/bitnami/etcd" \
+      --volume "$work/etcd.yaml:/opt/bitnami/etcd/conf/etcd.yaml" "$ETCD_IMAGE" \
+    && outlasts_container --volume "$work/unused:/default.etcd" "$ETCD_IMAGE" etcd --data-dir=/default.etcd \
+      --{listen,advertise}"-client-urls=$ANY_ADDRESS:2379" && prints 'The data folder is /default.etcd' docker logs "$RUN-etcd"
+}
+
 # Arguments: the member, and options of 'docker run' up to the flags that do not concern the peers.
 start_one_of_three() {
   start_member "$@" "--name=$1" "--initial-advertise-peer-urls=http://$1:2380" "--listen-peer-urls=$ANY_ADDRESS:2380" \
@@ -117,6 +132,8 @@ test_etcd_image() {
   check "it starts as in Milvus' Compose file" starts_for_milvus
   check "as in APISIX's example" starts_for_apisix --volume "$work/apisix:/bitnami/etcd"
   check "as in APISIX's other files" starts_for_apisix --user root --env ETCD_DATA_DIR=/etcd_data --volume "$work/apisix-other:/etcd_data"
+  check "it keeps no store on its layer beside a volume for the data" refuses_layer_beside_volume
+  check "it refuses Bitnami's ETCD_CFG_ variables" does_not_start ETCD_CFG_CERT_FILE --env ETCD_CFG_CERT_FILE=/a "$ETCD_IMAGE"
   check "as Testcontainers for Go starts one member and three" starts_for_go
   check "as jetcd starts three with TLS, as any user" starts_for_jetcd
   remove_containers

@@ -105,6 +105,12 @@ internal static partial class NodeApplication
             LogSettingWarning(logger, warning);
         }
 
+        if (options.Data is not null)
+        {
+            var folder = Path.GetFullPath(options.Data);
+            LogDataFolder(logger, folder);
+        }
+
         LogMemory(logger, options.MemoryLimit);
         LogWorkers(logger, Environment.ProcessorCount, WorkerThreads.Count);
         var runtime = OpenDataFolder(app.Services, options, restored);
@@ -222,6 +228,9 @@ internal static partial class NodeApplication
 
     [LoggerMessage(3201, LogLevel.Critical, "The data folder cannot be used and the node does not start: {Reason}")]
     private static partial void LogUnusableFolder(ILogger logger, string reason);
+
+    [LoggerMessage(3226, LogLevel.Information, "The data folder is {Folder}.")]
+    private static partial void LogDataFolder(ILogger logger, string folder);
 
     [LoggerMessage(3219, LogLevel.Information, "The memory limit is {Limit}.")]
     private static partial void LogMemory(ILogger logger, MemoryLimit limit);

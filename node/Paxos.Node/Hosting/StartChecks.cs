@@ -18,7 +18,7 @@ internal static class StartChecks
         [("ZooKeeper", "version-2"), ("Consul", "raft"), ("PostgreSQL", "PG_VERSION")];
 
     /// <param name="restored">The output of etcd's snapshot restore in the data folder; null if there is none.</param>
-    /// <exception cref="DataFolderException">The data folder is another store's.</exception>
+    /// <exception cref="DataFolderException">The data folder is another store's, or misses its volume.</exception>
     /// <exception cref="IOException">A port cannot be opened.</exception>
     public static void Run(NodeOptions options, RestoredFolder? restored)
     {
@@ -64,6 +64,7 @@ internal static class StartChecks
                 $"The data folder {data} has data of {store} ({path}), which this node cannot read. Give an empty or new folder.");
         }
 
+        UnusedVolume.Check(options, data);
         foreach (var listener in options.Listeners)
         {
             CheckPort(listener.EndPoint);

@@ -65,7 +65,7 @@ internal sealed class DataFolder : IDisposable
     // remounted it after an I/O error, which means that the disk has failed.
     private static bool IsReadOnlyOnPurpose(DiskException failure, string folder) => failure.Errno is Errno.EROFS
         && (!File.Exists(Path.Combine(folder, LockName))
-            || MountTable.IsMountedReadOnly(File.ReadLines("/proc/self/mountinfo"), folder));
+            || MountTable.IsMountedReadOnly(File.ReadLines(MountTable.Path), folder));
 
     private static void Create(string folder)
     {

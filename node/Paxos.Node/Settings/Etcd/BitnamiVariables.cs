@@ -1,10 +1,12 @@
+using System.Text.RegularExpressions;
+
 namespace Paxos.Node.Settings.Etcd;
 
 /// <summary>
 /// The variables that the scripts in Bitnami's image of etcd read. Root's password counts everywhere. That image's defaults apply only in
 /// the image paxos-etcd, which sets <c>ETCD_VOLUME_DIR</c>: elsewhere they would open a port or move the data of an existing member.
 /// </summary>
-internal sealed class BitnamiVariables(IReadOnlyDictionary<string, string> environment)
+internal sealed partial class BitnamiVariables(IReadOnlyDictionary<string, string> environment)
 {
     public const string RootPassword = "ETCD_ROOT_PASSWORD";
     public const string RootPasswordFile = "ETCD_ROOT_PASSWORD_FILE";
@@ -12,8 +14,17 @@ internal sealed class BitnamiVariables(IReadOnlyDictionary<string, string> envir
     private const string VolumeFolder = "ETCD_VOLUME_DIR";
     private const string AllowNone = "ALLOW_NONE_AUTHENTICATION";
     private const string ConfigPath = "/opt/bitnami/etcd/conf/etcd.yaml";
+    private const string ConfigPrefix = "ETCD_CFG_";
 
     private static readonly string[] RestoreSwitches = ["ETCD_START_FROM_SNAPSHOT", "ETCD_DISASTER_RECOVERY"];
+
+    // These concern only that image's scripts, or count only with one of the switches for a restore.
+    private static readonly string[] Harmless =
+    [
+        "ETCD_ON_K8S", "ETCD_CLUSTER_DOMAIN", "ETCD_DISABLE_STORE_MEMBER_ID", "ETCD_DISABLE_PRESTOP", "ETCD_EXTRA_AUTH_FLAGS",
+        "ETCD_DAEMON_USER", "ETCD_DAEMON_GROUP", "ETCD_SNAPSHOTS_DIR", "ETCD_SNAPSHOT_HISTORY_LIMIT", "ETCD_INIT_SNAPSHOTS_DIR",
+        "ETCD_INIT_SNAPSHOT_FILENAME", .. RestoreSwitches,
+    ];
 
     public string? Password => Find(RootPassword);
 
@@ -44,7 +55,8 @@ internal sealed class BitnamiVariables(IReadOnlyDictionary<string, string> envir
     }
 
     /// <summary>Reports what would otherwise give an open or an empty store to somebody who has asked for another.</summary>
-    public void Check(SettingErrors errors)
+    /// <param name="unknown">The variables with etcd's prefix that name no flag.</param>
+    public void Check(IEnumerable<string> unknown, SettingErrors errors)
     {
         if (!IsInImage)
         {
@@ -60,7 +72,23 @@ internal sealed class BitnamiVariables(IReadOnlyDictionary<string, string> envir
         {
             errors.Add($"Not supported: {name}. Set PAXOS_RESTORE_FROM to a snapshot file or an archive instead.");
         }
+
+        foreach (var name in unknown.Except(Harmless))
+        {
+            if (name.StartsWith(ConfigPrefix, StringComparison.Ordinal))
+            {
+                errors.Add($"Not supported: {name}. Use etcd's own variable, {EtcdFlag.EnvironmentPrefix}{name[ConfigPrefix.Length..]}.");
+            }
+            else if (AccessOrStorage().IsMatch(name))
+            {
+                errors.Add($"{name} would have no effect, and may concern access or storage. Remove it, or correct its name: "
+                    + "'etcd --help' lists the flags.");
+            }
+        }
     }
+
+    [GeneratedRegex("_(AUTH|CA(_|$)|CERT|CLUSTER|CONF|DATA|DIR|FILE|KEY|LISTEN|PASS|PEER|ROOT|SECRET|SNAPSHOT|SSL|TLS|TOKEN|USER|WAL)")]
+    private static partial Regex AccessOrStorage();
 
     private string? Find(string name) => environment.GetValueOrDefault(name) is { Length: > 0 } value ? value : null;
 

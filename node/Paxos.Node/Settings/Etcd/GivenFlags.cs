@@ -35,7 +35,7 @@ internal sealed class GivenFlags
         }
 
         CheckSupport();
-        Bitnami.Check(Errors);
+        Bitnami.Check(Variables(environment).Where(variable => variable.Flag is null).Select(variable => variable.Name), Errors);
     }
 
     public BitnamiVariables Bitnami { get; }

@@ -262,8 +262,22 @@ public sealed class EtcdOptionsReaderTests : IDisposable
     [InlineData("ETCD_ROOT_PASSWORD=a PAXOS_INITIAL_ROOT_PASSWORD_FILE=b")]
     [InlineData("ETCD_ROOT_PASSWORD= ETCD_VOLUME_DIR=/no/volume")]
     [InlineData("ETCD_START_FROM_SNAPSHOT=yes ETCD_VOLUME_DIR=/no/volume")]
+    [InlineData("ETCD_CFG_CLIENT_CERT_AUTH=true ETCD_VOLUME_DIR=/no/volume")]
+    [InlineData("ETCD_CFG_QUOTA_BACKEND_BYTES=1 ETCD_VOLUME_DIR=/no/volume")]
+    [InlineData("ETCD_CLIENT_CERT_AUTH_FILE=/run/secrets/switch ETCD_VOLUME_DIR=/no/volume")]
+    [InlineData("ETCD_CONF_FILE=/etcd.yaml ETCD_VOLUME_DIR=/no/volume")]
+    [InlineData("ETCD_PASSWORD=secret ETCD_VOLUME_DIR=/no/volume")]
+    [InlineData("ETCD_DATADIR=/data ETCD_VOLUME_DIR=/no/volume")]
     public void A_variable_of_Bitnami_that_cannot_be_followed_stops_the_start(string start) =>
         Assert.Contains(start.Split('=')[0], Mistake(start), StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("ETCD_CLUSTER_DOMAIN=etcd-headless ETCD_VOLUME_DIR=/no/volume")]
+    [InlineData("ETCD_START_FROM_SNAPSHOT=no ETCD_VOLUME_DIR=/no/volume")]
+    [InlineData("ETCD_ENDPOINTS=etcd:2379 ETCD_VOLUME_DIR=/no/volume")]
+    [InlineData("ETCD_PASSWORD=secret")]
+    public void A_harmless_variable_gets_a_warning_and_so_does_any_outside_the_image(string start) =>
+        Assert.Contains(start.Split('=')[0], Assert.Single(Read(start).Warnings), StringComparison.Ordinal);
 
     [Fact]
     public void The_switch_for_the_v2_API_gets_a_warning() =>
