@@ -27,13 +27,31 @@ build_tools_image() {
       ${DOCKER_CLI_IMAGE:+--build-arg "CLIENT=$DOCKER_CLI_IMAGE"} - < "$1/swarm/Dockerfile" >&2
 }
 
-# The container sees the sources and the working folder. Arguments: the root of the sources, and those of paxosctl.
+# Prints the name of the machine's time zone, or nothing.
+time_zone() {
+  if [[ -n ${TZ:-} ]]; then
+    echo "$TZ"
+  else
+    readlink /etc/localtime | sed -n 's|.*/zoneinfo/||p'
+  fi
+}
+
+# The container sees the sources, the working folder and the saved connections. All else is read-only, so that no file goes with it
+# unnoticed. Arguments: the root of the sources, and those of paxosctl.
 paxosctl_in_docker() {
-  local root=$1 socket=/var/run/docker.sock group=0 word
-  local options=(--rm --interactive --network host --user "$(id -u):$(id -g)" --env HOME=/tmp --env PAXOS_ENDPOINTS --volume "$1:$1")
+  local root=$1 socket=/var/run/docker.sock group=0 scratch=/run/paxosctl saved=${XDG_CONFIG_HOME:-${HOME:-}/.config}/paxos word
+  local options=(--rm --interactive --network host --user "$(id -u):$(id -g)" --read-only --volume "$1:$1")
+  options+=(--tmpfs "$scratch:mode=1777" --env "HOME=$scratch" --env "TMPDIR=$scratch" --env "TZ=$(time_zone)")
   shift
   [[ $PWD == / || $PWD == "$root" ]] || options+=(--volume "$PWD:$PWD")
+  [[ ! -d $saved ]] || options+=(--volume "$saved:$saved")
+  options+=(--env "XDG_CONFIG_HOME=${saved%/*}")
+  [[ ! -d /usr/share/zoneinfo || $(uname -s) != Linux ]] || options+=(--volume /usr/share/zoneinfo:/usr/share/zoneinfo:ro)
   [[ ! -t 0 || ! -t 1 ]] || options+=(--tty)
+  # Only their names are arguments, so no password shows in the list of processes. PAXOS_DOCKER is this machine's client.
+  for word in "${!PAXOS_@}" "${!ETCDCTL_@}" "${!AWS_@}"; do
+    [[ $word == PAXOS_DOCKER ]] || options+=(--env "$word")
+  done
   for word in "$@"; do
     # Only the commands for Swarm get the engine. Elsewhere than on Linux, the socket is that of Docker's virtual machine.
     if [[ $word == swarm ]]; then

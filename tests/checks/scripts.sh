@@ -48,6 +48,14 @@ other_systems_use_docker() {
     && grep '^run .* get colour$' "$work/mac/docker.calls" | grep -v docker.sock
 }
 
+container_gets_login_and_zone() {
+  local call
+  write_program zone/docker 'echo "$*"'
+  call=$(TZ=Asia/Tokyo ETCDCTL_USER=root:hunter2 PAXOS_DOCKER=$work/zone/docker \
+    bash -uc 'source build/in-docker.sh; paxosctl_in_docker "$PWD" get colour') \
+    && [[ $call == *--read-only*'--env TZ=Asia/Tokyo '*'--env ETCDCTL_USER '* && $call != *hunter2* && $call != *PAXOS_DOCKER* ]]
+}
+
 # Prints the suites that ran, and the counts. Arguments: the fingerprint, and whether to continue.
 run_sample_suites() {
   mkdir -p "$work/results"
@@ -124,6 +132,7 @@ check_scripts() {
   check "a dotnet without the SDK 10.0 is passed over" other_sdk_is_passed_over
   check "an unsupported system is named in one line" unsupported_system_is_named
   check "there, ./run.sh swarm and ./paxosctl use Docker" other_systems_use_docker
+  check "that container is read-only, and gets the login and the time zone" container_gets_login_and_zone
   check "a continued run skips only the suites that have passed" continued_run_skips_only_what_passed
   check "a suite that has long ended keeps its result" forgotten_suite_keeps_its_result
   check "a suite waits for a free place, and takes the first" suite_takes_the_first_free_place

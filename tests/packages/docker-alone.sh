@@ -46,6 +46,11 @@ swarm_needs_only_docker() {
     && has_data without_sdk ./paxosctl && [[ ! -e $work/alone/artifacts ]]
 }
 
+no_file_stays_in_container() {
+  ends_with 1 'ead-only file system' without_sdk ./paxosctl snapshot save /tmp/lost.db \
+    && without_sdk ./paxosctl snapshot save kept.db && [[ -s $work/alone/kept.db ]]
+}
+
 application_is_elected() {
   without_sdk ./run.sh swarm -f swarm/orders.yaml \
     && without_sdk docker stack deploy --resolve-image never --compose-file swarm/application.yml checkout \
@@ -72,6 +77,7 @@ test_docker_alone() {
   compose_in_clone down --volumes > /dev/null 2>&1
   check "paxos-etcd from the Dockerfile agrees with the package" built_image_is_as_packaged
   check "with Docker alone, ./run.sh swarm starts the ten nodes, and ./paxosctl writes and reads" swarm_needs_only_docker
+  check "a snapshot is saved where the host has it, or not at all" no_file_stays_in_container
   docker stack rm paxos > /dev/null 2>&1
   check "an application on a stack's own network logs in and is elected" application_is_elected
   check "that store publishes no port, and admits only its users to their keys" store_is_private
