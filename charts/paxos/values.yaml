@@ -6,6 +6,15 @@ nameOverride: ""
 fullnameOverride: ""
 clusterDomain: cluster.local
 
+# These also come from a parent chart. Its other global values are not read.
+global:
+  # It replaces any other registry.
+  imageRegistry: ""
+  imagePullSecrets: []
+  # The first comes before persistence.storageClass, and the second after it.
+  storageClass: ""
+  defaultStorageClass: ""
+
 image:
   # Put before a repository that names no registry.
   registry: ""
@@ -30,7 +39,8 @@ auth:
     enableAuthentication: false
     certFilename: cert.pem
     certKeyFilename: key.pem
-    caFilename: ca.crt
+    # Only with enableAuthentication; ca.crt unless set.
+    caFilename: ""
   # Mutual TLS between the members. It cannot be switched later.
   peer:
     secureTransport: false
@@ -64,6 +74,7 @@ replicaOf:
   certificateSecret: ""
 
 autoCompactionMode: periodic
+# A number of revisions if the mode is revision.
 autoCompactionRetention: 1h
 logLevel: info
 # ETCD_ and PAXOS_ variables.
@@ -81,6 +92,10 @@ persistence:
   storageClass: ""
   accessMode: ReadWriteOnce
   size: 8Gi
+
+# With OnDelete, a pod gets other values only when you delete it.
+updateStrategy:
+  type: RollingUpdate
 
 pdb:
   create: true

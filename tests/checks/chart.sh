@@ -33,6 +33,27 @@ auth.peer.existingSecret auth.peer.secureTransport=true
 archive.url archive.url=s3://bucket,etcd.archive.existingClaim=claim
 ETCD_DATA_DIR extraEnvVars[0].name=ETCD_DATA_DIR
 readinessProbe readinessProbe.enabled=false
+enableAuthentication auth.client.secureTransport=true,etcd.auth.client.existingSecret=tls,etcd.auth.client.caFilename=ca.crt
+replicaOf.passwordSecret replicaOf.endpoints={http://open:2379}
+autoCompactionRetention autoCompactionMode=revision,etcd.autoCompactionRetention=1h
+archive.url archive.keySecret=key
+VALUES
+}
+
+# Each line has a value of the parent, and a part of what is rendered.
+follows_global_values() {
+  local value text
+  while read -r value text; do
+    render_parent --set "$value" | grep -F -- "$text" || return 1
+  done << 'VALUES'
+global.storageClass=fast,etcd.persistence.storageClass=slow storageClassName: "fast"
+global.defaultStorageClass=fast,etcd.persistence.storageClass=slow storageClassName: "slow"
+global.defaultStorageClass=fast storageClassName: "fast"
+global.imageRegistry=mirror.example,etcd.image.repository=one.example/team/paxos-etcd image: "mirror.example/team/paxos-etcd:
+etcd.image.registry=two.example,etcd.image.repository=one.example/team/paxos-etcd image: "one.example/team/paxos-etcd:
+global.imagePullSecrets[0]=login - name: "login"
+global.imagePullSecrets[0].name=login - name: "login"
+etcd.autoCompactionMode=revision,etcd.autoCompactionRetention=1000000 value: "1000000"
 VALUES
 }
 
@@ -46,5 +67,6 @@ names_this_version() {
 check_plain_chart() {
   check "under the alias etcd, the plain chart has the names that other charts expect" has_names_of_etcd
   check "it refuses values that it would not follow" refuses_unsafe_values
+  check "it follows the global values of a parent" follows_global_values
   check "it and the other users of paxos-etcd name this version" names_this_version
 }

@@ -75,6 +75,20 @@ loses_each_claim() {
   as_root acceptors | grep -E '^EPOCH +3$'
 }
 
+# Arguments: options of helm. It waits for no pod.
+change_store() {
+  install_chart paxos store --namespace shop --reuse-values "$@"
+}
+
+keeps_majority_in_upgrade() {
+  shop set image pod/store-paxos-0 etcd=missing && shop wait --for condition=Ready=false pod/store-paxos-0 --timeout 2m \
+    && change_store && ends_with 1 'Not ready: store-paxos-0' change_store --set logLevel=warn \
+    && change_store --set logLevel=warn,updateStrategy.type=OnDelete \
+    && ends_with 1 'Not ready: store-paxos-0' change_store --set updateStrategy.type=RollingUpdate \
+    && shop delete pod store-paxos-0 && are_ready && change_store --set updateStrategy.type=RollingUpdate \
+    && shop rollout status statefulset/store-paxos --timeout 6m && are_ready
+}
+
 loses_all_pods() {
   shop delete pod --all --grace-period 1 && are_ready
 }
@@ -112,6 +126,7 @@ loses_namespace() {
 refuses_unsafe_changes() {
   ends_with 1 'replicaCount must stay 3' deploy_store --set replicaCount=5 \
     && ends_with 1 'secureTransport cannot change' deploy_store --set auth.peer.secureTransport=false,auth.peer.existingSecret= \
+    && ends_with 1 'cannot change to "other"' deploy_store --set global.storageClass=other \
     && helm template store charts/paxos --namespace shop --values "$work/values.yaml" --set replicaCount=5 > "$work/five.yaml" \
     && ends_with 1 'updates to statefulset spec' kubectl apply --dry-run=server --filename "$work/five.yaml" \
     && helm uninstall store --namespace shop --wait && ends_with 1 'replicaCount must stay 3' deploy_store --set replicaCount=1
@@ -126,6 +141,7 @@ test_chart() {
   check "no call has failed" load_went_well
   check_beside_writers "each claim is deleted in turn" loses_each_claim
   check "no call has failed" load_went_well
+  check_beside_writers "an upgrade stops no second member" keeps_majority_in_upgrade
   check_beside_writers "all pods are deleted at once" loses_all_pods
   check "a namespace that is deleted beside a writer comes back from the archive" loses_namespace
   cat "$work/loss"

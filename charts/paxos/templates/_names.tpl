@@ -19,11 +19,23 @@
 {{ .secureTransport | ternary "https" "http" }}
 {{- end -}}
 
+{{/* A global registry is a mirror of all images, so it also replaces the one that the repository names. */}}
 {{- define "paxos.image" -}}
 {{- $image := .Values.image -}}
-{{- $namesRegistry := regexMatch "^[^/]*[.:][^/]*/" $image.repository -}}
-{{- if and $image.registry (not $namesRegistry) }}{{ $image.registry }}/{{ end -}}
-{{ $image.repository }}:{{ $image.tag | default .Chart.AppVersion }}
+{{- $named := regexFind "^[^/]*[.:][^/]*/" $image.repository -}}
+{{- $registry := get (.Values.global | default dict) "imageRegistry" | default $named | default $image.registry -}}
+{{- with $registry }}{{ trimSuffix "/" . }}/{{ end -}}
+{{ trimPrefix $named $image.repository }}:{{ $image.tag | default .Chart.AppVersion }}
+{{- end -}}
+
+{{- define "paxos.storageClass" -}}
+{{- $global := .Values.global | default dict -}}
+{{ $global.storageClass | default .Values.persistence.storageClass | default $global.defaultStorageClass | default "" }}
+{{- end -}}
+
+{{/* With --reuse-values, a release of an older chart lacks the value. */}}
+{{- define "paxos.updateStrategy" -}}
+{{ get (.Values.updateStrategy | default dict) "type" | default "RollingUpdate" }}
 {{- end -}}
 
 {{- define "paxos.selector" -}}

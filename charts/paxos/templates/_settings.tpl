@@ -12,7 +12,7 @@ client:
     ETCD_CERT_FILE: {{ quote .certFilename }}
     ETCD_KEY_FILE: {{ quote .certKeyFilename }}
     {{- if .enableAuthentication }}
-    ETCD_TRUSTED_CA_FILE: {{ quote .caFilename }}
+    ETCD_TRUSTED_CA_FILE: {{ .caFilename | default "ca.crt" | quote }}
     {{- end }}
 {{- end }}
 {{- with .Values.auth.peer }}
@@ -21,7 +21,7 @@ peer:
   files:
     ETCD_PEER_CERT_FILE: {{ quote .certFilename }}
     ETCD_PEER_KEY_FILE: {{ quote .certKeyFilename }}
-    ETCD_PEER_TRUSTED_CA_FILE: {{ quote .caFilename }}
+    ETCD_PEER_TRUSTED_CA_FILE: {{ .caFilename | default "ca.crt" | quote }}
 {{- end }}
 {{- with .Values.archive }}
 archive-credentials: {name: {{ quote .credentialsSecret }}, files: {PAXOS_ARCHIVE_CREDENTIALS: ""}}

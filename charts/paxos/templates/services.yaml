@@ -10,7 +10,7 @@ spec:
   type: {{ .Values.service.type }}
   selector: {{- include "paxos.selector" . | nindent 4 }}
   ports:
-    - {name: client, port: {{ .Values.service.port }}, targetPort: client}
+    - {name: client, port: {{ .Values.service.port }}, targetPort: client, appProtocol: tcp}
 ---
 apiVersion: v1
 kind: Service
@@ -23,6 +23,6 @@ spec:
   publishNotReadyAddresses: true
   selector: {{- include "paxos.selector" . | nindent 4 }}
   ports:
-    - {name: client, port: {{ .Values.service.port }}, targetPort: client}
-    - {name: peer, port: 2380, targetPort: peer}
-    - {name: metrics, port: 2381, targetPort: metrics}
+    - {name: client, port: {{ .Values.service.port }}, targetPort: client, appProtocol: tcp}
+    - {name: peer, port: 2380, targetPort: peer, appProtocol: tcp}
+    - {name: metrics, port: 2381, targetPort: metrics, appProtocol: tcp}

@@ -1,127 +1,37 @@
 {{- include "paxos.checkValues" . }}
 {{- include "paxos.checkExisting" . }}
-{{- $secrets := include "paxos.secrets" . | fromYaml }}
-{{- $selector := include "paxos.selector" . | fromYaml }}
-{{- $labels := merge (include "paxos.fixedLabels" . | fromYaml) $selector }}
-{{- $variables := include "paxos.variables" . | fromYaml }}
-{{- range .Values.extraEnvVars }}
-{{- $variables = omit $variables .name }}
-{{- end }}
+{{- include "paxos.checkRestart" . }}
+{{- $labels := merge (include "paxos.fixedLabels" . | fromYaml) (include "paxos.selector" . | fromYaml) }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ include "paxos.fullname" . }}
   {{- include "paxos.metadata" . | nindent 2 }}
+  annotations:
+    paxos.dev/pod-hash: {{ include "paxos.pod" . | sha256sum | quote }}
 spec:
   replicas: {{ .Values.replicaCount }}
   serviceName: {{ include "paxos.fullname" . }}-headless
   # No member is ready alone. Updates still take one pod at a time.
   podManagementPolicy: Parallel
+  updateStrategy:
+    type: {{ include "paxos.updateStrategy" . }}
+    {{- if eq (include "paxos.updateStrategy" .) "OnDelete" }}
+    # The API server has filled in this default, and refuses it beside OnDelete.
+    rollingUpdate: null
+    {{- end }}
   selector:
     matchLabels: {{- toYaml $labels | nindent 6 }}
-  template:
-    metadata:
-      labels: {{- merge dict $labels .Values.podLabels | toYaml | nindent 8 }}
-      {{- with .Values.podAnnotations }}
-      annotations: {{- toYaml . | nindent 8 }}
-      {{- end }}
-    spec:
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      {{- with .Values.serviceAccount.name }}
-      serviceAccountName: {{ quote . }}
-      {{- end }}
-      {{- with .Values.image.pullSecrets }}
-      imagePullSecrets:
-        {{- range . }}
-        - name: {{ quote . }}
-        {{- end }}
-      {{- end }}
-      {{- if .Values.podSecurityContext.enabled }}
-      securityContext: {{- omit .Values.podSecurityContext "enabled" | toYaml | nindent 8 }}
-      {{- end }}
-      {{- range $field, $value := pick .Values "affinity" "nodeSelector" "tolerations" "topologySpreadConstraints" "priorityClassName" }}
-      {{- with $value }}
-      {{ $field }}: {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- end }}
-      {{- if not .Values.affinity }}
-      {{- $term := dict "topologyKey" "kubernetes.io/hostname" "labelSelector" (dict "matchLabels" $selector) }}
-      affinity:
-        podAntiAffinity:
-          {{- if eq .Values.podAntiAffinityPreset "hard" }}
-          requiredDuringSchedulingIgnoredDuringExecution: {{- list $term | toYaml | nindent 12 }}
-          {{- else }}
-          preferredDuringSchedulingIgnoredDuringExecution: {{- list (dict "weight" 100 "podAffinityTerm" $term) | toYaml | nindent 12 }}
-          {{- end }}
-      {{- end }}
-      containers:
-        - name: etcd
-          image: {{ include "paxos.image" . | quote }}
-          imagePullPolicy: {{ .Values.image.pullPolicy }}
-          # By this path, an image of etcd fails instead of ignoring the password and the archive.
-          command: [/app/paxos-node, etcd]
-          terminationMessagePolicy: FallbackToLogsOnError
-          env:
-            - name: ETCD_NAME
-              valueFrom: {fieldRef: {fieldPath: metadata.name}}
-            {{- range $name, $value := $variables }}
-            - name: {{ $name }}
-              value: {{ quote $value }}
-            {{- end }}
-            {{- with .Values.extraEnvVars }}
-            {{- toYaml . | nindent 12 }}
-            {{- end }}
-          ports:
-            - {name: client, containerPort: {{ .Values.service.port }}}
-            - {name: peer, containerPort: 2380}
-            - {name: metrics, containerPort: 2381}
-          {{- range $probe, $path := dict "startupProbe" "/livez" "livenessProbe" "/livez" "readinessProbe" "/readyz" }}
-          {{- $values := get $.Values $probe }}
-          {{- if $values.enabled }}
-          {{ $probe }}:
-            httpGet: {path: {{ $path }}, port: metrics}
-            {{- omit $values "enabled" | toYaml | nindent 12 }}
-          {{- end }}
-          {{- end }}
-          # The member serves until every host has taken it out of the Service.
-          lifecycle:
-            preStop: {sleep: {seconds: 5}}
-          resources: {{- toYaml .Values.resources | nindent 12 }}
-          {{- if .Values.containerSecurityContext.enabled }}
-          securityContext: {{- omit .Values.containerSecurityContext "enabled" | toYaml | nindent 12 }}
-          {{- end }}
-          volumeMounts:
-            - {name: data, mountPath: /var/lib/etcd}
-            - {name: tmp, mountPath: /tmp}
-            {{- if .Values.archive.existingClaim }}
-            - {name: archive, mountPath: /archive}
-            {{- end }}
-            {{- range $folder, $secret := $secrets }}
-            {{- if $secret.name }}
-            - {name: {{ $folder }}, mountPath: /etc/paxos/{{ $folder }}, readOnly: true}
-            {{- end }}
-            {{- end }}
-      volumes:
-        - {name: tmp, emptyDir: {}}
-        {{- if not .Values.persistence.enabled }}
-        - {name: data, emptyDir: {}}
-        {{- end }}
-        {{- with .Values.archive.existingClaim }}
-        - {name: archive, persistentVolumeClaim: {claimName: {{ quote . }}}}
-        {{- end }}
-        {{- range $folder, $secret := $secrets }}
-        {{- if $secret.name }}
-        - {name: {{ $folder }}, secret: {secretName: {{ quote $secret.name }}, defaultMode: 0440}}
-        {{- end }}
-        {{- end }}
+  template: {{- include "paxos.pod" . | nindent 4 }}
   {{- if .Values.persistence.enabled }}
   volumeClaimTemplates:
-    - metadata:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: data
       spec:
         accessModes: [{{ .Values.persistence.accessMode }}]
-        {{- with .Values.persistence.storageClass }}
+        {{- with include "paxos.storageClass" . }}
         storageClassName: {{ eq . "-" | ternary "" . | quote }}
         {{- end }}
         resources:
