@@ -1,3 +1,4 @@
+using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
 
@@ -50,7 +51,7 @@ internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSe
         }
 
         // A learner without a leader can serve neither writes nor linearizable reads, so it counts as silent if there is another learner.
-        if (response.Leader.Length > 0 || node.Membership.AliveWith(Role.Learner).Count < 2)
+        if (response.Leader.Length > 0 || ListCandidates().Count < 2)
         {
             lastContact = node.Now;
         }
@@ -72,7 +73,7 @@ internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSe
         var alive = node.Membership.AliveWith(Role.Learner);
         if (alive.Count > 0)
         {
-            SwitchTo(routes.Learner.Length == 0 ? PickPreferred(alive) : PickNext(alive));
+            SwitchTo(routes.Learner.Length == 0 ? PickPreferred(alive) : PickNext(ListCandidates()));
         }
     }
 
@@ -95,6 +96,14 @@ internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSe
         node.Report(new LearnerChosen(routes.Learner));
         queries.ResendAll();
         Subscribe();
+    }
+
+    // A learner with an empty disk answers nothing, and stays empty while there is no majority.
+    private IReadOnlyList<string> ListCandidates()
+    {
+        var alive = node.Membership.AliveWith(Role.Learner);
+        var withStore = alive.Where(name => node.Membership.Find(name)?.Hints.Applied > Slot.None).ToList();
+        return withStore.Count > 0 && routes.Leader.Length == 0 ? withStore : alive;
     }
 
     private bool IsCutOff(string learner) => routes.LeaderRoute.IsCutOff(learner);
