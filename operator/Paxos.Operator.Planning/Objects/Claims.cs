@@ -97,6 +97,10 @@ internal static class Claims
         && name != claim.Spec.StorageClassName
         && name != claim.GetAnnotation(ObjectMetadata.ClassAnnotation);
 
+    /// <summary>The same, or the claim was created for a class and the spec names none any more.</summary>
+    public static bool IsForFormerClass(V1PersistentVolumeClaim claim, StorageSpec storage) => HasOtherClass(claim, storage)
+        || (storage.StorageClassName is null && claim.GetAnnotation(ObjectMetadata.ClassAnnotation) is not null);
+
     /// <summary>Whether a claim requests more than the spec allows, as after a mistyped size was corrected.</summary>
     public static bool IsTooLarge(PaxosCluster cluster, PodIdentity identity, V1PersistentVolumeClaim claim) =>
         RequestOf(claim).ToDecimal() > Math.Ceiling((StorageOf(cluster, identity).MaxSize ?? SizeOf(cluster, identity)).Value);

@@ -71,9 +71,7 @@ internal sealed class AcceptorObjects
     // Whether a claim never got a volume, and was made for a spec that has been corrected since. Kubernetes does not let it be changed.
     private bool IsMistaken(AcceptorClaim claim) => claim.Claim.Status?.Phase == "Pending"
         && (Objects.Claims.IsTooLarge(cluster, claim.Identity, claim.Claim)
-            || Objects.Claims.HasOtherClass(claim.Claim, cluster.Spec.Acceptors.Storage)
-            || (claim.Claim.GetAnnotation(ObjectMetadata.ClassAnnotation) is not null
-                && cluster.Spec.Acceptors.Storage.StorageClassName is null));
+            || Objects.Claims.IsForFormerClass(claim.Claim, cluster.Spec.Acceptors.Storage));
 
     private int? GenerationOf(int number, string? claim) => AcceptorNumbers.ParseAfter($"{IdentityOf(number).Workload}-g", claim);
 }

@@ -104,14 +104,15 @@ internal static class ClaimRule
     private static void ReportMistaken(ClusterView view, NodeView node, V1PersistentVolumeClaim claim, PlanBuilder plan)
     {
         var storage = Claims.StorageOf(view.Cluster, node.Identity);
-        var hasOtherClass = Claims.HasOtherClass(claim, storage);
+        var hasOtherClass = Claims.IsForFormerClass(claim, storage);
         if (claim.Status?.Phase != "Pending" || !(hasOtherClass || Claims.IsTooLarge(view.Cluster, node.Identity, claim)))
         {
             return;
         }
 
+        var wanted = storage.StorageClassName is { } name ? $"'{name}'" : "the default";
         var (field, difference) = hasOtherClass
-            ? ("class", $"storage class is '{claim.Spec.StorageClassName}' instead of '{storage.StorageClassName}'")
+            ? ("class", $"storage class is '{claim.Spec.StorageClassName}' instead of {wanted}")
             : ("size", $"size is {Claims.RequestOf(claim)} instead of {Claims.SizeOf(view.Cluster, node.Identity)}");
         plan.AddWait(new PlannedWait(
             node.Identity.Name,

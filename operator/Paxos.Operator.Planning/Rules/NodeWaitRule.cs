@@ -28,7 +28,7 @@ internal static class NodeWaitRule
             var (reason, message) = Describe(view, node);
             plan.AddWait(new PlannedWait(node.Identity.Name, reason, message, view.UnreadySinceOf(node) + PlannedWait.ProgressDeadline)
             {
-                IsDegraded = FailureReasons.Contains(reason) || view.IsDeadForPeers(node),
+                IsDegraded = FailureReasons.Contains(reason) || view.IsDeadForPeers(node) || node.Report?.Condition == "Diverged",
             });
         }
 

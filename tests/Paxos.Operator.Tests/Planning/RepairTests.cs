@@ -1,5 +1,6 @@
 using k8s.Models;
 using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Planning;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 
@@ -61,6 +62,19 @@ public sealed class RepairTests
 
         Assert.Equal(["ClaimNotBound", "NodeNotReady"], waits.Select(wait => wait.Reason));
         Assert.Contains("kubectl describe pvc paxos-acceptor1-g1", waits[0].Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_diverged_learner_is_a_failure_at_once()
+    {
+        var simulation = SimulatedClusters.Settled();
+        simulation.PodOf("learner1").Set(PodState.Unready, simulation.Now);
+        var observed = simulation.Observe();
+        var reports = observed.Reports.Select(report => report.Name == "learner1" ? report with { Condition = "Diverged" } : report);
+
+        var plan = Planner.Plan(simulation.Cluster, observed with { Reports = [.. reports] }, simulation.Now);
+
+        Assert.True(Assert.Single(plan.Waits).IsDegraded);
     }
 
     [Fact]

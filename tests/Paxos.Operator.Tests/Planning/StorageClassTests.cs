@@ -81,6 +81,24 @@ public sealed class StorageClassTests
         world.RunTo(11, 12, 13);
     }
 
+    [Theory]
+    [InlineData(null)]
+    [InlineData("fast")]
+    public void The_replacement_of_a_lost_claim_gets_a_way_out_of_a_misspelt_class(string? corrected)
+    {
+        var world = SimulatedClusters.Settled(NodeLayout.Combined);
+        world.EditStorage(SimulatedVolumes.MissingClass);
+        world.LoseClaim("acceptor2");
+        world.Run(8);
+
+        var storage = world.Cluster.Spec.Acceptors.Storage with { StorageClassName = corrected };
+        world.Edit(spec => spec with { Acceptors = spec.Acceptors with { Storage = storage } });
+        world.Run(5);
+
+        Assert.Equal("True", world.Condition("Degraded").Status);
+        Assert.Contains("kubectl delete pvc paxos-acceptor2-g2", world.Condition("Degraded").Message, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_webhook_that_overrides_the_class_causes_one_move_of_each_node()
     {
