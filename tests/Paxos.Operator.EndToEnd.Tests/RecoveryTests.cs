@@ -35,6 +35,29 @@ public sealed class RecoveryTests(ITestOutputHelper output) : ExclusiveHostsTest
     });
 
     [LocalFact(isLong: true)]
+    public async Task A_survivor_that_was_away_gives_way_to_the_newer_archive()
+    {
+        await Hosts.UseHostsAsync(3);
+        var cluster = await Orders.StartAsync(Hosts, "Combined");
+        var secret = await cluster.SecretAsync($"orders-user-{Orders.User}");
+        await cluster.PatchAsync("""{"paused": true}""");
+        await cluster.KubectlAsync("scale", "statefulset/orders-acceptor1", "--replicas=0");
+        await cluster.KubectlAsync("wait", "--for=delete", "--timeout=120s", "pod/orders-acceptor1-0");
+        await CallAsync(secret, "put", "order", "late");
+
+        // A node that is stopped uploads the rest of its log.
+        await LoseClaimsAsync(cluster, 2, 3);
+        await cluster.UntilAsync("the archive is the default", resource => (string?)resource["status"]!["recovery"]?["source"] == "archive"
+            && resource["status"]!["recovery"]!["sources"]![0]!["obstacle"] is null);
+        var (code, text) = await Hosts.TryPluginAsync("recover", "orders", "--yes");
+        output.WriteLine(text);
+
+        Assert.Equal(0, code);
+        await cluster.UntilReadyAsync();
+        Assert.Equal("order\nlate", await CallAsync(secret, "get", "order"));
+    }
+
+    [LocalFact(isLong: true)]
     public async Task The_successor_of_a_preferred_leader_leads_and_no_advice_names_the_former_node()
     {
         await Hosts.UseHostsAsync(4);

@@ -44,6 +44,9 @@ internal sealed record ArchiveStatus
     /// <summary>The end of that window; null if there is no window.</summary>
     public DateTimeOffset? RestorableTo { get; init; }
 
+    /// <summary>What this learner reads in the archive itself; null while the cluster serves.</summary>
+    public ArchiveEnd? End { get; init; }
+
     /// <summary>When the archive was last verified; null if never.</summary>
     public required DateTimeOffset? VerifiedAt { get; init; }
 

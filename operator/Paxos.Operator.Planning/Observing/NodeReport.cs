@@ -169,6 +169,10 @@ public sealed partial record NodeReport
         public string? Verification { get; init; }
 
         public string? VerificationSentence { get; init; }
+
+        /// <summary>What the learner has read in the archive during this outage; null before version 0.8.0.</summary>
+        [JsonInclude]
+        internal ArchiveEndReport? End { get; init; }
     }
 
     /// <param name="State">The state of replication in one word, such as Streaming.</param>
@@ -198,6 +202,9 @@ public sealed partial record NodeReport
 
     /// <summary>The numbers of open plaintext connections.</summary>
     public sealed record PlainReport(int Client, int Peer);
+
+    /// <param name="Motion">Watched (too early to tell), Growing, Still or Unknown.</param>
+    internal sealed record ArchiveEndReport(string Motion, long? Slot = null, DateTimeOffset? LastWrite = null, string? Failure = null);
 
     /// <summary>The export still runs while it has neither a revision nor a failure.</summary>
     internal sealed record RescueReport(string Request, long? Revision, string? Failure);

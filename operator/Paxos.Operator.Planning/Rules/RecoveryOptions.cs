@@ -20,10 +20,10 @@ internal sealed class RecoveryOptions
             .Where(node => node.Report is { Learner.AppliedTo: > 0, Condition: not "Diverged" } && node.Report.ClusterId == view.ClusterId)
             .MaxBy(node => (node.Report!.Learner!.AppliedTo, !node.HasLostDisk));
         ArchivedUntil = view.Observed.Reports.Select(report => report.Archive?.RestorableTo)
-            .Concat([status.Recovery?.ArchivedUntil, status.Backup?.RestorableTo, status.Backup?.LastBackup]).Max();
+            .Concat([End?.LastWrite, status.Recovery?.ArchivedUntil, status.Backup?.RestorableTo, status.Backup?.LastBackup]).Max();
         Sources = view.Replica.MayBeReadOnly && status.Replica?.ReadOnly != false && view.Cluster.Spec.ReplicaOf is { } source
             ? DescribeForReplica(source)
-            : [DescribeSurvivors(), DescribeArchive()];
+            : [.. new[] { DescribeSurvivors(), DescribeArchive() }.Select(RefuseWhileArchiveGrows)];
     }
 
     public string Outage { get; }
@@ -42,10 +42,14 @@ internal sealed class RecoveryOptions
     {
         RecoverySourceStatus.Primary => RecoverySourceStatus.Primary,
         _ when view.Cluster.Status.Replica?.ReadOnly == true => null,
-        RecoverySourceStatus.Survivors when IsArchiveAhead => null,
+        not null when ArchiveLead > 0 => ChosenSlot <= End!.Slot ? RecoverySourceStatus.Archive : null,
+        RecoverySourceStatus.Survivors when ArchiveLead is null && view.Cluster.Spec.Backup is not null => null,
         RecoverySourceStatus.Archive when Survivor is not null => null,
         var name => name,
     };
+
+    /// <summary>Whether the survivor cannot tell yet if the archive still grows.</summary>
+    public bool IsWatchingArchive => End?.Motion == "Watched" && Request?.Source != RecoverySourceStatus.Primary;
 
     /// <summary>The survivor's report on saving its state for the request; null before it has begun.</summary>
     public NodeReport.RescueReport? Saved => Survivor?.Report!.Rescue is { } rescue && rescue.Request == $"{Request}" ? rescue : null;
@@ -59,8 +63,13 @@ internal sealed class RecoveryOptions
         _ => null,
     };
 
-    // A survivor that was cut off before the others were lost has not heard of the last uploads. The status rounds times up.
-    private bool IsArchiveAhead => ArchivedUntil > Survivor?.Report!.Archive?.RestorableTo?.AddSeconds(1);
+    // A survivor that was cut off before the others were lost has not heard of the last uploads, so only a reading counts.
+    private NodeReport.ArchiveEndReport? End => Survivor?.Report!.Archive?.End;
+
+    // The log entries that the archive has beyond the survivor's; null if that is unknown.
+    private long? ArchiveLead => End?.Slot - Survivor?.Report!.Learner!.AppliedTo;
+
+    private long ChosenSlot => view.Observed.Reports.Max(report => report.ChosenSlot);
 
     /// <summary>
     /// Returns null unless the majority is lost. A node that is served reaches acceptors that Kubernetes and the operator do not. Nor is
@@ -89,6 +98,12 @@ internal sealed class RecoveryOptions
         ];
     }
 
+    private RecoverySourceStatus RefuseWhileArchiveGrows(RecoverySourceStatus source) => End?.Motion != "Growing" ? source : source with
+    {
+        Obstacle = "The archive still grows, so a majority serves somewhere, and a recovery would make a second primary. "
+            + "Repair the network, or stop those nodes.",
+    };
+
     private RecoverySourceStatus DescribeSurvivors()
     {
         var source = new RecoverySourceStatus { Name = RecoverySourceStatus.Survivors };
@@ -97,12 +112,17 @@ internal sealed class RecoveryOptions
             return source with { Obstacle = "No learner with data responds." };
         }
 
-        var missing = view.Observed.Reports.Max(other => other.ChosenSlot) - learner.AppliedTo;
-        var known = missing > 0 ? $"up to {missing} committed log entries are known" : "none is known";
+        var known = (ArchiveLead, ChosenSlot - learner.AppliedTo) switch
+        {
+            ( > 0, _) => $"the archive has {ArchiveLead} more log entries",
+            (null, _) when view.Cluster.Spec.Backup is not null => "the archive has not been read, and may have some",
+            (_, > 0 and var missing) => $"up to {missing} committed log entries are known",
+            _ => "none is known",
+        };
         return source with
         {
             Has = $"revision {learner.Revision} on {node.Name}",
-            Loses = $"writes that only the lost disks had; {(IsArchiveAhead ? "the archive seems to have some" : known)}",
+            Loses = $"writes that only the lost disks had; {known}",
             Obstacle = Survivor switch
             {
                 { HasLostDisk: true } or { HasFormerClaim: true } => $"The volume of {node.Name} cannot be mounted again under the claim "
@@ -122,13 +142,13 @@ internal sealed class RecoveryOptions
             return source with { Obstacle = view.Cluster.Spec.Backup is null ? "spec.backup is not set." : "No backup is known." };
         }
 
-        var report = Survivor?.Report;
-        var beyond = (report?.Learner!.AppliedTo - report?.Archive?.ArchivedSlot) switch
+        var name = Survivor?.Identity.Name;
+        var (has, beyond) = ArchiveLead switch
         {
-            null => "",
-            > 0 and var slots => $"; {report!.Name} has up to {slots} more log entries",
-            _ => $"; {report!.Name} has applied none",
+            null => ($"the writes until at least {ArchivedUntil:u}", $". {End?.Failure ?? "No learner has read it."}"),
+            < 0 => ($"the writes until {End!.LastWrite:u}", $"; {name} has {-ArchiveLead} more log entries"),
+            _ => ($"the writes until {End!.LastWrite:u}", $"; {name} has applied none"),
         };
-        return source with { Has = $"the writes until at least {ArchivedUntil:u}", Loses = $"writes after its last upload{beyond}" };
+        return source with { Has = has, Loses = $"writes after its last upload{beyond}" };
     }
 }

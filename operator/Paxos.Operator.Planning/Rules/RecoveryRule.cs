@@ -33,6 +33,11 @@ internal static class RecoveryRule
 
         // The survivor saves its state for a restore of the archive too, in case that does not work.
         var isSaving = options.CanUse(RecoverySourceStatus.Survivors) && options.Saved is null or { Revision: null, Failure: null };
+        if (!isSaving && options.IsWatchingArchive)
+        {
+            return new Plan([], [WaitFor(view, $"{options.Survivor!.Identity.Name} makes sure that the archive has stopped growing.")]);
+        }
+
         if (!isSaving)
         {
             return new Plan([Commit(view, options, request)], [WaitFor(view, "The first claim of the new cluster is created.")]);

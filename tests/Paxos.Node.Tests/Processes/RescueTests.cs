@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Grpc.Net.Client;
 using Paxos.Node.Protos;
+using Paxos.Node.Tests.Archiving;
 using Paxos.Node.Tests.Cli;
 using Paxos.Processes;
 using Xunit.Abstractions;
@@ -120,6 +121,46 @@ public sealed class RescueTests(ITestOutputHelper output) : IDisposable
             (await CommandLine.RunAsync([.. asStranger, "rescue", "plan"])).Error.Contains("etcdserver: no leader"));
         Assert.NotEqual(0, (await CommandLine.RunAsync([.. asStranger, .. (begin + "2").Split(' ')])).ExitCode);
         Assert.False(File.Exists(file + "2"));
+    }
+
+    [Fact]
+    public async Task A_former_leader_beside_emptied_members_serves_from_its_own_store()
+    {
+        await using var cluster = await CombinedCluster.StartAsync(3);
+        await RunAsync(cluster, 0, "OK", "put a 1");
+        var survivor = await cluster.LeaderAsync();
+        var others = cluster.Nodes.Where(node => node != survivor).ToList();
+        await Task.WhenAll(others.Select(node => node.KillAsync()));
+        await Task.WhenAll(others.Select(node => node.StartBlankAsync()));
+        await cluster.UntilLoggedAsync(survivor, "bring back the data folder");
+
+        // Root's login for a rescue is such a read.
+        var outcome = await CommandLine.RunAsync(["--endpoints", $"127.0.0.1:{survivor.ClientPort}", "get", "a", "--consistency", "s"]);
+
+        Assert.Equal("a\n1\n", outcome.Output + outcome.Error);
+    }
+
+    [Fact]
+    public async Task A_survivor_that_was_away_reads_how_far_the_archive_has_gone()
+    {
+        await using var cluster = await ArchivingCluster.StartAsync(3, folder);
+        var survivor = cluster.Nodes[2];
+        await survivor.StopAsync();
+        await RunAsync(cluster, 0, "OK", "put late 1");
+        await cluster.UntilArchivedAsync();
+        await Task.WhenAll(cluster.Nodes.Where(node => node.IsRunning).Select(node => node.KillAsync()));
+        survivor.Start();
+        await cluster.UntilAsync("the survivor runs", async () => await survivor.LookAsync() is not null);
+
+        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        JsonNode status = null!;
+        await cluster.UntilAsync("it has read the archive", async () =>
+        {
+            status = JsonNode.Parse(await http.GetStringAsync(new Uri($"http://127.0.0.1:{survivor.WebPort}/status.json")))!;
+            return status["archive"]?["end"]?["slot"] is not null;
+        });
+
+        Assert.True((long)status["archive"]!["end"]!["slot"]! > (long)status["learner"]!["appliedTo"]!, $"{status["archive"]}");
     }
 
     [LongFact]

@@ -17,6 +17,7 @@ public sealed class NodeReportTests
         Assert.Empty(Names(typeof(NodeReport.AcceptorReport)).Except(Names(typeof(AcceptorStatus))));
         Assert.Empty(Names(typeof(NodeReport.LearnerReport)).Except(Names(typeof(LearnerStatus))));
         Assert.Empty(Names(typeof(NodeReport.ArchiveReport)).Except(Names(typeof(ArchiveStatus))));
+        Assert.Empty(Names(typeof(NodeReport.ArchiveEndReport)).Except(Names(typeof(ArchiveStatus).GetProperty("End")!.PropertyType)));
         Assert.Empty(Names(typeof(NodeReport.ReplicaReport)).Except(Names(typeof(ReplicaStatus))));
         Assert.Empty(Names(typeof(NodeReport.DiskReport)).Except(Names(typeof(DiskStatus))));
         Assert.Empty(Names(typeof(NodeReport.RescueReport)).Except(Names(typeof(RescueStatus))));

@@ -143,14 +143,50 @@ public sealed class RecoveryTests
         Assert.Equal(("Failed", null), (world.Cluster.Status.Recovery!.Phase, world.Cluster.Status.Recovery.Source));
     }
 
-    [Fact]
-    public void A_survivor_that_is_behind_the_archive_is_not_the_default()
+    [Theory]
+    [InlineData(-1, Survivors, "none is known")]
+    [InlineData(0, Survivors, "none is known")]
+    [InlineData(636, Archive, "the archive has 636 more log entries")]
+    [InlineData(null, null, "the archive has not been read")]
+    public void The_default_is_the_source_that_was_seen_to_have_most(int? lead, string? source, string loss)
     {
         var world = WithoutMajority(NodeLayout.Combined);
 
-        world.Archives["acceptor1"] = world.Archives["acceptor1"] with { RestorableTo = world.Now.AddHours(-1) };
+        SeeArchive(world, lead is null ? "Unknown" : "Still", lead);
+
+        Assert.Equal(source, world.Status().Recovery!.Source);
+        Assert.Contains(loss, world.Status().Recovery!.Sources![0].Loses, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_survivor_that_cannot_read_the_archive_by_its_version_is_not_the_default()
+    {
+        var world = WithoutMajority(NodeLayout.Combined);
+
+        world.Archives["acceptor1"] = world.Archives["acceptor1"] with { End = null };
 
         Assert.Null(world.Status().Recovery!.Source);
+    }
+
+    [Theory]
+    [InlineData(Survivors)]
+    [InlineData(Archive)]
+    public void Nothing_is_stopped_until_the_archive_is_seen_to_stand_still(string source)
+    {
+        var world = WithoutMajority(NodeLayout.Combined);
+        world.PodOf("acceptor1").Rescue = new(Request(world, source), world.Revision, null);
+
+        SeeArchive(world, "Watched", lead: 0);
+        Assert.Empty(world.PlanAndReport().Actions);
+        Assert.Equal("Saving", world.Cluster.Status.Recovery!.Phase);
+
+        SeeArchive(world, "Growing", lead: 5);
+        Assert.Empty(world.PlanAndReport().Actions);
+        Assert.Equal(("Failed", null), (world.Cluster.Status.Recovery!.Phase, world.Cluster.Status.Recovery.Source));
+        Assert.Contains("still grows", world.Cluster.Status.Recovery.Message, StringComparison.Ordinal);
+
+        SeeArchive(world, "Still", lead: 5);
+        Assert.Equal("PersistentVolumeClaim/paxos-acceptor1-g2", Assert.Single(world.Plan().Actions).Subject);
     }
 
     [Fact]
@@ -181,12 +217,25 @@ public sealed class RecoveryTests
 
     private static void LoseMajority(SimulatedCluster world)
     {
-        world.Archives[world.PodsWith("learner")[0].Node] = new(true, true, "", null, false) { RestorableTo = world.Now };
+        SeeArchive(world, "Still", lead: 0);
         world.LoseClaim("acceptor2");
         world.LoseClaim("acceptor3");
         world.Pods.Values.ToList().ForEach(pod => pod.Set(PodState.Unready, world.Now));
         world.Leader = null;
         world.PlanAndReport();
+    }
+
+    private static void SeeArchive(SimulatedCluster world, string motion, int? lead)
+    {
+        var appliedTo = world.Observe().Reports.Max(report => report.Learner?.AppliedTo);
+        foreach (var learner in world.PodsWith("learner"))
+        {
+            world.Archives[learner.Node] = new(true, true, "", null, false)
+            {
+                RestorableTo = world.Now,
+                End = new(motion, appliedTo + lead, lead is null ? null : world.Now),
+            };
+        }
     }
 
     private static string Request(SimulatedCluster world, string source)

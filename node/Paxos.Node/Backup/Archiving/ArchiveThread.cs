@@ -8,6 +8,7 @@ using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Metering;
 using Paxos.Protocol;
+using Paxos.Protocol.Health;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Roles;
 
@@ -32,6 +33,7 @@ internal sealed partial class ArchiveThread(
     private readonly TaskCompletionSource uploadThreadExited = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private LearnerLink? link;
     private LearnerDisk? disk;
+    private volatile ArchiveWatch? watch;
     private volatile string deviceWarning = "";
     private volatile bool isFinishing;
 
@@ -59,7 +61,7 @@ internal sealed partial class ArchiveThread(
         Archiver = archiver;
         link = new LearnerLink(learner, archiver, meters.Clock);
         new Thread(() => Upload(archiver, archive)) { Name = "archive", IsBackground = true }.Start();
-        new Thread(() => DeleteExpired(archiver, archive)) { Name = "retention", IsBackground = true }.Start();
+        new Thread(() => Maintain(archiver, archive)) { Name = "retention", IsBackground = true }.Start();
     }
 
     public void AfterTick(HostedRoles roles, Instant now)
@@ -77,6 +79,10 @@ internal sealed partial class ArchiveThread(
 
         var url = options.Archive!.Access.Location.ToString();
         var archive = ArchiveStatus.Of(url, archiver.Progress, archiver.Position, archiver.EvaluateHealth());
+        watch = status.Service.State == ClusterHealthState.DoesNotServe && status.ClusterNumber != 0
+            ? watch ?? new ArchiveWatch(Open, status.ClusterNumber, options.Archive.Options.Interval, time)
+            : null;
+        archive = archive with { End = watch?.End };
         if (archive.Healthy && archiver.Position is { Replica.IsReplica: false } position && RestoresOtherState(position.ClusterId))
         {
             archive = archive with { Sentence = $"{archive.Sentence} {OtherStateCaveat}" };
@@ -154,13 +160,14 @@ internal sealed partial class ArchiveThread(
         uploadThreadExited.SetResult();
     }
 
-    private void DeleteExpired(Archiver archiver, LearnerArchive archive)
+    private void Maintain(Archiver archiver, LearnerArchive archive)
     {
         using var retention = new Retention(archiver, Open, archive.Options, time);
         while (!stopping.IsCancellationRequested)
         {
             try
             {
+                watch?.Step(archiver.Position?.AppliedTo ?? Slot.None);
                 Pause(retention.Step() ? TimeSpan.Zero : RetentionPause);
             }
             catch (BackupException failure)
