@@ -16,9 +16,9 @@ spec:
   podManagementPolicy: Parallel
   updateStrategy:
     type: {{ include "paxos.updateStrategy" . }}
-    {{- if eq (include "paxos.updateStrategy" .) "OnDelete" }}
-    # The API server has filled in this default, and refuses it beside OnDelete.
-    rollingUpdate: null
+    {{- if eq (include "paxos.updateStrategy" .) "RollingUpdate" }}
+    # The API server refuses this default beside OnDelete, and Helm removes only what it has set.
+    rollingUpdate: {partition: 0}
     {{- end }}
   selector:
     matchLabels: {{- toYaml $labels | nindent 6 }}
