@@ -47,7 +47,7 @@ swarm_needs_only_docker() {
 }
 
 no_file_stays_in_container() {
-  ends_with 1 'ead-only file system' without_sdk ./paxosctl snapshot save /tmp/lost.db \
+  ends_with 5 'Read-only file system' without_sdk ./paxosctl snapshot save /tmp/lost.db \
     && without_sdk ./paxosctl snapshot save kept.db && [[ -s $work/alone/kept.db ]]
 }
 
