@@ -8,9 +8,6 @@ namespace Paxos.Operator.EndToEnd.Tests;
 
 public sealed class LayoutChangeTests(ITestOutputHelper output) : RealHostsTests
 {
-    private const string Combined = "layout: Combined";
-    private const string Separate = "proposers: {replicas: 2}\nlearners: {replicas: 2}\nclients: {replicas: 2}";
-
     [LocalFact(isLong: true)]
     public async Task Commits_alone_move_an_application_to_another_layout_and_back()
     {
@@ -24,14 +21,14 @@ public sealed class LayoutChangeTests(ITestOutputHelper output) : RealHostsTests
         await heir.ApplyAsync(Versions, Separate, Users, Block("inheritFrom"), "  promote: true");
         await heir.UntilConditionAsync("ReplicaHealthy", "True", "Streaming");
         await heir.UntilConditionAsync("Promoted", "False", "SwitchoverNotAttempted");
-        var refusal = await SwitchAsync(heir, "False", "SwitchoverFailed");
+        var refusal = await heir.SwitchAsync("False", "SwitchoverFailed");
         output.WriteLine(refusal);
         Assert.Contains("a spec.replicaOf for this cluster", refusal, StringComparison.Ordinal);
         await old.ApplyAsync(Versions, Combined, Users, Block("orders2-client"));
         await old.UntilReadyAsync();
         foreach (var standby in new[] { heir, old, heir })
         {
-            output.WriteLine(await SwitchAsync(standby, "True", "SwitchoverComplete"));
+            output.WriteLine(await standby.SwitchAsync("True", "SwitchoverComplete"));
             await workload.UntilWritingAsync();
             foreach (var address in login["node-endpoints"].Split(','))
             {
@@ -49,13 +46,5 @@ public sealed class LayoutChangeTests(ITestOutputHelper output) : RealHostsTests
 
         TestRun.AssertTookAtMost(TimeSpan.FromSeconds(5), workload.LongestGap, "the pause of writes");
         output.WriteLine(await workload.FinishAsync());
-    }
-
-    private static async Task<string> SwitchAsync(TestCluster standby, string status, string reason)
-    {
-        await standby.PatchAsync("""{"replicaOf": {"promote": false}}""");
-        await standby.UntilConditionAsync("ReplicaHealthy", "True", "Streaming");
-        await standby.PatchAsync("""{"replicaOf": {"promote": true}}""");
-        return await standby.UntilConditionAsync("Promoted", status, reason);
     }
 }

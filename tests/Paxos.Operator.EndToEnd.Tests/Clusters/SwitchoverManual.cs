@@ -5,6 +5,9 @@ namespace Paxos.Operator.EndToEnd.Tests.Clusters;
 /// <summary>The blocks of the manual's pages on switchovers, so that tests run them as they stand.</summary>
 internal static class SwitchoverManual
 {
+    public const string Combined = "layout: Combined";
+    public const string Separate = "proposers: {replicas: 2}\nlearners: {replicas: 2}\nclients: {replicas: 2}";
+
     public const string Users = """
         tls: {source: Operator}
         auth: {enabled: true, users: [{name: app, roles: [root]}]}
@@ -18,6 +21,15 @@ internal static class SwitchoverManual
         var page = string.Concat(Pages.Select(name => File.ReadAllText(Path.Combine(Repository.Root, "docs", "operate", name))));
         var block = page.Split("```").Where((_, index) => index % 2 == 1).First(it => it.Contains(words, StringComparison.Ordinal));
         return string.Join('\n', block.Split('\n')[1..^1].Select(line => line[3..]));
+    }
+
+    /// <summary>Asks for a switchover, and returns the message of its result.</summary>
+    public static async Task<string> SwitchAsync(this TestCluster standby, string status, string reason)
+    {
+        await standby.PatchAsync("""{"replicaOf": {"promote": false}}""");
+        await standby.UntilConditionAsync("ReplicaHealthy", "True", "Streaming");
+        await standby.PatchAsync("""{"replicaOf": {"promote": true}}""");
+        return await standby.UntilConditionAsync("Promoted", status, reason);
     }
 
     public static Task ApplyAsync(this TestCluster cluster, NodeVersions versions, params string[] fields) => cluster.ApplyAsync($$"""

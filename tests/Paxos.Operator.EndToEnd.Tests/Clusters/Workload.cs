@@ -34,6 +34,15 @@ internal sealed class Workload(ClientLoad load, IRoute route) : IAsyncDisposable
 
     public Task UntilWritingAsync() => load.UntilAcknowledgedAsync(10, load.Now);
 
+    /// <summary>Returns the longest time without an acknowledged write, from the start of a change until it writes again.</summary>
+    public async Task<TimeSpan> MeasureGapAsync(Func<Task> change)
+    {
+        var start = load.Now;
+        await change();
+        await UntilWritingAsync();
+        return Audit.LongestGap(load, start, load.Now);
+    }
+
     /// <summary>Ends the load. Writes must never have stopped for long, and the judge must accept the history.</summary>
     /// <returns>What it has done, for the test's output.</returns>
     public async Task<string> FinishAsync()

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Paxos.ControlPlane.Client;
+using Paxos.Processes.Isolation;
 
 namespace Paxos.Operator.EndToEnd.Tests.Testbeds;
 
@@ -86,6 +87,22 @@ internal sealed class HostsTestbed(string folder, string program, bool isExclusi
         var host = (string)(await Api.GetAsync(Kind.Pod, pod))["spec"]!["nodeName"]!;
         await RealHosts.RunAsync("off", host);
         return () => RealHosts.RunAsync("on", host);
+    }
+
+    /// <summary>Lets these hosts reach only each other, and not the control plane, until the result is disposed.</summary>
+    public async Task<IAsyncDisposable> PartitionAsync(params string[] hosts)
+    {
+        AssertExclusive();
+        var undo = new Undo(new Progress(Console.Out));
+        await Shell.RunAsync("ip", "link", "add", "island", "up", "type", "bridge");
+        undo.Add("the partition", () => Shell.RunAsync("ip", "link", "delete", "island"));
+        foreach (var host in hosts)
+        {
+            await Shell.RunAsync("ip", "link", "set", host, "master", "island");
+            undo.Add(host, () => Shell.RunAsync("ip", "link", "set", host, "master", "hosts"));
+        }
+
+        return undo;
     }
 
     /// <summary>Kills the process of a pod, as a crash would.</summary>
