@@ -5315,11 +5315,13 @@ spec:
                           properties:
                             cidr:
                               type: string
+                              pattern: "^[0-9a-fA-F:.]+/[0-9]{1,3}$"
                             except:
                               type: array
                               maxItems: 64
                               items:
                                 type: string
+                                pattern: "^[0-9a-fA-F:.]+/[0-9]{1,3}$"
                     description: "Who may connect to the client port, as in a NetworkPolicy's ingress.from; everybody if unset. The operator and the nodes always may, so an empty list leaves the choice to your own policies."
                 default: {}
               network:
@@ -6755,6 +6757,9 @@ spec:
                         has:
                           description: "The data that it has."
                           type: string
+                        host:
+                          description: "The host of the survivor, where a new node must mount its volume."
+                          type: string
                         loses:
                           description: "What a recovery from it loses."
                           type: string
@@ -6835,6 +6840,9 @@ spec:
                     description: "The version in the spec."
                     type: string
                     default: ""
+              clusterVersion:
+                description: "The highest cluster version that a node has reported, such as 0.8. The operator refuses a spec.version below it. Nodes before 0.8.0 report none."
+                type: string
               acceptors:
                 description: "The acceptors."
                 type: object
@@ -7102,6 +7110,13 @@ spec:
                   waiting:
                     description: "What the rolling update is waiting for, if anything."
                     type: string
+              requestedStep:
+                description: "What the last reconciliation asked the nodes to change: spec.auth, spec.quotas, or the pod that is to give up the leadership. Absent if an action failed."
+                type: string
+              failingSince:
+                description: "Since when an action has failed in every reconciliation. Absent if none failed in the last one."
+                type: string
+                format: date-time
               service:
                 description: "The nodes' health summary: whether the cluster serves requests, and any problems. Absent while no node responds."
                 type: string
@@ -7396,10 +7411,11 @@ rules:
   - apiGroups: [""]
     resources: [services, serviceaccounts]
     verbs: [get, list, watch, create, patch, delete]
-  # Claims hold data, so the operator cannot delete them.
+  # The operator deletes no claim. Some API servers, such as OpenShift, ask for that right before a claim may lose its owner, as it must
+  # for reclaimPolicy: Retain. All others let whoever may patch a claim give it an owner that is gone, which deletes it too.
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
-    verbs: [get, list, watch, create, patch]
+    verbs: [get, list, watch, create, patch, delete]
   # Rolling updates delete pods; nothing is executed in them, and their logs are not read.
   - apiGroups: [""]
     resources: [pods]

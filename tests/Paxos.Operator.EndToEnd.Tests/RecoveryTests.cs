@@ -58,6 +58,37 @@ public sealed class RecoveryTests(ITestOutputHelper output) : ExclusiveHostsTest
     }
 
     [LocalFact(isLong: true)]
+    public async Task Nothing_is_stopped_while_a_majority_serves_behind_a_partition_or_the_new_pods_have_no_place()
+    {
+        await Hosts.UseHostsAsync(3);
+        var cluster = await Orders.StartAsync(Hosts, "Combined", "placement: {acceptorNodes: [h1, h2, h3]}");
+        var survivor = (await cluster.PodsAsync()).Single(pod => pod.Name == "orders-acceptor1-0").Uid;
+
+        await using (await Hosts.PartitionAsync("h2", "h3"))
+        {
+            await cluster.UntilAsync("the archive is seen to grow", resource =>
+                $"{resource["status"]!["recovery"]?["sources"]}".Contains("still grows", StringComparison.Ordinal));
+            await AssertRefusedAsync("The archive still grows");
+        }
+
+        await cluster.UntilReadyAsync();
+        await Hosts.LoseHostOfAsync("orders-acceptor2-0");
+        await Hosts.LoseHostOfAsync("orders-acceptor3-0");
+        await cluster.KubectlAsync("wait", "--for=condition=Ready=Unknown", "--timeout=120s", "node/h2", "node/h3");
+        await cluster.UntilAsync("the survivor can be used", resource =>
+            resource["status"]!["recovery"]?["sources"]![0] is { } source && source["obstacle"] is null);
+        await AssertRefusedAsync("names h2, h3, where no pod can start");
+        Assert.Contains(await cluster.PodsAsync(), pod => pod.Uid == survivor);
+
+        async Task AssertRefusedAsync(string words)
+        {
+            var (code, text) = await Hosts.TryPluginAsync("recover", "orders", "--from", "survivors", "--yes");
+            output.WriteLine(text);
+            Assert.True(code == 1 && text.Contains(words, StringComparison.Ordinal), text);
+        }
+    }
+
+    [LocalFact(isLong: true)]
     public async Task The_successor_of_a_preferred_leader_leads_and_no_advice_names_the_former_node()
     {
         await Hosts.UseHostsAsync(4);

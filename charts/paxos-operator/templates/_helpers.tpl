@@ -90,10 +90,11 @@ capabilities:
 - apiGroups: [""]
   resources: [services, serviceaccounts]
   verbs: [get, list, watch, create, patch, delete]
-# Claims hold data, so the operator cannot delete them.
+# The operator deletes no claim. Some API servers, such as OpenShift, ask for that right before a claim may lose its owner, as it must
+# for reclaimPolicy: Retain. All others let whoever may patch a claim give it an owner that is gone, which deletes it too.
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
-  verbs: [get, list, watch, create, patch]
+  verbs: [get, list, watch, create, patch, delete]
 # Rolling updates delete pods; nothing is executed in them, and their logs are not read.
 - apiGroups: [""]
   resources: [pods]

@@ -5296,11 +5296,13 @@ spec:
                           properties:
                             cidr:
                               type: string
+                              pattern: "^[0-9a-fA-F:.]+/[0-9]{1,3}$"
                             except:
                               type: array
                               maxItems: 64
                               items:
                                 type: string
+                                pattern: "^[0-9a-fA-F:.]+/[0-9]{1,3}$"
                     description: "Who may connect to the client port, as in a NetworkPolicy's ingress.from; everybody if unset. The operator and the nodes always may, so an empty list leaves the choice to your own policies."
                 default: {}
               network:
@@ -6735,6 +6737,9 @@ spec:
                           type: string
                         has:
                           description: "The data that it has."
+                          type: string
+                        host:
+                          description: "The host of the survivor, where a new node must mount its volume."
                           type: string
                         loses:
                           description: "What a recovery from it loses."

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.WebSockets;
 using System.Text.Json.Nodes;
 using k8s.Models;
 using Paxos.Api.Text;
@@ -136,6 +137,36 @@ internal sealed class ClusterApi : IDisposable
         var path = $"{type.ObjectPath(@namespace, pod)}/{subresource}";
         var request = new ApiRequest(HttpMethod.Get, type, path) { Query = query, Header = header };
         return api.ReadTextAsync(request, bytesMax, cancellationToken);
+    }
+
+    /// <summary>Reads a page of a pod through a <see cref="PodTunnel"/>; null if that fails. Only the API server is verified.</summary>
+    public async Task<string?> TryReadPageAsync(
+        string pod, Uri page, int bytesMax, (string Name, string Value)? header, CancellationToken cancellationToken)
+    {
+        using var handler = new SocketsHttpHandler
+        {
+            UseProxy = false,
+#pragma warning disable CA5359 // The API server's own proxy does not verify a pod either.
+            SslOptions = { RemoteCertificateValidationCallback = (_, _, _, _) => true },
+#pragma warning restore CA5359
+            ConnectCallback = async (_, token) => new PodTunnel(await connection.WebSocketNamespacedPodPortForwardAsync(
+                pod, Target.Namespace, [page.Port], PodTunnel.Protocol, cancellationToken: token)),
+        };
+        using var http = new HttpClient(handler) { Timeout = api.Timeout, MaxResponseContentBufferSize = bytesMax };
+        if (header is var (name, value))
+        {
+            http.DefaultRequestHeaders.Add(name, value);
+        }
+
+        try
+        {
+            return await http.GetStringAsync(page, cancellationToken);
+        }
+        catch (Exception failure) when (!cancellationToken.IsCancellationRequested
+            && failure is HttpRequestException or WebSocketException or OperationCanceledException)
+        {
+            return null;
+        }
     }
 
     /// <summary>Explains a failed request to the user.</summary>

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Net;
 using System.Text.Json.Nodes;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
@@ -22,6 +23,8 @@ internal sealed class RecoverCommand(ClusterApi api, string name, CommandContext
 
     private static readonly TimeSpan StepTimeout = TimeSpan.FromMinutes(15);
 
+    private bool ChecksScheduling { get; init; }
+
     private string Target => $"{name} -n {api.Target.Namespace}";
 
     public static Command Create(CommandBinder binder)
@@ -35,11 +38,16 @@ internal sealed class RecoverCommand(ClusterApi api, string name, CommandContext
         };
         var command = arguments.CreateCommand(
             "recover", "Shows what is left after most acceptors' disks are lost, and recovers it. Deletes no claim.", from);
+        var skipsCheck = new Option<bool>("--skip-scheduling-check")
+        {
+            Description = "Recovers although hosts or volumes seem to be missing, as when an autoscaler will add them.",
+        };
         command.Add(yes);
+        command.Add(skipsCheck);
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {
             using var api = new ClusterApi(arguments.Target(parsed, context.Environment), context.Timeout);
-            var recover = new RecoverCommand(api, arguments.Name(parsed), context);
+            var recover = new RecoverCommand(api, arguments.Name(parsed), context) { ChecksScheduling = !parsed.GetValue(skipsCheck) };
             await recover.RunAsync(parsed.GetValue(from), parsed.GetValue(yes), cancellationToken);
         });
     }
@@ -90,12 +98,45 @@ internal sealed class RecoverCommand(ClusterApi api, string name, CommandContext
         var request = RecoveryRequest.Find(cluster, recovery.Outage);
         if (request is null || recovery.Phase == RecoveryStatus.Failed || (from is not null && from != request.Source))
         {
+            if (ChecksScheduling && recovery.Sources?.FirstOrDefault(it => it.Name == source) is { } chosen)
+            {
+                await CheckSchedulingAsync(cluster.Spec, chosen.Host, cancellationToken);
+            }
+
             request = new RecoveryRequest(recovery.Outage, source, cluster.Metadata.ResourceVersion);
             await AnnotateAsync(request.ToString(), cancellationToken);
         }
 
         cluster = await FollowAsync(request, cancellationToken);
         Print(cluster, $"\n{Advise(cluster.Status.Recovery!, source)}");
+    }
+
+    private async Task CheckSchedulingAsync(ClusterSpec spec, string? survivor, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var scheduling = new RecoveryScheduling(
+                spec,
+                await ListAsync(new("", "v1", "Node", "nodes")),
+                await ListAsync(new("storage.k8s.io", "v1", "StorageClass", "storageclasses")),
+                await ListAsync(new("", "v1", "PersistentVolume", "persistentvolumes")));
+            if (scheduling.FindObstacle(survivor) is { } obstacle)
+            {
+                throw CommandFailure.Rejected("The new cluster could not start, so nothing was changed. "
+                    + $"{PrintableText.FromText(obstacle)} If an autoscaler adds what is missing, pass --skip-scheduling-check.");
+            }
+        }
+        catch (ApiServerException failure) when (failure.Code == HttpStatusCode.Forbidden)
+        {
+            // An administrator of one namespace must still be able to recover, and the survivors' claims are kept in any case.
+            context.WriteWarning($"whether the new pods can be scheduled is unknown: {failure.Detail}");
+        }
+        catch (ApiServerException failure)
+        {
+            throw api.ToCommandFailure(failure, "to list hosts, storage classes and volumes");
+        }
+
+        Task<IReadOnlyList<JsonObject>> ListAsync(EntityType type) => api.ListAsync(type, null, null, null, cancellationToken);
     }
 
     private async Task<PaxosCluster> FollowAsync(RecoveryRequest request, CancellationToken cancellationToken)

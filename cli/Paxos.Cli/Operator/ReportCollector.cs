@@ -209,8 +209,8 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Pro
         await archive.AddAsync(file, newest, isCut || newest.Length < text.Length, cancellationToken);
     }
 
-    // The status is read through the API server, so that only that server has to be reachable. RBAC may forbid this, which the manifest
-    // then notes.
+    // The status is read through the API server, so that only that server has to be reachable. The nodes' network policy shuts its proxy
+    // out, so that is only for those who may not forward ports. If RBAC forbids both, the manifest notes it.
     private Task AddNodeStatusAsync(JsonObject pod, CancellationToken cancellationToken)
     {
         var file = $"pods/{NameOf(pod)}/status.json";
@@ -219,7 +219,10 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Pro
             var hasTls = pod["metadata"]?["labels"]?[ClusterLabels.Tls] is not null;
             var port = $"{(hasTls ? "https:" : "")}{NameOf(pod)}:{NodeImage.WebPort}";
             (string, string)? header = hasTls ? await (webLogin ??= ReadWebLoginAsync(cancellationToken)) : null;
-            var (text, isCut) = await api.PodTextAsync(Namespace, port, "proxy/status.json", [], StatusBytesMax, header, cancellationToken);
+            var page = new Uri($"{(hasTls ? "https" : "http")}://localhost:{NodeImage.WebPort}/status.json");
+            var (text, isCut) = await api.TryReadPageAsync(NameOf(pod), page, StatusBytesMax, header, cancellationToken) is { } forwarded
+                ? (forwarded, false)
+                : await api.PodTextAsync(Namespace, port, "proxy/status.json", [], StatusBytesMax, header, cancellationToken);
             await archive.AddAsync(file, text, isCut, cancellationToken);
         });
     }

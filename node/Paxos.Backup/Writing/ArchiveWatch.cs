@@ -24,6 +24,7 @@ internal sealed class ArchiveWatch(Func<Archive> open, ulong clusterId, TimeSpan
     // The first reading waits too, so that a start or an election costs none.
     private long readAt = time.GetTimestamp();
     private long? changedAt;
+    private Dictionary<HistoryId, Slot> knownEnds = [];
 
     /// <summary>Any thread may read it.</summary>
     public ArchiveEnd End => end;
@@ -42,7 +43,9 @@ internal sealed class ArchiveWatch(Func<Archive> open, ulong clusterId, TimeSpan
         try
         {
             using var archive = open();
-            var history = new HistoryCatalog(archive, clusterId).Choose(new RestorePoint { ClusterId = clusterId });
+            var catalog = new HistoryCatalog(archive, clusterId, folder => History.Read(folder, knownEnds.GetValueOrDefault(folder.Id)));
+            knownEnds = catalog.All.ToDictionary(it => it.Id, it => it.End);
+            var history = catalog.Choose(new RestorePoint { ClusterId = clusterId });
             var hasChanged = history.End.Number != end.Slot;
             changedAt = hasChanged ? time.GetTimestamp() : changedAt;
             var motion = (hasChanged, end.Slot) switch

@@ -65,11 +65,11 @@ internal static partial class UnusedVolume
         return inner is { Exists: true, LinkTarget: not null } ? Resolve(inner.ResolveLinkTarget(true)!.FullName) : inner.FullName;
     }
 
-    // A volume with other files has certificates or settings. Subfolders may be the data of this node or of others.
+    // A file of settings may lie beside the data; any other file shows another purpose. Subfolders may be the data of nodes.
     private static bool HoldsOnlyData(string path) => Directory.Exists(path)
-        && (StartChecks.WasUsed(path) || !Directory.EnumerateFiles(path, "*", new EnumerationOptions()).Any(IsNoSettingOfStore));
+        && (StartChecks.WasUsed(path) || Directory.EnumerateFiles(path, "*", new EnumerationOptions()).All(IsSettingsFile));
 
-    private static bool IsNoSettingOfStore(string file) => Path.GetExtension(file) is not (".yaml" or ".yml" or ".conf");
+    private static bool IsSettingsFile(string file) => Path.GetExtension(file) is ".yaml" or ".yml" or ".conf";
 
     // Docker makes one for an image's VOLUME, unasked.
     [GeneratedRegex("/[0-9a-f]{64}/_data$")]

@@ -30,8 +30,8 @@ internal sealed class PodPartReader(FindingCollector findings)
 
     private static JsonValue? ReadScalar(DocumentScalar scalar, PodPartShape shape) => shape.Kind switch
     {
-        PodPartKind.Text when scalar.IsText && (shape.Values.Count == 0 || shape.Values.Contains(scalar.Text)) =>
-            JsonValue.Create(scalar.Text),
+        PodPartKind.Text when scalar.IsText && (shape.Values.Count == 0 || shape.Values.Contains(scalar.Text))
+            && (shape.Pattern is null || TextPatterns.ToRegex(shape.Pattern).IsMatch(scalar.Text)) => JsonValue.Create(scalar.Text),
         PodPartKind.Number when scalar.IsPlain
             && long.TryParse(scalar.Text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) =>
             JsonValue.Create(number),

@@ -47,6 +47,9 @@ internal sealed record RecoverySourceStatus
     [Field("The data that it has.")]
     public string? Has { get; init; }
 
+    [Field("The host of the survivor, where a new node must mount its volume.")]
+    public string? Host { get; init; }
+
     [Field("What a recovery from it loses.")]
     public string? Loses { get; init; }
 

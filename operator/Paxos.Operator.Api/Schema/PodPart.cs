@@ -31,6 +31,11 @@ internal sealed record PodPartShape(PodPartKind Kind)
 
     public static PodPartShape Map { get; } = new(PodPartKind.Map);
 
+    public static PodPartShape AddressRange { get; } = Text with { Pattern = "^[0-9a-fA-F:.]+/[0-9]{1,3}$" };
+
+    /// <summary>The pattern of a string; null if any is valid.</summary>
+    public string? Pattern { get; private init; }
+
     /// <summary>The valid strings; empty if any is valid.</summary>
     public IReadOnlyList<string> Values { get; private init; } = [];
 
@@ -49,6 +54,7 @@ internal sealed record PodPartShape(PodPartKind Kind)
     public string Rule => Kind switch
     {
         PodPartKind.Text when Values.Count > 0 => $"{string.Join(", ", Values.SkipLast(1))} or {Values[^1]}",
+        PodPartKind.Text when Pattern is not null => "an address range with its prefix length, such as 10.0.0.0/8",
         PodPartKind.Text => "a string, quoted if it looks like a number or a boolean",
         PodPartKind.Number => "a whole number without quotes",
         PodPartKind.Boolean => "true or false without quotes",
@@ -79,7 +85,7 @@ internal sealed record PodPartShape(PodPartKind Kind)
             ("type", "object"),
             ("required", RequiredNames.ToJsonArray().NullIfEmpty()),
             ("properties", Fields(Members.Select(member => (member.Name, (JsonNode?)member.Shape.ToSchema()))))),
-        _ => Fields(("type", "string"), ("enum", Values.ToJsonArray().NullIfEmpty())),
+        _ => Fields(("type", "string"), ("enum", Values.ToJsonArray().NullIfEmpty()), ("pattern", Pattern)),
     };
 }
 

@@ -104,7 +104,7 @@ internal static class PodParts
         ["clientsFrom"] = ListOf(Of(
             ("podSelector", Selector),
             ("namespaceSelector", Selector),
-            ("ipBlock", Of(("cidr", Text), ("except", Strings)).Requires("cidr")))),
+            ("ipBlock", Of(("cidr", AddressRange), ("except", ListOf(AddressRange))).Requires("cidr")))),
         ["volumeMounts"] = ListOf(Of(
             ("name", Text),
             ("mountPath", Text),

@@ -6,7 +6,8 @@ namespace Paxos.Operator.Planning.Issuing;
 
 /// <summary>
 /// Finds the client CA and the passwords that a cluster copies, so that an application's Secret works before and after a switchover. A
-/// replica follows their changes. Any other cluster copies only what it lacks, so two clusters may inherit from each other.
+/// replica follows their changes. A new cluster copies only what it lacks, so two clusters may inherit from each other. A primary that
+/// has served copies nothing: a Secret that is deleted there revokes its password.
 /// </summary>
 internal static class InheritedSecrets
 {
@@ -25,7 +26,7 @@ internal static class InheritedSecrets
     {
         var secrets = view.Observed.Secrets;
         var password = Find(view, name)?.Password();
-        if (name == secrets.Names.Root && secrets.Own(name) is null
+        if (name == secrets.Names.Root && Lacks(view, name)
             && view.Cluster.Spec.ReplicaOf is { User: null or AuthSpec.Root, PasswordSecret: { } login })
         {
             password ??= view.Observed.SourceSecrets?.Given(login.Name)?.Password(login.Key);
@@ -40,5 +41,8 @@ internal static class InheritedSecrets
         : view.Cluster.Spec.InheritFrom;
 
     private static bool Copies(ClusterView view, string name) =>
-        view.Observed.Secrets.Own(name) is null || view.Replica.Report is { ReadOnly: true, State: not "AwaitingPromotion" };
+        Lacks(view, name) || view.Replica.Report is { ReadOnly: true, State: not "AwaitingPromotion" };
+
+    private static bool Lacks(ClusterView view, string name) =>
+        view.Observed.Secrets.Own(name) is null && (view.Replica.MayBeReadOnly || !view.Cluster.Status.HasServed());
 }

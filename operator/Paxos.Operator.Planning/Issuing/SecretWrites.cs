@@ -52,7 +52,8 @@ internal sealed class SecretWrites(ClusterView view, PlanBuilder plan)
     private bool IsRetained(string name)
     {
         var (spec, names) = (view.Cluster.Spec, view.Observed.Secrets.Names);
-        return spec.Acceptors.Storage.ReclaimPolicy == ReclaimPolicy.Retain
+        return (spec.Acceptors.Storage.ReclaimPolicy == ReclaimPolicy.Retain
+                || (!spec.IsCombined && spec.Learners.Storage.ReclaimPolicy == ReclaimPolicy.Retain))
             && spec.Auth.Users.Select(user => names.OfUser(user.Name)).Concat([names.Root, names.ClientsAuthority]).Contains(name);
     }
 }

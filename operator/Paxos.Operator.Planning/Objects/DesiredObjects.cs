@@ -20,7 +20,24 @@ public static class DesiredObjects
     /// <param name="layout">The acceptors to run now; null for a new cluster.</param>
     /// <param name="tls">The current stage of the migration between plaintext and TLS; null for a new cluster.</param>
     public static IReadOnlyList<IKubernetesObject<V1ObjectMeta>> Build(
-        PaxosCluster cluster, string? clusterId = null, int? learners = null, AcceptorLayout? layout = null, TlsStage? tls = null)
+        PaxosCluster cluster, string? clusterId = null, int? learners = null, AcceptorLayout? layout = null, TlsStage? tls = null) =>
+        Build(cluster, clusterId, learners, layout, tls, operatorNamespace: null);
+
+    /// <summary>Returns the objects as YAML documents in one text.</summary>
+    public static string ToYaml(IEnumerable<IKubernetesObject<V1ObjectMeta>> objects) =>
+        string.Join("---\n", objects.Select(target => YamlWriter.Write(ObjectJson.Serialize(target))));
+
+    /// <summary>Returns the objects as a List, like <c>kubectl get -o json</c>.</summary>
+    public static JsonObject ToList(IEnumerable<IKubernetesObject<V1ObjectMeta>> objects) => new()
+    {
+        ["apiVersion"] = "v1",
+        ["kind"] = "List",
+        ["items"] = new JsonArray([.. objects.Select(ObjectJson.Serialize)]),
+    };
+
+    /// <param name="operatorNamespace">Where network policies admit the operator from; null for the cluster's own namespace.</param>
+    internal static IReadOnlyList<IKubernetesObject<V1ObjectMeta>> Build(
+        PaxosCluster cluster, string? clusterId, int? learners, AcceptorLayout? layout, TlsStage? tls, string? operatorNamespace)
     {
         layout ??= AcceptorLayout.ForNew(cluster);
         var stage = tls ?? (cluster.Spec.Tls.IsEnabled ? TlsStage.Enabled : TlsStage.None);
@@ -37,8 +54,8 @@ public static class DesiredObjects
         objects.AddRange(Services.ForNodes(cluster, layout));
         if (cluster.Spec.NetworkPolicy.Enabled)
         {
-            objects.Add(NetworkPolicies.Nodes(cluster));
-            objects.Add(NetworkPolicies.Clients(cluster));
+            objects.Add(NetworkPolicies.Nodes(cluster, operatorNamespace));
+            objects.Add(NetworkPolicies.Clients(cluster, operatorNamespace));
         }
 
         if (DisruptionBudgets.Acceptors(cluster, layout.All.Count) is { } budget)
@@ -55,16 +72,4 @@ public static class DesiredObjects
 
         return objects.ConvertAll(ObjectJson.WithHash);
     }
-
-    /// <summary>Returns the objects as YAML documents in one text.</summary>
-    public static string ToYaml(IEnumerable<IKubernetesObject<V1ObjectMeta>> objects) =>
-        string.Join("---\n", objects.Select(target => YamlWriter.Write(ObjectJson.Serialize(target))));
-
-    /// <summary>Returns the objects as a List, like <c>kubectl get -o json</c>.</summary>
-    public static JsonObject ToList(IEnumerable<IKubernetesObject<V1ObjectMeta>> objects) => new()
-    {
-        ["apiVersion"] = "v1",
-        ["kind"] = "List",
-        ["items"] = new JsonArray([.. objects.Select(ObjectJson.Serialize)]),
-    };
 }

@@ -15,13 +15,14 @@ internal static class NetworkPolicies
     private const string NameLabel = "app.kubernetes.io/name";
 
     /// <summary>Lets nodes and the operator connect to all nodes, and monitoring to the web port.</summary>
-    public static V1NetworkPolicy Nodes(PaxosCluster cluster) => Build(
+    /// <param name="operatorNamespace">Null for the cluster's own.</param>
+    public static V1NetworkPolicy Nodes(PaxosCluster cluster, string? operatorNamespace) => Build(
         cluster,
         ObjectNames.ForRole(cluster, "nodes"),
         ObjectMetadata.Selector(cluster),
         new V1NetworkPolicyIngressRule
         {
-            FromProperty = [NodesOf(cluster), Operator],
+            FromProperty = [NodesOf(cluster), OperatorIn(operatorNamespace)],
             Ports = [Port(NodeImage.PeerPort), Port(NodeImage.WebPort)],
         },
         new V1NetworkPolicyIngressRule
@@ -31,16 +32,16 @@ internal static class NetworkPolicies
         });
 
     /// <summary>Lets applications connect to client nodes: those of <c>clientsFrom</c>, or else all.</summary>
-    public static V1NetworkPolicy Clients(PaxosCluster cluster) => Build(
+    public static V1NetworkPolicy Clients(PaxosCluster cluster, string? operatorNamespace) => Build(
         cluster,
         ObjectNames.ForRole(cluster, NodeNames.Client),
         ObjectMetadata.Selector(cluster, NodeNames.PodRoleOf(cluster.Spec, NodeNames.Client)),
-        new V1NetworkPolicyIngressRule { FromProperty = ClientsOf(cluster), Ports = [Port(NodeImage.ClientPort)] });
+        new V1NetworkPolicyIngressRule { FromProperty = ClientsOf(cluster, operatorNamespace), Ports = [Port(NodeImage.ClientPort)] });
 
-    private static V1NetworkPolicyPeer Operator => new()
+    // Whoever may create pods in a namespace can give them the operator's label.
+    private static V1NetworkPolicyPeer OperatorIn(string? @namespace) => new()
     {
-        // In any namespace.
-        NamespaceSelector = new V1LabelSelector(),
+        NamespaceSelector = @namespace is null ? null : LabelSelectorFor("kubernetes.io/metadata.name", @namespace),
         PodSelector = LabelSelectorFor(NameLabel, ObjectMetadata.FieldManager),
     };
 
@@ -48,9 +49,13 @@ internal static class NetworkPolicies
         new() { PodSelector = new V1LabelSelector { MatchLabels = ObjectMetadata.Selector(cluster) } };
 
     // The operator manages users and quotas through the client port.
-    private static List<V1NetworkPolicyPeer>? ClientsOf(PaxosCluster cluster) => cluster.Spec.NetworkPolicy.ClientsFrom is { } peers
-        ? [NodesOf(cluster), Operator, .. KubernetesJson.Deserialize<V1NetworkPolicyIngressRule>($$"""{"from": {{peers}} }""").FromProperty]
-        : null;
+    private static List<V1NetworkPolicyPeer>? ClientsOf(PaxosCluster cluster, string? operatorNamespace) =>
+        cluster.Spec.NetworkPolicy.ClientsFrom is not { } peers ? null :
+        [
+            NodesOf(cluster),
+            OperatorIn(operatorNamespace),
+            .. KubernetesJson.Deserialize<V1NetworkPolicyIngressRule>($$"""{"from": {{peers}} }""").FromProperty,
+        ];
 
     private static V1LabelSelector LabelSelectorFor(string key, string value) => new()
     {

@@ -37,7 +37,8 @@ public sealed partial class ClusterView
         var auth = cluster.Spec.Auth with { Enabled = PodsCreateRoot };
         var forPods = cluster with { Status = status, Spec = cluster.Spec with { Auth = auth } };
         var layout = Membership.Layout with { FirstLearner = Learners.First };
-        Desired = DesiredObjects.Build(RecoveryPods.WithSource(forPods, Recovery), ClusterId, Learners.Replicas, layout, TlsStage);
+        Desired = DesiredObjects.Build(
+            RecoveryPods.WithSource(forPods, Recovery), ClusterId, Learners.Replicas, layout, TlsStage, observed.OperatorNamespace);
         Nodes = BuildNodeViews();
         Leader = FindLeader();
         Replica = ReplicaView.Of(cluster, OfRole(NodeNames.Client));

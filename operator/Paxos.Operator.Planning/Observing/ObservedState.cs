@@ -41,6 +41,9 @@ public sealed record ObservedState
     /// <summary>The operator's recent drift corrections.</summary>
     public IReadOnlyList<Repair> Repairs { get; init; } = [];
 
+    /// <summary>Where the operator's pods are; null for the cluster's own namespace.</summary>
+    internal string? OperatorNamespace { get; init; }
+
     /// <summary>The Services of the clusters in <c>spec.inheritFrom</c>.</summary>
     internal IReadOnlyList<V1Service> PredecessorServices { get; init; } = [];
 

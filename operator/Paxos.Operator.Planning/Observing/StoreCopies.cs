@@ -14,7 +14,7 @@ namespace Paxos.Operator.Planning.Observing;
 /// <param name="waitingSince">When a pending node removal started to wait; null if none is pending.</param>
 internal sealed class StoreCopies(ObservedState observed, DateTimeOffset? waitingSince, DateTimeOffset now)
 {
-    private readonly long trimmedTo = observed.Reports.Max(report => report.Acceptor?.TrimmedTo) ?? 0;
+    private readonly long? trimmedTo = observed.Reports.Max(report => report.Acceptor?.TrimmedTo);
 
     /// <summary>Counts the member learners, other than this node, that have a complete copy.</summary>
     public static int CountWithout(ClusterView view, NodeView? node)
@@ -40,11 +40,16 @@ internal sealed class StoreCopies(ObservedState observed, DateTimeOffset? waitin
             return $"The remaining learner {learner.Name} has a PVC that is being deleted.";
         }
 
+        if (trimmedTo is null)
+        {
+            return $"No acceptor reports how far the log is trimmed, so the copy of {learner.Name} may be incomplete.";
+        }
+
         var readySince = observed.FindPod(learner.Pod)?.Status?.Conditions?.FirstOrDefault(it => it.Type == "Ready")?.LastTransitionTime;
         var since = new[] { NodeView.ToUtc(readySince) ?? now, waitingSince ?? default }.Max();
 
         // Checks that the learner has every slot that the acceptors have trimmed from their log.
-        return new StoreCopy(report.SnapshotSlot, report.AppliedTo).Covers(trimmedTo, now - since)
+        return new StoreCopy(report.SnapshotSlot, report.AppliedTo).Covers(trimmedTo.Value, now - since)
             ? null
             : $"The remaining learner {learner.Name} has a snapshot only up to slot {report.SnapshotSlot}, but the acceptors have trimmed "
                 + $"their log up to slot {trimmedTo}.";

@@ -27,6 +27,13 @@ internal static class Adoption
                     + "the other cluster.");
         }
 
+        if (view is { ClusterIds: [], Recovery: null } && ListLearnerClaims(view) is [_, ..] orphans)
+        {
+            return Block(view, Reasons.ClusterIdMismatch,
+                $"The claims {string.Join(", ", orphans)} have the store of a cluster whose acceptors' claims are gone, and may be its "
+                    + "only copy. Nothing is changed. Bring the acceptors' claims back, use another name, or delete these.");
+        }
+
         if (FindClaimOfOtherLayout(view) is { } claim)
         {
             return Block(view, Reasons.LayoutMismatch,
@@ -95,6 +102,15 @@ internal static class Adoption
             $"spec.version is {version}, and nodes before {NodeVersion.Reconfiguration} cannot read the disks of a cluster whose acceptors "
                 + $"have changed. Set it to {NodeVersion.Reconfiguration} or later; nothing is changed until then.");
     }
+
+    private static List<string> ListLearnerClaims(ClusterView view) =>
+    [
+        .. view.Observed.Objects.OfType<V1PersistentVolumeClaim>()
+            .Where(claim => claim.GetLabel(ClusterLabels.Role) == NodeNames.Learner && claim.DeletionTimestamp() is null)
+            .Where(claim => claim.GetLabel(ObjectMetadata.ClusterIdLabel) is not null)
+            .Where(claim => claim.GetLabel(ObjectMetadata.RetiredLabel) is null)
+            .Select(claim => claim.Name()),
+    ];
 
     // The layout (separate pods per role, or combined) is immutable, but the API server cannot stop a recreated resource with another
     // layout from finding the retained claims. Unbound claims have no data, and are ignored.

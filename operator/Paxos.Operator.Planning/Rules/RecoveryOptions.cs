@@ -41,10 +41,10 @@ internal sealed class RecoveryOptions
     public string? Recommended => Sources.FirstOrDefault(source => source.Obstacle is null)?.Name switch
     {
         RecoverySourceStatus.Primary => RecoverySourceStatus.Primary,
-        _ when view.Cluster.Status.Replica?.ReadOnly == true => null,
+        _ when view.Cluster.Status.Replica?.ReadOnly == true || SilentLearners.Count > 0 => null,
         not null when ArchiveLead > 0 => ChosenSlot <= End!.Slot ? RecoverySourceStatus.Archive : null,
         RecoverySourceStatus.Survivors when ArchiveLead is null && view.Cluster.Spec.Backup is not null => null,
-        RecoverySourceStatus.Archive when Survivor is not null => null,
+        RecoverySourceStatus.Archive => null,
         var name => name,
     };
 
@@ -66,8 +66,13 @@ internal sealed class RecoveryOptions
     // A survivor that was cut off before the others were lost has not heard of the last uploads, so only a reading counts.
     private NodeReport.ArchiveEndReport? End => Survivor?.Report!.Archive?.End;
 
-    // The log entries that the archive has beyond the survivor's; null if that is unknown.
-    private long? ArchiveLead => End?.Slot - Survivor?.Report!.Learner!.AppliedTo;
+    // The log entries that the archive has beyond the survivor's; null if that is unknown. It may have grown since it was last read.
+    private long? ArchiveLead => End?.Motion == "Unknown" ? null : End?.Slot - Survivor?.Report!.Learner!.AppliedTo;
+
+    // Combined nodes are named as missing acceptors already.
+    private List<string> SilentLearners => [.. view.Nodes
+        .Where(node => node is { Identity.Role: NodeNames.Learner, IsResponding: false, HasLostDisk: false })
+        .Select(node => node.Identity.Name)];
 
     private long ChosenSlot => view.Observed.Reports.Max(report => report.ChosenSlot);
 
@@ -92,7 +97,12 @@ internal sealed class RecoveryOptions
         const string Obstacle = "That would make this replica a second primary. If its primary is lost, remove spec.replicaOf first.";
         return
         [
-            new() { Name = RecoverySourceStatus.Primary, Has = $"the data at {string.Join(", ", source.Endpoints)}", Loses = "nothing" },
+            new()
+            {
+                Name = RecoverySourceStatus.Primary,
+                Has = $"the data at {string.Join(", ", source.Endpoints)}",
+                Loses = "nothing if that still has its data; it was not asked",
+            },
             DescribeSurvivors() with { Obstacle = Obstacle },
             DescribeArchive() with { Obstacle = Obstacle },
         ];
@@ -122,7 +132,8 @@ internal sealed class RecoveryOptions
         return source with
         {
             Has = $"revision {learner.Revision} on {node.Name}",
-            Loses = $"writes that only the lost disks had; {known}",
+            Host = Survivor.Pod?.Spec?.NodeName,
+            Loses = $"writes that only {string.Join(" or ", SilentLearners.Prepend("the lost disks"))} had; {known}",
             Obstacle = Survivor switch
             {
                 { HasLostDisk: true } or { HasFormerClaim: true } => $"The volume of {node.Name} cannot be mounted again under the claim "

@@ -65,7 +65,10 @@ internal static class RecoveryRule
 
         if (view.Recovery is { IsRestored: true })
         {
-            var isSafe = RetirementRule.HasEnoughCopies(view);
+            // The learners of a replica are ready while they are still empty.
+            var isCopied = view.Recovery.Source != RecoverySourceStatus.Primary
+                || view.Replica.Report is { Healthy: true, State: not NodeReplica.Copying };
+            var isSafe = isCopied && RetirementRule.HasEnoughCopies(view);
             foreach (var claim in FormerClaims(view).Where(claim => isSafe || claim.GetLabel(ObjectMetadata.RetiredLabel) is not null))
             {
                 DriftCorrection.Plan(view, BuildRetired(view, claim), claim, Reasons.ClaimRetired, plan);

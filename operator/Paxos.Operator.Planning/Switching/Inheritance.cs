@@ -50,7 +50,8 @@ internal static class Inheritance
         }
 
         var services = view.Observed.PredecessorServices.Select(service => service.Name()).ToList();
-        foreach (var deleted in Predecessors(view.Cluster).Where(it => view.IsFormed && !services.Contains(ObjectNames.PeerService(it))))
+        foreach (var deleted in Predecessors(view.Cluster).Where(it => view.IsFormed && !services.Contains(ObjectNames.PeerService(it))
+            && view.Observed.Linked.All(linked => linked.Name != it.Metadata.Name)))
         {
             if (!services.Contains(ObjectNames.ClientService(deleted)))
             {

@@ -48,7 +48,7 @@ internal static class PrimaryAddress
         // A primary that is down has been replaced only by a cluster that was its standby. One without a source may be a mistake.
         var rivals = view.Observed.Linked
             .Where(it => it.WasPrimary || it.Resource.Status.Find(PromotedCondition.Type) is { Status: "Unknown" or "True" })
-            .Where(it => view.Replica.Report?.State != "Primary" || it.Resource.Status.Find("QuorumAvailable")?.Status == "True")
+            .Where(it => view.Replica.Report?.State != "Primary" || it.Resource.Status.Find("QuorumAvailable")?.Status != "False")
             .ToList();
         if (rivals is [])
         {

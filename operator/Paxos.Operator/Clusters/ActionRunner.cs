@@ -113,7 +113,7 @@ internal sealed class ActionRunner(
             case GrowClaim grow:
                 await client.ApplyAsync(grow.Target, cancellationToken);
                 return true;
-            case DeleteObject delete:
+            case DeleteObject { Target: not V1PersistentVolumeClaim } delete:
                 return await client.DeleteAsync(delete.Target, cancellationToken);
             case DeletePod delete:
                 return await ReplacePodAsync(cluster, delete, cancellationToken);

@@ -19,6 +19,7 @@ internal sealed class ClusterObserver(
     AccessAdmin access,
     SwitchoverAdmin switchovers,
     ClusterHistory history,
+    OperatorSettings settings,
     TimeProvider time,
     EntityStore<ClusterResource> resources,
     EntityStore<V1Pod> pods,
@@ -94,6 +95,7 @@ internal sealed class ClusterObserver(
             Objects = objects,
             Pods = clusterPods,
             Reports = [],
+            OperatorNamespace = settings.Namespace,
             Repairs = history.RepairsOf(cluster),
             Linked = LinkedCluster.FindAll(resource, neighbours.Select(it => it.Read().Cluster)),
         };

@@ -54,7 +54,6 @@ public sealed class ChartTests
 
         Assert.Equal(["delete", "get", "list", "watch"], rules["pods"].Order());
         Assert.Equal(["create", "delete", "get", "patch"], rules["secrets"].Order());
-        Assert.DoesNotContain("delete", rules["persistentvolumeclaims"]);
         Assert.DoesNotContain(rules.Keys, resource =>
             resource is "nodes" or "*" || resource.StartsWith("pods/", StringComparison.Ordinal));
         Assert.All(rules.Values, verbs => Assert.DoesNotContain("*", verbs));

@@ -24,6 +24,9 @@ internal sealed class InstalledOperator : IAsyncDisposable
     /// <summary>The folder with the kubeconfig.</summary>
     public string Home { get; } = Directory.CreateTempSubdirectory("paxos-installed-").FullName;
 
+    /// <summary>The operator's way to the API server.</summary>
+    public FaultProxy Proxy => proxy!;
+
     public Tool Helm => Tool.Find("helm", Home);
 
     public Tool Kubectl => Tool.Find("kubectl", Home);

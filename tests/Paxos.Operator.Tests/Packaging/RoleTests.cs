@@ -17,7 +17,7 @@ public sealed class RoleTests(WholeKubernetes whole) : IAsyncLifetime
     public Task DisposeAsync() => installation.DisposeAsync().AsTask();
 
     [Fact]
-    public async Task The_operator_may_not_delete_data_enter_pods_list_Secrets_or_leave_its_namespace()
+    public async Task The_operator_may_not_enter_pods_list_Secrets_or_leave_its_namespace()
     {
         var (own, other) = (await whole.Kubernetes.CreateNamespaceAsync(), await whole.Kubernetes.CreateNamespaceAsync());
         await installation.Helm.RunAsync(
@@ -25,7 +25,7 @@ public sealed class RoleTests(WholeKubernetes whole) : IAsyncLifetime
         string[] asked =
         [
             "delete pods", "patch persistentvolumeclaims", "get secrets", $"update leases/{Account}",
-            "delete persistentvolumeclaims", "create pods", "create pods --subresource=exec", "get pods --subresource=log", "list secrets",
+            "delete persistentvolumes", "create pods", "create pods --subresource=exec", "get pods --subresource=log", "list secrets",
             "update leases/another", "delete paxosclusters", "patch paxosclusters",
         ];
         var user = $"system:serviceaccount:{own.Namespace}:{Account}";

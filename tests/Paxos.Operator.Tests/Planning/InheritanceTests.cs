@@ -69,6 +69,30 @@ public sealed class InheritanceTests
     }
 
     [Fact]
+    public void A_predecessor_whose_resource_exists_keeps_its_names_while_it_has_no_Services()
+    {
+        Inherit();
+        Promote();
+        heir.Neighbours = [source.Cluster];
+        heir.PredecessorServices = [];
+
+        Assert.DoesNotContain(heir.Plan().Actions, action => action.Subject == "Service/old-client");
+    }
+
+    [Fact]
+    public void A_password_that_is_revoked_at_the_primary_is_not_inherited_again()
+    {
+        Inherit();
+        Promote();
+        heir.Run();
+
+        heir.Secrets.All.Remove(heir.Secrets.Names.OfUser("billing"));
+        heir.Run();
+
+        Assert.NotEqual(LoginAt(source).Password(), LoginAt(heir).Password());
+    }
+
+    [Fact]
     public void A_given_client_CA_is_trusted_for_logins_only_and_outlasts_its_Secret()
     {
         var authority = LoginAt(source).Bundle("ca.crt").Single();

@@ -65,12 +65,13 @@ public sealed class PrimaryAddressTests
     }
 
     [Theory]
-    [InlineData(true, "paxos")]
-    [InlineData(false, "old")]
-    public void Only_a_former_standby_takes_the_Service_of_a_primary_that_is_down(bool wasStandby, string target)
+    [InlineData(true, "False", "paxos")]
+    [InlineData(true, "Unknown", "old")]
+    [InlineData(false, "False", "old")]
+    public void Only_a_former_standby_takes_the_Service_of_a_primary_that_is_down(bool wasStandby, string quorum, string target)
     {
         var status = old.Cluster.Status;
-        var down = status.Conditions.Select(it => it.Type == "QuorumAvailable" ? it with { Status = "False" } : it);
+        var down = status.Conditions.Select(it => it.Type == "QuorumAvailable" ? it with { Status = quorum } : it);
         heir.Neighbours = [old.Cluster with { Status = status with { Conditions = [.. down] } }];
         heir.Replicas["client1"] = Primary;
         if (!wasStandby)
@@ -108,6 +109,9 @@ public sealed class PrimaryAddressTests
     {
         var storage = old.Cluster.Spec.Acceptors.Storage with { ReclaimPolicy = policy };
         old.Edit(spec => spec with { Acceptors = spec.Acceptors with { Storage = storage } });
+        old.Run();
+        Assert.Empty(old.Secrets.All["old-user-app"].Secret.Metadata.OwnerReferences ?? []);
+        old.Edit(spec => spec with { Learners = spec.Learners with { Storage = new() { ReclaimPolicy = policy } } });
 
         old.Run();
 

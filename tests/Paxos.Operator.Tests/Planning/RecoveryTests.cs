@@ -158,6 +158,18 @@ public sealed class RecoveryTests
         Assert.Contains(loss, world.Status().Recovery!.Sources![0].Loses, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(636)]
+    public void An_archive_that_became_unreadable_after_one_reading_leaves_the_choice_to_a_person(int lead)
+    {
+        var world = WithoutMajority(NodeLayout.Combined);
+
+        SeeArchive(world, "Unknown", lead);
+
+        Assert.Null(world.Status().Recovery!.Source);
+    }
+
     [Fact]
     public void A_survivor_that_cannot_read_the_archive_by_its_version_is_not_the_default()
     {
@@ -213,6 +225,45 @@ public sealed class RecoveryTests
         RunUntil(world, new Random(1), () => world.Cluster.Status.Recovery!.Phase == "Recovered");
 
         Assert.All(world.Pods.Values, pod => Assert.Equal("http://primary:2379", pod.Setting("begin-from") ?? pod.Setting("replica-of")));
+    }
+
+    [Fact]
+    public void A_replica_keeps_its_former_claims_until_it_has_copied_its_primary()
+    {
+        var world = WithoutMajority(NodeLayout.Combined, spec => spec with { ReplicaOf = new() { Endpoints = ["http://primary:2379"] } });
+        Request(world, "primary");
+        world.Replicas["acceptor1"] = ReplicaTests.Streaming with { State = "Copying" };
+        RunUntil(world, random: null, () => world.IsFormed && world.Cluster.Status.Recovery!.Phase is "Restoring" or "Recovered");
+
+        world.Run(passes: 20);
+        Assert.Null(RetiredLabel());
+        world.Replicas["acceptor1"] = ReplicaTests.Streaming;
+        world.Run(passes: 20);
+
+        Assert.Equal("true", RetiredLabel());
+
+        string? RetiredLabel() => world.Find<V1PersistentVolumeClaim>("paxos-acceptor1-g1").GetLabel("paxos.dev/retired");
+    }
+
+    [Theory]
+    [InlineData("learner2")]
+    [InlineData("learner1", "learner2")]
+    public void No_source_is_the_default_while_a_learner_with_its_claim_is_silent(params string[] silent)
+    {
+        var world = WithoutMajority(NodeLayout.Separate);
+
+        Array.ForEach(silent, learner => world.Set(learner, PodState.Silent));
+
+        Assert.Null(world.Status().Recovery!.Source);
+    }
+
+    [Fact]
+    public void An_acceptor_that_does_not_respond_may_have_trimmed_what_a_learner_lacks()
+    {
+        var world = SimulatedClusters.Settled(NodeLayout.Separate);
+        world.PodsWith("acceptor").ForEach(pod => pod.Set(PodState.Silent, world.Now));
+
+        Assert.Equal(0, StoreCopies.CountWithout(new ClusterView(world.Cluster, world.Observe(), world.Now), node: null));
     }
 
     private static void LoseMajority(SimulatedCluster world)

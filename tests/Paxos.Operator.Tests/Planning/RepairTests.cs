@@ -162,6 +162,30 @@ public sealed class RepairTests
     }
 
     [Fact]
+    public void No_cluster_is_formed_beside_the_learners_claims_of_another()
+    {
+        var again = SimulatedClusters.Empty();
+        again.Put(SimulatedClusters.Settled().Find<V1PersistentVolumeClaim>("data-paxos-learner-1"));
+
+        var plan = again.Plan();
+
+        Assert.Empty(plan.Actions);
+        Assert.Contains("data-paxos-learner-1", plan.Waits.Single().Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_network_policies_admit_the_operator_only_from_its_own_namespace()
+    {
+        var world = SimulatedClusters.Empty();
+
+        var plan = Operator.Planning.Planner.Plan(world.Cluster, world.Observe() with { OperatorNamespace = "system" }, world.Now);
+
+        var peer = plan.Actions.OfType<ApplyObject>().Select(apply => apply.Target).OfType<V1NetworkPolicy>().First().Spec.Ingress[0]
+            .FromProperty[1];
+        Assert.Equal(new("kubernetes.io/metadata.name", "system"), peer.NamespaceSelector.MatchLabels.Single());
+    }
+
+    [Fact]
     public void Nothing_is_changed_where_disks_of_two_clusters_or_of_another_number_of_acceptors_are_found()
     {
         var simulation = SimulatedClusters.Settled();

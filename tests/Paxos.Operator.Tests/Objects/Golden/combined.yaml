@@ -159,7 +159,7 @@ apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   annotations:
-    paxos.dev/applied-hash: "9848e45201310d69"
+    paxos.dev/applied-hash: "4d9602b2517f910b"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: combined
@@ -180,8 +180,7 @@ spec:
     - podSelector:
         matchLabels:
           paxos.dev/cluster: combined
-    - namespaceSelector: {}
-      podSelector:
+    - podSelector:
         matchLabels:
           app.kubernetes.io/name: paxos-operator
     ports:

@@ -196,7 +196,7 @@ apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   annotations:
-    paxos.dev/applied-hash: "10638d78bb7d5131"
+    paxos.dev/applied-hash: "06701e54abb5899d"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -217,8 +217,7 @@ spec:
     - podSelector:
         matchLabels:
           paxos.dev/cluster: paxos
-    - namespaceSelector: {}
-      podSelector:
+    - podSelector:
         matchLabels:
           app.kubernetes.io/name: paxos-operator
     ports:

@@ -196,7 +196,7 @@ apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   annotations:
-    paxos.dev/applied-hash: b01b494f111abf7d
+    paxos.dev/applied-hash: "30a974b8c66e4be9"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -217,8 +217,7 @@ spec:
     - podSelector:
         matchLabels:
           paxos.dev/cluster: minimal
-    - namespaceSelector: {}
-      podSelector:
+    - podSelector:
         matchLabels:
           app.kubernetes.io/name: paxos-operator
     ports:
