@@ -110,14 +110,10 @@ internal sealed class TlsFolder
     public IReadOnlyList<PairFiles> Ensure(TlsRequest request)
     {
         using var directoryLock = Lock();
-        if (Cluster is { } other && other != request.Cluster)
-        {
-            throw CommandFailure.Rejected($"'{Root}' has the certificates of cluster {other}, not {request.Cluster}. Name another folder.");
-        }
-
+        CheckCluster(request);
         foreach (var authority in Authorities.Where(authority => !File.Exists(authority.TrustFile)))
         {
-            if (Pairs.Any(pair => pair.Authority == authority))
+            if (File.Exists(authority.SignerFile) || Pairs.Any(pair => pair.Authority == authority))
             {
                 // Rebuild the trust file from the existing CA, because running nodes would not trust a new one.
                 var signerFiles = new[] { authority.SuccessorFile }.Where(File.Exists).Prepend(authority.SignerFile);
@@ -134,17 +130,17 @@ internal sealed class TlsFolder
             SecretFile.WriteAll((WebPasswordFile, RandomNumberGenerator.GetHexString(32, lowercase: true) + "\n"));
         }
 
-        var hosts = (Server.Exists ? Server.Facts.Profile.Hosts : Loopback).Union(request.Hosts, StringComparer.OrdinalIgnoreCase);
-        (PairFiles Pair, CertificateProfile Profile)[] desired =
-        [
-            .. request.Nodes.Select(node => (Node(node.Name), CertificateProfile.Node(request.Cluster, node.Name, node.Roles))),
-            (Operator, CertificateProfile.Operator(request.Cluster)),
-            (Server, CertificateProfile.Server(request.Cluster, hosts)),
-            .. request.Users.Union([RootUser]).Select(user => (User(user), CertificateProfile.User(user))),
-        ];
-        var toIssue = desired.Where(one => one.Pair.FindProblem(time.GetUtcNow()) is not null || !HasNames(one.Pair, one.Profile)).ToList();
+        var toIssue = ListMissing(request);
         SecretFile.WriteAll([.. toIssue.SelectMany(one => Issue(one.Pair, one.Profile, one.Pair.Authority.SignerFile, request.Lifetime))]);
         return [.. toIssue.Select(one => one.Pair)];
+    }
+
+    /// <summary>The pairs that <see cref="Ensure"/> would write.</summary>
+    /// <exception cref="CommandFailure">The folder is another cluster's.</exception>
+    public IReadOnlyList<PairFiles> FindMissing(TlsRequest request)
+    {
+        CheckCluster(request);
+        return [.. ListMissing(request).Select(one => one.Pair)];
     }
 
     /// <summary>Issues certificates again, with the same names and new keys.</summary>
@@ -187,6 +183,27 @@ internal sealed class TlsFolder
 
     private static ClientTls CreateClientTls(PairFiles pair, string? serverName) =>
         new(SecretFile.Read("the CA", pair.Authority.TrustFile), pair.ReadCertificate(), pair.ReadKey()) { ServerName = serverName };
+
+    private void CheckCluster(TlsRequest request)
+    {
+        if (Cluster is { } other && other != request.Cluster)
+        {
+            throw CommandFailure.Rejected($"'{Root}' has the certificates of cluster {other}, not {request.Cluster}. Name another folder.");
+        }
+    }
+
+    private List<(PairFiles Pair, CertificateProfile Profile)> ListMissing(TlsRequest request)
+    {
+        var hosts = (Server.Exists ? Server.Facts.Profile.Hosts : Loopback).Union(request.Hosts, StringComparer.OrdinalIgnoreCase);
+        (PairFiles Pair, CertificateProfile Profile)[] desired =
+        [
+            .. request.Nodes.Select(node => (Node(node.Name), CertificateProfile.Node(request.Cluster, node.Name, node.Roles))),
+            (Operator, CertificateProfile.Operator(request.Cluster)),
+            (Server, CertificateProfile.Server(request.Cluster, hosts)),
+            .. request.Users.Union([RootUser]).Select(user => (User(user), CertificateProfile.User(user))),
+        ];
+        return [.. desired.Where(one => one.Pair.FindProblem(time.GetUtcNow()) is not null || !HasNames(one.Pair, one.Profile))];
+    }
 
     private (string, string)[] Issue(PairFiles pair, CertificateProfile profile, string signerFile, TimeSpan lifetime)
     {

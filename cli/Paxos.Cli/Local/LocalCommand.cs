@@ -269,6 +269,12 @@ internal static class LocalCommand
                 $"{running} of the nodes {previous.Layout[0].Name} to {previous.Layout[^1].Name} run in '{location.Path}'. "
                 + $"Stop them first: {new LocalHints(location.Path).Down}");
         }
+
+        if (previous.Layout[0] != location.Layout[0] && Open(context, previous).Directory.HasData)
+        {
+            var how = previous.Layout == LocalLayout.Combined ? "with" : "without";
+            context.WriteWarning($"these nodes have a store of their own. For the keys of the last start, start {how} --combined.");
+        }
     }
 
     /// <param name="UsesTls">Null keeps the setting of the previous start.</param>

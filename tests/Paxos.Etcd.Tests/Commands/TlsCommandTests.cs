@@ -35,6 +35,18 @@ public sealed class TlsCommandTests : IDisposable
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(Folder.Server.KeyFile));
     }
 
+    [Fact]
+    public async Task A_CA_is_kept_when_all_that_it_issued_was_moved_away()
+    {
+        await RunAsync("create --node one");
+        var authorities = Folder.Authorities.Select(authority => authority.Trusted[0].Fingerprint).ToList();
+        Directory.GetFiles(Folder.Root, "*.crt", SearchOption.AllDirectories).ToList().ForEach(File.Delete);
+
+        await RunAsync("create --node two");
+
+        Assert.Equal(authorities, Folder.Authorities.Select(authority => authority.Trusted[0].Fingerprint));
+    }
+
     [Theory]
     [InlineData("nodes", false)]
     [InlineData("clients", true)]
