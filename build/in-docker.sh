@@ -52,9 +52,9 @@ paxosctl_in_docker() {
   for word in "${!PAXOS_@}" "${!ETCDCTL_@}" "${!AWS_@}"; do
     [[ $word == PAXOS_DOCKER ]] || options+=(--env "$word")
   done
-  for word in "$@"; do
+  for word in "$@" "${PAXOS_ENDPOINTS:-}"; do
     # Only the commands for Swarm get the engine. Elsewhere than on Linux, the socket is that of Docker's virtual machine.
-    if [[ $word == swarm ]]; then
+    if [[ $word == swarm || $word == *swarm://* ]]; then
       if [[ $(uname -s) == Linux ]]; then
         [[ ${DOCKER_HOST:-} != unix://* ]] || socket=${DOCKER_HOST#unix://}
         group=$(stat --dereference --format %g "$socket")

@@ -1,5 +1,5 @@
 # An application of the store in orders.yaml: two tasks that elect a leader. Deploying the store writes the folder orders.tls.
-#   docker stack deploy --compose-file swarm/application.yml checkout
+#   GENERATION=$(cat swarm/orders.tls/generation) docker stack deploy --compose-file swarm/application.yml checkout
 version: "3.8"
 services:
   worker:
@@ -7,7 +7,7 @@ services:
     command: [etcdctl, elect, /checkout/leader, worker]
     user: "10001"
     environment:
-      ETCDCTL_ENDPOINTS: https://acceptor1:6001,https://acceptor2:6001,https://acceptor3:6001
+      ETCDCTL_ENDPOINTS: https://orders-acceptor1:6001,https://orders-acceptor2:6001,https://orders-acceptor3:6001
       ETCDCTL_CACERT: /run/secrets/ca
       ETCDCTL_CERT: /run/secrets/certificate
       ETCDCTL_KEY: /run/secrets/key
@@ -18,7 +18,8 @@ services:
       endpoint_mode: dnsrr
 networks:
   store: {name: orders_nodes, external: true}
+# A secret cannot change, so renewed files need new names.
 secrets:
-  ca: {file: orders.tls/clients-ca.crt}
-  certificate: {file: orders.tls/users/checkout.crt}
-  key: {file: orders.tls/users/checkout.key}
+  ca: {name: "checkout_ca-${GENERATION:-0}", file: orders.tls/clients-ca.crt}
+  certificate: {name: "checkout_certificate-${GENERATION:-0}", file: orders.tls/users/checkout.crt}
+  key: {name: "checkout_key-${GENERATION:-0}", file: orders.tls/users/checkout.key}

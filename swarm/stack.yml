@@ -749,8 +749,11 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "4"
       PAXOS_LOG_LEVEL: information
       PAXOS_LOG_FORMAT: text
+      PAXOS_ADVERTISE_CLIENT_URLS: "http://paxos-client1:6001"
     networks:
-    - nodes
+      nodes:
+        aliases:
+        - paxos-client1
     ports:
     - target: 8000
       published: 8009
@@ -838,8 +841,11 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "4"
       PAXOS_LOG_LEVEL: information
       PAXOS_LOG_FORMAT: text
+      PAXOS_ADVERTISE_CLIENT_URLS: "http://paxos-client2:6001"
     networks:
-    - nodes
+      nodes:
+        aliases:
+        - paxos-client2
     ports:
     - target: 8000
       published: 8010

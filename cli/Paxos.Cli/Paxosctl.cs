@@ -27,6 +27,7 @@ using Paxos.Cli.Shell;
 using Paxos.Cli.Streams;
 using Paxos.Cli.Swarm;
 using Paxos.Cli.Tls;
+using Paxos.Swarm.Rollout;
 
 namespace Paxos.Cli;
 
@@ -70,7 +71,8 @@ internal sealed class Paxosctl
             root.Add(option);
         }
 
-        var binder = new CommandBinder(environment, globals, new EndpointResolver(environment, globals, new LocalDiscovery(environment)));
+        var resolver = new EndpointResolver(environment, globals, new LocalDiscovery(environment), StackEndpoints.ResolveAsync);
+        var binder = new CommandBinder(environment, globals, resolver);
         if (invocation.IsEtcdutl)
         {
             root.Description = EtcdutlCommands.Description;

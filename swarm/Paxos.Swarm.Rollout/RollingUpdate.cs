@@ -46,6 +46,9 @@ internal sealed class RollingUpdate(
 
     private readonly ProgressLine progress = new(context.Environment);
 
+    /// <summary>Whether the cluster said before the update that it does not serve.</summary>
+    public bool IsDown { get; init; }
+
     /// <summary>Updates all nodes that need it, and returns their number.</summary>
     /// <param name="timeout">The longest time for each node, and for the other nodes to become ready before it.</param>
     /// <exception cref="CommandFailure">A node may not be replaced, or does not come back.</exception>
@@ -94,11 +97,14 @@ internal sealed class RollingUpdate(
             var nodes = new List<RunningNode>();
             foreach (var service in services)
             {
-                var (isReady, isLeader) = isIncomplete
-                    ? (service.Task.Runs, false)
-                    : await members.ReadStateAsync(service, cancellationToken);
+                var (isReady, isLeader, _) = isIncomplete
+                    ? new(service.Task.Runs, IsLeader: false, Reason: "")
+                    : await members.ReadNodeAsync(service, cancellationToken);
                 var isCurrent = target.IsCurrent(service, services, hosts);
-                nodes.Add(new RunningNode(service.Node, service.Role, isCurrent, service.Task.Runs, isReady, isLeader));
+                nodes.Add(new RunningNode(service.Node, service.Role, isCurrent, service.Task.Runs, isReady == true, isLeader)
+                {
+                    IsIdle = IsDown && isReady == false,
+                });
             }
 
             switch (RollingUpdatePlan.Next(nodes, allowDowntime))
@@ -164,7 +170,7 @@ internal sealed class RollingUpdate(
 
     // The hosts to avoid, because they run more nodes of this role than another host does. Nodes with a disk never move.
     private static IReadOnlyList<string> CrowdedHosts(StackService service, IReadOnlyList<StackService> all, SwarmHosts hosts) =>
-        service.HasDisk ? [] : Spreading.FindCrowded(hosts.AvailableFor(service), service.HostsOfOthers(all));
+        service.HasDisk ? [] : Spreading.FindCrowded(hosts.AvailableFor(service.Constraints), service.HostsOfOthers(all));
 
     // Removing the temporary constraints restarts nothing, and lets Swarm reschedule the node on any host later.
     private async Task RemoveConstraintsAsync(StackService service, string[] constraints, CancellationToken cancellationToken)

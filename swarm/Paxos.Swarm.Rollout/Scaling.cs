@@ -64,7 +64,7 @@ internal static partial class Scaling
         // Called only to validate the resource for Swarm and print warnings.
         StackFile.Generate(context, file, scaled);
         var access = new StackAccess(cluster.Metadata.Name, options, file);
-        await new StackDeployment(context, docker, scaled, access, allowDowntime).RunAsync(timeout, cancellationToken);
+        await new StackDeployment(context, scaled, access, new(allowDowntime), timeout).RunAsync(cancellationToken);
         context.Printer.PrintMessage($"Set spec.{role}.replicas to {replicas} in {file}, or the next deployment will revert this change.");
     }
 

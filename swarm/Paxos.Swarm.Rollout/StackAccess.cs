@@ -1,8 +1,8 @@
 using Paxos.Cli.Failures;
-using Paxos.Cli.Output;
 using Paxos.Cli.Security;
 using Paxos.Cli.Tls;
 using Paxos.Swarm.Rollout.Docker;
+using Paxos.Swarm.Rollout.Planning;
 
 namespace Paxos.Swarm.Rollout;
 
@@ -15,11 +15,8 @@ internal sealed class StackAccess(string stack, AccessOptions options, string fi
 {
     private TlsFolder? folder;
 
-    /// <summary>
-    /// Opens the TLS folder: the one from the option, else the one in the services' labels if it exists, else the default.
-    /// </summary>
-    /// <exception cref="CommandFailure">Services have certificates, and there is no folder: new CAs would cut them off.</exception>
-    public TlsFolder OpenFolder(params IReadOnlyList<StackService> services)
+    /// <summary>The TLS folder from the option, else the one in the services' labels if it exists, else the default.</summary>
+    public TlsFolder FindFolder(IReadOnlyList<StackService> services)
     {
         if (options.Folder is "")
         {
@@ -28,12 +25,14 @@ internal sealed class StackAccess(string stack, AccessOptions options, string fi
 
         var labelPaths = services.Select(service => CertificateLabels.Of(service)?.Folder).OfType<string>().ToList();
         var path = options.Folder ?? labelPaths.Find(Directory.Exists) ?? Path.Combine(Path.GetDirectoryName(file) ?? "", $"{stack}.tls");
-        folder ??= new TlsFolder(Path.TrimEndingDirectorySeparator(Path.GetFullPath(path)), TimeProvider.System);
-        return folder.Exists || services.All(service => service.Tls == TlsStage.Off) ? folder : throw CommandFailure.Rejected(
-            $"The stack '{stack}' has TLS, and its certificates are not in '{folder.Root}'. Name their folder with --tls-folder. If it is "
-            + $"lost, create new CAs, which applications must then trust: paxosctl tls create {ShellWord.Quote(folder.Root)} "
-            + $"--cluster-name {stack}; then deploy with --allow-downtime.");
+        return folder ??= new TlsFolder(Path.TrimEndingDirectorySeparator(Path.GetFullPath(path)), TimeProvider.System);
     }
+
+    /// <exception cref="CommandFailure">Services have certificates, and there is no folder: new CAs would cut them off.</exception>
+    public TlsFolder OpenFolder(params IReadOnlyList<StackService> services) =>
+        FindFolder(services) is var found && (found.Exists || services.All(service => service.Tls == TlsStage.Off))
+            ? found
+            : throw TlsRules.DescribeMissingFolder(stack, found.Root);
 
     /// <summary>Null for a node without TLS. Verifies the name localhost, because a certificate may lack a host's new address.</summary>
     public ClientTls? TlsFor(StackService service) =>

@@ -11,7 +11,7 @@ namespace Paxos.Swarm.Rollout;
 
 /// <summary>
 /// Sends a deployment's administrative requests to a cluster on Docker Swarm: those that make its users and key-prefix quotas match the
-/// PaxosCluster file (the resource). It uses the published etcd API ports, and retries while the nodes start.
+/// PaxosCluster file (the resource). It retries while the nodes start.
 /// </summary>
 internal sealed class StackCalls(CommandContext context, StackAccess access, SwarmHosts hosts, TimeSpan timeout)
 {

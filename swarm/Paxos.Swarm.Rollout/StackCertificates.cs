@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Net;
 using System.Security.Cryptography;
 using System.Text;
@@ -9,6 +10,7 @@ using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Swarm.Rollout.Docker;
+using Paxos.Swarm.Rollout.Planning;
 
 namespace Paxos.Swarm.Rollout;
 
@@ -16,12 +18,15 @@ namespace Paxos.Swarm.Rollout;
 /// Issues the TLS certificates of a cluster on Docker Swarm, and gives them to its services as Swarm secrets. Those cannot be read back, so
 /// the CAs, certificates and keys are kept in a folder on the machine that runs paxosctl (<c>--tls-folder</c>).
 /// </summary>
-internal sealed class StackCertificates(CommandContext context, PaxosCluster cluster, TlsFolder folder)
+/// <param name="hosts">The server certificate names them if ports are published.</param>
+internal sealed class StackCertificates(CommandContext context, PaxosCluster cluster, TlsFolder folder, IReadOnlyList<SwarmHost> hosts)
 {
     /// <summary>The server certificate covers at least this many client nodes, because adding a name later restarts every node.</summary>
     private const int ClientNamesMin = 9;
 
     private string Name => cluster.Metadata.Name;
+
+    private string GenerationFile => Path.Combine(folder.Root, TlsRules.GenerationFile);
 
     private TimeSpan Lifetime => cluster.Spec.Tls.ValidityDays is { } days ? TimeSpan.FromDays(days) : TlsFolder.DefaultLifetime;
 
@@ -45,52 +50,89 @@ internal sealed class StackCertificates(CommandContext context, PaxosCluster clu
         }
     }
 
-    /// <summary>Creates the CAs and certificates that are missing from the TLS folder.</summary>
-    public void Ensure(StackPlan stack, IReadOnlyList<SwarmHost> hosts)
+    /// <summary>Tells what <see cref="Ensure"/> would issue, and writes nothing.</summary>
+    public FolderObservation Observe(StackPlan stack, TlsStage stage, IReadOnlyList<StackService> running, bool renews)
     {
-        var spec = cluster.Spec;
-        var clientNames = Enumerable.Range(1, Math.Max(spec.Clients.Replicas, ClientNamesMin))
-            .Select(number => NodeNames.NameOf(NodeNames.PodRoleOf(spec, NodeNames.Client), number));
-        var hostNames = hosts.Where(_ => stack.Services.Any(service => service.Ports.Count > 0))
-            .SelectMany(host => new[] { host.Name.ToLowerInvariant(), host.Address })
-            .Where(name => Ascii.IsValid(name) && Uri.CheckHostName(name) != UriHostNameType.Unknown);
-        var names = spec.Tls.ServerNames.Concat(hostNames).Concat(clientNames)
-            .Select(name => IPAddress.TryParse(name, out var address) ? address.ToString() : name);
-        var request = new TlsRequest(
-            Name,
-            [.. stack.Services.Select(service => (service.Name, service.Roles.ToArray()))],
-            [.. names],
-            [.. spec.Auth.PresentUsers.Where(user => user.Certificate && spec.Auth.Enabled).Select(user => user.Name)]);
+        var issued = folder.FindMissing(BuildRequest(stack)).Concat(renews ? folder.Pairs : []).DistinctBy(pair => pair.Stem).ToList();
+        var unwritten = issued.SelectMany(pair => new[] { pair.CertificateFile, pair.KeyFile }).ToHashSet();
+        var secured = Secure(running.Count > 0 ? AddInitialRoot(stack, running, creates: false) : stack, stage, unwritten);
+        return new(folder.Root, ReadCredentials(), [.. issued.Select(pair => Path.GetFileName(pair.Stem))], secured);
+    }
+
+    /// <summary>Creates the CAs and certificates that are missing from the TLS folder.</summary>
+    /// <param name="renews">Whether all others are issued again.</param>
+    public void Ensure(StackPlan stack, bool renews)
+    {
         var isNew = !folder.Exists;
-        folder.Ensure(request with { Lifetime = Lifetime });
+        folder.Ensure(BuildRequest(stack));
         if (isNew)
         {
             context.WriteWarning($"created the CAs and certificates in '{folder.Root}'. Keep the folder: every later change needs it.");
         }
+
+        if (renews)
+        {
+            folder.Renew(folder.Pairs, Lifetime);
+        }
     }
 
-    public void Renew() => folder.Renew(folder.Pairs, Lifetime);
+    /// <summary>Returns null if there is no folder.</summary>
+    public CredentialsRecord? ReadCredentials()
+    {
+        if (!folder.Exists)
+        {
+            return null;
+        }
+
+        var passwords = Path.Combine(folder.Root, StackUsers.Folder);
+        var authorities = folder.Authorities.Where(authority => File.Exists(authority.TrustFile)).ToList();
+        var files = folder.Pairs.Select(pair => pair.KeyFile).Concat(authorities.Select(authority => authority.TrustFile))
+            .Concat([folder.WebPasswordFile, Path.Combine(folder.Root, StackUsers.RootFile)])
+            .Concat(Directory.Exists(passwords) ? Directory.EnumerateFiles(passwords) : []);
+        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        foreach (var file in files.Where(File.Exists).Order(StringComparer.Ordinal))
+        {
+            hash.AppendData(Encoding.UTF8.GetBytes($"{Path.GetFileName(file)}\0{SecretFile.Read("The file", file).Text}\0"));
+        }
+
+        var text = File.Exists(GenerationFile) ? SecretFile.Read("The file", GenerationFile).Text.Trim() : "0";
+        return int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var generation)
+            ? new(generation, Convert.ToHexStringLower(hash.GetHashAndReset()),
+                CertificateLabels.Fingerprints(authorities.SelectMany(authority => authority.Trusted)))
+            : throw CommandFailure.Usage($"'{GenerationFile}' must have one whole number. Restore it, or remove it.");
+    }
+
+    public void WriteGeneration(int generation)
+    {
+        // The folder may be mounted read-only while nothing in it changes.
+        if (ReadCredentials()!.Generation != generation)
+        {
+            SecretFile.WriteAll((GenerationFile, $"{generation}\n"));
+        }
+    }
 
     /// <summary>Returns the stack with the TLS settings, secrets and certificate labels for a stage of the TLS migration.</summary>
-    public StackPlan Secure(StackPlan stack, TlsStage stage) => stage == TlsStage.Off ? stack : stack with
-    {
-        Services =
-        [
-            .. stack.Services.Select(service => service.WithTls(stage, SecretsOf(service.Name)) with
-            {
-                ServiceLabels = ClusterLabels.Merge(service.ServiceLabels, CertificateLabels.Of(folder, service.Name).ToLabels()),
-            }),
-        ],
-    };
+    /// <param name="unwritten">For a plan, the files that will be written again; missing files then get a placeholder too.</param>
+    public StackPlan Secure(StackPlan stack, TlsStage stage, IReadOnlySet<string>? unwritten = null) => stage == TlsStage.Off ? stack
+        : stack with
+        {
+            Services =
+            [
+                .. stack.Services.Select(service => service.WithTls(stage, SecretsOf(service.Name, unwritten)) with
+                {
+                    ServiceLabels = ClusterLabels.Merge(service.ServiceLabels, LabelsOf(service.Name)),
+                }),
+            ],
+        };
 
     /// <summary>
     /// Gives root's password to the client nodes of a new stack with authentication, so that it is never open. A running stack keeps what
     /// it has: a change of users must restart nothing, and applications must not be locked out before their users exist.
     /// </summary>
     /// <exception cref="CommandFailure">The password's file cannot be used.</exception>
-    public StackPlan AddInitialRoot(StackPlan stack, IReadOnlyList<StackService> running)
+    public StackPlan AddInitialRoot(StackPlan stack, IReadOnlyList<StackService> running, bool creates = true)
     {
-        if (!cluster.Spec.Tls.IsEnabled || FindRootSecret(running) is not { } secret)
+        if (!cluster.Spec.Tls.IsEnabled || FindRootSecret(running, creates) is not { } secret)
         {
             return stack;
         }
@@ -101,30 +143,30 @@ internal sealed class StackCertificates(CommandContext context, PaxosCluster clu
         return stack with { Services = [.. services] };
     }
 
-    /// <summary>Checks that a rolling update is possible: nodes with old and new certificates must trust each other.</summary>
-    /// <exception cref="CommandFailure">A running node's certificate has expired, or the CAs do not match.</exception>
-    public void CheckRollable(StackPlan stack, IReadOnlyList<StackService> services)
+    private TlsRequest BuildRequest(StackPlan stack)
     {
-        const string DowntimeHint = "restart all nodes at once with --allow-downtime.";
-        CertificateLabels[] desired = [.. stack.Services.Select(service => CertificateLabels.Of(folder, service.Name))];
-        foreach (var (node, running) in services.Select(service => (service.Node, CertificateLabels.Of(service))))
+        var spec = cluster.Spec;
+        var clientNames = Enumerable.Range(1, Math.Max(spec.Clients.Replicas, ClientNamesMin))
+            .Select(number => NodeNames.NameOf(NodeNames.PodRoleOf(spec, NodeNames.Client), number))
+            .SelectMany(name => stack.Services.Any(service => service.HasAlias) ? [name, ServiceAlias.Of(Name, name)] : new[] { name });
+        var hostNames = hosts.Where(_ => stack.Services.Any(service => service.Ports.Count > 0))
+            .SelectMany(host => new[] { host.Name.ToLowerInvariant(), host.Address })
+            .Where(name => Ascii.IsValid(name) && Uri.CheckHostName(name) != UriHostNameType.Unknown);
+        var names = spec.Tls.ServerNames.Concat(hostNames).Concat(clientNames)
+            .Select(name => IPAddress.TryParse(name, out var address) ? address.ToString() : name);
+        var users = spec.Auth.PresentUsers.Where(user => user.Certificate && spec.Auth.Enabled).Select(user => user.Name);
+        return new(Name, [.. stack.Services.Select(service => (service.Name, service.Roles.ToArray()))], [.. names], [.. users])
         {
-            if (running?.End < DateTimeOffset.UtcNow)
-            {
-                throw CommandFailure.Rejected($"A certificate of {node} expired at {running.End:u}, so a restarted node could not reach "
-                    + $"it. No service was changed. To proceed, {DowntimeHint}");
-            }
-
-            if (running is not null && !desired.All(running.CanTalkTo))
-            {
-                throw CommandFailure.Rejected($"{node} and a node with the certificates in '{folder.Root}' would not trust each other: "
-                    + "the folder has other CAs, or a step of a CA's replacement was not deployed. No service was changed. Name the "
-                    + $"right folder with --tls-folder, or {DowntimeHint}");
-            }
-        }
+            Lifetime = Lifetime,
+        };
     }
 
-    private ServiceSecret? FindRootSecret(IReadOnlyList<StackService> running)
+    private OrderedDictionary<string, string> LabelsOf(string node) =>
+        folder.Node(node).Exists && folder.Server.Exists && folder.Authorities.All(authority => File.Exists(authority.TrustFile))
+            ? CertificateLabels.Of(folder, node).ToLabels()
+            : [];
+
+    private ServiceSecret? FindRootSecret(IReadOnlyList<StackService> running, bool creates)
     {
         if (running.Any(service => service.Roles.Contains(NodeNames.Client)))
         {
@@ -132,7 +174,7 @@ internal sealed class StackCertificates(CommandContext context, PaxosCluster clu
                 .Select(name => new ServiceSecret(NodeStart.RootSetting, name, File: null)).FirstOrDefault();
         }
 
-        if (!NodeStart.CreatesRoot(cluster.Spec))
+        if (!creates || !NodeStart.CreatesRoot(cluster.Spec))
         {
             return null;
         }
@@ -140,31 +182,41 @@ internal sealed class StackCertificates(CommandContext context, PaxosCluster clu
         var path = Path.Combine(folder.Root, StackUsers.RootFile);
         return StackUsers.ReadOrCreatePassword(context, AuthSpec.Root, path).Contains('\n')
             ? throw CommandFailure.Usage($"The password of root must be one line. '{path}' has several. Correct it, or remove it.")
-            : Secret(NodeStart.RootSetting, AuthSpec.Root, path, salt: folder.Server.ReadKey().Text);
+            : Secret(NodeStart.RootSetting, AuthSpec.Root, path, isSalted: true);
     }
 
-    private ServiceSecret[] SecretsOf(string node) =>
-    [
-        Secret(ServiceTls.PeerCertificate, node, folder.Node(node).CertificateFile),
-        Secret("peer-key-file", node, folder.Node(node).KeyFile),
-        Secret("peer-trusted-ca-file", "nodes-ca", folder.NodesAuthority.TrustFile),
-        Secret("cert-file", "server", folder.Server.CertificateFile),
-        Secret("key-file", "server", folder.Server.KeyFile),
-        Secret("trusted-ca-file", "clients-ca", folder.ClientsAuthority.TrustFile),
+    private ServiceSecret[] SecretsOf(string node, IReadOnlySet<string>? unwritten)
+    {
+        (string Setting, string Owner, string File)[] files =
+        [
+            (ServiceTls.PeerCertificate, node, folder.Node(node).CertificateFile),
+            ("peer-key-file", node, folder.Node(node).KeyFile),
+            ("peer-trusted-ca-file", "nodes-ca", folder.NodesAuthority.TrustFile),
+            ("cert-file", "server", folder.Server.CertificateFile),
+            ("key-file", "server", folder.Server.KeyFile),
+            ("trusted-ca-file", "clients-ca", folder.ClientsAuthority.TrustFile),
+            ("web-password-file", "web", folder.WebPasswordFile),
+        ];
+        return
+        [
+            .. from it in files
+               let isPassword = it.File == folder.WebPasswordFile
+               select unwritten is not null && (!File.Exists(it.File) || unwritten.Contains(isPassword ? folder.Server.KeyFile : it.File))
+                   ? new(it.Setting, "unwritten", it.File)
+                   : Secret(it.Setting, it.Owner, it.File, isSalted: isPassword),
+        ];
+    }
 
-        // The secret's name contains a hash of its content. The salt prevents offline guessing of the password from that name.
-        Secret("web-password-file", "web", folder.WebPasswordFile, salt: folder.Server.ReadKey().Text),
-    ];
-
-    // Named by its content, so that a repeated command finds its secrets again. Swarm allows 64 characters.
-    private ServiceSecret Secret(string setting, string owner, string file, string salt = "")
+    // Named by a hash of its content, so that a repeated command finds its secrets again. Swarm allows 64 characters. A salt prevents
+    // offline guessing of a password from that name.
+    private ServiceSecret Secret(string setting, string owner, string file, bool isSalted)
     {
         if (string.IsNullOrWhiteSpace(SecretFile.Read("The file", file).Text))
         {
             throw CommandFailure.Rejected($"'{file}' must not be empty. Restore it, or remove it to get a new one.");
         }
 
-        var hash = HMACSHA256.HashData(Encoding.UTF8.GetBytes(salt), File.ReadAllBytes(file));
+        var hash = HMACSHA256.HashData(Encoding.UTF8.GetBytes(isSalted ? folder.Server.ReadKey().Text : ""), File.ReadAllBytes(file));
         return new(setting, $"{Name}_{owner}_{Convert.ToHexStringLower(hash)[..12]}", file);
     }
 }

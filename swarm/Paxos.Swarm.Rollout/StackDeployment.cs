@@ -1,245 +1,152 @@
+using System.Diagnostics;
+using System.Text.Json.Nodes;
+using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
-using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api;
 using Paxos.Operator.Api.Resource;
 using Paxos.Swarm.Rollout.Docker;
+using Paxos.Swarm.Rollout.Planning;
 
 namespace Paxos.Swarm.Rollout;
 
 /// <summary>
-/// Creates or updates the Docker Swarm stack of a PaxosCluster file (the resource), for <c>paxosctl swarm deploy</c>, <c>scale</c> and
-/// <c>renew</c>. Swarm has no operator, so this does an operator's work once.
+/// Creates or updates the Docker Swarm stack of a PaxosCluster file (the resource), for <c>paxosctl swarm deploy</c>, <c>scale</c>,
+/// <c>renew</c> and <c>recover</c>. Swarm has no operator, so this does an operator's work once: it observes, plans, acts and verifies.
 /// </summary>
-/// <remarks>
-/// The steps: check that image, network and layout match the running stack; tie nodes with volumes to hosts and the image to one build;
-/// issue certificates; change the membership of the acceptors (the voting members); add new services and restart changed ones; wait until
-/// all nodes are ready; apply users and quotas.
-/// </remarks>
-/// <param name="allowDowntime">Whether all changed nodes may restart at once, although nothing can be written until most are back.</param>
+/// <param name="timeout">The longest time to wait for each node.</param>
 internal sealed class StackDeployment(
-    CommandContext context, DockerCli docker, PaxosCluster cluster, StackAccess access, bool allowDowntime)
+    CommandContext context, PaxosCluster cluster, StackAccess access, DeploymentOptions options, TimeSpan timeout)
 {
-    /// <summary>Whether this run only renews the certificates. Any other change is then rejected.</summary>
-    public bool Renews { get; init; }
+    private readonly DockerCli docker = DockerCli.FromEnvironment(context.Environment);
+
+    /// <summary>Whether the plan is only printed.</summary>
+    public bool IsDryRun { get; init; }
+
+    /// <summary>Writes a recovery's snapshot to these endpoints.</summary>
+    public Func<IReadOnlyList<Endpoint>, Task>? Restore { get; init; }
 
     private string Name => cluster.Metadata.Name;
 
     /// <summary>Deploys the stack and prints its nodes.</summary>
-    /// <param name="timeout">The longest time to wait for each node.</param>
-    /// <exception cref="CommandFailure">
-    /// The stack of that name was not made from a PaxosCluster, would lose its quorum, or is not ready in time.
-    /// </exception>
-    public async Task RunAsync(TimeSpan timeout, CancellationToken cancellationToken)
+    /// <exception cref="CommandFailure">The deployment is refused, or the stack is not ready in time.</exception>
+    public async Task RunAsync(CancellationToken cancellationToken)
     {
-        await docker.CheckManagerAsync(cancellationToken);
-        var services = Renews
-            ? await StackState.ReadExistingAsync(docker, Name, cancellationToken)
-            : await StackState.ReadAsync(docker, Name, cancellationToken);
-        var stack = await PlanAsync(services, cancellationToken);
-        var image = stack.Services[0].Image;
-        CheckImage(services, image);
-        await StackReplica.CheckSecretsAsync(docker, cluster.Spec, cancellationToken);
-        if (services.Count > 0)
+        var records = new StackRecords(docker, Name);
+        var observed = await new StackObserver(context, docker, cluster, access).ReadAsync(records, cancellationToken);
+        if (options.Renews && observed.Services.Count == 0)
         {
-            await CheckNetworkAsync(stack, cancellationToken);
+            throw StackState.DescribeMissing(Name);
         }
 
-        var hosts = await SwarmHosts.ReadAsync(docker, cancellationToken);
-        await StackLayout.CheckAsync(docker, cluster, services, hosts, cancellationToken);
-        await StackReplica.CheckRemovalsAsync(() => new(context, services, hosts, access), services, stack, cancellationToken);
-        await new PlacementLabels(context, docker, hosts, Name)
-            .EnsureAsync([.. stack.Services.SelectMany(service => service.Constraints)], cancellationToken);
-        var pinned = await new ImageResolver(context, docker, hosts).ResolveAsync(image, cancellationToken);
-        WarnOfOtherBuild(services, image, pinned);
-        await StackLayout.RecordAsync(docker, cluster, stack, hosts, cancellationToken);
-
-        // If the spec no longer has quotas, remove them first: the deployment deletes the label that records them.
-        var calls = new StackCalls(context, access, hosts, timeout);
-        var quotas = cluster.Spec.Quotas;
-        if (!Renews && quotas.Count == 0 && services.Any(service => service.LabelOf(ServicePlan.QuotasLabel) is not null))
+        var planner = new DeploymentPlanner(cluster, observed, options);
+        var certificates = planner.NeedsFolder
+            ? new StackCertificates(context, cluster, access.OpenFolder(observed.Services), observed.Hosts.All)
+            : null;
+        var plan = planner.Plan(certificates?.Observe(planner.Stack, planner.Stage, planner.Kept, options.Renews), DateTimeOffset.UtcNow);
+        if (IsDryRun)
         {
-            await calls.SetQuotasAsync(services, quotas, cancellationToken);
+            var lines = plan.Steps.SelectMany(step => step.Lines).ToList();
+            context.Printer.Print(new JsonObject { ["plan"] = lines.ToJsonArray() }, output => lines.ForEach(output.WriteLine));
+            return;
         }
 
-        services = cluster.Spec.Tls.IsEnabled || services.Any(service => service.Tls != TlsStage.Off)
-            ? await ApplyWithTlsAsync(stack, pinned, services, hosts, timeout, cancellationToken)
-            : await ApplyAsync(stack, pinned, services, hosts, timeout, cancellationToken);
-        if (!Renews && quotas.Count > 0)
+        var (services, record) = await ActAsync(plan, observed, planner.Kept, certificates, records, cancellationToken);
+        if (certificates is not null)
         {
-            await calls.SetQuotasAsync(services, quotas, cancellationToken);
+            await StackCertificates.RemoveUnusedAsync(context, docker, Name, cancellationToken);
         }
 
-        await new StackReadiness(context, docker, Name, access).PrintAsync(services, hosts, cancellationToken);
+        await records.SaveAsync(await VerifyAsync(services, observed.Hosts, record, cancellationToken), cancellationToken);
+        await new StackReadiness(context, docker, Name, access).PrintAsync(services, observed.Hosts, cancellationToken);
     }
 
-    // Each stage is derived from the services' current state, so an interrupted run can be repeated.
-    private async Task<IReadOnlyList<StackService>> ApplyWithTlsAsync(
-        StackPlan stack,
-        string image,
+    private async Task<(IReadOnlyList<StackService> Services, StackRecord Record)> ActAsync(
+        DeploymentPlan plan,
+        StackObservation observed,
         IReadOnlyList<StackService> services,
-        SwarmHosts hosts,
-        TimeSpan timeout,
+        StackCertificates? certificates,
+        StackRecords records,
         CancellationToken cancellationToken)
     {
-        var desired = ServiceTls.StageOf(cluster.Spec.Tls);
-        var certificates = new StackCertificates(context, cluster, access.OpenFolder(services));
-        if (!allowDowntime)
+        var (stack, record, _) = plan;
+        var image = await ResolveImageAsync(stack.Services[0].Image, services, observed.Hosts, cancellationToken);
+        var changes = new StackServices(context, docker, access, observed, options.AllowsDowntime, timeout);
+        var calls = new StackCalls(context, access, observed.Hosts, timeout);
+        var users = new StackUsers(context, cluster.Spec.Auth, access, calls);
+        foreach (var step in plan.Steps)
         {
-            using var members = new StackMembers(context, services, hosts, access);
-            await ClientTlsRules.CheckAsync(members, services, desired, cancellationToken);
-        }
-
-        certificates.Ensure(stack, hosts.All);
-        var users = new StackUsers(context, cluster.Spec.Auth, access, hosts, timeout);
-        users.ReadPasswords();
-        stack = certificates.AddInitialRoot(stack, services);
-        var change = BuildChange(certificates.Secure(stack, desired), image, services, hosts);
-        if (!allowDowntime)
-        {
-            certificates.CheckRollable(stack, services);
-            CheckQuorum(change, services, hosts);
-        }
-
-        if (Renews)
-        {
-            CheckNothingElseChanges(change, services);
-            certificates.Renew();
-        }
-
-        // Disable authentication first: the deployment removes its label, and may disable TLS, which root's certificate needs.
-        if (!cluster.Spec.Auth.Enabled && services.Any(service => service.LabelOf(ServicePlan.AuthLabel) is not null))
-        {
-            await users.ApplyAsync(services, cancellationToken);
-        }
-
-        // Switching between plaintext and TLS needs an intermediate stage (Moving), in which nodes accept both.
-        if (ServiceTls.MustMove(services.Select(service => service.Tls), desired))
-        {
-            context.WriteWarning(
-                "TLS: moving between plaintext and TLS. Every node restarts twice, and accepts both in between.");
-            services = await ApplyAsync(certificates.Secure(stack, TlsStage.Moving), image, services, hosts, timeout, cancellationToken);
-        }
-
-        services = await ApplyAsync(certificates.Secure(stack, desired), image, services, hosts, timeout, cancellationToken);
-        if (cluster.Spec.Auth.Enabled && !Renews)
-        {
-            await users.ApplyAsync(services, cancellationToken);
-        }
-
-        await StackCertificates.RemoveUnusedAsync(context, docker, Name, cancellationToken);
-        return services;
-    }
-
-    // The resource file may be outdated, and a renewal must not revert the stack to it.
-    private static void CheckNothingElseChanges(StackChange change, IReadOnlyList<StackService> services)
-    {
-        var nodes = change.Stack.Services.Select(service => service.Name).ToHashSet();
-        nodes.SymmetricExceptWith(services.Select(service => service.Node));
-        var fields = services.SelectMany(change.Differences).Select(difference => difference.Field)
-            .Where(field => !CertificateLabels.ChangesWithCertificates(field));
-        if (nodes.Union(fields).ToArray() is [_, ..] differences)
-        {
-            throw CommandFailure.Rejected("A renewal changes only certificates, and the resource differs from the stack in "
-                + $"{string.Join(", ", differences)}. No service was changed. Correct the file, or deploy it first.");
-        }
-    }
-
-    // Membership changes come first, because the rolling update cannot proceed while an acceptor has an empty or removed disk.
-    private async Task<IReadOnlyList<StackService>> ApplyAsync(
-        StackPlan stack,
-        string image,
-        IReadOnlyList<StackService> services,
-        SwarmHosts hosts,
-        TimeSpan timeout,
-        CancellationToken cancellationToken)
-    {
-        var change = BuildChange(stack, image, services, hosts);
-        var acceptors = new StackAcceptors(context, docker, change, services, hosts, timeout);
-        if (!allowDowntime)
-        {
-            CheckQuorum(change, services, hosts);
-        }
-
-        var isReconciled = services.Count > 0
-            && await acceptors.TryRunAsync(access, cluster.Spec.Version, allowDowntime, cancellationToken);
-        if (acceptors.HasChanged)
-        {
-            await ReadAgainAsync();
-        }
-
-        if (!await ChangeAsync(change, services, hosts, timeout, cancellationToken) && !acceptors.HasChanged)
-        {
-            context.WriteWarning("All services are up to date.");
-        }
-
-        var isMembershipPending = !isReconciled && VersionSettings.ChangesAcceptors(cluster.Spec.Version);
-        return await new StackReadiness(context, docker, Name, access)
-            .WaitAsync(hosts, timeout, isMembershipPending ? ReconcileMembershipAsync : null, cancellationToken);
-
-        async Task ReadAgainAsync()
-        {
-            services = await StackState.ReadExistingAsync(docker, Name, cancellationToken);
-            change = BuildChange(stack, image, services, hosts);
-        }
-
-        // Volumes left by a removed stack may hold a different acceptor membership, which can be corrected only once the nodes run.
-        async Task ReconcileMembershipAsync()
-        {
-            await ReadAgainAsync();
-            await new StackAcceptors(context, docker, change, services, hosts, timeout)
-                .TryRunAsync(access, cluster.Spec.Version, allowDowntime, cancellationToken);
-        }
-    }
-
-    // Running nodes keep their web ports, even when the number of other nodes changes.
-    private async Task<StackPlan> PlanAsync(IReadOnlyList<StackService> services, CancellationToken cancellationToken)
-    {
-        var webPorts = services.Where(service => service.Ports.ContainsKey(NodeImage.WebPort))
-            .ToDictionary(service => service.Node, service => service.Ports[NodeImage.WebPort], StringComparer.Ordinal);
-        return StackGenerator.Generate(cluster, webPorts)
-            .AdaptTo(await docker.LoggingDriverAsync(cancellationToken), await docker.MajorVersionAsync(cancellationToken));
-    }
-
-    // Builds the change to the desired stack, preserving the volumes and settings that result from earlier membership changes.
-    private StackChange BuildChange(StackPlan stack, string image, IReadOnlyList<StackService> services, SwarmHosts hosts)
-    {
-        var plans = stack.Services.Select(desired => services.FirstOrDefault(service => service.Node == desired.Name) is { } running
-            ? desired.Keep(running.Spec)
-            : AcceptorVolumes.Recall(desired, hosts));
-        return new StackChange(docker, stack with { Services = [.. plans] }, image);
-    }
-
-    // The resource may be older than the running stack, so a deployment never changes the image as a side effect.
-    private void CheckImage(IReadOnlyList<StackService> services, string image)
-    {
-        if (services.FirstOrDefault(service => !ImageName.IsSame(service.NamedImage, image)) is { } other)
-        {
-            throw CommandFailure.Rejected(
-                $"The stack '{Name}' runs {other.NamedImage} ({other.Node}), and the resource specifies {image}. Upgrade the nodes first: "
-                + $"paxosctl swarm upgrade --stack {Name} --image {image}; or set spec.version to the running version.");
-        }
-    }
-
-    // Swarm creates the network once and never changes it, so other options would silently have no effect.
-    private async Task CheckNetworkAsync(StackPlan stack, CancellationToken cancellationToken)
-    {
-        var name = $"{stack.Cluster}_{ComposeFile.Network}";
-        var options = await docker.ReadJsonAsync(cancellationToken, "network", "inspect", name, "--format", "{{json .Options}}");
-        foreach (var (option, desired) in stack.NetworkOptions)
-        {
-            var found = (string?)options[option];
-            if (desired != found)
+            switch (step)
             {
-                throw CommandFailure.Rejected(
-                    $"The network {name} has the option {option}={found ?? "(none)"}, and the resource specifies {desired ?? "none"}. "
-                    + "Swarm cannot change a network. Remove the stack and deploy it again; the data stays in volumes, and the cluster is "
-                    + $"unavailable meanwhile: docker stack rm {stack.Cluster}");
+                case Warn(var text):
+                    context.WriteWarning(text);
+                    break;
+                case LabelHost(var host, var labels):
+                    var additions = labels.SelectMany(label => new[] { "--label-add", $"{label}=true" });
+                    await docker.RunAsync(["node", "update", .. additions, host.Id], cancellationToken);
+                    context.WriteWarning($"labelled the host {host.Name}: {string.Join(", ", labels)}.");
+                    break;
+                case WriteFolder:
+                    certificates!.Ensure(stack, options.Renews);
+                    users.PreparePasswords();
+                    stack = certificates.AddInitialRoot(stack, services);
+                    record = record with { Credentials = certificates.ReadCredentials()!.Succeed(record.Credentials) };
+                    break;
+                case RemoveServices:
+                    await changes.RemoveAllAsync(Name, cancellationToken);
+                    break;
+                case SaveRecord:
+                    // After an interruption between the two, the folder is known by its digest.
+                    await records.SaveAsync(record, cancellationToken);
+                    certificates?.WriteGeneration(record.Credentials!.Generation);
+                    break;
+                case ChangeServices(var stage, _):
+                    var secured = certificates?.Secure(stack, stage) ?? stack;
+                    services = await changes.ApplyAsync(secured, cluster.Spec.Version, image, cancellationToken);
+                    break;
+                case RestoreSnapshot:
+                    await Restore!(StackEndpoints.List(docker, services, observed.Hosts, access.SettingsFor));
+                    record = record with { IsRestoring = false };
+                    await records.SaveAsync(record, cancellationToken);
+                    break;
+                case SetUsers:
+                    await users.ApplyAsync(services, cancellationToken);
+                    break;
+                case SetQuotas:
+                    await calls.SetQuotasAsync(services, cluster.Spec.Quotas, cancellationToken);
+                    break;
+                default:
+                    throw new UnreachableException($"Unknown step {step.GetType().Name}.");
             }
         }
+
+        return (services, record);
     }
 
-    private void WarnOfOtherBuild(IReadOnlyList<StackService> services, string image, string pinned)
+    // Returns the record of the stack that now runs.
+    private async Task<StackRecord> VerifyAsync(
+        IReadOnlyList<StackService> services, SwarmHosts hosts, StackRecord record, CancellationToken cancellationToken)
     {
+        using var members = new StackMembers(context, services, hosts, access);
+        var health = await members.ReadHealthAsync(cancellationToken);
+        if (health.Serves == Serving.Unknown)
+        {
+            context.WriteWarning($"all containers run, but whether the store serves is unknown: {health.Reason}.");
+        }
+
+        if (record.ClusterId is { } former && health.ClusterId is { } present && former != present)
+        {
+            context.WriteWarning($"this is a new store, {present}. The volumes of {string.Join(", ", record.Disks)} no longer have the "
+                + $"store {former}, so its keys are here only if they were restored or replicated.");
+        }
+
+        return record with { ClusterId = health.ClusterId ?? record.ClusterId, Disks = StackRecord.ListDisks(services, hosts) };
+    }
+
+    private async Task<string> ResolveImageAsync(
+        string image, IReadOnlyList<StackService> services, SwarmHosts hosts, CancellationToken cancellationToken)
+    {
+        var pinned = await new ImageResolver(context, docker, hosts).ResolveAsync(image, cancellationToken);
         if (ImageName.IsPinned(pinned)
             && services.Any(service => ImageName.IsPinned(service.Image) && !ImageName.IsSame(service.Image, pinned)))
         {
@@ -247,66 +154,7 @@ internal sealed class StackDeployment(
                 $"{image} now points to a different build; the nodes keep running the old one. To upgrade the nodes to the new build: "
                 + $"paxosctl swarm upgrade --stack {Name} --image {image}");
         }
-    }
 
-    // Returns whether there was anything to change.
-    private async Task<bool> ChangeAsync(
-        StackChange change, IReadOnlyList<StackService> services, SwarmHosts hosts, TimeSpan timeout, CancellationToken cancellationToken)
-    {
-        string[] added = [.. change.Stack.Services.Select(service => service.Name).Except(services.Select(service => service.Node))];
-        StackService[] restarted = [.. services.Where(service => !change.IsCurrent(service, services, hosts))];
-        StackService[] relabelled = [.. services.Except(restarted).Where(service => change.Differences(service).Count > 0)];
-        if (added.Length > 0)
-        {
-            await change.AddAsync(added, cancellationToken);
-        }
-
-        if (relabelled.Length > 0)
-        {
-            await change.ChangeWithoutRestartAsync(relabelled, cancellationToken);
-        }
-
-        if (restarted.Length > 0)
-        {
-            await RestartAsync(change, restarted, timeout, cancellationToken);
-        }
-
-        return added.Length + relabelled.Length + restarted.Length > 0;
-    }
-
-    private async Task RestartAsync(
-        StackChange change, IReadOnlyList<StackService> services, TimeSpan timeout, CancellationToken cancellationToken)
-    {
-        var reasons = services.GroupBy(change.Describe, service => service.Node);
-        context.WriteWarning($"Changes {(allowDowntime ? "at once" : "one after another")}:"
-            + string.Concat(reasons.Select(reason => $"\n  {string.Join(", ", reason)}: {reason.Key}")));
-        if (allowDowntime)
-        {
-            await change.ChangeAllAsync(services, cancellationToken);
-        }
-        else
-        {
-            await new RollingUpdate(context, docker, Name, access, change, allowDowntime: false).RunAsync(timeout, cancellationToken);
-        }
-    }
-
-    // Rejects a change whose restarts would stop writes. Nodes that are already down are ignored.
-    private void CheckQuorum(StackChange change, IReadOnlyList<StackService> running, SwarmHosts hosts)
-    {
-        StackService[] services = [.. running.Except(change.SurplusAcceptors(running))];
-        var restarted = services.Where(service => Renews || !change.IsCurrent(service, running, hosts));
-        foreach (var role in restarted.Where(service => service.Task.Runs).GroupBy(service => service.Role))
-        {
-            var names = change.Stack.Services.Where(service => service.Role == role.Key).Select(service => service.Name)
-                .Union(services.Where(service => service.Role == role.Key).Select(service => service.Node));
-            var total = names.Count();
-            var needed = role.Key == NodeNames.Acceptor ? (total / 2) + 1 : 1;
-            if (total - 1 < needed)
-            {
-                throw CommandFailure.Rejected(
-                    $"{string.Join(", ", role.Select(service => service.Node))} must restart, but {needed} of the {total} {role.Key}s must "
-                    + "be running to accept writes. To accept the outage, pass --allow-downtime.");
-            }
-        }
+        return pinned;
     }
 }

@@ -1,21 +1,20 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
-using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
+using Paxos.Cli.Output;
 using Paxos.Cli.Reconfiguring;
 using Paxos.Cli.Streams;
 using Paxos.Node.Protos;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Swarm.Rollout.Docker;
+using Paxos.Swarm.Rollout.Planning;
 
 namespace Paxos.Swarm.Rollout;
 
 /// <summary>Queries and administers the nodes of a Swarm stack through its client nodes, which serve the etcd API.</summary>
-/// <param name="context">The endpoints to use where the stack publishes no client port.</param>
-internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackService> services, SwarmHosts hosts, StackAccess access)
-    : IDisposable
+internal sealed class StackMembers : IDisposable
 {
     private static readonly TimeSpan ConnectionTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
@@ -26,44 +25,85 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
     /// <summary>Enough for several attempts, so that one of them succeeds on a busy machine.</summary>
     private static readonly TimeSpan TransferTimeout = TimeSpan.FromSeconds(10);
 
-    private readonly StoreConnection? connection = StackTunnel.IsNeeded(services)
-        ? ConnectByTunnel(DockerCli.FromEnvironment(context.Environment), services, access)
-        : Connect(context.Endpoints, services, hosts, access);
+    private readonly CommandContext context;
+    private readonly IReadOnlyList<StackService> services;
+    private readonly StoreConnection? connection;
+    private readonly bool isOwn;
+
+    /// <param name="context">Its endpoints are asked where there is no other way. They may belong to another cluster.</param>
+    public StackMembers(CommandContext context, IReadOnlyList<StackService> services, SwarmHosts hosts, StackAccess access)
+    {
+        this.context = context;
+        this.services = services;
+        var own = StackEndpoints.List(DockerCli.FromEnvironment(context.Environment), services, hosts, access.SettingsFor);
+        var given = from client in services.Where(service => service.Roles.Contains(NodeNames.Client)).TakeLast(1)
+                    from endpoint in context.Endpoints
+                    select endpoint with { Settings = access.SettingsFor(client) };
+        isOwn = own.Count > 0;
+        connection = (isOwn ? own : given).ToArray() is [_, ..] all ? new(all, ConnectionTimeout) : null;
+    }
 
     /// <summary>Why the latest request for a node's status failed; null if it did not.</summary>
     public string? Failure { get; private set; }
 
-    /// <summary>Connects only through the stack's own ports: any other endpoint may belong to another cluster.</summary>
-    /// <exception cref="CommandFailure">The stack has no such port.</exception>
-    public StoreConnection OwnConnection => services.Any(IsPublished) || StackTunnel.IsNeeded(services)
-        ? Connection
-        : throw CommandFailure.Rejected("No client node has a published port. Set spec.publish.clientFrom and deploy first.");
+    /// <summary>Connects only to the stack's own nodes.</summary>
+    /// <exception cref="CommandFailure">There is no way to them.</exception>
+    public StoreConnection OwnConnection =>
+        isOwn ? connection! : throw CommandFailure.Rejected($"The stack cannot be asked: {StackEndpoints.NoWay}.");
 
     /// <inheritdoc cref="OwnConnection"/>
     public AcceptorsConnection Acceptors => field ??= new AcceptorsConnection(OwnConnection, context.Environment);
 
-    private StoreConnection Connection =>
-        connection ?? throw CommandFailure.Unreachable(
-            "The stack has no published client port. Pass a client node's address with --endpoints, or deploy spec.publish.clientFrom.");
+    private StoreConnection Connection => connection ?? OwnConnection;
 
-    /// <exception cref="CommandFailure">No leader responds.</exception>
-    public Task<AcceptorsState> ReadAcceptorsAsync(CancellationToken cancellationToken) =>
-        Acceptors.ReadAsync(ConnectionTimeout, cancellationToken);
-
-    /// <summary>
-    /// Whether a node is ready, and whether it leads. Where no client port can be reached, Swarm's health check decides, and a leader
-    /// transfers its leadership only while it shuts down.
-    /// </summary>
-    public async Task<(bool IsReady, bool IsLeader)> ReadStateAsync(StackService service, CancellationToken cancellationToken)
+    /// <param name="version">That of the nodes.</param>
+    public async Task<LeaderResponse> AskLeaderAsync(string version, CancellationToken cancellationToken)
     {
-        if (await ReadStatusAsync(service.Node, cancellationToken) is { } status)
+        try
         {
-            return ((bool)status["ready"]!, IsLeading(status));
+            return VersionSettings.ChangesAcceptors(version)
+                ? new(await Acceptors.ReadAsync(ConnectionTimeout, cancellationToken))
+                : new(Acceptors: null, CommandFailure.Rejected(
+                    $"This requires version 0.3.0 or later, and the nodes run {version}. Run paxosctl swarm upgrade first."));
+        }
+        catch (CommandFailure failure)
+        {
+            return new(Acceptors: null, failure);
+        }
+    }
+
+    /// <summary>Asks a client node whether the store serves.</summary>
+    public async Task<ClusterHealth> ReadHealthAsync(CancellationToken cancellationToken)
+    {
+        if (!isOwn)
+        {
+            return new(Serving.Unknown, StackEndpoints.NoWay);
         }
 
-        var isReachable = StackTunnel.IsNeeded(services) || services.Any(other => other.Ports.ContainsKey(NodeImage.ClientPort));
-        return (!isReachable && service.Task.Runs, false);
+        try
+        {
+            var status = await OwnConnection.CallAsync(
+                Effect.None, (channel, options) => channel.Node.StatusAsync(new(), options), cancellationToken);
+
+            // Early versions report only on themselves.
+            var serves = status.Service is { } service ? service.State != ServiceHealthOutput.DoesNotServe : status.Reason.Length == 0;
+            var reason = status.Service is null ? status.Reason : $"the cluster {status.Service.Sentence}";
+            return new(serves ? Serving.Yes : Serving.No, PrintableText.FromText(reason), status.ClusterId is "" ? null : status.ClusterId);
+        }
+        catch (CommandFailure failure)
+        {
+            return new(failure.ExitCode == PaxosctlExitCode.Unreachable ? Serving.Silent : Serving.Unknown, failure.Message.TrimEnd('.'));
+        }
     }
+
+    /// <summary>
+    /// Asks for a node's state. Where there is no way to the cluster, Swarm's health check decides, and a leader transfers its leadership
+    /// only while it shuts down.
+    /// </summary>
+    public async Task<NodeState> ReadNodeAsync(StackService service, CancellationToken cancellationToken) =>
+        await ReadStatusAsync(service.Node, cancellationToken) is { } status
+            ? new((bool)status["ready"]!, IsLeading(status), (string?)status["reason"] ?? "it is not ready")
+            : new(!isOwn && service.Task.Runs ? true : null, IsLeader: false, Failure!);
 
     /// <summary>
     /// The status of a replica that waits for its source or copies it; null for any other cluster. Until such a replica has its source's
@@ -91,23 +131,15 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
     }
 
     /// <exception cref="CommandFailure">No client node responds.</exception>
-    public async Task<IReadOnlyDictionary<string, NodeRecord>> ReadAllAsync(CancellationToken cancellationToken)
-    {
-        var response = await Connection.CallAsync(
-            Effect.None, (channel, options) => channel.Node.NodesAsync(new NodesRequest(), options), cancellationToken);
-        return response.Nodes.ToDictionary(node => node.Name, StringComparer.Ordinal);
-    }
+    public Task<NodesResponse> ReadAllAsync(CancellationToken cancellationToken) =>
+        Connection.CallAsync(Effect.None, (channel, options) => channel.Node.NodesAsync(new NodesRequest(), options), cancellationToken);
 
     /// <summary>Returns the cluster version; null if the node that responds does not know it, or none responds.</summary>
     public async Task<string?> ReadClusterVersionAsync(CancellationToken cancellationToken)
     {
-        // Any endpoint that is not the stack's own may belong to another cluster.
-        using var tunnel = services.Any(IsPublished)
-            ? null
-            : ConnectByTunnel(DockerCli.FromEnvironment(context.Environment), services, access);
         try
         {
-            var response = await (tunnel ?? OwnConnection).CallAsync(
+            var response = await OwnConnection.CallAsync(
                 Effect.None, (channel, options) => channel.Node.NodesAsync(new NodesRequest(), options), cancellationToken);
             return response.ClusterVersion.Length > 0 ? response.ClusterVersion : null;
         }
@@ -171,50 +203,24 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
     /// <summary>Returns the nodes that are ready and have a complete copy of the store on disk.</summary>
     /// <param name="waited">How long the caller has waited. A learner's unsynced log counts only after the OS writeback time.</param>
     public async Task<IReadOnlyList<string>> FindCopiesAsync(
-        IEnumerable<string> nodes, TimeSpan waited, CancellationToken cancellationToken)
+        IReadOnlyList<string> nodes, TimeSpan waited, CancellationToken cancellationToken)
     {
-        var trimmedTo = 0L;
-        var copies = new List<(string Node, StoreCopy Copy)>();
-        foreach (var node in nodes)
+        var statuses = new Dictionary<string, JsonNode?>(StringComparer.Ordinal);
+        foreach (var node in nodes.Union(services.Where(it => it is { Role: NodeNames.Acceptor, Task.Runs: true }).Select(it => it.Node)))
         {
-            var status = await ReadStatusAsync(node, cancellationToken);
-            trimmedTo = Math.Max(trimmedTo, (long?)status?["acceptor"]?["trimmedTo"] ?? 0);
-            if (status?["learner"] is { } learner && (bool)status["ready"]!)
-            {
-                copies.Add((node, new StoreCopy((long)learner["snapshotSlot"]!, (long)learner["appliedTo"]!)));
-            }
+            statuses[node] = await ReadStatusAsync(node, cancellationToken);
         }
 
-        return [.. copies.Where(one => one.Copy.Covers(trimmedTo, waited)).Select(one => one.Node)];
+        var trimmedTo = statuses.Values.Max(status => (long?)status?["acceptor"]?["trimmedTo"]);
+        return
+        [
+            .. nodes.Where(node => trimmedTo is not null && statuses[node] is { } status && (bool)status["ready"]!
+                && status["learner"] is { } learner
+                && new StoreCopy((long)learner["snapshotSlot"]!, (long)learner["appliedTo"]!).Covers(trimmedTo.Value, waited)),
+        ];
     }
 
     public void Dispose() => connection?.Dispose();
-
-    private static bool IsPublished(StackService service) =>
-        service.Task.Host.Length > 0 && service.Ports.ContainsKey(NodeImage.ClientPort);
-
-    private static StoreConnection? Connect(
-        IReadOnlyList<Endpoint> fallbackEndpoints, IReadOnlyList<StackService> services, SwarmHosts hosts, StackAccess access)
-    {
-        var endpoints = services.Any(IsPublished)
-            ? from client in services.Where(IsPublished)
-              let endpoint = new Endpoint(hosts.AddressOf(client.Task.Host), client.Ports[NodeImage.ClientPort])
-              select endpoint with { Settings = access.SettingsFor(client) }
-            : from client in services.Where(service => service.Roles.Contains(NodeNames.Client)).TakeLast(1)
-              from endpoint in fallbackEndpoints
-              select endpoint with { Settings = access.SettingsFor(client) };
-        return endpoints.ToArray() is [_, ..] all ? new(all, ConnectionTimeout) : null;
-    }
-
-    private static StoreConnection? ConnectByTunnel(DockerCli docker, IReadOnlyList<StackService> services, StackAccess access)
-    {
-        var endpoints = services.Where(service => service.Roles.Contains(NodeNames.Client)).Select(client =>
-            new Endpoint(client.Node, NodeImage.ClientPort)
-            {
-                Settings = access.SettingsFor(client) with { Tunnel = token => StackTunnel.OpenAsync(docker, client, token) },
-            });
-        return endpoints.ToArray() is [_, ..] all ? new(all, ConnectionTimeout) : null;
-    }
 
     private static bool IsLeading(JsonNode status) => (string?)status["proposer"]?["state"] == "Leading";
 
@@ -234,3 +240,7 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
         return true;
     }
 }
+
+/// <param name="IsReady">Null if the node does not respond.</param>
+/// <param name="Reason">Why it is not ready, or does not respond.</param>
+internal sealed record NodeState(bool? IsReady, bool IsLeader, string Reason);

@@ -9,10 +9,11 @@ using Paxos.Cli.Streams;
 using Paxos.Cli.Tls;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Swarm.Rollout.Docker;
+using Paxos.Swarm.Rollout.Planning;
 
 namespace Paxos.Swarm.Rollout;
 
-/// <summary>Waits until every node of a deployed stack is ready, and prints them.</summary>
+/// <summary>Waits until the store serves and every node is ready, and prints them.</summary>
 internal sealed class StackReadiness(CommandContext context, DockerCli docker, string stack, StackAccess access)
 {
     private const string LogLines = "20";
@@ -26,6 +27,7 @@ internal sealed class StackReadiness(CommandContext context, DockerCli docker, s
     /// <summary>How long a missing image is waited for, because hosts retry a registry that was briefly unreachable.</summary>
     private static readonly TimeSpan ImageTimeout = TimeSpan.FromSeconds(30);
 
+    /// <summary>Also returns while the store serves and only nodes without a host are missing, so that users can be set.</summary>
     /// <param name="admit">Updates the membership. Called once, when the only unready nodes are running acceptors.</param>
     /// <exception cref="CommandFailure">Nodes are not ready in time; the message has their tasks' errors and logs.</exception>
     public async Task<IReadOnlyList<StackService>> WaitAsync(
@@ -37,15 +39,7 @@ internal sealed class StackReadiness(CommandContext context, DockerCli docker, s
         while (true)
         {
             var services = await StackState.ReadExistingAsync(docker, stack, cancellationToken);
-            var reasons = new List<(StackService Service, string Reason)>();
-            foreach (var service in services)
-            {
-                if (await ReadNotReadyReasonAsync(service, hosts, cancellationToken) is { } reason)
-                {
-                    reasons.Add((service, reason));
-                }
-            }
-
+            var (health, reasons) = await FindUnreadyAsync(services, hosts, cancellationToken);
             if (admit is not null && reasons.All(reason => reason.Service is { Role: NodeNames.Acceptor, Task.Runs: true }))
             {
                 progress.End();
@@ -63,8 +57,10 @@ internal sealed class StackReadiness(CommandContext context, DockerCli docker, s
                 context.WriteWarning($"{learner.Service.Node} is not ready: {PrintableText.FromText(learner.Reason)}");
             }
 
-            progress.Show($"{services.Count - reasons.Count} of {services.Count} nodes are ready.");
-            if (reasons.Count == 0)
+            var state = health.Serves == Serving.Unknown && !services.All(HasWebPort) ? "containers run" : "nodes are ready";
+            progress.Show($"{services.Count - reasons.Count} of {services.Count} {state}.");
+            if ((reasons.Count == 0 && health.Serves != Serving.No)
+                || (health.Serves == Serving.Yes && await AreStrandedAsync([.. reasons.Select(it => it.Service)], cancellationToken)))
             {
                 progress.End();
                 return services;
@@ -73,27 +69,37 @@ internal sealed class StackReadiness(CommandContext context, DockerCli docker, s
             if (clock.Elapsed > timeout || (clock.Elapsed > ImageTimeout && reasons.Any(reason => reason.Service.Task.LacksImage)))
             {
                 progress.End();
+                var summary = health.Serves == Serving.No ? $" {health.Reason}." : "";
                 throw CommandFailure.Unreachable(
-                    $"Not ready after {clock.Elapsed.TotalSeconds:0} s:{await DescribeAsync(reasons, cancellationToken)}");
+                    $"Not ready after {clock.Elapsed.TotalSeconds:0} s:{summary}{await DescribeAsync(reasons, cancellationToken)}");
             }
 
             await Task.Delay(PollInterval, cancellationToken);
         }
     }
 
+    /// <exception cref="CommandFailure">A node has no host.</exception>
     public async Task PrintAsync(IReadOnlyList<StackService> services, SwarmHosts hosts, CancellationToken cancellationToken)
     {
         await new StackStatus(context, docker, stack, access).PrintReadyAsync(services, hosts, cancellationToken);
-        if (services.FirstOrDefault(service => service.Ports.ContainsKey(NodeImage.ClientPort)) is { } client)
+        if (services.Where(service => !service.Task.Runs).Select(service => service.Node).ToArray() is [_, ..] stranded)
         {
-            context.Printer.PrintMessage(
-                $"""
-                {FormatUsageHints(client, hosts)}
-                  {ShellCommands.Program} swarm status --stack {stack}
-                  docker stack rm {stack}            # the data stays in volumes
-                """);
+            throw CommandFailure.Unreachable($"The store serves with the resource's settings, but no host is available for "
+                + $"{string.Join(", ", stranded)}. Bring the host back, or name another and deploy again.");
         }
+
+        var hints = services.FirstOrDefault(service => service.Ports.ContainsKey(NodeImage.ClientPort)) is { } client
+            ? FormatUsageHints(client, hosts)
+            : $"Try:\n  {ShellCommands.Program} --endpoints {Endpoint.StackScheme}{stack} nodes";
+        context.Printer.PrintMessage(
+            $"""
+            {hints}
+              {ShellCommands.Program} swarm status --stack {stack}
+              docker stack rm {stack}            # the data stays in volumes
+            """);
     }
+
+    private static bool HasWebPort(StackService service) => service.Ports.ContainsKey(NodeImage.WebPort);
 
     private string FormatUsageHints(StackService client, SwarmHosts hosts)
     {
@@ -115,20 +121,45 @@ internal sealed class StackReadiness(CommandContext context, DockerCli docker, s
         static string Quote(string path) => ShellWord.Quote(new[] { path, Path.GetRelativePath(".", path) }.MinBy(one => one.Length)!);
     }
 
-    // A node that publishes no web port counts as ready when its container is healthy.
-    private async Task<string?> ReadNotReadyReasonAsync(StackService service, SwarmHosts hosts, CancellationToken cancellationToken)
+    private async Task<(ClusterHealth Health, List<(StackService Service, string Reason)> Reasons)> FindUnreadyAsync(
+        IReadOnlyList<StackService> services, SwarmHosts hosts, CancellationToken cancellationToken)
     {
-        if (!service.Task.Runs)
+        using var members = new StackMembers(context, services, hosts, access);
+
+        // Such a replica refuses other calls, and the table that follows says what it waits for.
+        var health = !services.Any(service => service.Task.Runs && service.Roles.Contains(NodeNames.Client))
+            ? new(Serving.Silent, "no client node runs")
+            : await members.ReadIncompleteReplicaAsync(cancellationToken) is null ? await members.ReadHealthAsync(cancellationToken)
+            : new(Serving.Unknown, "the replica has no copy yet");
+        var reasons = new List<(StackService Service, string Reason)>();
+        foreach (var service in services)
         {
-            return service.Task.Error.Length > 0 ? service.Task.Error : $"its task is {service.Task.State}";
+            var reason = health.Serves switch
+            {
+                _ when !service.Task.Runs => service.Task.Error.Length > 0 ? service.Task.Error : $"its task is {service.Task.State}",
+                _ when HasWebPort(service) => await ProbeAsync(service, hosts, cancellationToken),
+                Serving.Unknown => null,
+                Serving.Silent => health.Reason,
+                _ => await members.ReadNodeAsync(service, cancellationToken) is { IsReady: not true } node ? node.Reason : null,
+            };
+            reasons.AddRange(reason is null ? [] : [(service, reason)]);
         }
 
+        return (health, reasons);
+    }
+
+    // Swarm finds no host for a moment during each restart too, while the former container has the ports.
+    private async Task<bool> AreStrandedAsync(IReadOnlyList<StackService> unready, CancellationToken cancellationToken) =>
+        unready.All(service => service.Task.FindsNoHost) && await SwarmHosts.ReadAsync(docker, cancellationToken) is var hosts
+        && unready.All(service => hosts.AvailableFor(service.Constraints).Count == 0);
+
+    private async Task<string?> ProbeAsync(StackService service, SwarmHosts hosts, CancellationToken cancellationToken)
+    {
         using var probe = new ReadinessProbe(ProbeTimeout, access.TlsFor(service));
-        var host = hosts.AddressOf(service.Task.Host);
-        return service.Ports.TryGetValue(NodeImage.WebPort, out var port)
-            && await probe.ReadNotReadyReasonAsync(host, port, cancellationToken) is { } reason
-                ? $"{reason} ({service.Scheme}://{host}:{port}/readyz)"
-                : null;
+        var (host, port) = (hosts.AddressOf(service.Task.Host), service.Ports[NodeImage.WebPort]);
+        return await probe.ReadNotReadyReasonAsync(host, port, cancellationToken) is { } reason
+            ? $"{reason} ({service.Scheme}://{host}:{port}/readyz)"
+            : null;
     }
 
     private async Task<string> DescribeAsync(
@@ -138,7 +169,11 @@ internal sealed class StackReadiness(CommandContext context, DockerCli docker, s
         foreach (var (service, reason) in unready)
         {
             text.Append($"\n{service.Name}: {reason}. Task: {service.Task.State} {service.Task.Error}");
-            var log = await docker.ReadLinesAsync(cancellationToken, "service", "logs", "--raw", "--tail", LogLines, service.Name);
+
+            // Docker waits for ever for the log of a host that is down.
+            var log = service.Task.FindsNoHost
+                ? []
+                : await docker.ReadLinesAsync(cancellationToken, "service", "logs", "--raw", "--tail", LogLines, service.Name);
             text.Append(string.Concat(log.Select(line => $"\n    {line}")));
         }
 

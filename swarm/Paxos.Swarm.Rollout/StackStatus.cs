@@ -8,6 +8,7 @@ using Paxos.Node.Protos;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Swarm.Rollout.Docker;
+using Paxos.Swarm.Rollout.Planning;
 
 namespace Paxos.Swarm.Rollout;
 
@@ -36,7 +37,7 @@ internal sealed class StackStatus(CommandContext context, DockerCli docker, stri
     {
         var clock = Stopwatch.StartNew();
         var members = await ReadMembersAsync(services, hosts, cancellationToken);
-        while (services.Any(service => members.GetValueOrDefault(service.Node) is { Status: not Alive }) && clock.Elapsed < GossipTimeout)
+        while (members.Nodes.Any(node => node.Status != Alive && services.Any(it => it.Node == node.Name)) && clock.Elapsed < GossipTimeout)
         {
             await Task.Delay(GossipInterval, cancellationToken);
             members = await ReadMembersAsync(services, hosts, cancellationToken);
@@ -46,17 +47,14 @@ internal sealed class StackStatus(CommandContext context, DockerCli docker, stri
     }
 
     private async Task PrintAsync(
-        IReadOnlyList<StackService> services,
-        IReadOnlyDictionary<string, NodeRecord> members,
-        SwarmHosts hosts,
-        CancellationToken cancellationToken)
+        IReadOnlyList<StackService> services, NodesResponse members, SwarmHosts hosts, CancellationToken cancellationToken)
     {
-        var replica = await ReadReplicaAsync(services, hosts, hasMembers: members.Count > 0, cancellationToken);
+        var replica = await ReadReplicaAsync(services, hosts, hasMembers: members.Nodes.Count > 0, cancellationToken);
         StackRow[] rows =
         [
             .. services.Select(service => new StackRow(
                 service,
-                members.GetValueOrDefault(service.Node),
+                members.Nodes.FirstOrDefault(node => node.Name == service.Node),
                 hosts.NameOf(service.Task.Host),
                 service.Ports.TryGetValue(NodeImage.WebPort, out var port) && service.Task.Host.Length > 0
                     ? $"{service.Scheme}://{hosts.AddressOf(service.Task.Host)}:{port}"
@@ -75,11 +73,19 @@ internal sealed class StackStatus(CommandContext context, DockerCli docker, stri
             ? null
             : new JsonObject { ["state"] = stage, ["notAfter"] = $"{earliest.End:s}Z", ["folder"] = earliest.Folder };
         context.Printer.Print(
-            JsonNodes.Fields(("nodes", new JsonArray([.. rows.Select(ToJson)])), ("tls", tls), ("replica", replica)),
-            output => Table.Write(output, Titles, rows.Select(Row)));
+            JsonNodes.Fields(
+                ("nodes", new JsonArray([.. rows.Select(ToJson)])),
+                ("service", ServiceHealthOutput.ToJson(members.Service)),
+                ("tls", tls),
+                ("replica", replica)),
+            output =>
+            {
+                Table.Write(output, Titles, rows.Select(Row));
+                ServiceHealthOutput.Write(output, members.Service);
+            });
         if (replica is not null)
         {
-            context.Printer.PrintMessage(StackReplica.Describe(replica));
+            context.Printer.PrintMessage(ReplicaDescription.Describe(replica));
         }
 
         if (earliest is not null)
@@ -109,7 +115,7 @@ internal sealed class StackStatus(CommandContext context, DockerCli docker, stri
     }
 
     // Swarm's view is printed even when no client node responds: it is needed most then.
-    private async Task<IReadOnlyDictionary<string, NodeRecord>> ReadMembersAsync(
+    private async Task<NodesResponse> ReadMembersAsync(
         IReadOnlyList<StackService> services, SwarmHosts hosts, CancellationToken cancellationToken)
     {
         try
@@ -120,7 +126,7 @@ internal sealed class StackStatus(CommandContext context, DockerCli docker, stri
         catch (CommandFailure failure)
         {
             context.WriteWarning($"no client node reports the members: {failure.Message}");
-            return new Dictionary<string, NodeRecord>();
+            return new();
         }
     }
 

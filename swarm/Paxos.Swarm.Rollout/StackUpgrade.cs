@@ -3,6 +3,7 @@ using Paxos.Cli.Failures;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Swarm.Rollout.Docker;
+using Paxos.Swarm.Rollout.Planning;
 
 namespace Paxos.Swarm.Rollout;
 
@@ -22,7 +23,7 @@ internal sealed class StackUpgrade(CommandContext context, DockerCli docker, str
         await docker.CheckManagerAsync(cancellationToken);
         var services = await StackState.ReadExistingAsync(docker, stack, cancellationToken);
         var hosts = await SwarmHosts.ReadAsync(docker, cancellationToken);
-        new PlacementLabels(context, docker, hosts, stack).Check(services.SelectMany(service => service.Constraints));
+        new PlacementLabels(hosts, stack).Check(services.SelectMany(service => service.Constraints));
         if (ImageName.Tag(image) is { } version)
         {
             await CheckVersionChangeAsync(version, services, hosts, cancellationToken);
@@ -138,7 +139,7 @@ internal sealed class StackUpgrade(CommandContext context, DockerCli docker, str
         using var members = new StackMembers(context, services, hosts, access);
         try
         {
-            return (await members.ReadAcceptorsAsync(cancellationToken)).Epoch;
+            return (await members.Acceptors.ReadAsync(CommandContext.DefaultTimeout, cancellationToken)).Epoch;
         }
         catch (CommandFailure)
         {

@@ -11,9 +11,10 @@ using Paxos.Swarm.Rollout.Docker;
 namespace Paxos.Swarm.Rollout;
 
 /// <summary>Reconciles a stack's users and roles with the resource, authenticating with root's certificate.</summary>
-internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAccess access, SwarmHosts hosts, TimeSpan timeout)
+internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAccess access, StackCalls calls)
 {
     public const string RootFile = "root-password";
+    public const string Folder = "passwords";
 
     /// <summary>bcrypt ignores bytes beyond this length, so nodes reject longer passwords.</summary>
     private const int PasswordBytesMax = 72;
@@ -22,7 +23,7 @@ internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAcc
 
     /// <summary>Reads the passwords, which are files because Swarm's secrets cannot be read. A missing one is generated.</summary>
     /// <exception cref="CommandFailure">A file has no password.</exception>
-    public void ReadPasswords()
+    public void PreparePasswords()
     {
         if (!auth.Enabled)
         {
@@ -35,16 +36,19 @@ internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAcc
         {
             // Secret names cannot contain an underscore, so SECRET.KEY never collides with user_NAME.
             var file = user.PasswordSecret is { } secret ? $"{secret.Name}.{secret.Key}" : $"user_{user.Name}";
-            passwords[user.Name] = ReadOrCreatePassword(context, user.Name, Path.Combine(folder, "passwords", file));
+            passwords[user.Name] = ReadOrCreatePassword(context, user.Name, Path.Combine(folder, Folder, file));
         }
+
+        // If an older resource adds such a user again, its former password must not work.
+        auth.AbsentUsers.Select(user => Path.Combine(folder, Folder, $"user_{user.Name}")).Where(File.Exists).ToList().ForEach(File.Delete);
     }
 
     /// <exception cref="CommandFailure">A change is rejected, or the cluster does not become available in time.</exception>
     public Task ApplyAsync(IReadOnlyList<StackService> services, CancellationToken cancellationToken)
     {
         var removal = auth.Enabled ? null : "paxosctl auth disable";
-        return new StackCalls(context, access, hosts, timeout)
-            .RunAsync(services, "users", "spec.auth", removal, (channel, print) => ChangeAsync(channel, print, []), cancellationToken);
+        return calls.RunAsync(
+            services, "users", "spec.auth", removal, (channel, print) => ChangeAsync(channel, print, []), cancellationToken);
 
         async Task<bool> ChangeAsync(EndpointChannel channel, Action<string> print, string[] justSet)
         {

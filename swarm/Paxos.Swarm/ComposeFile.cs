@@ -47,7 +47,10 @@ internal static class ComposeFile
         ("hostname", service.Name),
         ("command", new JsonArray("--name", service.Name)),
         ("environment", Escaped(service.Environment)),
-        ("networks", new JsonArray(Network)),
+        ("networks", !service.HasAlias ? new JsonArray(Network) : new JsonObject
+        {
+            [Network] = new JsonObject { ["aliases"] = new JsonArray(ServiceAlias.Of(service.Cluster, service.Name)) },
+        }),
         ("ports", service.Ports.Count == 0 ? null : new JsonArray([.. service.Ports.Select(Port)])),
         ("volumes", !service.HasDisk ? null : new JsonArray(new JsonObject
         {

@@ -27,7 +27,12 @@ internal static class DockerServiceSpec
                 ["Delay"] = Nanoseconds(ServicePlan.RestartDelay),
             },
             ["Placement"] = new JsonObject { ["Constraints"] = service.Constraints.ToJsonArray() },
-            ["Networks"] = new JsonArray(new JsonObject { ["Aliases"] = new JsonArray(service.Name) }),
+            ["Networks"] = new JsonArray(new JsonObject
+            {
+                ["Aliases"] = service.HasAlias
+                    ? new JsonArray(ServiceAlias.Of(service.Cluster, service.Name), service.Name)
+                    : new JsonArray(service.Name),
+            }),
             ["LogDriver"] = !service.LimitsLog ? null
                 : new JsonObject { ["Name"] = ComposeFile.LogDriver, ["Options"] = ServicePlan.LogOptions.ToJsonObject() },
         },

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
 using Paxos.Operator.Api.Nodes;
 
@@ -55,6 +56,10 @@ internal static class KeptSettings
     public static ServicePlan With(this ServicePlan service, string variable, string value) =>
         service with { Environment = new OrderedDictionary<string, string>(service.Environment) { [variable] = value } };
 
+    /// <summary>The number of recoveries in the name of a running service's volume.</summary>
+    public static int RecoveriesOf(JsonNode running) => SourceOf(running)?.Split('_')[^1].Split('-') is [_, var word, ..]
+        && int.TryParse(word.Replace("recovery", ""), CultureInfo.InvariantCulture, out var number) ? number : 0;
+
     public static string? VariableOf(JsonNode spec, string name) => ListOf(spec, "Env")
         .Select(variable => ((string)variable!).Split('=', 2)).FirstOrDefault(variable => variable[0] == name)?[^1];
 
@@ -62,15 +67,17 @@ internal static class KeptSettings
     public static string? SecretOf(JsonNode spec, string setting) =>
         (string?)ListOf(spec, "Secrets").FirstOrDefault(secret => (string?)secret!["File"]?["Name"] == setting)?["SecretName"];
 
-    private static string VolumePrefix(ServicePlan acceptor) => $"{acceptor.Name}-epoch";
+    private static string VolumePrefix(ServicePlan acceptor) => $"{acceptor.FirstVolume}-epoch";
 
     // A starting node must reach one of its seed acceptors, so the list must be longer than the number of tolerated failures.
     private static bool HasEnoughSeeds(string[] seeds, string[] acceptors) =>
         seeds.Length > (acceptors.Length - 1) / 2 && seeds.Zip(acceptors).All(pair => pair.First == pair.Second);
 
     private static string? VolumeOf(JsonNode spec, string cluster) =>
-        ((string?)ListOf(spec, "Mounts").FirstOrDefault(mount => (string?)mount!["Target"] == NodeImage.DataFolder)?["Source"])?.Split('_')
-            is [var stack, var volume] && stack == cluster ? volume : null;
+        SourceOf(spec)?.Split('_') is [var stack, var volume] && stack == cluster ? volume : null;
+
+    private static string? SourceOf(JsonNode spec) =>
+        (string?)ListOf(spec, "Mounts").FirstOrDefault(mount => (string?)mount!["Target"] == NodeImage.DataFolder)?["Source"];
 
     private static JsonArray ListOf(JsonNode spec, string field) => spec["TaskTemplate"]?["ContainerSpec"]?[field]?.AsArray() ?? [];
 }

@@ -5,7 +5,11 @@ namespace Paxos.Swarm;
 /// <summary>A node of a running stack.</summary>
 /// <param name="IsCurrent">Whether its service is up to date.</param>
 /// <param name="Runs">Whether its container runs and is healthy.</param>
-internal sealed record RunningNode(string Name, string Role, bool IsCurrent, bool Runs, bool IsReady, bool IsLeader);
+internal sealed record RunningNode(string Name, string Role, bool IsCurrent, bool Runs, bool IsReady, bool IsLeader)
+{
+    /// <summary>Whether it reports that it is not ready, in a cluster that did not serve. Its restart then costs nothing.</summary>
+    public bool IsIdle { get; init; }
+}
 
 /// <summary>The next step of a rolling update.</summary>
 internal abstract record RollingUpdateStep
@@ -50,8 +54,8 @@ internal static class RollingUpdatePlan
                 : new RollingUpdateStep.Wait($"not ready: {string.Join(", ", unready)}.");
         }
 
-        // A node that does not run need not wait for the others: two nodes that need the same change would wait for each other.
-        if (!next.Runs)
+        // A node that does not work need not wait for the others: two nodes that need the same change would wait for each other.
+        if (!next.Runs || next.IsIdle)
         {
             return new RollingUpdateStep.Replace(next);
         }

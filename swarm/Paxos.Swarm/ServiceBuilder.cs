@@ -15,7 +15,7 @@ internal static class ServiceBuilder
         var roleSpec = NodeNames.SpecOf(cluster.Spec, role);
         var name = NodeNames.NameOf(role, number);
         var roles = NodeNames.RolesOf(spec.Layout, role);
-        return new ServicePlan
+        var service = new ServicePlan
         {
             Cluster = cluster.Metadata.Name,
             Role = role,
@@ -35,6 +35,7 @@ internal static class ServiceBuilder
             Constraints = Constraints(cluster, role, number, roleSpec.PodTemplate),
             Resources = roleSpec.Resources,
         };
+        return VersionSettings.HasAliases(spec.Version) ? service.WithAlias() : service;
     }
 
     // Only learners use the archives.

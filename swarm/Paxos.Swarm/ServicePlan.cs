@@ -48,8 +48,16 @@ internal sealed record ServicePlan
     /// <summary>The node's name, which is also the name of its service, and in DNS.</summary>
     public required string Name { get; init; }
 
-    /// <summary>The volume's name within the stack. It is the node's name, unless the node rejoined with a new volume.</summary>
-    public string Volume { get => field ?? Name; init; }
+    /// <summary>Whether it also has its <see cref="ServiceAlias"/>.</summary>
+    public bool HasAlias { get; init; }
+
+    /// <summary>How often the stack has begun a new cluster on new volumes.</summary>
+    public int Recoveries { get; init; }
+
+    public string FirstVolume => Recoveries == 0 ? Name : $"{Name}-recovery{Recoveries}";
+
+    /// <summary>The volume's name within the stack. It is the first one, unless the node rejoined with a new volume.</summary>
+    public string Volume { get => field ?? FirstVolume; init; }
 
     /// <summary>The image as the resource names it.</summary>
     public required string Image { get; init; }

@@ -85,6 +85,9 @@ internal static partial class ServiceTls
             ("client-cert-optional", isClient ? "true" : null),
             (AllowPlain, stage == TlsStage.Moving ? EveryPort : plainPorts),
         ];
+
+        // Clients that take their endpoints from the member list may have no CA while plaintext is allowed.
+        service = service.Advertise(stage == TlsStage.Required ? Uri.UriSchemeHttps : Uri.UriSchemeHttp);
         return settings.Where(entry => entry.Value is not null)
             .Aggregate(
                 service with { Secrets = [.. secrets, .. service.Secrets.ExceptBy(secrets.Select(it => it.Setting), it => it.Setting)] },

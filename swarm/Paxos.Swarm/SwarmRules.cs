@@ -179,7 +179,7 @@ internal sealed class SwarmRules(PaxosCluster cluster)
     {
         var ownAddresses = Enumerable.Range(1, NodeNames.CountOf(spec, NodeNames.Client))
             .Select(number => $"{NodeNames.NameOf(NodeNames.PodRoleOf(spec, NodeNames.Client), number)}:{NodeImage.ClientPort}")
-            .SelectMany(address => new[] { address, $"{cluster.Metadata.Name}_{address}" });
+            .SelectMany(it => new[] { it, $"{cluster.Metadata.Name}_{it}", ServiceAlias.Of(cluster.Metadata.Name, it) });
         foreach (var endpoint in (spec.ReplicaOf?.Endpoints ?? []).Where(url => ownAddresses.Contains(new Uri(url).Authority)))
         {
             findings.AddError("replica-self", ReplicaRules.Endpoints,

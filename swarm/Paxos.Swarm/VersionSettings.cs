@@ -44,6 +44,9 @@ internal static class VersionSettings
     /// <summary>Whether a version has the settings of <see cref="NodeStart"/>. A tag that is not a version number is assumed to.</summary>
     public static bool HasModes(string version) => IsAtLeast(version, NodeVersion.Modes);
 
+    /// <summary>Whether stacks of a version have aliases. Earlier ones get none, so that a new paxosctl alone restarts nothing.</summary>
+    public static bool HasAliases(string version) => IsAtLeast(version, "0.8.0");
+
     private static bool IsAtLeast(string version, string minimum) =>
         !Version.TryParse(version.Split('-')[0], out var numbers) || numbers >= Version.Parse(minimum);
 

@@ -4,6 +4,8 @@ writers=
 load_status=
 # For TLS: --cacert FILE --cert FILE --key FILE.
 client_options=()
+# A command that runs its arguments where the endpoints can be reached.
+writers_place=()
 
 build_writers() {
   [[ -z ${TESTS_ARE_BUILT:-} ]] || return 0
@@ -15,8 +17,8 @@ build_writers() {
 # Returns when they write, so that even a short change has them beside it.
 start_writers() {
   rm -f "$work/written"
-  "$DOTNET" tests/Paxos.Bench/bin/Release/net10.0/Paxos.Bench.dll recorded "$endpoints" "$work/written" "${client_options[@]}" \
-    > "$work/load.log" 2>&1 &
+  "${writers_place[@]}" "$DOTNET" tests/Paxos.Bench/bin/Release/net10.0/Paxos.Bench.dll recorded "$endpoints" "$work/written" \
+    "${client_options[@]}" > "$work/load.log" 2>&1 &
   writers=$!
   within 60 test -e "$work/written"
 }
@@ -44,8 +46,8 @@ load_went_well() {
 
 nothing_lost() {
   [[ -s $work/written ]] || return 1
-  "$PROGRAMS/paxosctl/paxosctl" --endpoints "$endpoints" "${client_options[@]}" --timeout 20s get '' --prefix --print-value-only \
-    > "$work/read" || return 1
+  "${writers_place[@]}" "$PROGRAMS/paxosctl/paxosctl" --endpoints "$endpoints" "${client_options[@]}" --timeout 20s \
+    get '' --prefix --print-value-only > "$work/read" || return 1
   comm -23 <(sort "$work/written") <(grep -oE 'writer[0-9]+-[0-9]+' "$work/read" | sort) > "$work/lost"
   sed 's/^/lost: /' "$work/lost"
   [[ ! -s $work/lost ]]

@@ -50,6 +50,7 @@ clean() {
   stop_writers
   remove_stack "$STACK"
   volumes | xargs --no-run-if-empty docker volume rm
+  docker config ls --quiet --filter "label=paxos.dev/record=$STACK" | xargs --no-run-if-empty docker config rm
   docker image rm "$SECOND"
   [[ -n $first_was_here ]] || docker image rm "$FIRST"
   [[ -n $tools_were_here ]] || docker image rm "paxos-etcd:$VERSION"

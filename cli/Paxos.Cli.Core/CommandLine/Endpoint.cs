@@ -11,6 +11,9 @@ namespace Paxos.Cli.CommandLine;
 /// <param name="Host">A host name or an address; an IPv6 address has no brackets.</param>
 internal readonly record struct Endpoint(string Host, int Port)
 {
+    /// <summary>In <c>--endpoints</c>, it precedes the name of a Swarm stack.</summary>
+    public const string StackScheme = "swarm://";
+
     private static readonly TimeSpan ProbeTimeout = TimeSpan.FromMilliseconds(250);
 
     /// <summary>The client nodes of a local cluster.</summary>

@@ -168,7 +168,7 @@ internal sealed class EndpointChannel : IDisposable
         try
         {
             var stream = Endpoint.Settings.Tunnel is { } tunnel
-                ? await ShakeHandsAsync(await tunnel(timeoutSource.Token), timeoutSource.Token)
+                ? await ShakeHandsAsync(await tunnel($"{Endpoint.Host}:{Endpoint.Port}", timeoutSource.Token), timeoutSource.Token)
                 : await DialAsync(timeoutSource.Token);
             handshake.TrySetResult();
             return stream;

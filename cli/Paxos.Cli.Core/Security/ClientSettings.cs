@@ -8,8 +8,11 @@ internal sealed record ClientSettings(ClientTls? Tls = null, Credentials? Creden
     /// <summary>These settings as command-line options, without the password. Used in the commands that messages suggest.</summary>
     public string Options { get; init; } = "";
 
-    /// <summary>Opens a connection to an endpoint that this machine cannot dial.</summary>
-    public Func<CancellationToken, Task<Stream>>? Tunnel { get; init; }
+    /// <summary>The value of <c>--endpoints</c> that led to the endpoint, if that is not its address.</summary>
+    public string? Origin { get; init; }
+
+    /// <summary>Opens a connection to a HOST:PORT that this machine cannot dial.</summary>
+    public Func<string, CancellationToken, Task<Stream>>? Tunnel { get; init; }
 
     public TimeSpan? DialTimeout { get; init; }
 

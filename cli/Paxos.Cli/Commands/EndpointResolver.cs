@@ -18,13 +18,18 @@ internal interface ILocalDiscovery
     public ConnectionFiles? FindFiles(IReadOnlyList<Endpoint> endpoints);
 }
 
+/// <summary>Finds the endpoints of a Swarm stack. <paramref name="readSettings"/> gets the stack's own files as defaults.</summary>
+internal delegate Task<IReadOnlyList<Endpoint>> StackResolver(
+    CommandEnvironment environment, string stack, Func<ConnectionFiles?, Task<ClientSettings>> readSettings, CancellationToken token);
+
 /// <summary>Decides which cluster a command line means, and how to connect to it.</summary>
 /// <remarks>
 /// Endpoints from the command line or the environment come first. Next is the connection saved by <c>kubectl paxos connect</c>, unless a
 /// local cluster (<c>paxosctl local up</c>) is running. Last are a local cluster's ports on localhost, or etcd's port for
 /// <c>etcdctl</c> while no local cluster runs.
 /// </remarks>
-internal sealed class EndpointResolver(CommandEnvironment environment, GlobalOptions globals, ILocalDiscovery local)
+internal sealed class EndpointResolver(
+    CommandEnvironment environment, GlobalOptions globals, ILocalDiscovery local, StackResolver resolveStack)
 {
     private const string EtcdctlVariable = "ETCDCTL_ENDPOINTS";
 
@@ -40,6 +45,12 @@ internal sealed class EndpointResolver(CommandEnvironment environment, GlobalOpt
     public async Task<(IReadOnlyList<Endpoint>, string? Advice)> ResolveAsync(
         ParseResult parsed, IReadOnlyList<Endpoint>? userEndpoints, CancellationToken cancellationToken)
     {
+        if (userEndpoints is null && FindStack(parsed) is { } stack)
+        {
+            // ETCDCTL_ variables would belong to another store.
+            return (await resolveStack(environment, stack, it => ReadSettingsAsync(new(parsed), it), cancellationToken), null);
+        }
+
         var saved = userEndpoints is null && SavedConnection.FindDefault(SavedConnection.FindRoot(environment.ReadVariable)) is { } found
             && !local.IsRunning ? found : null;
         var endpoints = userEndpoints ?? (saved is null ? FindDefaults() : Parse($"The endpoint in '{saved.Folder}'", saved.Endpoints!));
@@ -47,8 +58,7 @@ internal sealed class EndpointResolver(CommandEnvironment environment, GlobalOpt
         // If ETCDCTL_ENDPOINTS names another store, the other ETCDCTL_ variables, including the password, belong to that store.
         var isOtherStore = EtcdctlEndpoints is { } list && !endpoints.Any(endpoint => ListContains(list, endpoint));
         var values = new OptionValues(parsed, isOtherStore ? null : environment.ReadVariable);
-        var defaults = saved?.Files ?? local.FindFiles(endpoints);
-        var settings = globals.Transport.Apply(values, await globals.Security.ReadAsync(values, defaults, environment, cancellationToken));
+        var settings = await ReadSettingsAsync(values, saved?.Files ?? local.FindFiles(endpoints));
         endpoints = [.. endpoints.Select(endpoint => endpoint with { Settings = settings })];
         if (values.IsSet(globals.Transport.Debug))
         {
@@ -67,12 +77,20 @@ internal sealed class EndpointResolver(CommandEnvironment environment, GlobalOpt
         }
 
         return (endpoints, saved is null ? AdviseDefault(endpoints) : AdviseSaved(saved));
+
+        async Task<ClientSettings> ReadSettingsAsync(OptionValues given, ConnectionFiles? defaults) =>
+            globals.Transport.Apply(given, await globals.Security.ReadAsync(given, defaults, environment, cancellationToken));
     }
 
-    /// <summary>The endpoints of the command line or the environment; null if there are none.</summary>
+    /// <summary>The endpoints of the command line or the environment; null if there are none, or they name a stack.</summary>
     /// <remarks>ETCDCTL_ENDPOINTS applies only when invoked as etcdctl: it may name another store, which would get the writes.</remarks>
     public IReadOnlyList<Endpoint>? FindNamed(ParseResult parsed)
     {
+        if (FindStack(parsed) is not null)
+        {
+            return null;
+        }
+
         if (parsed.GetValue(globals.Endpoints) is { } given)
         {
             return Endpoint.ParseList(given);
@@ -120,6 +138,10 @@ internal sealed class EndpointResolver(CommandEnvironment environment, GlobalOpt
         $"No node responds at {saved.Endpoints}, the saved connection '{saved.Name}'. "
         + (saved.ForwardCommand is { } forward ? $"It needs '{forward}' to run. " : "")
         + $"'kubectl paxos disconnect {saved.Name}' deletes the saved connection.";
+
+    private string? FindStack(ParseResult parsed) =>
+        (parsed.GetValue(globals.Endpoints) ?? environment.ReadVariable(GlobalOptions.EndpointsVariable)) is { } text
+        && text.StartsWith(Endpoint.StackScheme, StringComparison.Ordinal) ? text[Endpoint.StackScheme.Length..] : null;
 
     // One or the other: 'endpoint health' asks every endpoint. A node with its own default port is still found through the link.
     private IReadOnlyList<Endpoint> FindDefaults() =>

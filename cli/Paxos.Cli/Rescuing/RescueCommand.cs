@@ -84,7 +84,7 @@ internal static class RescueCommand
         try
         {
             context.Printer.PrintMessage(target is null
-                ? "Stop the old cluster permanently, start a new one with empty data folders, and run: paxosctl snapshot restore " + path
+                ? AdviseRestore(context, path)
                 : await SnapshotRestore.RestoreAsync(snapshot, target, bumpBy: null, continues: false, cancellationToken)
                     + ". Stop the old cluster permanently, and give applications the new one's addresses.");
         }
@@ -94,6 +94,10 @@ internal static class RescueCommand
                 $"{failure.Message} The rescued state is safe: resume at the new cluster with paxosctl snapshot restore --continue {path}");
         }
     }
+
+    private static string AdviseRestore(CommandContext context, string path) => context.Endpoints[0].Settings.Origin is null
+        ? $"Stop the old cluster permanently, start a new one with empty data folders, and run: paxosctl snapshot restore {path}"
+        : $"Name hosts that are up in the resource, and run: paxosctl swarm recover -f FILE --snapshot {path}";
 
     // Effect.None marks the call as read-only, so it is safe to retry.
     private static Task<RescuePlan> ReadPlanAsync(CommandContext context, CancellationToken cancellationToken) =>

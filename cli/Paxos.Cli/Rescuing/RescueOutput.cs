@@ -50,11 +50,12 @@ internal static class RescueOutput
         }
 
         const string RecoverDisksAdvice = "No leader can be elected. Bring the missing disks back if you can: that loses nothing.";
+        var settings = context.Endpoints[0].Settings;
         var lostOptions = string.Concat(plan.Acceptors.Where(it => it.Lost).Select(it => $" --lost {it.Name}={it.DiskId}"));
         return plan.Learners.Count == 0
             ? $"{RecoverDisksAdvice} A rescue needs a learner: start one that has its data folder, or restore a backup into a new cluster."
             : $"{RecoverDisksAdvice}\nIf they are permanently lost, this saves what is left for a new cluster:\n\n    paxosctl --endpoints "
-                + $"{string.Join(',', context.Endpoints)}{context.Endpoints[0].Settings.Options} rescue begin --cluster "
+                + $"{settings.Origin ?? string.Join(',', context.Endpoints)}{settings.Options} rescue begin --cluster "
                 + $"{plan.ClusterId}{lostOptions} --from {plan.Learners[0].Name}";
     }
 

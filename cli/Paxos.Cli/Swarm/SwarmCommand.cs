@@ -1,14 +1,18 @@
 using System.CommandLine;
+using Paxos.Api.Backups;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
+using Paxos.Cli.Etcdctl.Snapshots;
 using Paxos.Cli.Failures;
+using Paxos.Cli.Output;
 using Paxos.Swarm;
 using Paxos.Swarm.Rollout;
 using Paxos.Swarm.Rollout.Docker;
+using Paxos.Swarm.Rollout.Planning;
 
 namespace Paxos.Cli.Swarm;
 
-/// <summary><c>swarm generate|deploy|status|upgrade|scale|renew</c>.</summary>
+/// <summary><c>swarm generate|deploy|status|upgrade|scale|renew|recover</c>.</summary>
 internal static class SwarmCommand
 {
     private static readonly TimeSpan DeployTimeout = TimeSpan.FromMinutes(3);
@@ -17,11 +21,7 @@ internal static class SwarmCommand
     public static Command Create(CommandBinder binder) => new("swarm", "Runs a cluster on Docker Swarm.")
     {
         Generate(binder), Deploy(binder, renews: false), Status(binder), Upgrade(binder), Scale(binder), Deploy(binder, renews: true),
-        binder.Bind(
-            new Command("recover", "Not supported.") { Hidden = true, TreatUnmatchedTokensAsErrors = false },
-            (_, _, _) => throw CommandFailure.Rejected(
-                "Swarm has no operator to carry out a recovery. Deploy a stack under another name, with spec.bootstrap.fromBackup for the "
-                + "archive. For the survivors' state, leave that out and follow 'paxosctl rescue plan'.")),
+        Recover(binder),
     };
 
     private static Option<string> StackOption() => new("--stack")
@@ -78,8 +78,9 @@ internal static class SwarmCommand
         var folder = TlsFolderOption();
         var (name, description) = renews
             ? ("renew", "Reissues all certificates, and restarts the nodes one by one to load them.")
-            : ("deploy", "Deploys a PaxosCluster as a stack, and waits until every node is ready.");
-        var command = new Command(name, description) { file, allowDowntime, folder };
+            : ("deploy", "Deploys a PaxosCluster as a stack, and waits until the store serves and every node is ready.");
+        var dryRun = new Option<bool>("--dry-run") { Description = "Prints the plan, or why it is refused, and changes nothing." };
+        var command = new Command(name, description) { file, allowDowntime, folder, dryRun };
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {
             var path = parsed.GetRequiredValue(file);
@@ -91,11 +92,69 @@ internal static class SwarmCommand
             }
 
             StackFile.Generate(context, path, cluster);
-            var docker = DockerCli.FromEnvironment(context.Environment);
             var access = new StackAccess(cluster.Metadata.Name, await ReadAccessAsync(binder, parsed, folder, cancellationToken), path);
-            var deployment = new StackDeployment(context, docker, cluster, access, parsed.GetValue(allowDowntime)) { Renews = renews };
-            await deployment.RunAsync(context.TimeoutOr(DeployTimeout), cancellationToken);
+            var options = new DeploymentOptions(parsed.GetValue(allowDowntime)) { Renews = renews };
+            await new StackDeployment(context, cluster, access, options, context.TimeoutOr(DeployTimeout))
+            {
+                IsDryRun = parsed.GetValue(dryRun),
+            }.RunAsync(cancellationToken);
         });
+    }
+
+    private static Command Recover(CommandBinder binder)
+    {
+        var file = TypedOptions.Resource();
+        var folder = TlsFolderOption();
+        var snapshot = new Option<string>("--snapshot") { Description = "A file of 'rescue begin' or 'snapshot save'.", HelpName = "FILE" };
+        var empty = new Option<bool>("--empty") { Description = "Begins with an empty store." };
+        var yes = new Option<bool>("--yes") { Description = "Recovers. Without it, only the plan is printed." };
+        var command = new Command(
+            "recover", "Replaces a lost cluster by one on new volumes, with the same names, network, certificates and passwords.")
+        {
+            file, snapshot, empty, yes, folder,
+        };
+        return binder.Bind(command, async (parsed, context, cancellationToken) =>
+        {
+            var source = (parsed.GetValue(snapshot), parsed.GetValue(empty)) switch
+            {
+                (null, false) => RecoverySource.Resource,
+                (null, true) => RecoverySource.Empty,
+                ({ Length: > 0 }, false) => RecoverySource.Snapshot,
+                _ => throw CommandFailure.Usage("--snapshot must name a file, and excludes --empty. Give one of them."),
+            };
+            var path = parsed.GetRequiredValue(file);
+            var cluster = await ResourceFile.ReadAsync(context, path, cancellationToken);
+            StackFile.Generate(context, path, cluster);
+
+            // A damaged file is found before the survivors stop.
+            await using var stream = source == RecoverySource.Snapshot ? File.OpenRead(parsed.GetValue(snapshot)!) : null;
+            var index = stream is null ? null : SnapshotRestore.Read(stream, checksHash: true, context, cancellationToken);
+            var access = new StackAccess(cluster.Metadata.Name, await ReadAccessAsync(binder, parsed, folder, cancellationToken), path);
+            var options = new DeploymentOptions(AllowsDowntime: false) { Recovery = source };
+            await new StackDeployment(context, cluster, access, options, context.TimeoutOr(DeployTimeout))
+            {
+                IsDryRun = !parsed.GetValue(yes),
+                Restore = endpoints => RestoreAsync(context, index!, endpoints, cancellationToken),
+            }.RunAsync(cancellationToken);
+            if (!parsed.GetValue(yes))
+            {
+                context.WriteWarning("nothing was changed. To recover, add --yes.");
+            }
+        });
+    }
+
+    private static async Task RestoreAsync(
+        CommandContext context, BackupIndex index, IReadOnlyList<Endpoint> endpoints, CancellationToken cancellationToken)
+    {
+        using var target = new CommandContext(context.Environment, endpoints, OutputFormat.Table, timeout: null, advice: null);
+        try
+        {
+            context.WriteError($"{await SnapshotRestore.RestoreAsync(index, target, bumpBy: null, continues: false, cancellationToken)}.");
+        }
+        catch (CommandFailure failure)
+        {
+            throw CommandFailure.Rejected($"{failure.Message} To begin again on new volumes, repeat this command as it is.");
+        }
     }
 
     private static Command Status(CommandBinder binder)
@@ -179,8 +238,9 @@ internal static class SwarmCommand
 
         if (cluster.Spec.Tls.IsEnabled)
         {
-            var certificates = new StackCertificates(context, cluster, new StackAccess(stack.Cluster, new(tlsFolder), file).OpenFolder());
-            certificates.Ensure(stack, hosts: []);
+            var folder = new StackAccess(stack.Cluster, new(tlsFolder), file).OpenFolder();
+            var certificates = new StackCertificates(context, cluster, folder, hosts: []);
+            certificates.Ensure(stack, renews: false);
 
             // Adds the certificates and the spec's TLS settings to the stack's services.
             stack = certificates.Secure(certificates.AddInitialRoot(stack, running: []), ServiceTls.StageOf(cluster.Spec.Tls));

@@ -23,6 +23,9 @@ internal sealed class DockerCli(string program)
     /// <summary>The default timeout of a command. Most commands return immediately.</summary>
     private static readonly TimeSpan CommandTimeout = TimeSpan.FromSeconds(60);
 
+    /// <summary>This host's id in the swarm, after <see cref="CheckManagerAsync"/>.</summary>
+    public string NodeId { get => field ?? throw new InvalidOperationException("The manager was not checked."); private set; }
+
     public static DockerCli FromEnvironment(CommandEnvironment environment) =>
         new(environment.ReadVariable(Variable) is { Length: > 0 } path ? path : "docker");
 
@@ -64,12 +67,12 @@ internal sealed class DockerCli(string program)
                 $"Swarm mode must be active on this host. It is '{state}'. Switch it on: docker swarm init (./run.sh swarm does it).");
         }
 
+        NodeId = (string)swarm["NodeID"]!;
         if ((bool?)swarm["ControlAvailable"] != true)
         {
             throw CommandFailure.Rejected(
                 "This host must be a manager of its swarm. It is a worker. Run this command on a manager, or promote this host from one: "
-                    + "docker node promote "
-                + (string?)swarm["NodeID"]);
+                + $"docker node promote {NodeId}");
         }
     }
 

@@ -19,6 +19,9 @@ internal sealed record TaskState(string Id, string Host, string Image, string St
     /// <summary>Whether the container runs and is healthy.</summary>
     public bool Runs => State.StartsWith("Running", StringComparison.Ordinal);
 
+    /// <summary>Whether its process runs, healthy or not yet.</summary>
+    public bool HasContainer => Runs || State.StartsWith("Starting", StringComparison.Ordinal);
+
     /// <summary>Whether the host has no such image and cannot pull it.</summary>
     public bool LacksImage => !Runs && Error.Contains("No such image", StringComparison.OrdinalIgnoreCase);
 
@@ -83,8 +86,10 @@ internal static class StackState
         DockerCli docker, string stack, CancellationToken cancellationToken)
     {
         var services = await ReadAsync(docker, stack, cancellationToken);
-        return services.Count > 0 ? services : throw CommandFailure.Rejected($"There is no stack '{stack}' in this swarm.");
+        return services.Count > 0 ? services : throw DescribeMissing(stack);
     }
+
+    public static CommandFailure DescribeMissing(string stack) => CommandFailure.Rejected($"There is no stack '{stack}' in this swarm.");
 
     /// <summary>Reads the services of a stack, ordered by role and number; none where there is no such stack.</summary>
     /// <exception cref="CommandFailure">The stack was not made from a PaxosCluster.</exception>

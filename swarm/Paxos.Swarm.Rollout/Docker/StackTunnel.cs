@@ -16,21 +16,17 @@ internal sealed class StackTunnel(Process process) : UnseekableStream
 
     public override bool CanWrite => true;
 
-    /// <summary>Whether a stack has users or quotas to set, and no published port to set them through.</summary>
-    public static bool IsNeeded(IReadOnlyList<StackService> services) =>
-        !services.Any(service => service.Ports.ContainsKey(NodeImage.ClientPort))
-        && services.Any(service => (service.LabelOf(ServicePlan.AuthLabel) ?? service.LabelOf(ServicePlan.QuotasLabel)) is not null);
-
+    /// <param name="service">Any service of the stack.</param>
+    /// <param name="target">HOST:PORT, as the stack's nodes know it.</param>
     /// <exception cref="IOException">No node runs on this host.</exception>
-    public static async Task<Stream> OpenAsync(DockerCli docker, StackService client, CancellationToken cancellationToken)
+    public static async Task<Stream> OpenAsync(DockerCli docker, StackService service, string target, CancellationToken cancellationToken)
     {
-        const string StackLabel = "com.docker.stack.namespace";
+        const string StackLabel = DockerServiceSpec.StackLabel;
         try
         {
-            string[] filters = ["--filter", $"label={StackLabel}={client.LabelOf(StackLabel)}", "--filter", "label=paxos.dev/node"];
+            string[] filters = ["--filter", $"label={StackLabel}={service.LabelOf(StackLabel)}", "--filter", "label=paxos.dev/node"];
             return await docker.ReadLinesAsync(cancellationToken, ["ps", "--quiet", .. filters]) is [.., var container]
-                ? new StackTunnel(docker.Start(
-                    ["exec", "--interactive", container, NodeImage.Program, "--dial-stdio", $"{client.Node}:{NodeImage.ClientPort}"]))
+                ? new StackTunnel(docker.Start(["exec", "--interactive", container, NodeImage.Program, "--dial-stdio", target]))
                 : throw new IOException("no node of the stack runs on this host; use a manager that has one, or spec.publish.clientFrom");
         }
         catch (CommandFailure failure)

@@ -27,7 +27,8 @@ internal sealed record SwarmHost(
 }
 
 /// <summary>The hosts of the swarm, without old entries of hosts that left and joined again.</summary>
-internal sealed record SwarmHosts(IReadOnlyList<SwarmHost> All)
+/// <param name="LocalId">The manager that runs this command's calls.</param>
+internal sealed record SwarmHosts(IReadOnlyList<SwarmHost> All, string LocalId)
 {
     private const string Loopback = "127.0.0.1";
 
@@ -36,7 +37,7 @@ internal sealed record SwarmHosts(IReadOnlyList<SwarmHost> All)
         var ids = await docker.ReadLinesAsync(cancellationToken, "node", "ls", "--quiet");
         var nodes = await docker.ReadJsonAsync(cancellationToken, ["node", "inspect", .. ids]);
         SwarmHost[] all = [.. nodes.AsArray().Select(node => Read(node!))];
-        return new SwarmHosts([.. all.Where(host => host.IsUp || !all.Any(other => other.IsUp && other.Name == host.Name))]);
+        return new([.. all.Where(host => host.IsUp || !all.Any(other => other.IsUp && other.Name == host.Name))], docker.NodeId);
     }
 
     /// <summary>The host's name; its id where it has left the swarm.</summary>
@@ -45,8 +46,12 @@ internal sealed record SwarmHosts(IReadOnlyList<SwarmHost> All)
     public string AddressOf(string id) => All.FirstOrDefault(host => host.Id == id)?.Address ?? Loopback;
 
     /// <summary>The ids of the hosts that may run a service.</summary>
-    public IReadOnlyCollection<string> AvailableFor(StackService service) =>
-        [.. All.Where(host => host is { IsUp: true, AcceptsTasks: true } && host.Satisfies(service.Constraints)).Select(host => host.Id)];
+    public IReadOnlyCollection<string> AvailableFor(IReadOnlyList<string> constraints) =>
+        [.. All.Where(host => host is { IsUp: true, AcceptsTasks: true } && host.Satisfies(constraints)).Select(host => host.Id)];
+
+    /// <summary>The host of a node with a disk, which its first constraint names. The only host may still lack its labels.</summary>
+    public SwarmHost? HolderOf(IReadOnlyList<string> constraints) => All.FirstOrDefault(host => host.Satisfies(constraints.Take(1)))
+        ?? (All is [var only] && constraints[0].StartsWith(SwarmHost.LabelPrefix, StringComparison.Ordinal) ? only : null);
 
     private static SwarmHost Read(JsonNode node) => new(
         (string)node["ID"]!,

@@ -66,7 +66,7 @@ public sealed class EndpointResolverTests : IDisposable
         var globals = new GlobalOptions();
         var root = new RootCommand();
         globals.All.ToList().ForEach(root.Add);
-        var resolver = new EndpointResolver(environment, globals, local);
+        var resolver = new EndpointResolver(environment, globals, local, (_, _, _, _) => throw new NotSupportedException());
         var parsed = root.Parse(line);
         var (endpoints, _) = await resolver.ResolveAsync(parsed, resolver.FindNamed(parsed), CancellationToken.None);
         return endpoints;

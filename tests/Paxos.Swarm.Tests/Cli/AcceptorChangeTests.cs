@@ -114,7 +114,7 @@ public sealed class AcceptorChangeTests : IAsyncLifetime, IDisposable
             "127.0.0.1", $"{client.Port}", "swarm", "scale", "acceptors=5", "-f", docker.WriteResource(client.Port, Unpublished));
 
         Assert.Equal((1, 0), (outcome.ExitCode, docker.Deployments.Count));
-        Assert.Contains("Set spec.publish.clientFrom and deploy first", outcome.Error, StringComparison.Ordinal);
+        Assert.Contains("set spec.publish.clientFrom and deploy", outcome.Error, StringComparison.Ordinal);
 
         static ClusterSpec Unpublished(ClusterSpec spec) => spec with { Version = "0.6.0", Publish = new PublishSpec() };
     }

@@ -44,6 +44,12 @@ internal sealed class FakeClientNode : ClientNode.ClientNodeBase, IAsyncDisposab
     /// <summary>Why it waits for its source, and refuses all other calls; null if it does not.</summary>
     public string? Wait { get; set; }
 
+    /// <summary>Null for a node that reports none.</summary>
+    public ServiceHealth? Health { get; set; }
+
+    /// <summary>Whether a learner has all that the acceptors have trimmed.</summary>
+    public Func<string, bool> HasCopy { get; set; } = _ => true;
+
     /// <summary>Starts it; without a leader it is a node of a version that cannot change acceptors.</summary>
     public static async Task<FakeClientNode> StartAsync(FakeLeader? leader = null)
     {
@@ -71,13 +77,23 @@ internal sealed class FakeClientNode : ClientNode.ClientNodeBase, IAsyncDisposab
         return client;
     }
 
+    public override Task<StatusResponse> Status(StatusRequest request, ServerCallContext context)
+    {
+        RefuseWhileWaiting();
+        return Task.FromResult(new StatusResponse { ClusterId = "00000000000000aa", Service = Health });
+    }
+
     public override Task<MemberStatusResponse> MemberStatus(MemberStatusRequest request, ServerCallContext context)
     {
         RefuseWhileWaiting();
         var ready = Unready.ContainsKey(request.Name) ? "false" : "true";
         var state = request.Name == leader ? "Leading" : "Standby";
         var proposer = request.Name.StartsWith(NodeNames.Proposer, StringComparison.Ordinal) ? $$"""{"state":"{{state}}"}""" : "null";
-        var json = $$"""{"ready":{{ready}},"proposer":{{proposer}},"replica":{{Replica}}}""";
+        var slot = HasCopy(request.Name) ? 9 : 0;
+        var json = $$"""
+            {"ready": {{ready}}, "proposer": {{proposer}}, "replica": {{Replica}}, "acceptor": {"trimmedTo": 9},
+             "learner": {"snapshotSlot": {{slot}}, "appliedTo": {{slot}} } }
+            """;
         return Task.FromResult(new MemberStatusResponse { Json = json });
     }
 
@@ -86,7 +102,7 @@ internal sealed class FakeClientNode : ClientNode.ClientNodeBase, IAsyncDisposab
         Transfers.Enqueue(leader);
         if (FailingTransfers-- > 0)
         {
-            throw new RpcException(new Status(StatusCode.FailedPrecondition, "No proposer can take over now."));
+            throw new RpcException(new Grpc.Core.Status(StatusCode.FailedPrecondition, "No proposer can take over now."));
         }
 
         leader = "proposer2";
@@ -96,7 +112,7 @@ internal sealed class FakeClientNode : ClientNode.ClientNodeBase, IAsyncDisposab
     public override Task<NodesResponse> Nodes(NodesRequest request, ServerCallContext context)
     {
         RefuseWhileWaiting();
-        var response = new NodesResponse { ClusterVersion = ClusterVersion };
+        var response = new NodesResponse { ClusterVersion = ClusterVersion, Service = Health };
         var status = StaleResponses-- > 0 ? "Forming" : "Alive";
         foreach (var (name, role) in new[] { ("proposer1", "proposer"), ("acceptor1", "acceptor"), ("learner1", "learner") })
         {
@@ -125,7 +141,7 @@ internal sealed class FakeClientNode : ClientNode.ClientNodeBase, IAsyncDisposab
     {
         if (Wait is not null)
         {
-            throw new RpcException(new Status(StatusCode.Unavailable, "this replica serves nobody yet"));
+            throw new RpcException(new Grpc.Core.Status(StatusCode.Unavailable, "this replica serves nobody yet"));
         }
     }
 

@@ -34,7 +34,12 @@ internal sealed class FakeDocker : IDisposable
           "node ls") grep -o '"ID":"[^"]*"' nodes | cut -d'"' -f4 ;;
           "node inspect") cat nodes ;;
           "volume ls") [[ ! -e volumes ]] || cat volumes ;;
+          "network ls") [[ ! -d services && ! -e network-stays ]] || echo paxos_nodes ;;
           "network inspect") cat network ;;
+          "config ls") [[ ! -d configs ]] || ls configs ;;
+          "config inspect") cat "configs/$last" ;;
+          "config create") mkdir -p configs && cat > "configs/$5" ;;
+          "config rm") (cd configs && rm "${@:3}") ;;
           "image inspect")
             grep -q "^$last " images || { echo "Error: No such image: $last" >&2; exit 1; }
             grep "^$last " images | cut -d' ' -f2- | tr ' ' '\n' ;;

@@ -2,7 +2,7 @@ using System.Runtime.Versioning;
 using System.Text.Json.Nodes;
 using Paxos.Cli.Tls;
 using Paxos.Operator.Api.Resource;
-using Paxos.Swarm.Rollout;
+using Paxos.Swarm.Rollout.Planning;
 
 namespace Paxos.Swarm.Tests.Cli;
 

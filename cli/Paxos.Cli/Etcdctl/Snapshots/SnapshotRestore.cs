@@ -99,7 +99,8 @@ internal static class SnapshotRestore
                 $"'{snapshot.Name}' ends without a hash. If it is a copy of etcd's member/snap/db, add --skip-hash-check.");
     }
 
-    private static async Task<string> RestoreAsync(
+    /// <inheritdoc cref="RestoreAsync(FileStream, CommandContext, long?, bool, CancellationToken)"/>
+    public static async Task<string> RestoreAsync(
         BackupIndex index, CommandContext context, long? bumpBy, bool continues, CancellationToken cancellationToken)
     {
         var header = index.Head;

@@ -1241,8 +1241,11 @@ services:
       PAXOS_REPLICA_PASSWORD_FILE: "/run/secrets/replica-password-file"
       TZ: UTC
       ROLE: any
+      PAXOS_ADVERTISE_CLIENT_URLS: "http://everything-client1:6001"
     networks:
-    - nodes
+      nodes:
+        aliases:
+        - everything-client1
     ports:
     - target: 8000
       published: 8011
@@ -1371,8 +1374,11 @@ services:
       PAXOS_REPLICA_PASSWORD_FILE: "/run/secrets/replica-password-file"
       TZ: UTC
       ROLE: any
+      PAXOS_ADVERTISE_CLIENT_URLS: "http://everything-client2:6001"
     networks:
-    - nodes
+      nodes:
+        aliases:
+        - everything-client2
     ports:
     - target: 8000
       published: 8012
@@ -1501,8 +1507,11 @@ services:
       PAXOS_REPLICA_PASSWORD_FILE: "/run/secrets/replica-password-file"
       TZ: UTC
       ROLE: any
+      PAXOS_ADVERTISE_CLIENT_URLS: "http://everything-client3:6001"
     networks:
-    - nodes
+      nodes:
+        aliases:
+        - everything-client3
     ports:
     - target: 8000
       published: 8013
@@ -1631,8 +1640,11 @@ services:
       PAXOS_REPLICA_PASSWORD_FILE: "/run/secrets/replica-password-file"
       TZ: UTC
       ROLE: any
+      PAXOS_ADVERTISE_CLIENT_URLS: "http://everything-client4:6001"
     networks:
-    - nodes
+      nodes:
+        aliases:
+        - everything-client4
     ports:
     - target: 8000
       published: 8014

@@ -615,8 +615,11 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "4"
       PAXOS_LOG_LEVEL: information
       PAXOS_LOG_FORMAT: text
+      PAXOS_ADVERTISE_CLIENT_URLS: "http://minimal-client1:6001"
     networks:
-    - nodes
+      nodes:
+        aliases:
+        - minimal-client1
     read_only: true
     cap_drop:
     - ALL
@@ -693,8 +696,11 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "4"
       PAXOS_LOG_LEVEL: information
       PAXOS_LOG_FORMAT: text
+      PAXOS_ADVERTISE_CLIENT_URLS: "http://minimal-client2:6001"
     networks:
-    - nodes
+      nodes:
+        aliases:
+        - minimal-client2
     read_only: true
     cap_drop:
     - ALL

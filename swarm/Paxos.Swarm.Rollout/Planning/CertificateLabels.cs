@@ -3,7 +3,7 @@ using Paxos.Cli.Tls;
 using Paxos.Operator.Api.Certificates;
 using Paxos.Swarm.Rollout.Docker;
 
-namespace Paxos.Swarm.Rollout;
+namespace Paxos.Swarm.Rollout.Planning;
 
 /// <summary>Certificate metadata that is stored in a service's labels, because Swarm secrets cannot be read back.</summary>
 /// <param name="Folder">The folder that the certificates came from.</param>
@@ -28,17 +28,10 @@ internal sealed record CertificateLabels(string Folder, string[] Issuers, string
     }
 
     /// <summary>Null for a service without certificates.</summary>
-    public static CertificateLabels? Of(StackService service)
-    {
-        return ReadTime("due") is { } due && ReadTime("end") is { } end
-            ? new(ReadLabel("folder"), ReadLabel("issuers").Split(','), ReadLabel("trusted").Split(','), due, end)
-            : null;
+    public static CertificateLabels? Of(StackService service) => Read(service.LabelOf);
 
-        string ReadLabel(string name) => service.LabelOf(Prefix + name) ?? "";
-
-        DateTimeOffset? ReadTime(string name) =>
-            DateTimeOffset.TryParse(ReadLabel(name), CultureInfo.InvariantCulture, out var time) ? time : null;
-    }
+    /// <inheritdoc cref="Of(StackService)"/>
+    public static CertificateLabels? Of(ServicePlan plan) => Read(plan.ServiceLabels.GetValueOrDefault);
 
     /// <summary>Whether a service's field changes when certificates are renewed: its secrets, or one of these labels.</summary>
     public static bool ChangesWithCertificates(string field) =>
@@ -55,5 +48,17 @@ internal sealed record CertificateLabels(string Folder, string[] Issuers, string
         [$"{Prefix}end"] = $"{End:u}",
     };
 
-    private static string[] Fingerprints(IEnumerable<CertificateFacts> all) => [.. all.Select(one => one.Fingerprint[..16])];
+    public static string[] Fingerprints(IEnumerable<CertificateFacts> all) => [.. all.Select(one => one.Fingerprint[..16])];
+
+    private static CertificateLabels? Read(Func<string, string?> labelOf)
+    {
+        return ReadTime("due") is { } due && ReadTime("end") is { } end
+            ? new(ReadLabel("folder"), ReadLabel("issuers").Split(','), ReadLabel("trusted").Split(','), due, end)
+            : null;
+
+        string ReadLabel(string name) => labelOf(Prefix + name) ?? "";
+
+        DateTimeOffset? ReadTime(string name) =>
+            DateTimeOffset.TryParse(ReadLabel(name), CultureInfo.InvariantCulture, out var time) ? time : null;
+    }
 }

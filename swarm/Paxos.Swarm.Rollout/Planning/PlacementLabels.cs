@@ -1,11 +1,11 @@
-using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
+using Paxos.Swarm.Rollout.Docker;
 
-namespace Paxos.Swarm.Rollout.Docker;
+namespace Paxos.Swarm.Rollout.Planning;
 
 /// <summary>Pins each node with a volume to one host, by a label or the host's name.</summary>
 /// <param name="name">The cluster's name.</param>
-internal sealed class PlacementLabels(CommandContext context, DockerCli docker, SwarmHosts hosts, string name)
+internal sealed class PlacementLabels(SwarmHosts hosts, string name)
 {
     private const string LabelSuffix = " == true";
     private const string HostPrefix = "node.hostname == ";
@@ -36,12 +36,13 @@ internal sealed class PlacementLabels(CommandContext context, DockerCli docker, 
     }
 
     /// <summary>
-    /// Checks the constraints, and sets missing labels in a swarm of one host. In a larger swarm only the user knows which host has which
+    /// Checks the constraints, and plans missing labels in a swarm of one host. In a larger swarm only the user knows which host has which
     /// disk.
     /// </summary>
-    /// <exception cref="CommandFailure">Labels or hosts are missing, or exist twice.</exception>
-    public async Task EnsureAsync(IReadOnlyCollection<string> constraints, CancellationToken cancellationToken)
+    /// <exception cref="CommandFailure">Labels or hosts are missing or exist twice, or a host fails a selector.</exception>
+    public IEnumerable<LabelHost> Plan(StackPlan stack)
     {
+        var constraints = stack.Services.SelectMany(service => service.Constraints).ToList();
         Check(constraints);
         string[] missing = [.. constraints.Where(IsPlacement).Where(constraint => !hosts.All.Any(host => host.Satisfies([constraint])))];
         if (missing.FirstOrDefault(constraint => !IsLabel(constraint)) is { } unknown)
@@ -52,21 +53,21 @@ internal sealed class PlacementLabels(CommandContext context, DockerCli docker, 
         }
 
         string[] labels = [.. missing.Select(LabelOf)];
-        if (labels.Length == 0)
-        {
-            return;
-        }
-
-        if (hosts.All.Count > 1)
+        if (labels.Length > 0 && hosts.All.Count > 1)
         {
             throw CommandFailure.Rejected(
                 $"Each node with a volume is pinned to a host by a label. No host has: {string.Join(", ", labels)}. Add each label to one "
                 + $"host: docker node update --label-add {labels[0]}=true HOST");
         }
 
-        string[] options = [.. labels.SelectMany(label => new[] { "--label-add", $"{label}=true" })];
-        await docker.RunAsync(["node", "update", .. options, hosts.All[0].Id], cancellationToken);
-        context.WriteWarning($"labelled the swarm's only host to hold the volumes of {name}: {string.Join(", ", labels)}.");
+        // Swarm would stop all nodes of such a role at once.
+        if (stack.Services.FirstOrDefault(plan => !hosts.All.Any(host => host.Satisfies(plan.Constraints.Except(missing)))) is { } stranded)
+        {
+            throw CommandFailure.Rejected($"No host meets all constraints of {stranded.Name}: {string.Join(", ", stranded.Constraints)}. "
+                + "No service was changed. Correct nodeSelector, or label the hosts.");
+        }
+
+        return labels.Length > 0 ? [new(hosts.All[0], labels)] : [];
     }
 
     private bool IsPlacement(string constraint) => IsLabel(constraint) || constraint.StartsWith(HostPrefix, StringComparison.Ordinal);

@@ -1,6 +1,4 @@
-using Paxos.Swarm.Rollout.Docker;
-
-namespace Paxos.Swarm.Rollout;
+namespace Paxos.Swarm.Rollout.Docker;
 
 /// <summary>
 /// Tracks the name of each acceptor's volume. A Swarm manager cannot empty a volume on another host, so an acceptor that rejoins after its
@@ -10,19 +8,16 @@ internal static class AcceptorVolumes
 {
     /// <summary>Returns the plan of a service that does not exist yet, with the volume name from its host's label.</summary>
     public static ServicePlan Recall(ServicePlan service, SwarmHosts hosts) =>
-        service.OnVolume(HostOf(service, hosts)?.Labels.GetValueOrDefault(LabelOf(service)));
+        service.HasDisk ? service.OnVolume(hosts.HolderOf(service.Constraints)?.Labels.GetValueOrDefault(LabelOf(service))) : service;
 
     public static async Task RecordAsync(DockerCli docker, ServicePlan acceptor, SwarmHosts hosts, CancellationToken cancellationToken)
     {
-        if (HostOf(acceptor, hosts) is { } host && host.Labels.GetValueOrDefault(LabelOf(acceptor), acceptor.Name) != acceptor.Volume)
+        if (hosts.HolderOf(acceptor.Constraints) is { } host
+            && host.Labels.GetValueOrDefault(LabelOf(acceptor), acceptor.FirstVolume) != acceptor.Volume)
         {
             await docker.RunAsync(["node", "update", "--label-add", $"{LabelOf(acceptor)}={acceptor.Volume}", host.Id], cancellationToken);
         }
     }
 
     private static string LabelOf(ServicePlan service) => $"{service.Cluster}.{service.Name}.volume";
-
-    // In a single-host swarm, skip the constraints: the placement labels may have been added after the host was read.
-    public static SwarmHost? HostOf(ServicePlan service, SwarmHosts hosts) =>
-        hosts.All is [var only] ? only : hosts.All.FirstOrDefault(host => host.Satisfies(service.Constraints));
 }

@@ -4,7 +4,7 @@ using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Api.Validation;
 using Paxos.Swarm.Rollout.Docker;
 
-namespace Paxos.Swarm.Rollout;
+namespace Paxos.Swarm.Rollout.Planning;
 
 /// <summary>
 /// Prevents a change of a stack's layout: Separate (one role per node) or Combined (all roles in each node). Volumes outlive <c>docker
@@ -15,17 +15,16 @@ internal static class StackLayout
     private static readonly string FirstLearner = NodeNames.NameOf(NodeNames.Learner, 1);
 
     /// <exception cref="CommandFailure">The stack or its volumes have a different layout than the resource.</exception>
-    public static async Task CheckAsync(
-        DockerCli docker, PaxosCluster cluster, IReadOnlyList<StackService> services, SwarmHosts hosts, CancellationToken cancellationToken)
+    public static void Check(PaxosCluster cluster, StackObservation observed)
     {
         var name = cluster.Metadata.Name;
         var layout = cluster.Spec.Layout ?? NodeLayout.Separate;
-        if (services.Any(service => !service.Roles.SequenceEqual(NodeNames.RolesOf(layout, service.Role))))
+        if (observed.Services.Any(service => !service.Roles.SequenceEqual(NodeNames.RolesOf(layout, service.Role))))
         {
             throw LayoutMismatch($"the stack '{name}' uses the other layout");
         }
 
-        if (services.Count > 0)
+        if (observed.Services.Count > 0)
         {
             return;
         }
@@ -34,7 +33,7 @@ internal static class StackLayout
         string[] otherLayoutLabels = cluster.Spec.IsCombined
             ? [LabelOf(name, isCombined: false), SwarmRules.PlacementLabel(cluster, FirstLearner)]
             : [LabelOf(name, isCombined: true)];
-        foreach (var host in hosts.All)
+        foreach (var host in observed.Hosts.All)
         {
             if (otherLayoutLabels.FirstOrDefault(host.Labels.ContainsKey) is { } label)
             {
@@ -44,9 +43,9 @@ internal static class StackLayout
             }
         }
 
-        // Before 0.6.0, a stack that was placed by host names left no label. Only this host's volumes can be listed.
+        // Before 0.6.0, a stack that was placed by host names left no label.
         var volume = $"{name}_{FirstLearner}";
-        if (cluster.Spec.IsCombined && (await docker.ReadLinesAsync(cancellationToken, "volume", "ls", "--quiet")).Contains(volume))
+        if (cluster.Spec.IsCombined && observed.LocalVolumes.Contains(volume))
         {
             throw LayoutMismatch($"the volume {volume} on this host belongs to the other layout");
         }
@@ -56,17 +55,21 @@ internal static class StackLayout
     }
 
     /// <summary>Labels the first learner's host with the layout, unless the learners' placement labels already show it.</summary>
-    public static async Task RecordAsync(
-        DockerCli docker, PaxosCluster cluster, StackPlan stack, SwarmHosts hosts, CancellationToken cancellationToken)
+    public static IEnumerable<LabelHost> Record(PaxosCluster cluster, StackPlan stack, SwarmHosts hosts)
     {
         var label = LabelOf(cluster.Metadata.Name, cluster.Spec.IsCombined);
         var needsLabel = cluster.Spec.IsCombined || cluster.Spec.Placement.LearnerNodes.Count > 0;
-        var learner = stack.Services.First(service => service.Roles.Contains(NodeNames.Learner));
-        if (needsLabel && !hosts.All.Any(host => host.Labels.ContainsKey(label)) && AcceptorVolumes.HostOf(learner, hosts) is { } first)
-        {
-            await docker.RunAsync(["node", "update", "--label-add", $"{label}=true", first.Id], cancellationToken);
-        }
+        return needsLabel && !hosts.All.Any(host => host.Labels.ContainsKey(label)) && FirstLearnerHost(stack, hosts) is { } first
+            ? [new(first, [label])]
+            : [];
     }
+
+    /// <summary>Whether an earlier stack had its first learner on another host.</summary>
+    public static bool IsRecordedElsewhere(PaxosCluster cluster, StackPlan stack, SwarmHosts hosts) => hosts.All.Any(host =>
+        host.Labels.ContainsKey(LabelOf(cluster.Metadata.Name, cluster.Spec.IsCombined)) && host != FirstLearnerHost(stack, hosts));
+
+    private static SwarmHost? FirstLearnerHost(StackPlan stack, SwarmHosts hosts) =>
+        hosts.HolderOf(stack.Services.First(service => service.Roles.Contains(NodeNames.Learner)).Constraints);
 
     private static string LabelOf(string stack, bool isCombined) => isCombined ? $"{stack}.combined" : $"{stack}.separate";
 }

@@ -1,0 +1,54 @@
+using Paxos.Swarm.Rollout.Docker;
+
+namespace Paxos.Swarm.Rollout.Planning;
+
+/// <param name="AllowsDowntime">Whether all changed nodes may restart at once, although nothing can be written until most are back.</param>
+internal sealed record DeploymentOptions(bool AllowsDowntime)
+{
+    /// <summary>Whether only the certificates are renewed. Any other change is then refused.</summary>
+    public bool Renews { get; init; }
+
+    /// <summary>Where a new cluster on new volumes gets its data; null to keep the cluster.</summary>
+    public RecoverySource? Recovery { get; init; }
+}
+
+internal enum RecoverySource
+{
+    /// <summary><c>spec.bootstrap</c> or <c>spec.replicaOf</c>.</summary>
+    Resource,
+    Snapshot,
+    Empty,
+}
+
+/// <summary>What a deployment does, in order.</summary>
+/// <param name="Stack">The desired services, without their TLS settings.</param>
+/// <param name="Record">What the swarm records before the first service starts or changes.</param>
+internal sealed record DeploymentPlan(StackPlan Stack, StackRecord Record, IReadOnlyList<DeploymentStep> Steps);
+
+/// <param name="Lines">What the step does, for a person; none if there is nothing to tell.</param>
+internal abstract record DeploymentStep(params IReadOnlyList<string> Lines);
+
+/// <summary>Tells the owner what follows from the plan.</summary>
+internal sealed record Warn(string Text) : DeploymentStep(Text);
+
+internal sealed record LabelHost(SwarmHost Host, IReadOnlyList<string> Labels)
+    : DeploymentStep($"Label the host {Host.Name}: {string.Join(", ", Labels)}.");
+
+/// <summary>Writes the missing certificates and passwords into the TLS folder.</summary>
+internal sealed record WriteFolder(string Root, IReadOnlyList<string> Issued)
+    : DeploymentStep(Issued.Count > 0 ? [$"Issue certificates in '{Root}': {string.Join(", ", Issued)}."] : []);
+
+internal sealed record RemoveServices()
+    : DeploymentStep("Stop and remove the former nodes. Their volumes, the network and the secrets stay.");
+
+internal sealed record SaveRecord() : DeploymentStep;
+
+/// <summary>Brings all services to the desired stack with this stage of TLS, and waits until they are ready.</summary>
+internal sealed record ChangeServices(TlsStage Stage, IReadOnlyList<string> Lines) : DeploymentStep(Lines);
+
+internal sealed record RestoreSnapshot()
+    : DeploymentStep("Restore the snapshot. Applications must not run until then, or they see a part of the keys.");
+
+internal sealed record SetUsers() : DeploymentStep("Make the users and roles match spec.auth.");
+
+internal sealed record SetQuotas() : DeploymentStep("Make the quotas match spec.quotas.");

@@ -1,0 +1,205 @@
+using Paxos.Cli.Failures;
+using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Resource;
+using Paxos.Swarm.Rollout.Docker;
+
+namespace Paxos.Swarm.Rollout.Planning;
+
+/// <summary>
+/// Plans a deployment, as a pure function of the resource and of what the swarm, the cluster and the TLS folder say. Whatever it can
+/// refuse, it refuses before anything changes.
+/// </summary>
+internal sealed class DeploymentPlanner
+{
+    private readonly PaxosCluster cluster;
+    private readonly StackObservation observed;
+    private readonly DeploymentOptions options;
+    private readonly StackRecord? known;
+
+    public DeploymentPlanner(PaxosCluster cluster, StackObservation observed, DeploymentOptions options)
+    {
+        this.cluster = cluster;
+        this.observed = observed;
+        this.options = options;
+        known = DiskRules.Recall(Name, observed);
+
+        // Running nodes keep their web ports and their names, even when other nodes or the version change.
+        var webPorts = Kept.Where(service => service.Ports.ContainsKey(NodeImage.WebPort))
+            .ToDictionary(service => service.Node, service => service.Ports[NodeImage.WebPort], StringComparer.Ordinal);
+        var stack = StackGenerator.Generate(cluster, webPorts).AdaptTo(observed.LoggingDriver, observed.EngineMajor);
+        var hasAliases = observed.Services.Any(service => ServiceAlias.IsIn(service.Spec));
+        Stack = stack with
+        {
+            Services = [.. stack.Services.Select(plan => (hasAliases ? plan.WithAlias() : plan) with { Recoveries = Recoveries })],
+        };
+    }
+
+    /// <summary>The desired services, without their TLS settings.</summary>
+    public StackPlan Stack { get; }
+
+    /// <summary>The services that the deployment continues with.</summary>
+    public IReadOnlyList<StackService> Kept => options.Recovery is null ? observed.Services : [];
+
+    public bool NeedsFolder => cluster.Spec.Tls.IsEnabled || Kept.Any(service => service.Tls != TlsStage.Off);
+
+    public TlsStage Stage => ServiceTls.StageOf(cluster.Spec.Tls);
+
+    private string Name => cluster.Metadata.Name;
+
+    private int Recoveries => (known?.Recoveries ?? 0) + (options.Recovery is null ? 0 : 1);
+
+    /// <param name="folder">Null unless <see cref="NeedsFolder"/>.</param>
+    /// <exception cref="CommandFailure">The deployment is refused.</exception>
+    public DeploymentPlan Plan(FolderObservation? folder, DateTimeOffset now)
+    {
+        var difference = new StackDifference(folder?.Secured ?? Stack, Kept, observed.Hosts);
+        StackRules.CheckImage(difference);
+        StackRules.CheckSecrets(cluster.Spec, observed);
+        StackRules.CheckNetwork(Stack, observed);
+        StackLayout.Check(cluster, observed);
+        var labels = new PlacementLabels(observed.Hosts, Name).Plan(Stack).Concat(StackLayout.Record(cluster, Stack, observed.Hosts));
+        if (folder is not null && known?.Credentials is { } credentials)
+        {
+            TlsRules.CheckGeneration(Name, folder, credentials);
+        }
+
+        List<DeploymentStep> steps = [.. labels, .. folder is null ? [] : new[] { new WriteFolder(folder.Root, folder.Issued) }];
+        if (options.Recovery is { } source)
+        {
+            return PlanRecovery(source, difference, steps);
+        }
+
+        CheckChange(difference, folder, now);
+        var doubtful = FindDoubtful(difference);
+        if (doubtful.Count > 0)
+        {
+            steps.Add(new Warn($"The hosts of {string.Join(", ", doubtful)} are not known to have their volumes, so these form no new "
+                + "cluster. If the store does not come back, correct the hosts, or see: paxosctl swarm recover -f FILE"));
+        }
+
+        var stack = Stack with { Services = [.. Stack.Services.Select(plan => doubtful.Contains(plan.Name) ? plan.AsJoining() : plan)] };
+        var disks = doubtful.Count > 0 ? [] : StackRecord.ListDisks(Stack, observed.Hosts);
+        return new(stack, known ?? new() { Disks = disks }, [.. steps, new SaveRecord(), .. PlanChange(difference)]);
+    }
+
+    private DeploymentPlan PlanRecovery(RecoverySource source, StackDifference difference, List<DeploymentStep> steps)
+    {
+        StackRules.CheckRecovery(cluster.Spec, Stack, observed, source);
+        steps.Add(new Warn($"A new cluster begins on new volumes, without the writes that its source lacks. The former one does not serve "
+            + $"here ({observed.Health.Reason}). Make sure that its nodes run nowhere: a majority behind a partition would keep serving."));
+        var record = new StackRecord
+        {
+            Disks = StackRecord.ListDisks(Stack, observed.Hosts),
+            Recoveries = Recoveries,
+            IsRestoring = source == RecoverySource.Snapshot,
+            Credentials = known?.Credentials,
+        };
+
+        // Until the record is saved, a deployment brings the former cluster back.
+        steps.AddRange(observed.Services.Count > 0 ? [new RemoveServices(), new SaveRecord()] : [new SaveRecord()]);
+        return new(Stack, record, [.. steps, .. PlanChange(difference)]);
+    }
+
+    private void CheckChange(StackDifference difference, FolderObservation? folder, DateTimeOffset now)
+    {
+        if (known?.IsRestoring == true)
+        {
+            throw CommandFailure.Rejected($"The recovery of '{Name}' has not restored its snapshot, so keys may be missing. No service "
+                + "was changed. Repeat it: paxosctl swarm recover -f FILE --snapshot FILE --yes");
+        }
+
+        StackRules.CheckRemovals(difference, observed);
+        if (folder is not null && !options.AllowsDowntime)
+        {
+            TlsRules.CheckApplications(observed, Stage);
+            TlsRules.CheckRollable(folder, Kept, now);
+        }
+
+        if (options.Renews)
+        {
+            StackRules.CheckOnlyCertificatesChange(difference);
+        }
+
+        if (Kept.Count > 0)
+        {
+            AcceptorChanges.Plan(difference, observed.Leader, options.AllowsDowntime);
+        }
+
+        DiskRules.CheckHosts(difference, observed);
+        if (!options.AllowsDowntime)
+        {
+            if (known is { Disks.Count: > 0 })
+            {
+                DiskRules.Check(difference, known, observed);
+            }
+
+            StackRules.CheckQuorum(difference);
+        }
+    }
+
+    // A stack that was removed before there were records has left only the label of its layout.
+    private IReadOnlyList<string> FindDoubtful(StackDifference difference) =>
+        !VersionSettings.ChangesAcceptors(cluster.Spec.Version) || DiskRules.IsLed(observed) ? []
+        : known is not null ? DiskRules.FindDoubtful(difference, known)
+        : observed.Record is null && StackLayout.IsRecordedElsewhere(cluster, Stack, observed.Hosts)
+            ? DiskRules.FindDoubtful(difference, new() { Disks = [] })
+            : [];
+
+    private IEnumerable<DeploymentStep> PlanChange(StackDifference difference)
+    {
+        var spec = cluster.Spec;
+        var mustMove = ServiceTls.MustMove(Kept.Select(service => service.Tls), Stage);
+
+        // The change removes the labels that tell of quotas and users, and may end the TLS that root's certificate needs.
+        if (!options.Renews && spec.Quotas.Count == 0 && HasLabel(ServicePlan.QuotasLabel))
+        {
+            yield return new SetQuotas();
+        }
+
+        // A revoked password must not wait for restarts, which wait for every host.
+        var isUrgent = observed.Health.Serves == Serving.Yes && difference.Restarted.Count > 0 && !mustMove && !options.Renews;
+        if (HasLabel(ServicePlan.AuthLabel) && (!spec.Auth.Enabled || isUrgent))
+        {
+            yield return new SetUsers();
+        }
+
+        if (mustMove)
+        {
+            yield return new Warn("TLS: moving between plaintext and TLS. Every node restarts twice, and accepts both in between.");
+            yield return new ChangeServices(TlsStage.Moving, []);
+        }
+
+        yield return new ChangeServices(Stage, [.. Describe(difference)]);
+        if (options.Recovery == RecoverySource.Snapshot)
+        {
+            yield return new RestoreSnapshot();
+        }
+
+        if (!options.Renews && spec.Auth.Enabled)
+        {
+            yield return new SetUsers();
+        }
+
+        if (!options.Renews && spec.Quotas.Count > 0)
+        {
+            yield return new SetQuotas();
+        }
+
+        bool HasLabel(string label) => Kept.Any(service => service.LabelOf(label) is not null);
+    }
+
+    private IEnumerable<string> Describe(StackDifference difference)
+    {
+        var added = difference.Added.Select(plan => plan.HasDisk
+            ? $"  {plan.Name}, with the volume {Name}_{plan.Volume} on {observed.Hosts.HolderOf(plan.Constraints)?.Name}"
+            : $"  {plan.Name}");
+        (string Title, IEnumerable<string> Lines)[] groups =
+        [
+            ("Start:", added),
+            ("Change without a restart:", difference.Describe(difference.Relabelled)),
+            (options.AllowsDowntime ? "Change at once:" : "Change one after another:", difference.Describe(difference.Restarted)),
+        ];
+        return groups.Where(group => group.Lines.Any()).SelectMany(group => group.Lines.Prepend(group.Title))
+            .DefaultIfEmpty("All services are up to date.");
+    }
+}

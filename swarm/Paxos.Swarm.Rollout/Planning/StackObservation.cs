@@ -1,0 +1,57 @@
+using System.Text.Json.Nodes;
+using Paxos.Cli.Failures;
+using Paxos.Node.Protos;
+using Paxos.Swarm.Rollout.Docker;
+
+namespace Paxos.Swarm.Rollout.Planning;
+
+/// <summary>What the swarm and the cluster say before a deployment.</summary>
+/// <param name="Record">Null if the swarm has none.</param>
+internal sealed record StackObservation(IReadOnlyList<StackService> Services, SwarmHosts Hosts, StackRecord? Record)
+{
+    public required string LoggingDriver { get; init; }
+
+    public required int EngineMajor { get; init; }
+
+    /// <summary>Null if there is no network. It outlives <c>docker stack rm</c> while applications use it.</summary>
+    public JsonNode? NetworkOptions { get; init; }
+
+    public IReadOnlyList<string> Secrets { get; init; } = [];
+
+    /// <summary>A manager can list only the volumes of its own host.</summary>
+    public IReadOnlyList<string> LocalVolumes { get; init; } = [];
+
+    public ClusterHealth Health { get; init; } = new(Serving.Silent, "no node runs");
+
+    public LeaderResponse Leader { get; init; } = new(Acceptors: null, CommandFailure.Unreachable("No node runs."));
+
+    /// <summary>The status of a replica that waits for its source or copies it.</summary>
+    public ReplicaInfo? IncompleteReplica { get; init; }
+
+    /// <summary>The applications' plaintext connections at each client node that reported them.</summary>
+    public IReadOnlyDictionary<string, int> PlainConnections { get; init; } = new Dictionary<string, int>();
+}
+
+internal enum Serving
+{
+    Yes,
+    No,
+
+    /// <summary>No client node responds.</summary>
+    Silent,
+
+    /// <summary>This machine has no way to a client node, or may not ask it.</summary>
+    Unknown,
+}
+
+/// <param name="Reason">Why the store does not serve, or why that is unknown.</param>
+internal sealed record ClusterHealth(Serving Serves, string Reason, string? ClusterId = null);
+
+/// <summary>The members that the leader reports, or why it does not.</summary>
+internal sealed record LeaderResponse(AcceptorsState? Acceptors, CommandFailure? Failure = null);
+
+/// <summary>A TLS folder before anything is written to it.</summary>
+/// <param name="Credentials">Null if the folder does not exist.</param>
+/// <param name="Issued">The names of the certificates that a deployment issues.</param>
+/// <param name="Secured">The desired stack with its TLS settings. Files that are still to be written have a placeholder.</param>
+internal sealed record FolderObservation(string Root, CredentialsRecord? Credentials, IReadOnlyList<string> Issued, StackPlan Secured);

@@ -1,0 +1,56 @@
+using Paxos.Cli.Commands;
+using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Resource;
+using Paxos.Swarm.Rollout.Docker;
+using Paxos.Swarm.Rollout.Planning;
+
+namespace Paxos.Swarm.Rollout;
+
+/// <summary>Asks the swarm and the cluster for all that a deployment's plan depends on. It changes nothing.</summary>
+internal sealed class StackObserver(CommandContext context, DockerCli docker, PaxosCluster cluster, StackAccess access)
+{
+    public async Task<StackObservation> ReadAsync(StackRecords records, CancellationToken cancellationToken)
+    {
+        var name = cluster.Metadata.Name;
+        await docker.CheckManagerAsync(cancellationToken);
+        var services = await StackState.ReadAsync(docker, name, cancellationToken);
+        var hosts = await SwarmHosts.ReadAsync(docker, cancellationToken);
+        var network = $"{name}_{ComposeFile.Network}";
+        var observed = new StackObservation(services, hosts, await records.ReadAsync(cancellationToken))
+        {
+            LoggingDriver = await docker.LoggingDriverAsync(cancellationToken),
+            EngineMajor = await docker.MajorVersionAsync(cancellationToken),
+            NetworkOptions = (await ListAsync("network", cancellationToken)).Contains(network)
+                ? await docker.ReadJsonAsync(cancellationToken, "network", "inspect", network, "--format", "{{json .Options}}")
+                : null,
+            Secrets = await ListAsync("secret", cancellationToken),
+            LocalVolumes = await ListAsync("volume", cancellationToken),
+        };
+        return services.Count == 0 ? observed : await AskClusterAsync(observed, cancellationToken);
+    }
+
+    private async Task<StackObservation> AskClusterAsync(StackObservation observed, CancellationToken cancellationToken)
+    {
+        using var members = new StackMembers(context, observed.Services, observed.Hosts, access);
+        var plain = new Dictionary<string, int>(StringComparer.Ordinal);
+        foreach (var client in observed.Services.Where(it => it.Roles.Contains(NodeNames.Client) && it.Task.Runs
+            && it.Tls is TlsStage.Moving or TlsStage.Optional && ServiceTls.StageOf(cluster.Spec.Tls) == TlsStage.Required))
+        {
+            if ((int?)(await members.ReadStatusAsync(client.Node, cancellationToken))?["tls"]?["plainConnections"]?["client"] is { } count)
+            {
+                plain[client.Node] = count;
+            }
+        }
+
+        return observed with
+        {
+            Health = await members.ReadHealthAsync(cancellationToken),
+            Leader = await members.AskLeaderAsync(cluster.Spec.Version, cancellationToken),
+            IncompleteReplica = await members.ReadIncompleteReplicaAsync(cancellationToken),
+            PlainConnections = plain,
+        };
+    }
+
+    private Task<IReadOnlyList<string>> ListAsync(string kind, CancellationToken cancellationToken) =>
+        docker.ReadLinesAsync(cancellationToken, kind, "ls", "--format", "{{.Name}}");
+}

@@ -1,0 +1,31 @@
+using System.Text.Json.Nodes;
+using Paxos.Operator.Api.Nodes;
+
+namespace Paxos.Swarm;
+
+/// <summary>
+/// A client node's name in DNS that no other stack has, for applications on several networks. Docker's own such name has an underscore,
+/// which many clients refuse.
+/// </summary>
+internal static class ServiceAlias
+{
+    private const string ClientUrls = "PAXOS_ADVERTISE_CLIENT_URLS";
+    private const string ClientPorts = "PAXOS_CLIENT_PORTS";
+
+    public static string Of(string cluster, string node) => $"{cluster}-{node}";
+
+    /// <summary>Gives a client node a name of its stack alone, and puts that into etcd's member list.</summary>
+    public static ServicePlan WithAlias(this ServicePlan service) => !service.Roles.Contains(NodeNames.Client) ? service
+        : (service with { HasAlias = true }).Advertise(Uri.UriSchemeHttp);
+
+    /// <summary>Sets the scheme with which a node advertises its alias, unless the resource's variables name other URLs.</summary>
+    public static ServicePlan Advertise(this ServicePlan service, string scheme)
+    {
+        var address = $"://{Of(service.Cluster, service.Name)}:{NodeImage.ClientPort}";
+        var isGiven = service.Environment.ContainsKey(ClientPorts)
+            || (service.Environment.TryGetValue(ClientUrls, out var urls) && urls != Uri.UriSchemeHttp + address);
+        return service.HasAlias && !isGiven ? service.With(ClientUrls, scheme + address) : service;
+    }
+
+    public static bool IsIn(JsonNode running) => running["TaskTemplate"]?["Networks"]?[0]?["Aliases"] is JsonArray { Count: > 1 };
+}

@@ -1,0 +1,142 @@
+using System.Runtime.Versioning;
+using Paxos.Operator.Api.Resource;
+
+namespace Paxos.Swarm.Tests.Cli;
+
+/// <summary>What a deployment asks the cluster, and in which order it acts. tests/swarm/day-two.sh has real engines.</summary>
+[SupportedOSPlatform("linux")]
+[Trait("Area", "slow")]
+public sealed class DayTwoTests : IAsyncLifetime, IDisposable
+{
+    private readonly FakeDocker docker = new();
+    private FakeClientNode client = null!;
+
+    public async Task InitializeAsync()
+    {
+        client = await FakeClientNode.StartAsync();
+        docker.WriteHosts([.. "abc".Select(host => FakeDocker.Host($"{host}", $"{host}"))]);
+    }
+
+    public async Task DisposeAsync() => await client.DisposeAsync();
+
+    public void Dispose() => docker.Dispose();
+
+    [Theory]
+    [InlineData(true, 0, "learner1, learner2")]
+    [InlineData(false, 3, "learner1")]
+    public async Task A_learner_moves_only_while_another_has_the_store(bool isCopied, int exitCode, string deployments)
+    {
+        Run(On("ab"));
+        docker.Run(FakeDocker.Documented(client.Port, On("bc")), host: HostsOf("bc"), afterDeployment: true);
+        client.HasCopy = node => isCopied || !docker.Deployments.Contains(node);
+
+        var outcome = await DeployAsync(On("bc"), "--timeout", isCopied ? "1m" : "1ms");
+
+        Assert.Equal((exitCode, deployments), (outcome.ExitCode, string.Join(", ", docker.Deployments)));
+    }
+
+    [Fact]
+    public async Task A_plan_is_printed_and_only_reads()
+    {
+        var tls = new TlsSpec { Source = TlsSource.Operator, Clients = ClientTls.Optional };
+        Run(On("ab"));
+
+        var outcome = await DeployAsync(spec => On("ac")(spec) with { Tls = tls }, "--dry-run");
+
+        Assert.Contains("learner2: moves to another volume, on c", outcome.Output, StringComparison.Ordinal);
+        Assert.Contains("Issue certificates in", outcome.Output, StringComparison.Ordinal);
+        Assert.All(docker.Calls, call => Assert.Matches("^(info|version|[a-z]+ (ls|ps|inspect)) ", call));
+        Assert.Empty(Directory.GetDirectories(Path.GetDirectoryName(docker.Program)!, "*.tls"));
+    }
+
+    [Fact]
+    public async Task A_store_that_does_not_serve_is_not_called_ready()
+    {
+        Run(On("ab"));
+        client.Health = new() { State = "DoesNotServe", Sentence = "does not serve: no majority" };
+
+        var deployed = await DeployAsync(On("ab"), "--timeout", "1ms");
+        var status = await CommandLine.RunAsync(docker.Program, "", "swarm", "status");
+
+        Assert.Equal(3, deployed.ExitCode);
+        Assert.Contains("the cluster does not serve: no majority", deployed.Error, StringComparison.Ordinal);
+        Assert.Contains("The cluster does not serve: no majority.", status.Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Nodes_of_a_store_that_is_down_do_not_wait_for_each_other()
+    {
+        Run(On("ab"));
+        client.Health = new() { State = "DoesNotServe" };
+        client.Unready["learner1"] = client.Unready["learner2"] = true;
+
+        await DeployAsync(spec => On("ab")(spec) with { Logging = new() { Level = "debug" } }, "--timeout", "1ms");
+
+        Assert.Equal(["learner1", "learner2"], docker.Deployments);
+    }
+
+    [Fact]
+    public async Task A_stack_that_cannot_be_asked_is_not_called_ready()
+    {
+        ClusterSpec Unpublished(ClusterSpec spec) => On("ab")(spec) with { Publish = new() };
+        Run(Unpublished);
+
+        var outcome = await DeployAsync(Unpublished);
+
+        Assert.Equal(0, outcome.ExitCode);
+        Assert.Contains("whether the store serves is unknown: no client port is published", outcome.Error, StringComparison.Ordinal);
+        Assert.DoesNotContain("are ready", outcome.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Any_command_reaches_a_stack_without_a_published_port_through_a_node_on_this_host()
+    {
+        docker.WriteHosts(FakeDocker.Host("host1id", "host1"));
+        docker.Run(FakeDocker.Documented(client.Port, spec => spec with { Version = "0.7.0", Publish = new() }));
+        docker.Write("container", $"{client.Port}");
+
+        var outcome = await CommandLine.RunAsync(docker.Program, "", "--endpoints", "swarm://paxos", "nodes");
+
+        Assert.Contains("learner1", outcome.Output, StringComparison.Ordinal);
+        Assert.Contains(docker.Calls, call => call.EndsWith("--dial-stdio client1:6001", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_network_that_has_outlived_its_stack_keeps_its_options()
+    {
+        docker.Write("network-stays", "");
+
+        var outcome = await DeployAsync(spec => On("ab")(spec) with { Swarm = new() { Mtu = 1400 } });
+
+        Assert.Contains("docker network rm paxos_nodes", outcome.Error, StringComparison.Ordinal);
+        Assert.Empty(docker.Deployments);
+    }
+
+    [Theory]
+    [InlineData("{")]
+    [InlineData("{}")]
+    [InlineData("""{"disks": null}""")]
+    public async Task A_damaged_record_is_not_taken_for_a_first_start(string text)
+    {
+        Directory.CreateDirectory(Path.Combine(Path.GetDirectoryName(docker.Program)!, "configs"));
+        docker.Write("configs/paxos_record-7", text);
+
+        var outcome = await DeployAsync(On("ab"));
+
+        Assert.Contains("docker config rm paxos_record-7", outcome.Error, StringComparison.Ordinal);
+        Assert.Empty(docker.Deployments);
+    }
+
+    private static Func<ClusterSpec, ClusterSpec> On(string learners) => spec => spec with
+    {
+        Version = "0.6.0",
+        Placement = new() { AcceptorNodes = ["a", "b", "c"], LearnerNodes = [.. learners.Select(host => $"{host}")] },
+    };
+
+    private static Func<string, string> HostsOf(string learners) => node => $"{(node[0] == 'l' ? learners : "abc")[node[^1] - '1']}";
+
+    private void Run(Func<ClusterSpec, ClusterSpec> spec) => docker.Run(FakeDocker.Documented(client.Port, spec), host: HostsOf("ab"));
+
+    private Task<Outcome> DeployAsync(Func<ClusterSpec, ClusterSpec> spec, params string[] options) =>
+        CommandLine.RunAsync(docker.Program, "", ["swarm", "deploy", "-f", docker.WriteResource(client.Port, spec), .. options]);
+}

@@ -1,0 +1,221 @@
+using Paxos.Cli.Failures;
+using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Api.Validation;
+using Paxos.Swarm.Rollout.Planning;
+
+namespace Paxos.Swarm.Tests;
+
+/// <summary>
+/// After any accepted step the store that had data serves, or none does. No empty store takes its place unasked, and no credential that
+/// was replaced works again.
+/// </summary>
+public sealed class DeploymentPlannerTests
+{
+    private static readonly DeploymentOptions Usual = new(AllowsDowntime: false);
+    private static readonly CredentialsRecord NewFolder = new(Generation: 0, "first", ["ca"]);
+
+    private SimulatedSwarm swarm = new();
+
+    public static TheoryData<int> Seeds => [.. TestRun.Seeds(TestRun.IsLong ? 300 : 4)];
+
+    [Theory]
+    [InlineData("213", "12", "is in the volumes of acceptor1 on n1, acceptor2 on n2, acceptor3 on n3, learner1 on n1, learner2 on n2.")]
+    [InlineData("123", "23", "leaves too many of them behind")]
+    [InlineData("1", "12", "leaves too many of them behind")]
+    [InlineData("124", "14", null)]
+    public void A_removed_stack_comes_back_only_where_its_data_is(string acceptors, string learners, string? refusal)
+    {
+        var store = Start(On("123", "12"));
+        swarm.RemoveStack();
+
+        var failure = TryDeploy(On(acceptors, learners));
+
+        Assert.Contains(refusal ?? "accepted", failure ?? "accepted", StringComparison.Ordinal);
+        Assert.Equal(refusal is null ? store : null, swarm.Serving);
+    }
+
+    [Fact]
+    public void Hosts_that_were_installed_anew_form_no_empty_store_until_the_owner_asks()
+    {
+        var store = Start(On("123", "12"));
+        swarm.RemoveStack();
+        Array.ForEach(SimulatedSwarm.HostNames, swarm.Reinstall);
+
+        Assert.Null(TryDeploy(On("123", "12")));
+        Assert.Null(swarm.Serving);
+        Assert.Null(TryDeploy(On("123", "12"), Usual with { Recovery = RecoverySource.Empty }));
+
+        Assert.NotEqual(store, swarm.Serving ?? store);
+    }
+
+    [Theory]
+    [InlineData("124", "12")]
+    [InlineData("123", "14")]
+    public void No_node_leaves_its_volume_for_a_host_that_is_down(string acceptors, string learners)
+    {
+        Start(On("123", "12"));
+        swarm.Down.Add("n4");
+
+        var failure = TryDeploy(On(acceptors, learners), new(AllowsDowntime: true));
+
+        Assert.Contains("would move to a host that is down", failure, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_only_learner_does_not_move()
+    {
+        Start(On("123", "1"));
+
+        Assert.Contains("Add a second learner first.", TryDeploy(On("123", "2")), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_recovery_is_refused_while_the_store_serves_or_a_host_is_down_and_an_unfinished_one_blocks_deployments()
+    {
+        var recovery = Usual with { Recovery = RecoverySource.Snapshot };
+        Start(On("123", "12"));
+        Assert.Contains("'paxos' serves", TryDeploy(On("123", "12"), recovery), StringComparison.Ordinal);
+        swarm.Down.UnionWith(["n2", "n3"]);
+        Assert.Contains("can run acceptor2, acceptor3, learner2", TryDeploy(On("123", "12"), recovery), StringComparison.Ordinal);
+        Assert.Contains("exactly one source", TryDeploy(On("144", "14"), Usual with { Recovery = 0 }), StringComparison.Ordinal);
+
+        Assert.Null(TryDeploy(On("144", "14"), recovery));
+
+        Assert.Contains("has not restored its snapshot", TryDeploy(On("144", "14")), StringComparison.Ordinal);
+        Assert.Null(TryDeploy(On("144", "14"), recovery));
+        Assert.Equal(2, swarm.Record!.Recoveries);
+    }
+
+    [Theory]
+    [InlineData(1, "first", "ca", false)]
+    [InlineData(0, "first", "ca", false)]
+    [InlineData(1, "edited beside", "ca", false)]
+    [InlineData(0, "second", "ca", true)]
+    [InlineData(2, "third", "ca", true)]
+    [InlineData(0, "made anew", "another", true)]
+    public void Only_the_last_folder_and_a_new_one_are_accepted(int generation, string digest, string authority, bool isAccepted)
+    {
+        var cluster = WithTls(On("123", "12"));
+        swarm.Deploy(cluster, Usual, new(swarm.Deploy(cluster, Usual, NewFolder), "second", ["ca"]));
+        swarm.RemoveStack();
+
+        var failure = TryDeploy(cluster, Usual, new(generation, digest, [authority]));
+
+        Assert.Equal(isAccepted, failure is null);
+        Assert.Equal(isAccepted ? digest : "second", swarm.Credentials);
+    }
+
+    [Fact]
+    [Trait("Area", "slow")]
+    public void Every_field_is_changed_and_changed_back_or_refused() => Assert.All(FieldChanges.Paths.Select(FieldChanges.Of), change =>
+    {
+        swarm = new();
+        var store = Start(FieldChanges.Base);
+
+        foreach (var resource in new[] { change.Before, change.After, change.Before, FieldChanges.Base })
+        {
+            TryDeploy(resource);
+            Assert.Equal(store, swarm.Serving);
+        }
+    });
+
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    public void Edits_removals_lost_hosts_and_older_files_never_cost_the_store_or_revive_a_credential(int seed)
+    {
+        var random = new Random(seed);
+        var layout = seed % 2 == 0 ? NodeLayout.Combined : NodeLayout.Separate;
+        swarm = new(layout);
+        var files = new List<PaxosCluster> { WithTls(On("123", "12", layout)) };
+        var folders = new List<CredentialsRecord> { NewFolder with { Generation = swarm.Deploy(files[0], Usual, NewFolder) } };
+        var (store, revoked) = (swarm.Serving, new HashSet<string?>());
+        for (var step = 0; step < 30; step++)
+        {
+            Disturb(random);
+            files.Add(random.Next(3) == 0 ? files[random.Next(files.Count)] : Edit(files[^1], random));
+            var copy = random.Next(3) == 0 ? random.Next(folders.Count) : folders.Count - 1;
+            var folder = random.Next(3) == 0 ? folders[copy] with { Digest = $"edit {step}" } : folders[copy];
+            var (served, credentials) = (swarm.Serving, swarm.Credentials);
+            var options = new DeploymentOptions(AllowsDowntime: random.Next(8) == 0);
+            if (TryDeploy(files[^1], options, folder) is null)
+            {
+                folders.Add(folder with { Generation = swarm.Record!.Credentials!.Generation });
+                Assert.True(served is null || swarm.Serving is not null || options.AllowsDowntime, $"Step {step} has stopped the store.");
+            }
+
+            revoked.UnionWith(credentials == swarm.Credentials ? [] : [credentials]);
+            Assert.DoesNotContain(swarm.Credentials, revoked);
+            Assert.Equal(store, swarm.Serving ?? store);
+        }
+    }
+
+    private static PaxosCluster On(string acceptors, string learners, NodeLayout layout = NodeLayout.Separate)
+    {
+        var spec = FieldChanges.Base.Spec;
+        spec = spec with { Layout = layout, Acceptors = spec.Acceptors with { Replicas = acceptors.Length } };
+        return FieldChanges.Base with
+        {
+            Spec = spec.IsCombined ? spec with { Placement = new() { AcceptorNodes = Names(acceptors) } } : spec with
+            {
+                Learners = spec.Learners with { Replicas = learners.Length },
+                Placement = new() { AcceptorNodes = Names(acceptors), LearnerNodes = Names(learners) },
+            },
+        };
+
+        static string[] Names(string hosts) => [.. hosts.Select(number => $"n{number}")];
+    }
+
+    private static PaxosCluster WithTls(PaxosCluster cluster) =>
+        cluster with { Spec = cluster.Spec with { Tls = new() { Source = TlsSource.Operator } } };
+
+    // Half of the edits concern the hosts, because those decide over data.
+    private static PaxosCluster Edit(PaxosCluster cluster, Random random)
+    {
+        var path = FieldChanges.Paths[random.Next(FieldChanges.Paths.Count)];
+        var hosts = On(Draw((random.Next(3) * 2) + 1), Draw(random.Next(1, 4)), cluster.Spec.Layout!.Value);
+        return random.Next(2) == 0 ? WithTls(hosts) : WithTls(FieldChanges.Take(cluster, FieldChanges.Of(path).After, path) ?? cluster);
+
+        string Draw(int count) =>
+            string.Concat(Enumerable.Range(0, count).Select(index => random.Next(3) > 0 ? (index % 4) + 1 : random.Next(1, 5)));
+    }
+
+    private void Disturb(Random random)
+    {
+        switch (random.Next(8))
+        {
+            case 0:
+                swarm.RemoveStack();
+                break;
+            case 1:
+                swarm.Down.Add(SimulatedSwarm.HostNames[random.Next(SimulatedSwarm.HostNames.Length)]);
+                break;
+            case 2 or 3:
+                swarm.Down.Clear();
+                break;
+        }
+
+        swarm.Settle();
+    }
+
+    private string Start(PaxosCluster cluster)
+    {
+        swarm.Deploy(cluster, Usual, NewFolder);
+        return Assert.IsType<string>(swarm.Serving);
+    }
+
+    // Returns why the deployment is refused; null if it is not.
+    private string? TryDeploy(PaxosCluster cluster, DeploymentOptions? options = null, CredentialsRecord? folder = null)
+    {
+        var findings = ClusterRules.Check(cluster).Concat(new SwarmRules(cluster).Check());
+        try
+        {
+            var error = findings.FirstOrDefault(finding => finding.Severity == Severity.Error)?.Text;
+            _ = error is null ? swarm.Deploy(cluster, options ?? Usual, folder ?? NewFolder) : 0;
+            return error;
+        }
+        catch (CommandFailure failure)
+        {
+            return failure.Message;
+        }
+    }
+}

@@ -1,0 +1,146 @@
+using Paxos.Cli.Failures;
+using Paxos.Node.Protos;
+using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Resource;
+using Paxos.Swarm.Rollout.Docker;
+using Paxos.Swarm.Rollout.Planning;
+
+namespace Paxos.Swarm.Tests;
+
+/// <summary>
+/// Hosts with local volumes, and a store on them, for the planner of deployments. The log counts as trimmed, so a learner gets the data
+/// only from another, and blank acceptors form a new store unless they may only join.
+/// </summary>
+internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
+{
+    public static readonly string[] HostNames = ["n1", "n2", "n3", "n4"];
+
+    private readonly Dictionary<string, int> joins = HostNames.ToDictionary(name => name, _ => 0);
+    private readonly Dictionary<(string Host, string Volume), string> volumes = [];
+    private readonly Dictionary<string, Dictionary<string, (string Host, string Volume)>> members = [];
+    private IReadOnlyList<ServicePlan> plans = [];
+    private CredentialsRecord? deployed;
+
+    public HashSet<string> Down { get; } = [];
+
+    public StackRecord? Record { get; private set; }
+
+    /// <summary>The store that serves; null if none does.</summary>
+    public string? Serving => Led is { } store && Running(NodeNames.Learner).Any(plan => StoreIn(plan) == store) ? store : null;
+
+    /// <summary>The digest of the credentials that work.</summary>
+    public string? Credentials => deployed?.Digest;
+
+    private string? Led => members.FirstOrDefault(store => Running(NodeNames.Acceptor)
+        .Count(plan => store.Value.GetValueOrDefault(plan.Name) == DiskOf(plan) && StoreIn(plan) == store.Key) > store.Value.Count / 2).Key;
+
+    // The last host carries every label, and the manager has no node.
+    private SwarmHosts Hosts => new(
+        [.. HostNames.Select(name => new SwarmHost($"{name}-{joins[name]}", name, "", !Down.Contains(name), true, LabelsOf(name)))],
+        LocalId: "manager");
+
+    public void RemoveStack() => plans = [];
+
+    /// <summary>A host of a removed stack joins again under its name, with a new disk.</summary>
+    public void Reinstall(string host)
+    {
+        joins[host]++;
+        volumes.Keys.Where(disk => disk.Host == host).ToList().ForEach(disk => volumes.Remove(disk));
+    }
+
+    /// <summary>Returns the folder's new generation.</summary>
+    /// <exception cref="CommandFailure">The planner refuses.</exception>
+    public int Deploy(PaxosCluster cluster, DeploymentOptions options, CredentialsRecord folder)
+    {
+        var observed = Observe();
+        var planner = new DeploymentPlanner(cluster, observed, options);
+        var secured = planner.Stack with { Services = [.. planner.Stack.Services.Select(plan => Secure(plan, planner.Stage))] };
+        var plan = planner.Plan(planner.NeedsFolder ? new("folder", folder, [], secured) : null, DateTimeOffset.UnixEpoch);
+        Record = planner.NeedsFolder ? plan.Record with { Credentials = deployed = folder.Succeed(plan.Record.Credentials) } : plan.Record;
+
+        var difference = new StackDifference(plan.Stack, planner.Kept, Hosts);
+        var (led, source) = options.Recovery is null ? (Led, Serving) : (null, null);
+        plans = [.. difference.Stack.Services.Select(service => Secure(service, planner.Stage))];
+        Settle(led, DiskRules.CanMoveLearners(difference, observed) ? source : null);
+        if (Serving is { } store)
+        {
+            Record = Record with { ClusterId = store, Disks = StackRecord.ListDisks(difference.Stack, Hosts) };
+        }
+
+        return planner.NeedsFolder ? deployed!.Generation : folder.Generation;
+    }
+
+    /// <summary>Lets the nodes do what they do by themselves.</summary>
+    /// <param name="led">The store whose leader has admitted the new acceptors.</param>
+    /// <param name="source">The store that moved learners got before the last copy was left.</param>
+    public void Settle(string? led = null, string? source = null)
+    {
+        var acceptors = plans.Where(plan => plan.Role == NodeNames.Acceptor).ToList();
+        var areBlank = acceptors.Count > 0 && Running(NodeNames.Acceptor).Count() == acceptors.Count
+            && acceptors.All(plan => StoreIn(plan) is null && !plan.Environment.ContainsKey(KeptSettings.JoinOnly));
+        if ((led ?? Led ?? (areBlank ? $"store{members.Count}" : null)) is not { } store)
+        {
+            return;
+        }
+
+        // An acceptor on a host that is down is admitted when it comes back.
+        var present = members.GetValueOrDefault(store) ?? [];
+        var staying = acceptors.Where(plan => !Down.Contains(HostOf(plan)) || present.GetValueOrDefault(plan.Name) == DiskOf(plan))
+            .ToList();
+        members[store] = staying.ToDictionary(plan => plan.Name, DiskOf);
+        staying.ForEach(plan => volumes[DiskOf(plan)] = store);
+        if (areBlank && led is null || source == store || Serving == store)
+        {
+            Running(NodeNames.Learner).ToList().ForEach(plan => volumes.TryAdd(DiskOf(plan), store));
+        }
+    }
+
+    private static ServicePlan Secure(ServicePlan plan, TlsStage stage) =>
+        stage == TlsStage.Off ? plan : plan.WithTls(stage, [new(ServiceTls.PeerCertificate, "certificate", File: "")]);
+
+    private Dictionary<string, string> LabelsOf(string host) => host != HostNames[^1] ? [] :
+        Enumerable.Range(1, 9).SelectMany(number => new[] { $"paxos.acceptor{number}", $"paxos.learner{number}" })
+            .Where(label => layout == NodeLayout.Separate || !label.Contains("learner", StringComparison.Ordinal))
+            .ToDictionary(label => label, _ => "true");
+
+    private StackObservation Observe()
+    {
+        var services = plans.Select(plan =>
+        {
+            var host = Hosts.All.First(it => it.Name == HostOf(plan));
+            var task = host.IsUp ? new("task", host.Id, plan.Image, "Running", "", 0) : TaskState.None;
+            var ports = plan.Ports.ToDictionary(port => port.Target, port => port.Published);
+            return new StackService(plan.Name, plan.Name, plan.Role, plan.Image, DockerServiceSpec.FromPlan(plan), ports, task, false);
+        });
+        var state = Led is not { } store ? null : new AcceptorsState
+        {
+            Names = { members[store].Keys },
+            Disks =
+            {
+                members[store].Select(it => new AcceptorDiskState
+                {
+                    Name = it.Key, Standing = AcceptorStanding.Member, Answers = !Down.Contains(it.Value.Host),
+                }),
+            },
+        };
+        return new([.. services], Hosts, Record)
+        {
+            LoggingDriver = ComposeFile.LogDriver,
+            EngineMajor = 20,
+            Secrets = ["orders-key", "orders-s3", "old-s3", "s3-ca", "old-ca", "etcd-ca", "etcd-client", "etcd-user"],
+            Health = new(Serving is null ? Rollout.Planning.Serving.No : Rollout.Planning.Serving.Yes, "as simulated", Led),
+            Leader = new(state, CommandFailure.Unreachable("No leader responds.")),
+            PlainConnections = plans.ToDictionary(plan => plan.Name, _ => 0),
+        };
+    }
+
+    // Nodes without a disk are spread over the hosts that are up.
+    private string HostOf(ServicePlan plan) => plan.HasDisk ? Hosts.HolderOf(plan.Constraints)!.Name
+        : HostNames.Except(Down).DefaultIfEmpty(HostNames[0]).ToArray() is var up ? up[(plan.Name[^1] - '1') % up.Length] : "";
+
+    private (string Host, string Volume) DiskOf(ServicePlan plan) => (HostOf(plan), plan.Volume);
+
+    private string? StoreIn(ServicePlan plan) => volumes.GetValueOrDefault(DiskOf(plan));
+
+    private IEnumerable<ServicePlan> Running(string role) => plans.Where(plan => plan.Roles.Contains(role) && !Down.Contains(HostOf(plan)));
+}
