@@ -22,7 +22,7 @@ internal sealed record BenchArguments
           alone              growth, sizing, acceptors, security, stages
           to judge a change  paired, requests, which are not among all
           when it is slow    slow, slow-member, leases, which are not among all either; slow syncs need strace
-          when it half fails gray, beside etcd in network namespaces, as root; strain. They are not among all
+          when it half fails gray and costly, beside etcd in network namespaces, as root; strain. They are not among all
           [--manual]                       writes the tables and pictures into docs/, and the README's figures
           [--output FOLDER]                for the samples and the picture of each part (default: artifacts/bench)
           [--systems etcd,combined,apart]  three etcd members, three nodes with all roles, ten nodes with one; ratios are to the first.
@@ -62,7 +62,7 @@ internal sealed record BenchArguments
 
     /// <summary>The parts.</summary>
     public static IReadOnlyList<string> All { get; } =
-        [.. Bench.Parts.OfManual, "requests", "paired", "slow", "slow-member", "leases", "gray", "strain"];
+        [.. Bench.Parts.OfManual, "requests", "paired", "slow", "slow-member", "leases", "gray", "costly", "strain"];
 
     /// <summary>The systems.</summary>
     public static IReadOnlyList<string> AllSystems { get; } = ["etcd", "combined", "zoned", "apart", AnswerOnly.SystemName];

@@ -20,7 +20,7 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
     private static readonly string[] Comparing =
     [
         "loads", "zones", "regions", "cloud", "pods", "requests", "paired", "memory", "failover", "absence", "lists", "flood", "large",
-        "replica", "replica-size", "replica-source", "replica-resync", "stalls", "gray", "scaling", "idle",
+        "replica", "replica-size", "replica-source", "replica-resync", "stalls", "gray", "costly", "scaling", "idle",
     ];
 
     private readonly OverloadParts overload = new(arguments, progress);
@@ -76,6 +76,8 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
                 return await MeasureOverloadAsync(part);
             case "gray":
                 return Goals(await new GrayFailures(arguments, progress).MeasureAsync(SystemsOf(part)));
+            case "costly":
+                return Goals(await new CostlyWrites(arguments, Seconds(20), progress).MeasureAsync(SystemsOf(part)));
             case "strain":
                 return Goals(await new Strain(Seconds(20), arguments.Other, progress).MeasureAsync(SystemsOf(part)));
             case "growth":
@@ -138,7 +140,7 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
             "memory" or "cloud" or "stalls" or "idle" => ["etcd", "combined"],
             _ => ["etcd", "combined", "apart"],
         };
-        var hasBothLayouts = part is "requests" or "failover" or "zones" or "regions" or "gray" or "strain" or "scaling";
+        var hasBothLayouts = part is "requests" or "failover" or "zones" or "regions" or "gray" or "costly" or "strain" or "scaling";
         var named = arguments.Systems ?? (hasBothLayouts ? ["etcd", "combined", "zoned", "apart"] : ["etcd", "combined"]);
         string[] systems = [.. able.Intersect(named), .. arguments.Other is null ? [] : new[] { SystemStart.Other }];
         return systems is [] ? throw new NotSupportedException($"The part {part} takes some of {string.Join(", ", able)}.") : systems;

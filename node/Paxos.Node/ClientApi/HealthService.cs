@@ -5,13 +5,13 @@ using ServingStatus = Grpc.Health.V1.HealthCheckResponse.Types.ServingStatus;
 
 namespace Paxos.Node.ClientApi;
 
-/// <summary>gRPC's standard health service: reports SERVING while this node is ready.</summary>
+/// <summary>gRPC's standard health service: reports SERVING while this node passes <c>/readyz</c>.</summary>
 internal sealed class HealthService(INodeStatusSource status, TimeProvider timeProvider) : Health.HealthBase
 {
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(1);
 
     private HealthCheckResponse Current =>
-        new() { Status = status.ForProbe.Ready ? ServingStatus.Serving : ServingStatus.NotServing };
+        new() { Status = status.ForProbe.Assessment.PassesProbe ? ServingStatus.Serving : ServingStatus.NotServing };
 
     public override Task<HealthCheckResponse> Check(HealthCheckRequest request, ServerCallContext context) => request.Service.Length == 0
         ? Task.FromResult(Current)

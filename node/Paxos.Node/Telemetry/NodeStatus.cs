@@ -116,7 +116,7 @@ internal sealed record NodeStatus
     [JsonIgnore]
     public string? Progress { get; init; }
 
-    /// <summary>Whether the node can do its role's work; <c>/readyz</c> returns it.</summary>
+    /// <summary>Whether the node can do its role's work.</summary>
     public bool Ready => Assessment.IsReady;
 
     /// <summary>Whether the cluster as a whole is available, as this node sees it.</summary>

@@ -23,6 +23,9 @@ public interface ILaneRequest
 
     /// <summary>How long it was queued; null while it is.</summary>
     public TimeSpan? Queued { get; set; }
+
+    /// <summary>Null unless it is such a write.</summary>
+    internal RangeWrite? RangeWrite => null;
 }
 
 /// <summary>
@@ -37,6 +40,18 @@ public sealed class Lane(FastestAnswer fastest)
     internal FairQueue<ILaneRequest> Waiting { get; } = new();
 
     internal InFlightWindow Window { get; } = new(fastest);
+
+    /// <summary>Null unless this is the lane of range writes.</summary>
+    internal RangeWriteCosts? Costs { get; init; }
+
+    // The few requests that a window always admits would be too many if they were costly.
+    internal bool HasCapacity => Costs is null ? Window.HasCapacity : Window.IsBelowLimit;
+
+    internal void Send(ILaneRequest request)
+    {
+        Costs?.OnSent(request.RangeWrite!);
+        Window.Add(request.Bytes + (request.RangeWrite?.ExpectedVisits ?? 0));
+    }
 }
 
 /// <summary>The admission decision for a new request.</summary>
@@ -56,7 +71,7 @@ public enum Arrival
 /// Queues API requests fairly before they reach the client role, the part of the node that sends them to the cluster in order. <c>Add</c>
 /// lets a request pass or queues it; after each <c>Finish</c>, <c>TakeDue</c> yields those that may follow. Each kind of request and each
 /// priority class has its own queue ("lane"), because reads continue while writes wait for a disk, and serializable reads continue without
-/// a quorum.
+/// a quorum. Writes with ranges (<see cref="RangeWrite"/>) share one more lane, which also counts their work (rule S7 in protocol.md).
 /// </summary>
 public sealed class RequestLanes
 {
@@ -66,12 +81,8 @@ public sealed class RequestLanes
     private const int LightBytesMax = 4 << 10;
     private const int ClassCount = (int)RequestClass.Liveness + 1;
 
-    // One lane per class for each of the kinds 1 to 3: write, linearizable read and serializable read.
-    private readonly Lane[] lanes =
-    [
-        .. Enumerable.Range(0, (int)RequestKind.SerializableRead)
-            .SelectMany(_ => Enumerable.Repeat(new FastestAnswer(), ClassCount), (_, lowestLatency) => new Lane(lowestLatency)),
-    ];
+    // One lane per class for each of the kinds 1 to 3: write, linearizable read and serializable read. The last is for ranges.
+    private readonly Lane[] lanes = CreateLanes();
 
     /// <summary>Every request that waits.</summary>
     public IEnumerable<ILaneRequest> Waiting => lanes.SelectMany(lane => lane.Waiting.Items());
@@ -85,18 +96,23 @@ public sealed class RequestLanes
     public static void Finish(ILaneRequest request, bool isDone, TimeSpan now)
     {
         var lane = request.Lane!;
-        lane.Window.Remove(request.Bytes);
+        lane.Window.Remove(request.Bytes + (request.RangeWrite?.ExpectedVisits ?? 0));
         if (isDone)
         {
             lane.AnsweredAt = now;
-            lane.Window.OnAnswer(request.Bytes, request.Since, now, isHeldBack: lane.Waiting.Count > 0);
+            lane.Costs?.OnDone(request.RangeWrite!);
+
+            // Costly writes earn no larger window, because the latency of their own work would pass for distance.
+            var visits = request.RangeWrite?.Visits ?? 0;
+            var isHeldBack = lane.Waiting.Count > 0 && visits < RangeWriteCosts.CostlyVisits;
+            lane.Window.OnAnswer(request.Bytes + visits, request.Since, now, isHeldBack);
         }
     }
 
     /// <summary>Dequeues the next request to send; null if the queue is empty or the in-flight window is full.</summary>
     public static ILaneRequest? TakeDue(Lane lane, TimeSpan now)
     {
-        if (lane.Waiting.Count == 0 || !lane.Window.HasCapacity)
+        if (lane.Waiting.Count == 0 || !lane.HasCapacity)
         {
             return null;
         }
@@ -104,7 +120,7 @@ public sealed class RequestLanes
         var next = lane.Waiting.Dequeue();
         next.Queued = now - next.Since;
         next.Since = now;
-        lane.Window.Add(next.Bytes);
+        lane.Send(next);
         return next;
     }
 
@@ -114,21 +130,28 @@ public sealed class RequestLanes
     public Arrival Add(ILaneRequest added, RequestKind kind, RequestClass given, bool isAlone, bool isNodeFull)
     {
         var effectiveClass = given == RequestClass.Bulk && isAlone && added.Bytes <= LightBytesMax ? RequestClass.Light : given;
-        var lane = lanes[(((int)kind - 1) * ClassCount) + (int)effectiveClass];
+        var lane = added.RangeWrite is null ? lanes[(((int)kind - 1) * ClassCount) + (int)effectiveClass] : lanes[^1];
         if (isNodeFull && (effectiveClass == RequestClass.Bulk || lane.Waiting.Count >= ReservedPlaces))
         {
             return Arrival.Refused;
         }
 
         added.Lane = lane;
-        if (lane.Waiting.Count == 0 && lane.Window.HasCapacity)
+        if (lane.Waiting.Count == 0 && lane.HasCapacity)
         {
-            lane.Window.Add(added.Bytes);
+            lane.Send(added);
             return Arrival.Sent;
         }
 
         added.Queued = null;
-        added.Place = lane.Waiting.Enqueue(added.Flow, added, added.Bytes);
+        added.Place = lane.Waiting.Enqueue(added.Flow, added, added.Bytes + (lane.Costs?.Estimate(added.RangeWrite!) ?? 0));
         return Arrival.Waits;
+    }
+
+    private static Lane[] CreateLanes()
+    {
+        FastestAnswer[] kinds = [new(), new(), new()];
+        var byClass = kinds.SelectMany(fastest => Enumerable.Repeat(fastest, ClassCount), (_, fastest) => new Lane(fastest));
+        return [.. byClass, new(kinds[0]) { Costs = new() }];
     }
 }

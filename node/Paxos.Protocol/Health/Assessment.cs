@@ -54,9 +54,13 @@ internal sealed record Assessment(NodeCondition Condition, string Reason, Cluste
     /// <summary>Whether calls through the node work and it does its part, so that another may stop.</summary>
     public bool IsReady => Condition == NodeCondition.Ready;
 
-    /// <summary>Whether only its disk keeps it from being ready, in a cluster that can only be read and must keep its endpoints.</summary>
-    public bool IsNeededForReads =>
-        Condition is NodeCondition.NoSpace or NodeCondition.DiskStalled && Cluster.State == ClusterHealthState.ReadsOnly;
+    /// <summary>Whether another client node is ready.</summary>
+    public bool HasBetterClient { get; init; }
+
+    /// <summary>Whether it passes <c>/readyz</c>: it is ready, or the cluster can only be read and must keep its endpoints.</summary>
+    public bool PassesProbe => IsReady || (Cluster.State == ClusterHealthState.ReadsOnly
+        && (Condition is NodeCondition.NoSpace or NodeCondition.DiskStalled
+            || (Condition == NodeCondition.NotServing && Failure == CallFailure.Writes && !HasBetterClient)));
 
     /// <summary>Whether an application's linearizable read works: through this node or, if it is no client node, through some.</summary>
     public bool ServesReads =>
@@ -89,6 +93,8 @@ internal sealed record Assessment(NodeCondition Condition, string Reason, Cluste
                 _ => shown,
             },
             IsCutOff = shown != CallFailure.None,
+            HasBetterClient = facts.Members.Any(
+                it => it.Name != facts.Observer && it.Roles.Has(Role.Client) && it is { IsRunning: true, Health.Conditions: [] }),
             HasLeader = node.KnowsLeader && shown == CallFailure.None,
             CommitsFail = facts.Evidence?.Writes == CallOutcome.Fails,
             Mode = facts.Mode ?? facts.Replication?.Mode,

@@ -26,6 +26,9 @@ internal sealed record ClusterFacts(
     /// <summary>What calls through the observer have shown; null unless it is a client node.</summary>
     public CallEvidence? Evidence { get; init; }
 
+    /// <summary>The learner that serves the observer, and its lag; null unless the observer is a client node.</summary>
+    public (string Name, long LagMilliseconds)? Learner { get; init; }
+
     /// <summary>Why the observer, a client node, has not begun to accept requests; null if it has.</summary>
     public string? Refusal { get; init; }
 

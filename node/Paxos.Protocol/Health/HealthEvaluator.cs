@@ -31,7 +31,8 @@ internal static class HealthEvaluator
             explanation = [$"the leader does not reach {place}, so check its network"];
         }
 
-        var causeText = explanation.Count > 0 ? $"; {string.Join("; ", explanation)}" : ", and no cause is known";
+        var noCause = SlowMembers.DescribeBacklog(facts).Any() ? "" : ", and no cause is known";
+        var causeText = explanation.Count > 0 ? $"; {string.Join("; ", explanation)}" : noCause;
         return (health.State, failure) switch
         {
             (ClusterHealthState.DoesNotServe, _) => health.With(links),

@@ -96,6 +96,7 @@ internal sealed class HealthMonitor(Membership membership, Client? client, IRead
         IsStoreCorrupt = roles.Alarms.Contains(AlarmKind.Corrupt),
         IsTrimBlocked = roles.IsTrimBlocked,
         IsSwitchingEpoch = roles.IsSwitching,
+        IsLearnerBusy = roles.IsLearnerBusy,
         HasAskedPartner = host.Report.HasAskedPartner
             || membership.Members.Any(it => it is { IsRunning: true, Health.HasAskedPartner: true }),
         IsLeaderSlow = roles.Configuration is { } configuration
@@ -116,6 +117,7 @@ internal sealed class HealthMonitor(Membership membership, Client? client, IRead
             Mode = host.Mode,
             Obstacle = host.Obstacle,
             Evidence = client?.Calls.Evidence,
+            Learner = client is null ? null : (client.LearnerName, client.LearnerLagMilliseconds),
             Refusal = host.Cause is null ? host.Refusal : null,
         };
     }

@@ -40,6 +40,9 @@ internal sealed record RoleFacts(
     /// <inheritdoc cref="HealthReport.IsTrimBlocked"/>
     public bool IsTrimBlocked { get; init; }
 
+    /// <inheritdoc cref="HealthReport.IsLearnerBusy"/>
+    public bool IsLearnerBusy { get; init; }
+
     /// <summary>Reads the roles; only the owner of the event loop may call it.</summary>
     public static RoleFacts FromRoles(IReadOnlyList<BaseNode> nodes, DiskFacts disk, long storeCapacityBytes)
     {
@@ -78,6 +81,7 @@ internal sealed record RoleFacts(
         {
             ExceedsMemory = learner?.Store.IndexBytes > storeCapacityBytes,
             IsTrimBlocked = proposer is { TrimWaitsFor.Length: > 0 },
+            IsLearnerBusy = learner is { Context.LocalRoles.IsLearnerBusy: true },
         };
     }
 

@@ -5,7 +5,7 @@ using Paxos.Protocol.Reports;
 
 namespace Paxos.Protocol.Health;
 
-/// <summary>Names the slow disks and links for the health summary; a pure function.</summary>
+/// <summary>Names the slow disks, links and learners, and the costly callers, for the health summary; a pure function.</summary>
 internal static class SlowMembers
 {
     /// <summary>
@@ -14,12 +14,20 @@ internal static class SlowMembers
     /// </summary>
     private const double SlowMilliseconds = 100;
 
+    /// <summary>With the default timeouts, a client node leaves such a learner if it has a better one.</summary>
+    private const long LagMilliseconds = 2_000;
+
     /// <summary>Keeps the summary to one line. <c>paxosctl nodes</c> lists all members.</summary>
     private const int NamesMax = 3;
 
     /// <summary>The clauses to append to the summary; empty if nothing is slow.</summary>
     public static IEnumerable<string> Describe(ClusterFacts facts)
     {
+        foreach (var clause in DescribeBacklog(facts))
+        {
+            yield return clause;
+        }
+
         if (FindSlow(facts, timings => timings.Sync) is [_, ..] disks)
         {
             yield return $"slow disk on {List(disks, "sync")}";
@@ -32,6 +40,24 @@ internal static class SlowMembers
             yield return leader is not null && links.Count > 1 && links.Count == facts.Members.Count(ClusterFacts.IsRunning) - 1
                 ? $"slow links from all nodes to the leader {leader.Name} (round trip {Format(links[^1].Milliseconds)} or more)"
                 : $"slow link to the leader from {List(links, "round trip")}";
+        }
+    }
+
+    /// <summary>The clauses on what delays the applying of writes; empty if nothing is known to.</summary>
+    public static IEnumerable<string> DescribeBacklog(ClusterFacts facts)
+    {
+        if (facts.FindReporters(health => health.IsLearnerBusy).Select(member => member.Name).Take(NamesMax).ToList() is [_, ..] busy)
+        {
+            yield return $"a long write is being applied on {Remedy.JoinNames(busy, "and")}";
+        }
+        else if (facts.Learner is (var learner, >= LagMilliseconds and var lag))
+        {
+            yield return $"the learner {learner} is {Format(lag)} behind";
+        }
+
+        foreach (var member in facts.FindReporters(health => health.CostlyCaller is not null).Take(1))
+        {
+            yield return $"costly writes from {member.Health.CostlyCaller} delay other writes at {member.Name}";
         }
     }
 

@@ -29,8 +29,9 @@ internal static class TimingWarnings
     /// <summary>The clauses to append to the health summary, ending with the remedy; empty if the timeouts are long enough.</summary>
     public static IReadOnlyList<string> Describe(ClusterFacts facts)
     {
-        // Longer timeouts would only keep such a leader in office.
-        if (facts.FindReporters(health => health.IsLeaderSlow).FirstOrDefault() is { Hints.Leader: { Length: > 0 } leader })
+        // Longer timeouts would only keep such a leader in office. Where all nodes are starved, a single one may get that impression.
+        var witnesses = facts.FindReporters(health => health.IsLeaderSlow).ToList();
+        if (2 * witnesses.Count >= facts.Members.Count(ClusterFacts.IsRunning) && witnesses is [{ Hints.Leader: [_, ..] leader }, ..])
         {
             return [$"only the leader is slow, so check the processor and the network of {leader}, or move the leadership"];
         }

@@ -1,3 +1,5 @@
+using Paxos.Protocol.Encoding;
+using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
@@ -60,7 +62,8 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
                 node.SendAtOnce(client, new SessionOpened(opened.Nonce, opened.Session));
                 break;
             case CommandAppliedResult applied when clientsBySession.TryGetValue(applied.Response.Key.Session, out var client):
-                QueueResponse(client, applied.Response);
+                var isReported = applied.Visits >= RangeWriteCosts.ReportedVisitsMin && ReadsVisits(client);
+                QueueResponse(client, isReported ? applied.Response with { Visits = applied.Visits } : applied.Response);
                 break;
         }
     }
@@ -140,6 +143,9 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
 
     private void AcknowledgeSubscription(NodeId client, SubscribeRequest request, string leader) => node.SendAtOnce(
         client, new SubscribeResponse(request.Generation, state.AppliedTo, leader) { Reconfiguration = state.Machine.Reconfiguration });
+
+    private bool ReadsVisits(NodeId client) =>
+        ClusterVersion.OfProgram(node.Membership.Find(client.Name)?.Version ?? "") >= ClusterVersion.NumberedFields;
 
     private void QueueResponse(NodeId client, CommandResponse response)
     {

@@ -19,6 +19,9 @@ public sealed record ClientRequest(
     /// Whether it renews a lease, frees memory or checks health. Such requests have reserved capacity and their own session.
     /// </summary>
     public bool IsUrgent { get; init; }
+
+    /// <summary>How much longer a write is awaited if it may have been proposed.</summary>
+    internal long OvertimeMilliseconds { get; init; }
 }
 
 /// <summary>How a <see cref="ClientRequest"/> is served.</summary>
@@ -75,6 +78,9 @@ public sealed record ClientResponse(ulong RequestId, ClientResponseKind Kind, Re
 
     /// <summary>Takes the place of the encoded result within a process.</summary>
     internal StoredChanges? Changes { get; init; }
+
+    /// <inheritdoc cref="Sessions.CommandResponse.Visits"/>
+    internal long Visits { get; init; }
 
     internal OperationResult ReadResult() => Changes?.Detached ?? OperationResultCodec.Decode(Result);
 }

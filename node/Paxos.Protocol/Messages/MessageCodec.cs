@@ -219,8 +219,7 @@ public static class MessageCodec
         SubscribeResponse it =>
             writer.Kind(MessageKind.SubscribeResponse).Varint(it.Generation).Slot(it.AppliedTo).Text(it.Leader)
                 .TrailingState(it.Reconfiguration),
-        CommandResponses it => writer.Kind(MessageKind.CommandResponses).List(
-            it.Responses, static (writer, each) => writer.Command(each.Key).Byte((byte)each.Kind).Bytes(each.Result.Span)),
+        CommandResponses it => writer.Kind(MessageKind.CommandResponses).Responses(it.Responses),
         SessionOpened it => writer.Kind(MessageKind.SessionOpened).Fixed64(it.Nonce).Session(it.Session),
         Query { Kind: RequestKind.Watch } it =>
             writer.Kind(MessageKind.Query).Varint(it.RequestId).Byte((byte)it.Kind).SignedVarint(it.WaitMilliseconds)
@@ -234,6 +233,30 @@ public static class MessageCodec
         ReadIndexResponse it => writer.Kind(MessageKind.ReadIndexResponse).Fixed64(it.Nonce).Slot(it.Slot),
         _ => null,
     };
+
+    // The list of visits follows only if a response has any, because version 0.7 does not read it.
+    private static ByteWriter Responses(this ByteWriter writer, IReadOnlyList<CommandResponse> responses)
+    {
+        writer.List(responses, static (writer, each) => writer.Command(each.Key).Byte((byte)each.Kind).Bytes(each.Result.Span));
+        return responses.Any(static each => each.Visits > 0)
+            ? writer.List(responses, static (writer, each) => writer.SignedVarint(each.Visits))
+            : writer;
+    }
+
+    private static CommandResponses ReadResponses(ref ByteReader reader)
+    {
+        var responses = reader.List(
+            static (ref reader) => new CommandResponse(reader.Command(), Known((CommandResponseKind)reader.Byte()), reader.Bytes()));
+        if (reader.Remaining == 0)
+        {
+            return new(responses);
+        }
+
+        var visits = reader.List(static (ref reader) => reader.SignedVarint());
+        return visits.Count == responses.Count && visits.All(it => it is >= 0 and < 1L << 48) && visits.Any(it => it > 0)
+            ? new([.. responses.Zip(visits, (response, it) => response with { Visits = it })])
+            : throw new EncodingException("A list of visits must have one count for each response, and not only zeros.");
+    }
 
     private static Message? ReadClient(MessageKind kind, ref ByteReader reader) => kind switch
     {
@@ -255,8 +278,7 @@ public static class MessageCodec
             reader.List(static (ref reader) => new SubscribedSession(reader.Session(), reader.Varint()))),
         MessageKind.SubscribeResponse =>
             new SubscribeResponse(reader.Varint(), reader.Slot(), reader.Text()) { Reconfiguration = reader.TrailingState() },
-        MessageKind.CommandResponses => new CommandResponses(reader.List(
-            static (ref reader) => new CommandResponse(reader.Command(), Known((CommandResponseKind)reader.Byte()), reader.Bytes()))),
+        MessageKind.CommandResponses => ReadResponses(ref reader),
         MessageKind.SessionOpened => new SessionOpened(reader.Fixed64(), reader.Session()),
         MessageKind.Query => ReadQuery(ref reader),
         MessageKind.QueryResponse => new QueryResponse(reader.Varint(), reader.Bytes()),

@@ -42,6 +42,9 @@ public sealed record NodeContext(
     /// <summary>The connections to other processes.</summary>
     internal ILinkStatus Links { get; init; } = UnmeasuredLinks.Instance;
 
+    /// <summary>The same object for all roles of the process.</summary>
+    internal Health.LearnerLag Lag { get; init; } = new();
+
     /// <summary>The other nodes with a role that gossip believes to be alive.</summary>
     public IReadOnlyList<NodeId> OthersWith(Role role) =>
     [

@@ -69,7 +69,7 @@ internal sealed class ChangeGuards(Configuration current, AcceptorProbes probes)
         if (probes.Find(name) is not { } identity)
         {
             return $"no acceptor named {name} responds to the leader. Check the name, "
-                + "or start it with an empty data folder and --join-only.";
+                + "or start it with an empty data folder and --join-only. If it is far away or has just started, try again.";
         }
 
         if (probes.FindBlank(name) is not { } blank)

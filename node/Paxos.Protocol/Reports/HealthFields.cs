@@ -36,6 +36,8 @@ internal static class HealthFields
         .Field(23, report.Unreached.Hashes.SelectMany(hash => new[] { (byte)(hash & 0xFF), (byte)(hash >> 8) }).ToArray())
         .Field(24, report.HasAskedPartner)
         .Field(25, report.HasRestoreSource)
+        .Field(26, report.IsLearnerBusy)
+        .Field(27, System.Text.Encoding.UTF8.GetBytes(report.CostlyCaller ?? ""))
         .EndFields();
 
     public static HealthReport Health(this ref ByteReader reader)
@@ -66,6 +68,8 @@ internal static class HealthFields
             IsLeaderSlow = fields.Flag(19),
             HasAskedPartner = fields.Flag(24),
             HasRestoreSource = fields.Flag(25),
+            IsLearnerBusy = fields.Flag(26),
+            CostlyCaller = System.Text.Encoding.UTF8.GetString(fields.Bytes(27).Span),
             Timings = new(Milliseconds(20), Milliseconds(21), Milliseconds(22)),
             Unreached = new(hashes.Select(hash => BinaryPrimitives.ReadUInt16LittleEndian(hash))),
         };

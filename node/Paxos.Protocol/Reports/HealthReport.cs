@@ -1,3 +1,4 @@
+using System.Text;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Protocol.Reports;
@@ -5,6 +6,8 @@ namespace Paxos.Protocol.Reports;
 /// <summary>What a member gossips of its health. Every node computes the cluster's health from these reports.</summary>
 internal sealed record HealthReport
 {
+    private const int CallerLengthMax = 48;
+
     /// <summary>That of a member that is ready, and has measured nothing.</summary>
     public static HealthReport None { get; } = new();
 
@@ -66,6 +69,20 @@ internal sealed record HealthReport
 
     /// <summary>The leader responds slowly to it, while a quorum of other nodes responds fast.</summary>
     public bool IsLeaderSlow { get; init; }
+
+    /// <inheritdoc cref="Nodes.LocalRoles.IsLearnerBusy"/>
+    public bool IsLearnerBusy { get; init; }
+
+    /// <summary>The user or address whose costly writes make others wait at this client node.</summary>
+    public string? CostlyCaller
+    {
+        get;
+
+        // A user's name is any text, and the summary is one line.
+        init => field = string.IsNullOrEmpty(value)
+            ? null
+            : string.Concat(value.EnumerateRunes().Take(CallerLengthMax).Select(it => Rune.IsControl(it) ? new Rune('?') : it));
+    }
 
     public ReportedTimings Timings { get; init; }
 

@@ -82,6 +82,9 @@ public sealed class Client : AdoptingNode
     /// <summary>How many watches wait for changes.</summary>
     public int WatchCount => queries.WatchCount;
 
+    /// <inheritdoc cref="LearnerChoice.LagMilliseconds"/>
+    internal long LearnerLagMilliseconds => learnerChoice.LagMilliseconds;
+
     /// <summary>Whether calls through it work.</summary>
     internal CallMonitor Calls { get; }
 

@@ -65,7 +65,7 @@ internal sealed class CallMonitor(BaseNode node, ClientRoutes routes, ClientSess
         }
 
         // Every learner has to apply the same long batch, so callers would gain nothing by leaving (rule J2).
-        if (node.Context.LocalRoles.IsLearnerBusy)
+        if (IsLearnerBusy())
         {
             Reads.Extend(node.Now);
             Writes.Extend(node.Now);
@@ -82,6 +82,10 @@ internal sealed class CallMonitor(BaseNode node, ClientRoutes routes, ClientSess
     }
 
     private long MillisecondsSince(Instant? instant) => node.Now.Since(instant ?? node.Now);
+
+    private bool IsLearnerBusy() => node.Context.LocalRoles.IsLearnerBusy
+        || ((Reads.IsWaiting || Writes.IsWaiting) && MillisecondsSince(learnerHeardAt) < node.Options.LearnerSwitchMilliseconds
+            && node.Membership.Find(routes.Learner) is { Health.IsLearnerBusy: true });
 
     private CallOutcome FindOutcome(ResponseWait wait)
     {
@@ -123,6 +127,12 @@ internal sealed class CallMonitor(BaseNode node, ClientRoutes routes, ClientSess
         }
         else if (isDue)
         {
+            // The learner's gossip may explain the wait, and its next regular probe may come too late.
+            if (Reads.MillisecondsAt(node.Now) >= RetryMilliseconds && routes.Learner != node.Context.Name)
+            {
+                node.Membership.RequestPing(routes.Learner);
+            }
+
             probedAt = node.Now;
             Reads.Begin(node.Now);
             routes.Query(routes.Learner, Probe, Probe.Kind);

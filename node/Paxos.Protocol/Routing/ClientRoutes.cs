@@ -52,10 +52,10 @@ internal sealed class ClientRoutes(BaseNode node)
     /// </summary>
     public ulong RequestIdOf(QueryResponse response) => response.RequestId ^ RequestIdMask;
 
-    public void Complete(ClientRequest request, ReadOnlyMemory<byte> result, StoredChanges? changes = null)
+    public void Complete(ClientRequest request, ReadOnlyMemory<byte> result, StoredChanges? changes = null, long visits = 0)
     {
         LinearizableReads += request.Kind == RequestKind.LinearizableRead ? 1 : 0;
-        node.SendToHost(new ClientResponse(request.RequestId, ClientResponseKind.Done, result, string.Empty) { Changes = changes });
+        node.SendToHost(new ClientResponse(request.RequestId, ClientResponseKind.Done, result, "") { Changes = changes, Visits = visits });
     }
 
     public void Fail(ClientRequest request, ClientResponseKind kind, string reason) =>

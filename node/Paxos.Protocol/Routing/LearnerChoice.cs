@@ -1,13 +1,15 @@
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
+using Paxos.Protocol.Reports;
 
 namespace Paxos.Protocol.Routing;
 
 /// <summary>
 /// Chooses the learner that serves a client node, subscribes to it, and replaces it when it falls silent: by the next one in the order of
 /// names, so that the client nodes of a lost learner do not all move to the same one. It returns to the learner of its own process, whose
-/// responses need no network, as soon as that can serve. Otherwise it moves to the <see cref="NearestLearner"/>.
+/// responses need no network, as soon as that can serve. Otherwise it moves to the <see cref="NearestLearner"/>. It leaves a learner that
+/// lags for one that does not.
 /// </summary>
 internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSessions sessions, LearnerQueries queries)
 {
@@ -19,11 +21,15 @@ internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSe
     private Instant nextSubscribe;
     private Instant nextRebalance;
 
+    /// <summary>The lag of the present learner, by its last response.</summary>
+    public long LagMilliseconds { get; private set; }
+
+    private long TimeoutMilliseconds => node.Options.LearnerSwitchMilliseconds + (2 * node.Membership.RoundTripTo(routes.Learner));
+
     /// <summary>Replaces a silent or distant learner, and repeats the subscription when that is due.</summary>
     public void Tick()
     {
-        var timeout = node.Options.LearnerSwitchMilliseconds + (2 * node.Membership.RoundTripTo(routes.Learner));
-        if (routes.Learner.Length == 0 || node.Now.Since(lastContact) >= timeout)
+        if (routes.Learner.Length == 0 || node.Now.Since(lastContact) >= TimeoutMilliseconds)
         {
             Choose();
         }
@@ -56,11 +62,19 @@ internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSe
             lastContact = node.Now;
         }
 
+        node.Context.Lag.Observe(node.Now, response.AppliedTo, node.Membership.Members);
+        LagMilliseconds = node.Context.Lag.MillisecondsBehind(node.Now, response.AppliedTo);
+
         // Return to the local learner once it has caught up with the remote one.
         if (!string.Equals(from.Name, node.Context.Name, StringComparison.Ordinal)
             && node.Context.LocalRoles.IsLearnerReadyAt(response.AppliedTo))
         {
             SwitchTo(node.Context.Name);
+        }
+        else if (LagMilliseconds > 0 && ListFarAhead() is [_, ..] ahead)
+        {
+            nearest.OnFailed(routes.Learner, node.Now);
+            SwitchTo(PickPreferred(ahead));
         }
 
         return true;
@@ -92,6 +106,7 @@ internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSe
     {
         routes.Learner = learner;
         lastContact = node.Now;
+        LagMilliseconds = 0;
         subscriptionGeneration++;
         node.Report(new LearnerChosen(routes.Learner));
         queries.ResendAll();
@@ -105,6 +120,17 @@ internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSe
         var withStore = alive.Where(name => node.Membership.Find(name)?.Hints.Applied > Slot.None).ToList();
         return withStore.Count > 0 && routes.Leader.Length == 0 ? withStore : alive;
     }
+
+    // Gossip can only overstate the lag of the others, so no learner is left for one that is no better.
+    private List<string> ListFarAhead() =>
+    [
+        .. from name in node.Membership.AliveWith(Role.Learner)
+           let member = node.Membership.Find(name)!
+           where name != routes.Learner && !IsCutOff(name) && !node.Membership.Unreached.Contains(name)
+           where !member.Health.Has(NodeCondition.Diverged) && !member.Health.Has(NodeCondition.NoLeader)
+           where node.Context.Lag.MillisecondsBehind(node.Now, member.Hints.Applied) + (2 * TimeoutMilliseconds) <= LagMilliseconds
+           select name,
+    ];
 
     private bool IsCutOff(string learner) => routes.LeaderRoute.IsCutOff(learner);
 

@@ -17,6 +17,7 @@ internal sealed class ResponseWait(long patienceMillisecondsMin)
 
     private readonly List<long> samples = [];
     private Instant? waitingSince;
+    private Instant firstWaitAt;
     private Instant periodStart;
     private Instant routeChangedAt;
     private long usualMilliseconds;
@@ -33,10 +34,15 @@ internal sealed class ResponseWait(long patienceMillisecondsMin)
 
     public bool IsOverdue(Instant now) => MillisecondsAt(now) >= PatienceMilliseconds;
 
-    public void Begin(Instant now) => waitingSince ??= now;
+    public void Begin(Instant now)
+    {
+        firstWaitAt = IsWaiting ? firstWaitAt : now;
+        waitingSince ??= now;
+    }
 
-    /// <summary>Begins a wait anew, unless it is overdue already.</summary>
-    public void Extend(Instant now) => waitingSince = IsWaiting && !IsOverdue(now) ? now : waitingSince;
+    /// <summary>Begins a wait anew, unless it is overdue already, or has been extended for as long as calls may ever take.</summary>
+    public void Extend(Instant now) =>
+        waitingSince = IsWaiting && !IsOverdue(now) && now.Since(firstWaitAt) < PatienceMillisecondsMax ? now : waitingSince;
 
     /// <summary>The wait for an earlier leader or learner tells nothing about usual waits.</summary>
     public void OnRouteChanged(Instant now) => routeChangedAt = now;

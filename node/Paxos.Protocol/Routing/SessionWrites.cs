@@ -67,7 +67,7 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
     {
         foreach (var session in sessions.All)
         {
-            foreach (var (sequence, write) in session.Pending.Where(entry => node.Now.HasReached(entry.Value.Deadline)).ToArray())
+            foreach (var (sequence, write) in session.Pending.Where(entry => IsExpired(entry.Value)).ToArray())
             {
                 session.Pending.Remove(sequence, out _);
                 TimeOut(write);
@@ -119,7 +119,7 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
                         Count--;
                         Bytes -= write.Request.Operation.Length;
                         timer.OnResponse(write);
-                        routes.Complete(write.Request, response.Result);
+                        routes.Complete(write.Request, response.Result, visits: response.Visits);
                     }
 
                     break;
@@ -154,6 +154,9 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
             }
         }
     }
+
+    private bool IsExpired(PendingRequest write) =>
+        node.Now.HasReached(write.Deadline.Plus(write.WasNeverProposed ? 0 : write.Request.OvertimeMilliseconds));
 
     private bool IsLate(PendingRequest write) => timer.IsLate(write, routes.LeaderRoute.FirstHop, routes.Learner);
 

@@ -40,7 +40,9 @@ public sealed partial class InFlightWindow(FastestAnswer fastest)
     public int Count { get; private set; }
 
     /// <summary>Whether one more request of any size may be sent.</summary>
-    public bool HasCapacity => Count < CountMin || (bytesInFlight < Limit && Count < CountMax);
+    public bool HasCapacity => Count < CountMin || IsBelowLimit;
+
+    internal bool IsBelowLimit => bytesInFlight < Limit && Count < CountMax;
 
     private long FloorBytes => Math.Clamp((long)(BytesPerSecondMin * fastest.Latency.TotalSeconds), BytesMin, BytesMax);
 

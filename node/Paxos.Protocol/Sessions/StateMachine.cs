@@ -15,7 +15,8 @@ internal abstract record ApplyResult;
 internal sealed record SessionOpenedResult(ulong Nonce, SessionId Session) : ApplyResult;
 
 /// <summary>The response to a command.</summary>
-internal sealed record CommandAppliedResult(CommandResponse Response) : ApplyResult;
+/// <param name="Visits">The work that it took on this learner.</param>
+internal sealed record CommandAppliedResult(CommandResponse Response, long Visits = 0) : ApplyResult;
 
 /// <summary>
 /// The replicated state: store, sessions, acceptors and cluster time. Every learner that applies the same batches in the same slots
@@ -136,6 +137,7 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
         switch (Sessions.Admit(command.Session, command.Sequence, command.AckedBelow, ClusterTime, out var response))
         {
             case CommandAdmission.Execute:
+                var visitsBefore = Store.Budget.Meter.Visits;
                 var decoded = Decode(command.Payload, isChosen: true);
                 var result = decoded switch
                 {
@@ -146,7 +148,8 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
                 writer.Clear();
                 response = OperationResultCodec.Encode(result, writer).ToArray();
                 Sessions.Record(command.Session, command.Sequence, response, ForgottenResult);
-                return new CommandAppliedResult(new CommandResponse(key, CommandResponseKind.Executed, response));
+                var visits = Store.Budget.Meter.Visits - visitsBefore;
+                return new CommandAppliedResult(new CommandResponse(key, CommandResponseKind.Executed, response), visits);
             case CommandAdmission.Duplicate:
                 return new CommandAppliedResult(new CommandResponse(key, CommandResponseKind.Executed, response));
             case CommandAdmission.WindowFull:
@@ -191,4 +194,8 @@ public enum CommandResponseKind
 /// <summary>The response to one command.</summary>
 /// <param name="Kind">Whether it was executed.</param>
 /// <param name="Result">The store's encoded result; empty unless executed.</param>
-public sealed record CommandResponse(CommandKey Key, CommandResponseKind Kind, ReadOnlyMemory<byte> Result);
+public sealed record CommandResponse(CommandKey Key, CommandResponseKind Kind, ReadOnlyMemory<byte> Result)
+{
+    /// <summary>The work that the command took; 0 if it was little, or is not known.</summary>
+    internal long Visits { get; init; }
+}

@@ -3,7 +3,6 @@ using Grpc.Core;
 using Paxos.Bench.Goals;
 using Paxos.Bench.Output;
 using Paxos.Bench.Systems;
-using Paxos.Processes;
 using Paxos.Processes.Gray;
 using Paxos.Processes.Isolation;
 using Paxos.Processes.Slowness;
@@ -98,12 +97,7 @@ internal sealed class GrayFailures(BenchArguments arguments, TextWriter progress
     private async ValueTask RunAsync(Trial trial)
     {
         await using var cluster = new IsolatedCluster();
-        await (trial.System switch
-        {
-            "etcd" => cluster.StartEtcdAsync(arguments.Etcd ?? EtcdPrograms.Server),
-            SystemStart.Other => cluster.StartAsync(arguments.Other!, isCombined: true),
-            _ => cluster.StartAsync(await PaxosCluster.FindNodeAsync(), isCombined: trial.System == "combined"),
-        });
+        await IsolatedStart.RunAsync(cluster, trial.System, arguments);
         await Task.Delay(Settling);
         await trial.RunAsync(cluster, await cluster.FindLeaderAsync() ?? throw new InvalidOperationException("No member leads."));
     }

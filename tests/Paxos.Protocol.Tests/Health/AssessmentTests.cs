@@ -45,6 +45,33 @@ public sealed class AssessmentTests
     }
 
     [Theory]
+    [Trait("Rule", "J2")]
+    [InlineData("NoSpace", "NoSpace", true, true)]
+    [InlineData("", "NotServing writes", true, true)]
+    [InlineData("", "", true, false)]
+    [InlineData("", "NotServing", false, false)]
+    public void Probes_leave_a_cluster_that_can_only_be_read_its_last_nodes(string own, string others, bool readsWork, bool passes)
+    {
+        var it = Assess(new(readsWork ? Succeeds : Fails, Fails), own, others, others);
+
+        Assert.Equal(passes, (own == "" ? it : it with { Condition = NodeCondition.NoSpace }).PassesProbe);
+    }
+
+    [Fact]
+    public void The_summary_names_a_long_write_and_its_caller_on_one_line()
+    {
+        var health = new HealthReport { IsLearnerBusy = true, CostlyCaller = "the user a\nb" };
+        var hints = MemberHints.None with { Leader = "n1", Health = health };
+        var member = new Member("n1", new(RoleSet.All, "", "", "", "0.8.0", 1), 1, MemberState.Alive, 0, 0, 0, hints);
+        var facts = new ClusterFacts("n1", [member], ["n1"], 1, HasLeader: true, []) { Evidence = new(Fails, Fails) };
+
+        Assert.Equal(
+            "does not serve: reads through n1 fail; a long write is being applied on n1; "
+            + "costly writes from the user a?b delay other writes at n1",
+            HealthEvaluator.Evaluate(facts).Sentence);
+    }
+
+    [Theory]
     [InlineData("", true, true)]
     [InlineData("NotServing writes", true, false)]
     [InlineData("NotServing", false, false)]
@@ -83,11 +110,13 @@ public sealed class AssessmentTests
     }
 
     [Theory]
-    [InlineData("", true)]
-    [InlineData("SlowLeader, ", false)]
-    public void Longer_timeouts_are_not_advised_if_only_the_leader_is_slow(string entry, bool isAdvised)
+    [InlineData("", "", true)]
+    [InlineData("SlowLeader, ", "", true)]
+    [InlineData("SlowLeader, ", "SlowLeader, ", false)]
+    public void Longer_timeouts_are_not_advised_if_most_say_that_only_the_leader_is_slow(string second, string third, bool isAdvised)
     {
-        var it = Assess(new(Succeeds, Succeeds), "Alive, Timings 2 - 500", $"Alive, {entry}Timings 2 900 500", "Alive, Timings 2 900 500");
+        var it = Assess(
+            new(Succeeds, Succeeds), "Alive, Timings 2 - 500", $"Alive, {second}Timings 2 900 500", $"Alive, {third}Timings 2 900 500");
 
         Assert.Equal(isAdvised, it.Cluster.Sentence.Contains("election-minimum-milliseconds", StringComparison.Ordinal));
     }

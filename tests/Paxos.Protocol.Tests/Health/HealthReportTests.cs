@@ -28,7 +28,12 @@ public sealed class HealthReportTests
     ];
 
     private static readonly HealthReport[] Reports =
-        [.. Samples.Select(it => it.Report), new() { HasAskedPartner = true }, new() { HasRestoreSource = true }];
+    [
+        .. Samples.Select(it => it.Report),
+        new() { HasAskedPartner = true },
+        new() { HasRestoreSource = true },
+        new() { IsLearnerBusy = true, CostlyCaller = "the user zoë" },
+    ];
 
     [Fact]
     public void Every_limit_can_be_reported() => Assert.Equal(Enum.GetNames<LimitKind>(), Enum.GetNames<ReportedLimit>());

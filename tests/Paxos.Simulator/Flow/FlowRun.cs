@@ -3,7 +3,7 @@ using Paxos.Simulator.Running;
 
 namespace Paxos.Simulator.Flow;
 
-/// <summary>Flow control meets greedy, slow and vanishing callers: first in a store that fills, then in one node's memory.</summary>
+/// <summary>Flow control meets greedy, slow and vanishing callers: in a store that fills, a node's memory and a learner's time.</summary>
 internal sealed class FlowRun(ulong seed, Trace trace) : ISeededRun
 {
     public Prng Random { get; } = new(seed);
@@ -32,6 +32,7 @@ internal sealed class FlowRun(ulong seed, Trace trace) : ISeededRun
         Layout = store.ToString();
         store.Run();
         new CrowdedNode(this).Run();
+        new CostlyWrites(this).Run();
     }
 
     public void Note(string subject, string text) =>

@@ -51,6 +51,9 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, NodeGate node, 
 
     public int PendingWrites => Volatile.Read(ref writeCount);
 
+    /// <inheritdoc cref="RequestScheduler.FindCostlyCaller"/>
+    public string? CostlyCaller => scheduler.FindCostlyCaller();
+
     public long FailedWrites => Interlocked.Read(ref failedWrites);
 
     /// <summary>Requests since the start.</summary>

@@ -33,6 +33,20 @@ internal sealed class ScheduledRequest(ClientRequest request, Requester requeste
 
     /// <summary>The time spent in the queue; null until a queued request is sent.</summary>
     public TimeSpan? Queued { get; set; } = TimeSpan.Zero;
+
+    // A transaction that only reads is served outside the log.
+    RangeWrite? ILaneRequest.RangeWrite => Request.Kind == RequestKind.Write ? Requester.RangeWrite : null;
+
+    /// <summary>Deducts the time in the queue from the deadline of a request that is about to be sent.</summary>
+    public void AdjustDeadline()
+    {
+        var left = Math.Max(1, Request.DeadlineMilliseconds - (long)Queued!.Value.TotalMilliseconds);
+        var overtime = Math.Max(0, RangeWriteCosts.FindPatienceMilliseconds(Requester.RangeWrite?.ExpectedVisits ?? 0) - left);
+        if (left != Request.DeadlineMilliseconds || overtime > 0)
+        {
+            Request = Request with { DeadlineMilliseconds = left, OvertimeMilliseconds = overtime };
+        }
+    }
 }
 
 /// <summary>
@@ -45,11 +59,15 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
     // So that empty requests count too.
     private const int RequestOverheadBytes = 128;
 
+    // Longer than gossip needs to spread it.
+    private static readonly TimeSpan CostlyCallerMemory = TimeSpan.FromSeconds(5);
+
     private readonly Lock gate = new();
     private readonly RequestLanes lanes = new();
     private readonly long startedAt = timeProvider.GetTimestamp();
     private readonly RecentMinimum writeTime = new();
     private TimeSpan writeSampledAt;
+    private (Requester Requester, TimeSpan At)? costly;
 
     /// <summary>How long the cluster has recently needed for a write, excluding queueing.</summary>
     public TimeSpan WriteTime => writeTime.Value;
@@ -75,6 +93,11 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
         {
             var arrival = lanes.Add(scheduled, kind, requestClass, isAlone: connection is { Requests: 0 }, isNodeFull);
             connection?.Requests += arrival == Arrival.Refused ? 0 : 1;
+            if (arrival == Arrival.Sent)
+            {
+                scheduled.AdjustDeadline();
+            }
+
             return arrival;
         }
     }
@@ -108,6 +131,13 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
         lock (gate)
         {
             connection?.Requests -= 1;
+            request.Requester.RangeWrite?.Visits = response.Visits;
+            var isFelt = lane.Waiting.Count > 0 || now - request.Since >= TimeSpan.FromSeconds(1);
+            if (isFelt && response.Visits >= RangeWriteCosts.CostlyVisits)
+            {
+                costly = (request.Requester, now);
+            }
+
             RequestLanes.Finish(request, isDone: response.Kind == ClientResponseKind.Done, now);
             if (response.Kind == ClientResponseKind.Done)
             {
@@ -130,6 +160,17 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
     /// <summary>How long a request was queued, even if it was never sent.</summary>
     public TimeSpan FindQueueTime(ScheduledRequest request) => request.Queued ?? (Now - request.Since);
 
+    /// <summary>The user, or else the address, whose costly write has just made others wait; null if none has.</summary>
+    public string? FindCostlyCaller()
+    {
+        lock (gate)
+        {
+            return costly is var (requester, at) && Now - at < CostlyCallerMemory
+                ? requester.User.Length > 0 ? $"the user {requester.User}" : requester.Connection?.Address?.ToString()
+                : null;
+        }
+    }
+
     /// <summary>Every request that waits.</summary>
     public IReadOnlyList<ScheduledRequest> FindWaiting()
     {
@@ -139,14 +180,12 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
         }
     }
 
-    // Dequeues the requests that may be sent now, and deducts their queueing time from their deadlines.
     private static List<ScheduledRequest>? TakeDue(Lane lane, TimeSpan now)
     {
         List<ScheduledRequest>? dequeued = null;
         while (RequestLanes.TakeDue(lane, now) is ScheduledRequest next)
         {
-            var millisecondsLeft = next.Request.DeadlineMilliseconds - (long)next.Queued!.Value.TotalMilliseconds;
-            next.Request = next.Request with { DeadlineMilliseconds = Math.Max(1, millisecondsLeft) };
+            next.AdjustDeadline();
             (dequeued ??= []).Add(next);
         }
 

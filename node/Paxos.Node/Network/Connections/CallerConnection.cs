@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Net;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
 
@@ -16,6 +17,9 @@ internal sealed class CallerConnection
     private IConnectionLifetimeNotificationFeature? lifetime;
 
     public ulong Number { get; } = Interlocked.Increment(ref lastNumber);
+
+    /// <summary>The caller's; null on a Unix socket.</summary>
+    public IPAddress? Address { get; private init; }
 
     /// <summary>Its requests that are queued or in flight. Guarded by the scheduler's lock.</summary>
     public int Requests { get; set; }
@@ -35,7 +39,12 @@ internal sealed class CallerConnection
     /// <summary>Connection middleware that attaches an instance to each connection.</summary>
     public static ConnectionDelegate Wrap(ConnectionDelegate next) => connection =>
     {
-        connection.Features.Set(new CallerConnection { lifetime = connection.Features.Get<IConnectionLifetimeNotificationFeature>() });
+        var address = (connection.RemoteEndPoint as IPEndPoint)?.Address;
+        connection.Features.Set(new CallerConnection
+        {
+            Address = address is { IsIPv4MappedToIPv6: true } ? address.MapToIPv4() : address,
+            lifetime = connection.Features.Get<IConnectionLifetimeNotificationFeature>(),
+        });
         return next(connection);
     };
 

@@ -31,7 +31,7 @@ internal sealed class ClientPortChecks(EtcdStore store, INodeStatusSource status
     public string? CheckMember() => status.ForProbe switch
     {
         { AwaitsPromotion: true } => "not supported for learner",
-        { Assessment: { IsReady: true } or { IsNeededForReads: true } } => null,
+        { Assessment.PassesProbe: true } => null,
 
         // The checks of calls report these, and a caller may have excluded them on purpose.
         { Condition: NodeCondition.NoLeader or NodeCondition.NotServing, Assessment.Failure: not CallFailure.None } => null,

@@ -5,6 +5,7 @@ using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Telemetry.Metering;
+using Paxos.Protocol.Health;
 using Paxos.Protocol.Store;
 using static Paxos.Node.Observability.Pages.WebEndpoints;
 
@@ -102,6 +103,7 @@ internal sealed class ClientPortPages(ClientPortChecks checks, INodeStatusSource
             query["exclude"].Contains(NodeStatus.NameOf(AlarmKind.StoreFull), StringComparer.OrdinalIgnoreCase), cancellationToken),
         NonLearner => checks.CheckMember(),
         DataCorruption => await checks.CheckCorruptionAsync(cancellationToken),
+        _ when status.ForProbe.Assessment is { PassesProbe: true, Failure: CallFailure.Writes } => null,
         _ => checks.CheckCalls(isSerializable: check == SerializableRead),
     };
 }

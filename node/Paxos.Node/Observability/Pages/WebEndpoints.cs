@@ -181,13 +181,13 @@ internal sealed class WebEndpoints
         var current = status.ForProbe;
         if (PageGuard.IsAnonymous(context))
         {
-            return current.Ready
+            return current.Assessment.PassesProbe
                 ? WriteAsync(context, PlainText, "ready\n")
                 : WriteErrorAsync(context, StatusCodes.Status503ServiceUnavailable, $"{current.Condition}");
         }
 
         var clusterNote = current.Service.State >= ClusterHealthState.ReadsOnly ? $"\nThe cluster {current.Service.Sentence}." : "";
-        if (current.Ready)
+        if (current.Assessment.PassesProbe)
         {
             return WriteAsync(context, PlainText, $"ready{clusterNote}\n");
         }

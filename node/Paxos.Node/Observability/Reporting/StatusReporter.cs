@@ -55,7 +55,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
     private readonly BaseNode[] nodes;
     private readonly IEnumerable<IStatusContributor> contributors;
     private readonly TimeProvider timeProvider;
-    private readonly ProgressHistory progress = new();
+    private readonly LearnerLag lag;
     private readonly MemoryShares memory;
     private readonly JournalGrowth journalGrowth = new();
     private readonly DateTimeOffset startedAt;
@@ -104,6 +104,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         ownLearner = Find<Learner>()?.Role as Learner;
         this.eventLog = eventLog;
         nodes = [.. roles.All.Select(hosted => hosted.Role)];
+        lag = nodes[0].Context.Lag;
         health = new HealthMonitor(membership, client, [.. options.Acceptors.Select(acceptor => acceptor.Name)]);
         healthEvents = new HealthEvents(options.Name, eventLog.History.AddChange);
         stuckAfter = TimeSpan.FromMilliseconds(Math.Max(StuckMillisecondsMin, 3L * options.Protocol.ElectionMaximumMilliseconds));
@@ -163,7 +164,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         if (isGossipDue)
         {
             gossipedAt = now;
-            progress.Add(now.Milliseconds, current.ChosenSlot);
+            lag.Observe(now, new Slot(current.ChosenSlot), membership.Members);
             disk = freeSpace?.Poll();
             diskFullIn = EstimateTimeUntilDiskFull(now);
             timings = timings.Follow(meters.MedianSync.Read(), ReadRoundTrip(current.Leader));
@@ -248,6 +249,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         RestoreMode = ownLearner?.RestoreMode,
         HasUsers = ownLearner is { Leader: "", Store.Access.State.IsEnabled: true },
         HasRestoreSource = options.RestoreFrom is not null,
+        CostlyCaller = client is null ? null : requests.Queue.CostlyCaller,
         Timings = timings,
     };
 
@@ -364,9 +366,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
             Version = member.Version,
             AgeMilliseconds = member.AgeMilliseconds,
             AwayMilliseconds = member.State == MemberState.Alive ? 0 : member.StateMilliseconds,
-            BehindMilliseconds = member.State == MemberState.Alive && member.Roles.Has(Role.Learner)
-                ? progress.MillisecondsBehind(reportedAt.Milliseconds, member.Hints.Applied.Number)
-                : 0,
+            BehindMilliseconds = lag.MillisecondsBehind(reportedAt, member),
             SyncMilliseconds = member.Timings.Sync,
             RoundTripMilliseconds = member.Timings.RoundTrip,
         };

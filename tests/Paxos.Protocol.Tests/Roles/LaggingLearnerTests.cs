@@ -1,0 +1,74 @@
+using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Reports;
+using Paxos.Protocol.Roles;
+using Paxos.Protocol.Routing;
+using static Paxos.Testing.Roles.RoleFixture;
+
+namespace Paxos.Protocol.Tests.Roles;
+
+/// <summary>A client node begins with the learner a, which responds to its subscription and to nothing else.</summary>
+public sealed class LaggingLearnerTests
+{
+    private readonly Client client = new(
+        Context("client1", Role.Client, 1, new("a", Role.Learner), new("b", Role.Learner)), new Prng(5), carriesGossip: false);
+
+    private long now;
+
+    public LaggingLearnerTests() => Adopt(client);
+
+    [Theory]
+    [InlineData(0, 100, "b")]
+    [InlineData(20, 100, "b")]
+    [InlineData(95, 100, "a")]
+    [InlineData(20, 20, "a")]
+    public void A_learner_is_left_only_for_one_that_is_far_ahead(ulong rateOfA, ulong rateOfB, string expected)
+    {
+        Run(seconds: 5, rateOfA, rateOfB, HealthReport.None);
+
+        Assert.Equal(expected, client.LearnerName);
+    }
+
+    [Theory]
+    [Trait("Rule", "J2")]
+    [InlineData(false, 5, true)]
+    [InlineData(true, 25, false)]
+    [InlineData(true, 35, true)]
+    public void A_busy_learner_in_another_process_excuses_failing_calls_for_a_bounded_time(bool isBusy, int seconds, bool fails)
+    {
+        Run(seconds, 0, 0, new() { IsLearnerBusy = isBusy });
+
+        Assert.Equal(fails, client.Calls.Evidence.Reads == CallOutcome.Fails);
+    }
+
+    // The rates are slots a second.
+    private void Run(int seconds, ulong rateOfA, ulong rateOfB, HealthReport health)
+    {
+        while (now < seconds * 1_000)
+        {
+            now += 50;
+            if (now % 1_000 == 0)
+            {
+                Gossip("a");
+                Gossip("b");
+            }
+
+            client.Tick(new Instant(now));
+            if (client.TakeEffects().All<SubscribeRequest>().LastOrDefault() is { } request)
+            {
+                var response = new SubscribeResponse(request.Generation, AppliedBy(client.LearnerName), "p");
+                client.Receive(new NodeId(client.LearnerName, Role.Learner), response);
+            }
+        }
+
+        Slot AppliedBy(string learner) => new(1 + ((learner == "a" ? rateOfA : rateOfB) * (ulong)now / 1_000));
+
+        void Gossip(string learner)
+        {
+            var hints = MemberHints.None with { Applied = AppliedBy(learner), Health = health };
+            var member = client.Context.Membership.Find(learner)! with { HintsVersion = (ulong)now, Hints = hints };
+            client.Context.Membership.Receive(learner, new ExchangeResponse(member, []));
+        }
+    }
+}
