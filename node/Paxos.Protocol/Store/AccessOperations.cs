@@ -11,7 +11,10 @@ public sealed record Caller(CallerKind Kind, string Name)
     /// <summary>The client node itself. It may not write keys, except as a replica's feeder.</summary>
     public static Caller Node { get; } = new(CallerKind.Node, string.Empty);
 
-    /// <summary>For a token: the auth revision at which the user's password was last set, as of login (<see cref="User.Stamp"/>).</summary>
+    /// <summary>
+    /// For a token: the auth revision at which the user's password was last set (<see cref="User.Stamp"/>). For a node's read of a
+    /// <see cref="SecretsOperation"/>: if set, the result has the user's present stamp only if this one was the same user's.
+    /// </summary>
     public long Stamp { get; init; }
 
     /// <summary>For a token: the version (<see cref="AccessState.KeyRevision"/>) of the signing key that verified it.</summary>
@@ -38,7 +41,7 @@ public enum CallerKind
     /// <summary>By a token from a login.</summary>
     Token = 1,
 
-    /// <summary>By name: from a client certificate, or from a token that was accepted earlier in the same call.</summary>
+    /// <summary>By name: from a client certificate.</summary>
     Name = 2,
 
     /// <summary>It is the client node itself.</summary>

@@ -91,6 +91,12 @@ public sealed record User(string Name, ReadOnlyMemory<byte> PasswordHash, long S
     /// <summary>Whether it has the role root.</summary>
     public bool IsRoot => Roles.Contains(AccessTable.Root);
 
+    /// <summary>
+    /// The oldest stamp that is known to be this user's, and not that of a deleted one with the same name. It is not stored, so it starts
+    /// anew with a snapshot, and no replicated result may depend on it.
+    /// </summary>
+    internal long FirstStamp { get => field > 0 ? field : Stamp; init; }
+
     internal long Bytes => SizeOf(Name) + PasswordHash.Length + Roles.Sum(SizeOf);
 
     internal static long SizeOf(string name) => System.Text.Encoding.UTF8.GetByteCount(name) + 16;

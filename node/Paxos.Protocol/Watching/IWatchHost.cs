@@ -39,8 +39,8 @@ public interface IWatchHost
 /// <summary>A <see cref="CreateWatch.Caller"/> that can share its permission checks with other callers.</summary>
 internal interface IWatchCaller
 {
-    /// <summary>Callers with the same user have the same rights, now and later. Null if that is not known.</summary>
-    public string? User { get; }
+    /// <summary>Callers with an equal user have the same rights, now and later. Null if that is not known.</summary>
+    public object? User { get; }
 }
 
 /// <summary>A notification for the handler of a watch stream.</summary>

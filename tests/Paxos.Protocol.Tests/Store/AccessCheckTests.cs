@@ -70,6 +70,22 @@ public sealed class AccessCheckTests
     private static IEnumerable<Operation> All => [.. ForUsers.Select(row => row.Operation), .. ForRoot, new SecretsOperation("ann")];
 
     [Fact]
+    public void Only_a_read_tells_a_new_password_from_a_new_user_of_the_same_name()
+    {
+        var store = new KeyValueStore().With([.. AddUsers, Enable]);
+        var stamp = store.LogIn("ann").Stamp;
+        var question = new SecretsOperation("ann").By(Caller.Node with { Stamp = stamp });
+
+        store.With(new ChangePasswordOperation("ann", Bytes("second")), new ChangePasswordOperation("ann", Bytes("third")));
+        Assert.Equal(stamp + 3, StampOf(store.Read(question)));
+
+        store.With(new DeleteUserOperation("ann"), new AddUserOperation("ann", Bytes("third")));
+        Assert.Equal((stamp, stamp + 5), (StampOf(store.Read(question)), StampOf(store.Apply(question))));
+
+        static long StampOf(OperationResult result) => Assert.IsType<AccessResult>(result).Users[0].Stamp;
+    }
+
+    [Fact]
     public void Every_kind_of_operation_has_a_row_here()
     {
         // A view needs the rights of the reads in it, as ViewTableTests shows.

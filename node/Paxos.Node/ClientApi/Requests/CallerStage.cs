@@ -19,6 +19,8 @@ internal sealed class CallerStage(KnownAccess access, CallAudit audit)
     /// <summary>Whether authentication is enabled, as far as this node has seen.</summary>
     public bool KnowsUsers => access.IsEnabled;
 
+    public KnownAccess Access => access;
+
     /// <summary>Reads the store of the process's own learner, which knows of users even when no request succeeds.</summary>
     public void Observe(KeyValueStore store, bool isNodeOpen)
     {

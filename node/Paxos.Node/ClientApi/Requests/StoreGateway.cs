@@ -110,6 +110,7 @@ internal class StoreGateway(RequestStages stages, INodeStatusSource status, Time
             tried |= remedy;
             if (await ApplyAsync(remedy, credentials, operation, kind, TimeLeft(deadline, start), cancellationToken) is { } failure)
             {
+                stages.Caller.Audit(credentials, operation, failure);
                 return failure;
             }
         }
@@ -279,8 +280,28 @@ internal class StoreGateway(RequestStages stages, INodeStatusSource status, Time
         }
 
         using var clusterWait = credentials.Trace?.Measure(CallWait.Cluster);
+        if (credentials.Admitted is { } admitted)
+        {
+            return await FollowUserAsync(admitted, deadline, cancellationToken);
+        }
+
         var readKind = RequestRules.KindOfRefresh(operation, kind, isOwnWork: credentials == Credentials.Node);
         await ReadSecretsAsync(string.Empty, readKind, deadline, cancellationToken);
+        return null;
+    }
+
+    // A running call goes on after its user has got a new password.
+    private async Task<FailedResult?> FollowUserAsync(Caller admitted, TimeSpan deadline, CancellationToken cancellationToken)
+    {
+        var asker = Caller.Node with { Stamp = stages.Caller.Access.Continue(admitted).Stamp };
+        var secrets = new CalledOperation(asker, new SecretsOperation(admitted.Name));
+        var response = await SendAsync(Credentials.Node, secrets, RequestKind.LinearizableRead, Remedies.None, deadline, cancellationToken);
+        if (Cast<AccessResult>(Receive(Credentials.Node, secrets, response)).Users is not [var user])
+        {
+            return AccessFailures.Denied;
+        }
+
+        stages.Caller.Access.Observe(admitted, user.Stamp);
         return null;
     }
 

@@ -10,8 +10,8 @@ namespace Paxos.Node.ClientApi.Users;
 /// <summary>The token or certificate that identifies a call's user. Not a record, so that no log line can print the token.</summary>
 /// <remarks>
 /// Authentication has two steps. <c>Identify</c> verifies a token's signature on this node, and returns the <c>Caller</c> that is sent with
-/// each operation. The store then checks expiry, password changes and permissions. After the first success (<c>Admit</c>), the call is
-/// identified by its user name alone (<c>CallerKind.Name</c>), as with a client certificate.
+/// each operation. The store then checks expiry, password changes and permissions. After the first success (<c>Admit</c>), the call
+/// outlasts its token and password, but not its user: see <see cref="KnownAccess.Continue"/>.
 /// </remarks>
 internal sealed class Credentials
 {
@@ -45,8 +45,11 @@ internal sealed class Credentials
     /// <summary>The response to a call for which <see cref="Identify"/> finds nobody.</summary>
     public FailedResult Refusal => token is null ? AccessFailures.NoCaller : AccessFailures.InvalidToken;
 
-    /// <summary>The user whose name alone identifies this call; empty for nobody, and null until a token is authenticated.</summary>
-    public string? AuthenticatedUser => token is null ? certificateUser ?? string.Empty : authenticatedCaller?.Name;
+    /// <summary>The caller as the store has first accepted its token; null until then.</summary>
+    public Caller? Admitted => authenticatedCaller;
+
+    /// <summary>Equal for calls that have the same rights, now and later; null until a token is authenticated.</summary>
+    public object? AuthenticatedUser => token is null ? certificateUser ?? string.Empty : Admitted is { } it ? (it.Name, it.Stamp) : null;
 
     /// <summary>Whether the node tests rights that the caller has not asked for, so that a refusal is not audited.</summary>
     public bool IsProbe { get; private set; }
@@ -92,7 +95,7 @@ internal sealed class Credentials
 
         if (authenticatedCaller is not null)
         {
-            return authenticatedCaller with { Kind = CallerKind.Name };
+            return access.Continue(authenticatedCaller);
         }
 
         if (signer.Verify(token) is not { } caller)
@@ -115,7 +118,7 @@ internal sealed class Credentials
     /// </summary>
     public void Admit(Caller? caller, TokenUses uses)
     {
-        if (caller is not { Kind: CallerKind.Token })
+        if (authenticatedCaller is not null || caller is not { Kind: CallerKind.Token })
         {
             return;
         }

@@ -80,6 +80,9 @@ internal sealed class TokenSigner(AccessState state)
 internal sealed class KnownAccess(TokenUses? uses = null)
 {
     private readonly Lock gate = new();
+
+    // From the stamp of a login to the same user's newest one. Calls share it, because only one of a user's watches is checked.
+    private readonly ConcurrentDictionary<(string Name, long Stamp), long> newestStamps = new();
     private volatile TokenSigner signer = new(AccessState.Initial);
 
     public TokenSigner Signer => signer;
@@ -87,6 +90,28 @@ internal sealed class KnownAccess(TokenUses? uses = null)
     public TokenUses Uses { get; } = uses ?? TokenUses.None;
 
     public bool IsEnabled => signer.State.IsEnabled;
+
+    /// <summary>
+    /// The caller of a running call: a token that does not expire, with its user's newest known stamp. The name alone would also pass for
+    /// a later user of that name.
+    /// </summary>
+    public Caller Continue(Caller admitted) => admitted with
+    {
+        Stamp = newestStamps.GetValueOrDefault((admitted.Name, admitted.Stamp), admitted.Stamp),
+        KeyRevision = signer.State.KeyRevision,
+        EndsAt = 0,
+    };
+
+    /// <summary>Takes a stamp that a learner has confirmed to be of the same user.</summary>
+    public void Observe(Caller admitted, long stamp)
+    {
+        if (newestStamps.Count >= AccessTable.EntriesMax)
+        {
+            newestStamps.Clear();
+        }
+
+        newestStamps.AddOrUpdate((admitted.Name, admitted.Stamp), stamp, (_, known) => Math.Max(known, stamp));
+    }
 
     public void Observe(AccessState state)
     {

@@ -44,7 +44,10 @@ internal sealed class AccessEditor(AccessTable table, long revision, long cluste
             : Commit(new User(it.Name, it.PasswordHash.ToArray(), NextRevision, [])),
         DeleteUserOperation it => ForUser(it.Name, user => Commit(Table.Without(user))),
         ChangePasswordOperation it => ForUser(it.Name, user =>
-            Commit(user with { PasswordHash = user.PasswordHash.IsEmpty ? default : it.PasswordHash.ToArray(), Stamp = NextRevision })),
+            Commit(new User(user.Name, user.PasswordHash.IsEmpty ? default : it.PasswordHash.ToArray(), NextRevision, user.Roles)
+            {
+                FirstStamp = user.FirstStamp,
+            })),
         GrantRoleOperation it => ForUser(it.Name, user =>
             it.RoleName == Root ? GrantRole(user, Root) : ForRole(it.RoleName, role => GrantRole(user, role.Name))),
         RevokeRoleOperation it => ForUser(it.Name, user => user.Roles.Contains(it.RoleName)

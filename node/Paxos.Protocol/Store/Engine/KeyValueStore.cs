@@ -339,6 +339,8 @@ public sealed partial class KeyValueStore
             ChangesOperation changes => ReadChanges(changes, untilRevision, budget),
             ReplicaOperation step => replication.Run(step, alarms.Active.Count > 0, untilRevision),
             HashOperation hash => Current().Hash(hash.Revision, budget),
+            SecretsOperation secrets when budget != Budget && caller is { Kind: CallerKind.Node, Stamp: > 0 } =>
+                ReadSecrets(secrets, caller.Stamp),
             _ => RunInOneStep(caller, operation),
         };
     }
@@ -372,6 +374,15 @@ public sealed partial class KeyValueStore
         var result = editor.Run(operation);
         Restore(editor.Table);
         return result;
+    }
+
+    // The stamp of a later user with the same name is withheld, so that a running call of the deleted one cannot adopt it.
+    private OperationResult ReadSecrets(SecretsOperation operation, long stamp)
+    {
+        var result = RunAccess(operation);
+        return result is AccessResult { Users: [var user] } secrets && user.FirstStamp > stamp
+            ? secrets with { Users = [user with { Stamp = stamp }] }
+            : result;
     }
 
     private async Resumable<OperationResult> ReadChanges(ChangesOperation operation, long until, WorkBudget budget)

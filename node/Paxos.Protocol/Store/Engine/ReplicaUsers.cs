@@ -49,7 +49,8 @@ internal static class ReplicaUsers
             var roles = ExistingRoles(table, user);
             if (!table.Users.TryGetValue(user.Name, out var own) || !own.PasswordHash.Span.SequenceEqual(user.PasswordHash.Span))
             {
-                table = table.With(user with { Stamp = revision, Roles = roles });
+                // The source does not tell a new password from a new user of that name, so this counts as a new user.
+                table = table.With(new User(user.Name, user.PasswordHash, revision, roles));
             }
             else if (!own.Roles.SequenceEqual(roles))
             {

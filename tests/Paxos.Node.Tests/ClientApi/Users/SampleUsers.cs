@@ -55,5 +55,14 @@ internal sealed class SampleUsers(ChannelBase channel)
 
     public WatchCaller Watch(Metadata caller) => new(new Watch.WatchClient(channel), caller.Select(entry => (entry.Key, entry.Value)));
 
+    /// <summary>Deletes alice, adds a user of that name with her role and another password, and logs that one in.</summary>
+    public async Task<Metadata> ReplaceAliceAsync()
+    {
+        await Auth.UserDeleteAsync(new() { Name = "alice" }, Root);
+        await Auth.UserAddAsync(new() { Name = "alice", Password = "another" }, Root);
+        await Auth.UserGrantRoleAsync(new() { User = "alice", Role = "app" }, Root);
+        return await LogInAsync("alice", "another");
+    }
+
     public async Task RevokeAsync() => await Auth.UserRevokeRoleAsync(new() { Name = "alice", Role = "app" }, Root);
 }

@@ -113,6 +113,69 @@ public sealed class WatchRightsTests
     }
 
     [Fact]
+    public async Task A_watch_ends_with_its_user_even_if_the_node_only_sees_the_next_user_of_that_name()
+    {
+        await using var port = await StartPortAsync();
+        var users = await EnableAsync(port.Channel);
+        await using var former = users.Watch(users.Alice);
+        await former.CreateAsync("a");
+
+        Withhold(port, operation => operation is AuthorizeOperation { Right: Right.Read });
+        var namesake = await users.ReplaceAliceAsync();
+        port.Role.Instead = null;
+        await using var current = users.Watch(namesake);
+        await current.CreateAsync("a");
+        await users.PutAsync(users.Root, "a");
+
+        Assert.Equal(StatusCode.Unavailable, (await Assert.ThrowsAsync<RpcException>(former.NextAsync)).StatusCode);
+        Assert.Equal(["2 a"], await current.EventsAsync(1));
+    }
+
+    [Fact]
+    public async Task Renewals_and_waits_for_a_lock_do_not_pass_to_the_next_user_of_a_name()
+    {
+        await using var port = await StartPortAsync();
+        var users = await EnableAsync(port.Channel);
+        var lease = new LeaseKeepAliveRequest { ID = (await port.Lease.LeaseGrantAsync(new() { TTL = 600 }, users.Alice)).ID };
+        using var renewals = port.Lease.LeaseKeepAlive(users.Alice);
+        await renewals.RequestStream.WriteAsync(lease);
+        await renewals.ResponseStream.MoveNext();
+        var locks = new Protos.Etcd.Lock.LockClient(port.Channel);
+        var held = await locks.LockAsync(new() { Name = Bytes("a") }, users.Root);
+        var waiting = locks.LockAsync(new() { Name = Bytes("a") }, users.Alice);
+        await Wait.UntilAsync("the waiter watches the lock", () => port.Role.WatchQueries > 0);
+
+        Withhold(port, operation => operation is AuthorizeOperation { Right: Right.Read });
+        await users.ReplaceAliceAsync();
+        port.Role.Instead = null;
+        await locks.UnlockAsync(new() { Key = held.Key }, users.Root);
+        await renewals.RequestStream.WriteAsync(lease);
+
+        Assert.Equal(InvalidToken, (await Assert.ThrowsAsync<RpcException>(() => renewals.ResponseStream.MoveNext())).Status.Detail);
+        Assert.Equal(InvalidToken, await RefusalOfAsync(waiting));
+    }
+
+    // A learner that has loaded a snapshot no longer knows the earlier passwords, so the node must not need to ask again.
+    [Fact]
+    public async Task What_one_watch_has_learned_of_a_new_password_holds_for_the_others()
+    {
+        await using var port = await StartPortAsync();
+        var users = await EnableAsync(port.Channel);
+        await using var watch = users.Watch(users.Alice);
+        await watch.CreateAsync("a1");
+        await watch.CreateAsync("a2");
+        await users.Auth.UserChangePasswordAsync(new() { Name = "alice", Password = "another" }, users.Root);
+        await users.PutAsync(users.Root, "a1");
+        await watch.EventsAsync(1);
+
+        Withhold(port, operation => operation is SecretsOperation { Name: "alice" });
+        await users.Auth.RoleAddAsync(new() { Name = "unused" }, users.Root);
+        await users.PutAsync(users.Root, "a2", valueBytes: 1 << 20);
+
+        Assert.Equal(["3 a2"], await watch.EventsAsync(1));
+    }
+
+    [Fact]
     public async Task Forbidden_keys_between_the_watches_of_a_user_end_no_watch_and_are_not_audited()
     {
         using var log = new LogRing(new LogRingOptions(), TimeProvider.System);

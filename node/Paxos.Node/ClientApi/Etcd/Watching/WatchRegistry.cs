@@ -15,7 +15,7 @@ namespace Paxos.Node.ClientApi.Etcd.Watching;
 /// <summary>The creator of a watch (<see cref="CreateWatch.Caller"/>), and the memory charged to its connection for the watch.</summary>
 internal sealed record WatchOwner(Credentials Credentials, CallerAccount? Account = null, long Bytes = 0) : IWatchCaller
 {
-    public string? User => Credentials.AuthenticatedUser;
+    public object? User => Credentials.AuthenticatedUser;
 }
 
 /// <summary>
