@@ -31,7 +31,12 @@ internal sealed class WebSocketCall(HttpContext http, WebSocket socket, Cancella
     /// <param name="hasOneRequest">Whether the first message is the whole request.</param>
     public static RequestDelegate Wrap(IEndpointRouteBuilder routes, RequestDelegate call, bool hasOneRequest)
     {
-        var pipeline = routes.CreateApplicationBuilder().UseWebSockets();
+        var pipeline = routes.CreateApplicationBuilder().Use(next => http =>
+        {
+            http.Features.Set<IHttpUpgradeFeature>(http.Features.Get<IHttpUpgradeFeature>() is { } inner ? new FramedSocket(inner) : null);
+            return next(http);
+        });
+        pipeline.UseWebSockets();
         pipeline.Run(http => http.WebSockets.IsWebSocketRequest ? ServeAsync(http, call, hasOneRequest) : RefuseAsync(http));
         return pipeline.Build();
     }
@@ -54,7 +59,7 @@ internal sealed class WebSocketCall(HttpContext http, WebSocket socket, Cancella
         using var abort = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted);
         var socketCall = new WebSocketCall(http, socket, abort.Token);
         var receiving = AwaitThenAbortAsync(socketCall.ReceiveAsync(hasOneRequest), abort);
-        var body = new WebSocketBody(socket, abort);
+        var body = new WebSocketBody(socket, (FramedSocket)http.Features.GetRequiredFeature<IHttpUpgradeFeature>(), abort);
         try
         {
             await call(socketCall.CreateContext(body));

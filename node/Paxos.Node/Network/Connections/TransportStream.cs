@@ -5,24 +5,10 @@ using System.Runtime.CompilerServices;
 namespace Paxos.Node.Network.Connections;
 
 /// <summary>A connection's pipes as the stream that TLS runs on. Disposing it leaves them open.</summary>
-internal sealed class TransportStream(IDuplexPipe transport) : Stream
+internal sealed class TransportStream(IDuplexPipe transport) : DuplexStream
 {
     /// <summary>While set, writes are buffered, as with TCP_CORK. The first write after it is cleared flushes them.</summary>
     public bool IsCorked { get; set; }
-
-    public override bool CanRead => true;
-
-    public override bool CanWrite => true;
-
-    public override bool CanSeek => false;
-
-    public override long Length => throw new NotSupportedException();
-
-    public override long Position
-    {
-        get => throw new NotSupportedException();
-        set => throw new NotSupportedException();
-    }
 
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
@@ -49,17 +35,4 @@ internal sealed class TransportStream(IDuplexPipe transport) : Stream
 
     // SslStream writes a failed handshake's alert synchronously. The alert is flushed when the connection closes.
     public override void Write(byte[] buffer, int offset, int count) => transport.Output.Write(buffer.AsSpan(offset, count));
-
-    public override Task FlushAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-    public override void Flush()
-    {
-        // Nothing is buffered here.
-    }
-
-    public override int Read(byte[] buffer, int offset, int count) => throw new NotSupportedException();
-
-    public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
-
-    public override void SetLength(long value) => throw new NotSupportedException();
 }

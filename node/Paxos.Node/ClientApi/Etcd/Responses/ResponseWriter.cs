@@ -67,6 +67,20 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers slow
         {
             await BeginMessageAsync(pieces.Sum(piece => (long)piece.Length) + lengths.Sum());
         }
+        else if (http.Response.BodyWriter is WebSocketBody frame)
+        {
+            // A frame begins with its length, so the entries are read twice.
+            frame.LineBytes = pieces.Sum(piece => (long)piece.Length);
+            foreach (var length in lengths)
+            {
+                await foreach (var json in ReadJsonAsync(stream!, length, marker.Descriptor.Parser))
+                {
+                    frame.LineBytes += json.Length;
+                }
+            }
+
+            stream?.Rewind();
+        }
 
         await WriteAsync(pieces[0]);
         for (var index = 0; index < lengths.Count; index++)
@@ -97,6 +111,10 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers slow
         while (remainingBytes > 0);
         await FlushAsync();
     }
+
+    private static IAsyncEnumerable<byte[]> ReadJsonAsync(StreamedResponse stream, long length, MessageParser parser) =>
+        stream.ReadEntriesAsync(length).Select((entry, index) =>
+            Encoding.UTF8.GetBytes((index > 0 ? "," : "") + JsonMessages.Format(parser.ParseFrom(entry.Span))));
 
     private static void Copy(ReadOnlySpan<byte> bytes, PipeWriter writer)
     {
@@ -135,11 +153,9 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers slow
 
     private async Task WriteJsonAsync(StreamedResponse stream, long length, MessageParser parser)
     {
-        var separator = string.Empty;
-        await foreach (var entry in stream.ReadEntriesAsync(length))
+        await foreach (var json in ReadJsonAsync(stream, length, parser))
         {
-            await WriteAsync(Encoding.UTF8.GetBytes(separator + JsonMessages.Format(parser.ParseFrom(entry.Span))));
-            separator = ",";
+            await WriteAsync(json);
         }
     }
 

@@ -49,6 +49,7 @@ internal sealed class WatchFraming(HttpContext http, PieceWriter writer)
         IsInResponse = true;
         var jsonPrefix = Encoding.UTF8.GetBytes($"{{\"result\":{JsonMessages.Format(head)[..^1]}{(eventBytes > 0 ? ",\"events\":[" : "")}");
         var length = jsonPrefix.Length + eventBytes + JsonSuffix(eventBytes > 0).Length;
+        (http.Response.BodyWriter as WebSocketBody)?.LineBytes = length - "\n".Length;
         await writer.WriteAsync(new(isChunked ? [.. ChunkedBody.FormatChunkStart(length), .. jsonPrefix] : jsonPrefix));
     }
 

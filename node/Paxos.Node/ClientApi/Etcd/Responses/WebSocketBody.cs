@@ -3,17 +3,23 @@ using System.IO.Pipelines;
 using System.Net.WebSockets;
 using Microsoft.AspNetCore.Http.Features;
 
-namespace Paxos.Node.ClientApi.Http;
+namespace Paxos.Node.ClientApi.Etcd.Responses;
 
-/// <summary>The body of a response on a WebSocket: each line is one message. It holds only what was written since the last flush.</summary>
+/// <summary>
+/// The body of a response on a WebSocket. Each line is one frame, because some clients take each frame for a JSON document. It holds only
+/// what was written since the last flush.
+/// </summary>
 /// <param name="abort">Cancelled when the socket fails, to abort everything that waits on it.</param>
-internal sealed class WebSocketBody(WebSocket socket, CancellationTokenSource abort) : PipeWriter, IHttpResponseBodyFeature
+internal sealed class WebSocketBody(WebSocket socket, FramedSocket frames, CancellationTokenSource abort)
+    : PipeWriter, IHttpResponseBodyFeature
 {
     private const int BufferBytesMin = 8 << 10;
 
     private byte[] buffer = [];
     private int length;
-    private bool isInMessage;
+
+    /// <summary>The length of the line that begins next, without its end. It must be set for a line that is flushed in parts.</summary>
+    public long LineBytes { get; set; }
 
     public Stream Stream => AsStream(leaveOpen: true);
 
@@ -45,9 +51,10 @@ internal sealed class WebSocketBody(WebSocket socket, CancellationTokenSource ab
             for (var rest = buffer.AsMemory(0, length); !rest.IsEmpty;)
             {
                 var newline = rest.Span.IndexOf((byte)'\n');
-                isInMessage = newline < 0;
-                await socket.SendAsync(isInMessage ? rest : rest[..newline], WebSocketMessageType.Text, !isInMessage, cancellationToken);
-                rest = isInMessage ? default : rest[(newline + 1)..];
+                var part = newline < 0 ? rest : rest[..newline];
+                var frameBytes = Math.Max(part.Length, newline < 0 ? LineBytes : 0);
+                await (part.IsEmpty ? ValueTask.CompletedTask : frames.WritePartAsync(part, frameBytes, cancellationToken));
+                rest = newline < 0 ? default : rest[(newline + 1)..];
             }
         }
         catch (Exception failure) when (IsBroken(failure))
@@ -61,16 +68,11 @@ internal sealed class WebSocketBody(WebSocket socket, CancellationTokenSource ab
         return new FlushResult(isCanceled: false, isCompleted: abort.IsCancellationRequested);
     }
 
-    /// <summary>Ends the last message, and begins the closing handshake.</summary>
+    /// <summary>Begins the closing handshake, which cannot follow a half-written frame.</summary>
     public async Task CloseAsync()
     {
         await FlushAsync(abort.Token);
-        if (isInMessage)
-        {
-            await socket.SendAsync(ReadOnlyMemory<byte>.Empty, WebSocketMessageType.Text, endOfMessage: true, abort.Token);
-        }
-
-        await socket.CloseOutputAsync(WebSocketCloseStatus.NormalClosure, null, abort.Token);
+        await (frames.IsInFrame ? abort.CancelAsync() : socket.CloseOutputAsync(WebSocketCloseStatus.NormalClosure, null, abort.Token));
     }
 
     public Task StartAsync(CancellationToken cancellationToken = default) => Task.CompletedTask;
