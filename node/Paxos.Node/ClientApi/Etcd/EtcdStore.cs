@@ -25,6 +25,7 @@ internal sealed class EtcdStore(
     private readonly OperationLimits limits = OperationLimits.Full with { TransactionOperationsMax = options.MaxTxnOps };
     private CachedCluster? cachedCluster;
     private long lastPutAt;
+    private long sweptRevision;
 
     /// <summary>Whether a put has just succeeded, which requires a leader, a quorum, a learner and a store without alarms.</summary>
     public bool HasRecentPut => Volatile.Read(ref lastPutAt) is not 0 and var putAt && clock.GetElapsedTime(putAt) < RecentPutWindow;
@@ -54,6 +55,37 @@ internal sealed class EtcdStore(
     /// <exception cref="RpcException">The store does not respond, or refuses the caller.</exception>
     public async Task<IReadOnlyList<QuotaUse>> ReadQuotasAsync(Credentials credentials, CancellationToken cancellationToken) =>
         (await RunAsync<QuotasResult>(credentials, new QuotasOperation(), RequestKind.LinearizableRead, cancellationToken)).Quotas;
+
+    /// <summary>
+    /// Waits until the space of all compacted revisions is free. It returns earlier if the store takes no writes or the caller's time is
+    /// nearly up, because the learners finish by themselves.
+    /// </summary>
+    public async Task AwaitSweepAsync(ServerCallContext context)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(context.CancellationToken);
+        limit.CancelAfter((int)Math.Clamp(0.8 * (context.Deadline - clock.GetUtcNow().UtcDateTime).TotalMilliseconds, 0, int.MaxValue));
+        try
+        {
+            var (_, compacted, _, bytes, _) = await ReadAsync();
+            var batches = compacted == Volatile.Read(ref sweptRevision) ? 0 : KeyValueStore.SweepBatchesMax(bytes);
+            for (var batch = 0; batch < batches; batch++)
+            {
+                // Each batch frees a part, and this write without an effect forces one.
+                await RunAsync<OperationResult>(Credentials.Node, new TimeToLiveOperation(0, false), RequestKind.Write, limit.Token);
+            }
+
+            // Afterwards the learner that answers this node's next status has applied them too.
+            await ReadAsync();
+            Volatile.Write(ref sweptRevision, compacted);
+        }
+        catch (Exception failure) when (failure is RpcException or OperationCanceledException)
+        {
+            // The call has succeeded anyway.
+        }
+
+        Task<StatisticsResult> ReadAsync() =>
+            RunAsync<StatisticsResult>(Credentials.Node, new StatisticsOperation(), RequestKind.LinearizableRead, limit.Token);
+    }
 
     protected override void CheckCaller(ServerCallContext context) => leaderRequirement.Check(context, StatusSource);
 

@@ -1,6 +1,7 @@
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.Protos.Etcd;
+using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;
 
@@ -34,6 +35,39 @@ public sealed class MaintenanceServiceTests
         Assert.StartsWith("3.7.", (await port.Maintenance.StatusAsync(new())).Version, StringComparison.Ordinal);
         await Wait.UntilAsync("the put is counted", async () => (await http.GetStringAsync(new Uri($"{port.Address}/metrics")))
             .Contains("etcd_server_request_duration_seconds_count{success=\"true\",type=\"Put\"} 1", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Space_is_free_when_a_physical_compaction_or_a_defragmentation_returns(bool isPhysical)
+    {
+        await using var port = await EtcdPort.StartAsync(0, "--max-txn-ops", "1000");
+        foreach (var keys in Enumerable.Range(0, 3 * Protocol.Store.StoreLimits.CompactionSliceKeys).Chunk(1_000))
+        {
+            await port.Kv.TxnAsync(new() { Success = { keys.Select(key => new RequestOp { RequestPut = new() { Key = Key(key) } }) } });
+        }
+
+        var deletion = await port.Kv.DeleteRangeAsync(new() { Key = Key(0), RangeEnd = EtcdPort.Bytes("\0") });
+        await port.PutAsync("last", "");
+
+        await port.Kv.CompactAsync(new() { Revision = deletion.Header.Revision + 1, Physical = isPhysical });
+        await (isPhysical ? Task.CompletedTask : port.Maintenance.DefragmentAsync(new()).ResponseAsync);
+
+        Assert.InRange((await port.Maintenance.StatusAsync(new())).DbSize, 1, 1_000);
+
+        static ByteString Key(int number) => EtcdPort.Bytes($"{number}");
+    }
+
+    [Fact]
+    public async Task A_defragmentation_succeeds_without_a_quorum()
+    {
+        await using var port = await EtcdPort.StartAsync();
+        await port.PutAsync("a", "1");
+        await port.Kv.CompactAsync(new() { Revision = 2 });
+        port.Role.Instead = (request, _) => new(request.RequestId, ClientResponseKind.Unavailable, default, "no quorum");
+
+        Assert.NotNull(await port.Maintenance.DefragmentAsync(new()));
     }
 
     [Fact]

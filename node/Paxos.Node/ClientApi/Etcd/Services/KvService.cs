@@ -58,6 +58,7 @@ internal sealed class KvService(EtcdStore store, KvResponder responder, NodeOpti
     {
         var operation = new CompactOperation(request.Revision);
         var result = await store.RunAsync<CompactedResult>(operation, RequestKind.Write, $"compact {request.Revision}", context);
+        await (request.Physical ? store.AwaitSweepAsync(context) : Task.CompletedTask);
         return new CompactionResponse { Header = store.HeaderAt(result.Revision) };
     }
 

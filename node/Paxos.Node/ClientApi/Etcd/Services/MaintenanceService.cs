@@ -96,9 +96,12 @@ internal sealed class MaintenanceService(
         return ToWire(result.Revision, result.Alarms);
     }
 
-    /// <summary>Does nothing, because the store frees memory when it compacts.</summary>
-    public override Task<DefragmentResponse> Defragment(DefragmentRequest request, ServerCallContext context) =>
-        Task.FromResult(new DefragmentResponse());
+    /// <summary>Only waits, because the store frees space by itself after a compaction.</summary>
+    public override async Task<DefragmentResponse> Defragment(DefragmentRequest request, ServerCallContext context)
+    {
+        await store.AwaitSweepAsync(context);
+        return new DefragmentResponse();
+    }
 
     public override async Task<HashResponse> Hash(HashRequest request, ServerCallContext context)
     {
