@@ -64,6 +64,20 @@ public sealed class CompactionRuleTests
         Assert.Null(rule.FindRevisionToCompact(TimeSpan.FromSeconds(900), Statistics(revision: 900, compacted: 400), () => false));
     }
 
+    // Watchers that have lost their connection by the restart must be able to resume.
+    [Theory]
+    [InlineData(0)]
+    [InlineData(900)]
+    public void Revisions_are_first_counted_five_minutes_after_the_store_has_begun_to_respond(int startSeconds)
+    {
+        var rule = new RetentionRule(TimeSpan.Zero, revisions: 100);
+        var statistics = Statistics(revision: 500, compacted: 0);
+
+        Assert.Null(rule.FindRevisionToCompact(TimeSpan.FromSeconds(startSeconds), statistics, () => true));
+        Assert.Null(rule.FindRevisionToCompact(TimeSpan.FromSeconds(startSeconds + 299), statistics, () => true));
+        Assert.Equal(400, rule.FindRevisionToCompact(TimeSpan.FromSeconds(startSeconds + 300), statistics, () => true));
+    }
+
     [Fact]
     public void Without_limits_nothing_is_compacted()
     {

@@ -47,8 +47,10 @@ internal sealed class RetentionRule(TimeSpan time, int revisions)
         }
         else
         {
+            // As in etcd, the first check only starts the interval, so that watchers can resume after a restart.
+            var isFirst = nextCheck == TimeSpan.Zero;
             nextCheck = now + CountInterval;
-            target = statistics.Revision - revisions > compacted && isLeading() ? statistics.Revision - revisions : 0;
+            target = !isFirst && statistics.Revision - revisions > compacted && isLeading() ? statistics.Revision - revisions : 0;
         }
 
         return target > compacted && target > KeyValueStore.FirstRevision ? target : null;
