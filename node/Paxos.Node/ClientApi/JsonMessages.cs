@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Buffers.Text;
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
@@ -29,16 +30,7 @@ internal static class JsonMessages
     public static string Format(IMessage message) =>
         Format(JsonNode.Parse(Formatter.Format(message), documentOptions: new() { MaxDepth = DepthMax })!);
 
-    public static string Format(JsonNode json)
-    {
-        var bytes = new ArrayBufferWriter<byte>();
-        using (var writer = new Utf8JsonWriter(bytes, CompactOutput))
-        {
-            json.WriteTo(writer);
-        }
-
-        return Encoding.UTF8.GetString(bytes.WrittenSpan);
-    }
+    public static string Format(JsonNode json) => Write(writer => json.WriteTo(writer));
 
     /// <summary>Parses a message; an empty text is a message without fields.</summary>
     /// <exception cref="RpcException">The text is not valid JSON for this message type.</exception>
@@ -47,10 +39,10 @@ internal static class JsonMessages
         try
         {
             var text = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true).GetString(json);
-            return Parser.Parse(string.IsNullOrWhiteSpace(text) ? "{}" : QuoteLongIntegers(json), type);
+            return Parser.Parse(string.IsNullOrWhiteSpace(text) ? "{}" : Normalise(text, type), type);
         }
         catch (Exception error) when (error is InvalidProtocolBufferException or InvalidJsonException or DecoderFallbackException
-            or FormatException or OverflowException or JsonException)
+            or FormatException or OverflowException or JsonException or InvalidOperationException)
         {
             throw Malformed(type.Name, error.Message);
         }
@@ -88,24 +80,60 @@ internal static class JsonMessages
         return true;
     }
 
-    // The parser reads bare numbers as doubles, which would round the ids of leases and members; it reads quoted ones exactly.
-    private static string QuoteLongIntegers(ReadOnlySequence<byte> json)
+    // Rewrites the forms that protobuf's mapping allows, and that the parser refuses or misreads.
+    private static string Normalise(string json, MessageDescriptor type)
     {
-        var text = new StringBuilder();
-        var copiedUntil = 0;
-        ReadOnlySpan<byte> bytes = json.ToArray();
-        var reader = new Utf8JsonReader(bytes, new JsonReaderOptions { MaxDepth = DepthMax });
-        while (reader.Read())
+        using var document = JsonDocument.Parse(json, new JsonDocumentOptions { MaxDepth = DepthMax });
+        return Write(writer => Normalise(document.RootElement, type, isBytes: false, writer));
+    }
+
+    private static void Normalise(JsonElement value, MessageDescriptor? type, bool isBytes, Utf8JsonWriter writer)
+    {
+        switch (value.ValueKind)
         {
-            if (reader is { TokenType: JsonTokenType.Number, ValueSpan.Length: > 15 } && !reader.ValueSpan.ContainsAny(".eE"u8))
-            {
-                text.Append(Encoding.UTF8.GetString(bytes[copiedUntil..(int)reader.TokenStartIndex]));
-                text.Append('"').Append(Encoding.UTF8.GetString(reader.ValueSpan)).Append('"');
-                copiedUntil = (int)reader.BytesConsumed;
-            }
+            case JsonValueKind.Object when type is not null:
+                writer.WriteStartObject();
+
+                // The parser would count a null as the choice of a oneof.
+                foreach (var member in value.EnumerateObject().Where(member => member.Value.ValueKind != JsonValueKind.Null))
+                {
+                    var name = member.Name;
+                    var field = type.Fields.InDeclarationOrder().FirstOrDefault(it => it.Name == name || it.JsonName == name);
+                    var inner = field?.FieldType == FieldType.Message ? field.MessageType : null;
+                    writer.WritePropertyName(name);
+                    Normalise(member.Value, inner, field?.FieldType == FieldType.Bytes, writer);
+                }
+
+                writer.WriteEndObject();
+                break;
+            case JsonValueKind.Array:
+                writer.WriteStartArray();
+                value.EnumerateArray().ToList().ForEach(item => Normalise(item, type, isBytes, writer));
+                writer.WriteEndArray();
+                break;
+            case JsonValueKind.String when isBytes && value.GetString() is { } text && !Base64.IsValid(text):
+                writer.WriteStringValue(text.Replace('-', '+').Replace('_', '/').PadRight((text.Length + 3) / 4 * 4, '='));
+                break;
+
+            // The parser reads bare numbers as doubles, which would round the ids of leases and members; it reads quoted ones exactly.
+            case JsonValueKind.Number when value.GetRawText() is { Length: > 15 } digits && !digits.AsSpan().ContainsAny('.', 'e', 'E'):
+                writer.WriteStringValue(digits);
+                break;
+            default:
+                value.WriteTo(writer);
+                break;
+        }
+    }
+
+    private static string Write(Action<Utf8JsonWriter> write)
+    {
+        var bytes = new ArrayBufferWriter<byte>();
+        using (var writer = new Utf8JsonWriter(bytes, CompactOutput))
+        {
+            write(writer);
         }
 
-        return text.Append(Encoding.UTF8.GetString(bytes[copiedUntil..])).ToString();
+        return Encoding.UTF8.GetString(bytes.WrittenSpan);
     }
 
     private static RpcException Malformed(string typeName, string error) =>

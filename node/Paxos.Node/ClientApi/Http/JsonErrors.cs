@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Grpc.Core;
+using Microsoft.AspNetCore.WebUtilities;
 
 namespace Paxos.Node.ClientApi.Http;
 
@@ -20,6 +21,7 @@ internal static class JsonErrors
     public static string ForStream(Status status)
     {
         var codes = new JsonObject { ["grpc_code"] = (int)status.StatusCode, ["http_code"] = HttpCode(status.StatusCode) };
+        codes["http_status"] = ReasonPhrases.GetReasonPhrase(HttpCode(status.StatusCode));
         return JsonMessages.Format(new JsonObject { ["error"] = WithStatus(codes, status) }) + "\n";
     }
 

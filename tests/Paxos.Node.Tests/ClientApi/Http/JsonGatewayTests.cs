@@ -180,6 +180,46 @@ public sealed class JsonGatewayTests
         Assert.Equal(["result", "result", "error"], kinds);
     }
 
+    // APISIX's client joins this field to a text, and throws if it is missing.
+    [Fact]
+    public async Task The_error_of_a_stream_names_its_HTTP_status()
+    {
+        await using var port = await EtcdPort.StartAsync();
+        using var http = Client(port);
+
+        using var answer = await http.PostAsync("/v3/watch", Json("}"));
+
+        var error = JsonDocument.Parse(await answer.Content.ReadAsStringAsync()).RootElement.GetProperty("error");
+        Assert.Equal((400, "Bad Request"), (error.GetProperty("http_code").GetInt32(), error.GetProperty("http_status").GetString()));
+    }
+
+    [Fact]
+    public async Task Only_fields_of_bytes_are_read_as_base64()
+    {
+        await using var port = await EtcdPort.StartAsync();
+        using var http = Client(port);
+
+        using var answer = await http.PostAsync("/v3/auth/role/add", Json("""{"name":"a-b_c","newer":{"key":"-"}}"""));
+
+        Assert.Equal(["a-b_c"], (await new Protos.Etcd.Auth.AuthClient(port.Channel).RoleListAsync(new())).Roles);
+    }
+
+    [Theory]
+    [InlineData("""{"key":"Y"}""")]
+    [InlineData("""{"key":"Y\"Q"}""")]
+    [InlineData("""{"key":"\ud800"}""")]
+    [InlineData("""{"\ud800":1}""")]
+    [InlineData("""{"key":{"key":"YQ"}}""")]
+    public async Task What_is_no_base64_in_any_form_is_refused(string body)
+    {
+        await using var port = await EtcdPort.StartAsync();
+        using var http = Client(port);
+
+        using var answer = await http.PostAsync("/v3/kv/range", Json(body));
+
+        Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
+    }
+
     [Fact]
     public async Task A_message_of_a_stream_has_a_limit()
     {
