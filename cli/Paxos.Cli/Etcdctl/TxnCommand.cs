@@ -9,6 +9,7 @@ using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
+using Paxos.Cli.Streams;
 using Paxos.Node.Protos.Etcd;
 using Result = Paxos.Node.Protos.Etcd.Compare.Types.CompareResult;
 using Target = Paxos.Node.Protos.Etcd.Compare.Types.CompareTarget;
@@ -66,7 +67,7 @@ internal sealed partial class TransactionInput
     public async Task<TxnRequest> ReadAsync(Stream input, TextWriter? prompt, CancellationToken cancellationToken)
     {
         // In Latin-1 every byte is a character, so lines can be split before their bytes are interpreted.
-        using var lines = new StreamReader(input, Encoding.Latin1, detectEncodingFromByteOrderMarks: false, leaveOpen: true);
+        using var lines = new StreamReader(new BoundedInput(input), Encoding.Latin1, detectEncodingFromByteOrderMarks: false);
         var transaction = new TxnRequest();
         await foreach (var line in LinesAsync(lines, prompt, "compares:", cancellationToken))
         {
@@ -166,4 +167,25 @@ internal sealed partial class TransactionInput
 
     [GeneratedRegex("""^\s*(?<target>\w+)\("(?<key>(?:[^"\\]|\\.)*)"\)\s*(?<operator>=|!=|<|>)\s*"(?<value>(?:[^"\\]|\\.)*)"\s*$""")]
     private static partial Regex ComparisonLine();
+
+    private sealed class BoundedInput(Stream input) : UnseekableStream
+    {
+        // Enough for the largest request that a node can accept, with every byte written as an escape.
+        private const int MebibytesMax = 16;
+
+        private long bytes;
+
+        public override bool CanRead => true;
+
+        public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
+        {
+            var count = await input.ReadAsync(buffer, cancellationToken);
+            bytes += count;
+            return bytes <= MebibytesMax << 20
+                ? count
+                : throw EtcdctlFailure.InvalidInput($"A transaction's input must have at most {MebibytesMax} MiB. Check standard input.");
+        }
+
+        public override void Flush() => throw new NotSupportedException();
+    }
 }

@@ -63,6 +63,18 @@ public sealed class BytesTests
     }
 
     [Fact]
+    public async Task A_transaction_is_not_read_without_end()
+    {
+        await using var node = await FakeClientNode.StartAsync();
+        using var input = new MemoryStream(new byte[40 << 20]);
+
+        var outcome = await CommandLine.RunAsync(["--endpoints", node.Endpoint, "txn"], input, []);
+
+        Assert.Equal((3, true), (outcome.ExitCode, outcome.Error.Contains("at most 16 MiB", StringComparison.Ordinal)));
+        Assert.InRange(input.Position, 16 << 20, 17 << 20);
+    }
+
+    [Fact]
     public async Task A_transaction_may_hold_any_bytes()
     {
         await using var node = await FakeClientNode.StartAsync();
