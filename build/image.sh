@@ -25,6 +25,18 @@ copy_libraries() {
   done
 }
 
+# Copies this machine's time zones, for TZ and for times such as '14:05 Europe/Berlin'. Argument: an image's root file system.
+add_time_zones() {
+  local zones=usr/share/zoneinfo licence=/usr/share/doc/tzdata/copyright
+  mkdir -p "$1/${zones%/*}" || return 1
+  if [[ ! -d /$zones ]]; then
+    echo "The image gets no time zones, because this machine has none. Install them (Debian, Ubuntu: apt-get install tzdata)." >&2
+    return
+  fi
+  cp -RP "/$zones" "$1/$zones" && rm -rf "${1:?}/$zones"/{right,posix,localtime} || return 1
+  [[ ! -f $licence ]] || install -D -m 644 "$licence" "$1$licence"
+}
+
 # Makes the root file system of an image. Arguments: its folder, the program's path, the processor, and the root file system that has the
 # C libraries, which is empty for this machine's.
 make_image_root() (
@@ -34,6 +46,7 @@ make_image_root() (
   if [[ ${program##*/} == paxos-node ]]; then
     # Where etcd's images have it, so that a pod keeps its command.
     mkdir -p "$folder/usr/local/bin" && ln -s ../../../app/paxos-node "$folder/usr/local/bin/etcd" || return 1
+    add_time_zones "$folder" || return 1
     # For an archive in S3. The machine's own bundle may have private CAs too.
     if compgen -G "$cas/*.crt" > /dev/null; then
       mkdir -p "$folder/etc/ssl/certs" && cat "$cas"/*.crt > "$folder/etc/ssl/certs/ca-certificates.crt" || return 1

@@ -43,11 +43,12 @@ RUN mkdir -p /image/data && dotnet msbuild build/publish.proj "-p:Programs=paxos
     -p:RuntimeIdentifier=linux-$(test "$(uname -m)" = aarch64 && echo arm64 || echo x64) -p:OutputFolder=/image -p:WorkFolder=/tmp/build
 RUN build/install-notices.sh paxos-node /image/notices && build/install-notices.sh paxosctl /image/tools
 RUN mkdir /image/links && ln -s ../../../app/paxos-node /image/links/etcd
-RUN bash -c 'source build/image.sh && add_etcd_tools /image/tools /image/paxosctl/paxosctl'
+RUN bash -c 'source build/image.sh && add_etcd_tools /image/tools /image/paxosctl/paxosctl && add_time_zones /image/zones'
 
 FROM ${RUNTIME} AS etcd
 COPY --from=build /image/paxos-node /app
 COPY --from=build /image/notices /
+COPY --from=build /image/zones /
 COPY --from=build /image/links /usr/local/bin
 COPY --from=build /image/tools /
 USER 0
@@ -59,6 +60,7 @@ CMD ["/usr/local/bin/etcd"]
 FROM ${RUNTIME} AS registry
 COPY --from=build /image/paxos-node /app
 COPY --from=build /image/notices /
+COPY --from=build /image/zones /
 COPY --from=build /image/links /usr/local/bin
 COPY --from=build --chown=10001:10001 /image/data /data
 USER 10001:10001

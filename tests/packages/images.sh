@@ -46,6 +46,10 @@ has_all_notices() {
   [[ $1 == paxos-operator ]] || ls "$work/share/doc/ca-certificates/copyright"
 }
 
+has_time_zones() {
+  has_notices paxos-node "$1" && [[ -s $work/share/zoneinfo/Europe/Berlin ]]
+}
+
 local_image_has_notices() {
   build_image "$root" "$1" "$RUN:$1-local" docker && has_all_notices "$1" "$RUN:$1-local"
 }
@@ -94,6 +98,7 @@ test_images() {
   done
   check "the node's image has the command etcd" \
     prints 'etcd Version' docker run --rm --network none --entrypoint etcd "$RUN:paxos-node-$PLATFORM" -version
+  check "it knows time zones" has_time_zones "$RUN:paxos-node-$PLATFORM"
   check "a registry takes the images" registry_takes_images
   check "Compose starts the ten nodes on their documented ports" compose_serves
   check "their data outlasts the containers" compose_keeps_data
