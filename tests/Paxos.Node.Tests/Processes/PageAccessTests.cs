@@ -75,6 +75,28 @@ public sealed class PageAccessTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task The_login_that_opened_the_web_UI_also_gets_its_token()
+    {
+        using var channel = GrpcChannel.ForAddress(clientUrl);
+        await EnableAsync(channel);
+
+        Assert.Contains("\"token\":", await LogInAsync(Basic("guest")), StringComparison.Ordinal);
+        foreach (var nobody in new[] { "", Basic("nobody"), "Basic ?", "Basic Z3Vlc3Q6d3Jvbmc=" })
+        {
+            Assert.DoesNotContain("\"token\":", await LogInAsync(nobody), StringComparison.Ordinal);
+        }
+
+        async Task<string> LogInAsync(string authorization)
+        {
+            using var request = new HttpRequestMessage(HttpMethod.Post, $"{clientUrl}/api/login") { Content = new StringContent("{}") };
+            request.Headers.TryAddWithoutValidation("Authorization", authorization);
+            request.Headers.Add(ClusterEndpoints.PageHeader, "1");
+            using var response = await http.SendAsync(request);
+            return await response.Content.ReadAsStringAsync();
+        }
+    }
+
+    [Fact]
     public async Task A_stream_of_the_log_ends_with_its_callers_right()
     {
         using var channel = GrpcChannel.ForAddress(clientUrl);

@@ -7,6 +7,7 @@ using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Browsing;
 using Paxos.Node.ClientApi.Http;
 using Paxos.Node.ClientApi.Users;
+using Paxos.Node.Network.Tls;
 using Paxos.Node.Observability.Collecting;
 using Paxos.Node.Protos;
 using Paxos.Node.Settings;
@@ -53,6 +54,12 @@ internal sealed class ClusterEndpoints(
     // Prevents DNS rebinding: another site can point its name at this node, but cannot take over an IP address.
     private static bool IsLocalhostOrIp(HostString host) =>
         host.Host.Equals("localhost", StringComparison.OrdinalIgnoreCase) || IPAddress.TryParse(host.Host, out _);
+
+    // On a client port the browser has already asked for a user, which the page's script cannot read. The web password is no user.
+    private static string ReadBrowsersLogin(HttpContext http) =>
+        PageGuard.FindLogin(http) is [not WebPassword.User and var user, var password]
+            ? JsonMessages.Format(new Protos.Etcd.AuthenticateRequest { Name = user, Password = password })
+            : throw new RpcException(new Status(StatusCode.Unauthenticated, "A login needs a user and a password."));
 
     private static async Task<string> ReadQueryAsync(HttpContext http)
     {
@@ -127,6 +134,7 @@ internal sealed class ClusterEndpoints(
     private async Task<string> QueryAsync(string name, string json, ServerCallContext context)
     {
         var request = context.GetHttpContext().Request;
+        json = name == PageQueries.LogIn && json == "{}" ? ReadBrowsersLogin(request.HttpContext) : json;
 
         // WithoutUsers allows the query to show keys while authentication is disabled.
         var query = new PageQuestion { Name = name, Json = json, WithoutUsers = options.ShowsKeys && IsLocalhostOrIp(request.Host) };

@@ -1,3 +1,5 @@
+using System.Buffers.Text;
+using System.Text;
 using Microsoft.Net.Http.Headers;
 using Paxos.Node.Network.Tls;
 using Paxos.Node.Telemetry.Logging;
@@ -20,6 +22,13 @@ internal sealed class PageGuard(NodeCertificates certificates, AuditLog audit)
 
     public static string AuthorizationOf(HttpContext context) =>
         context.Request.Headers[context.Request.Headers.ContainsKey(ProxiedHeader) ? ProxiedHeader : HeaderNames.Authorization].ToString();
+
+    /// <summary>The user and the password of HTTP Basic; null if the request has none.</summary>
+    public static string[]? FindLogin(HttpContext context) =>
+        AuthorizationOf(context).Split(' ', 2) is [var scheme, var text]
+        && scheme.Equals("Basic", StringComparison.OrdinalIgnoreCase) && Base64.IsValid(text)
+            ? Encoding.UTF8.GetString(Convert.FromBase64String(text)).Split(':', 2)
+            : null;
 
     /// <summary>Returns a route group whose pages require authentication if <paramref name="isOn"/> is true.</summary>
     public IEndpointRouteBuilder Guard(IEndpointRouteBuilder endpoints, bool isOn)

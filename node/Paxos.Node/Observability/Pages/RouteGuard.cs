@@ -1,4 +1,3 @@
-using System.Text;
 using Grpc.Core;
 using Paxos.Node.ClientApi.Guarding;
 using Paxos.Node.ClientApi.Requests;
@@ -25,8 +24,6 @@ internal sealed class RouteGuard(
     CallAudit audit,
     TimeProvider time)
 {
-    private const string Scheme = "Basic ";
-
     private static readonly TimeSpan LookupTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>A check may itself log a line, which causes the next one. This bounds their rate.</summary>
@@ -125,19 +122,18 @@ internal sealed class RouteGuard(
 
         try
         {
-            return access.IsEnabled && (header.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase)
-                ? await LogInAsync(http, header) is { } user && (user.IsRoot || right == Right.AnyUser)
+            return access.IsEnabled && (PageGuard.FindLogin(http) is { } login
+                ? await LogInAsync(http, login) is { } user && (user.IsRoot || right == Right.AnyUser)
                 : Credentials.Of(http).Identify(access) is not null && await calls.HasRightAsync(http, right));
         }
-        catch (Exception failure) when (failure is RpcException or FormatException)
+        catch (RpcException)
         {
             return false;
         }
     }
 
-    private async Task<User?> LogInAsync(HttpContext http, string header)
+    private async Task<User?> LogInAsync(HttpContext http, string[] login)
     {
-        var login = Encoding.UTF8.GetString(Convert.FromBase64String(header[Scheme.Length..])).Split(':', 2);
         var secrets = await store.ReadSecretsAsync(login[0], RequestKind.SerializableRead, LookupTimeout, http.RequestAborted);
         var user = secrets.Users is [var found] ? found : null;
         if (await logins.IsCorrectAsync(login[0], login[^1], user?.PasswordHash ?? default, http.Connection.RemoteIpAddress))

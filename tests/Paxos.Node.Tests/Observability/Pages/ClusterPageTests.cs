@@ -1,6 +1,9 @@
 using Google.Protobuf;
+using Grpc.Core;
+using Grpc.Net.Client;
 using Paxos.Node.Protos;
 using Paxos.Node.Protos.Etcd;
+using Paxos.Node.Tests.ClientApi.Users;
 using Paxos.Node.Tests.Processes;
 using Paxos.Processes;
 using static Paxos.Node.Tests.ClientApi.Etcd.EtcdPort;
@@ -197,6 +200,25 @@ public sealed class ClusterPageTests(BrowserFixture browser) : IClassFixture<Bro
         await page.ClickAsync("#logout", "Log out");
         await page.UntilShownAsync("#failure:not([hidden])", "Log in");
         Assert.DoesNotContain("shop/", await page.Tab.TextAsync("main"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_client_port_asks_for_one_login_and_standing_advice_is_no_warning()
+    {
+        using var folder = new Disk.ScratchFolder();
+        using var member = new EtcdMember("node1", folder.Sub("data"), EtcdMember.NodeCommand);
+        member.StartIn([member], "--bcrypt-cost=4");
+        using var channel = GrpcChannel.ForAddress($"http://{member.Endpoint}");
+        await new KV.KVClient(channel).PutAsync(new() { Key = Bytes("apple") }, new CallOptions().WithWaitForReady());
+        await SampleUsers.EnableAsync(channel);
+        await using var page = new ClusterPage(await browser.OpenAsync());
+
+        await page.Tab.GoToAsync(new Uri($"http://alice:{Uri.EscapeDataString(SampleUsers.Password)}@{member.Endpoint}/#tab=keys"));
+
+        await page.UntilShownAsync("#tree", "apple");
+        await page.UntilShownAsync("#notices .panel", "over plaintext");
+        await page.ClickAsync("#session:not([hidden]) #logout", "Log out");
+        await page.UntilShownAsync("#failure:not([hidden])", "Log in");
     }
 
     private static Task StartAsync(ProcessCluster cluster)

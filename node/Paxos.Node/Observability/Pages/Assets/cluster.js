@@ -21,6 +21,9 @@ let lastStatus = null;
 let lastOverview = null;
 let lastContact = 0;
 
+// Tried once, so that whoever logs out can give another user.
+let mayUseBrowsersLogin = true;
+
 // The newest request. A response to an earlier one is dropped.
 let asked = { isOpen: false, isAnswered: false, slot: -1, isRefused: false };
 
@@ -34,9 +37,22 @@ function showFailure(failure) {
   const needsLogin = failure instanceof Refusal && failure.code === unauthenticated;
   const text = needsLogin ? 'Log in to see what your user may read.' : failure instanceof Refusal ? failure.message : 'The node does not respond.';
   if (needsLogin) forgetUser();
+  if (needsLogin && mayUseBrowsersLogin) {
+    mayUseBrowsersLogin = false;
+    logIn({}, 'the user that your browser gave').catch(() => showFailure(failure));
+    return;
+  }
   setText(byId('failure'), text);
   byId('failure').hidden = failure === null;
   if (failure === null || needsLogin) byId('login').hidden = !needsLogin;
+}
+
+/** @type {(login: object, user: string) => Promise<void>} */
+async function logIn(login, user) {
+  sessionStorage.setItem('token', (await ask('login', login)).token);
+  sessionStorage.setItem('user', user);
+  inputOf('password').value = '';
+  followAddress();
 }
 
 function forgetUser() {
@@ -140,20 +156,13 @@ for (const input of inputs) {
   });
 }
 
-byId('login').addEventListener('submit', async (event) => {
+byId('login').addEventListener('submit', (event) => {
   event.preventDefault();
-  try {
-    const { token } = await ask('login', { name: inputOf('user').value, password: inputOf('password').value });
-    sessionStorage.setItem('token', token);
-    sessionStorage.setItem('user', inputOf('user').value);
-    inputOf('password').value = '';
-    followAddress();
-  } catch (failure) {
-    showFailure(failure);
-  }
+  logIn({ name: inputOf('user').value, password: inputOf('password').value }, inputOf('user').value).catch(showFailure);
 });
 
 byId('logout').addEventListener('click', () => {
+  mayUseBrowsersLogin = false;
   forgetUser();
   followAddress();
 });

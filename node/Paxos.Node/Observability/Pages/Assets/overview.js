@@ -5,6 +5,9 @@ const eventsShown = 12;
 // The same threshold as the alert.
 const quotaWarnedAt = 0.8;
 
+// These follow from the settings and stay, so in the colour of a warning they would teach the reader to overlook that colour.
+const standingAdvice = /^(Authentication is enabled over plaintext|At the current value sizes)/;
+
 /** @type {(points: number[]) => Element} */
 function curve(points) {
   const [svg, line] = ['svg', 'polyline'].map((name) => document.createElementNS('http://www.w3.org/2000/svg', name));
@@ -92,5 +95,5 @@ function renderNotices(status, overview) {
     share >= quotaWarnedAt && build(
       'p', 'notice', `A prefix uses ${Math.floor(100 * share)}% of its quota. Writes beyond the quota are refused, and other prefixes are not affected. `,
       link(addressWith({ tab: 'usage' }), '', 'See which one')),
-    ...warnings.map((warning) => build('p', 'notice', warning)));
+    ...warnings.map((warning) => build('p', standingAdvice.test(warning) ? 'panel soft' : 'notice', warning)));
 }
