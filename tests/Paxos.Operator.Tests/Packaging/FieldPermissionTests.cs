@@ -12,6 +12,10 @@ namespace Paxos.Operator.Tests.Packaging;
 [Collection(nameof(WholeKubernetes))]
 public sealed class FieldPermissionTests(WholeKubernetes whole, ITestOutputHelper output) : IAsyncLifetime
 {
+    // Kubernetes itself refuses these changes, and the status shows its words: a claim that is not bound cannot grow, a mount needs its
+    // volume, a load balancer keeps its class, and this server has no IPv6.
+    private static readonly string[] RefusedByKubernetes = [".storage.size", ".volumeMounts", ".loadBalancerClass", ".ipFamilies"];
+
     private InstalledOperator installation = null!;
     private ApiClient api = null!;
 
@@ -61,7 +65,14 @@ public sealed class FieldPermissionTests(WholeKubernetes whole, ITestOutputHelpe
             }
 
             refused.AddRange(installation.Proxy.Faults.Requests.Where(request => request is { IsWrite: true, Code: 400 or 422 })
+                .Where(_ => !RefusedByKubernetes.Any(field => path.EndsWith(field, StringComparison.Ordinal)))
                 .Select(request => $"{path}: {request}"));
+            if (path.StartsWith("spec.clients.service.", StringComparison.Ordinal))
+            {
+                // Only a Service that is no load balancer can get another class.
+                await ApplyAsync($"fields{number}", FieldChanges.Base);
+            }
+
             Assert.Superset(claims, (await api.ListAsync(Kind.Claim)).Select(claim => claim.Uid).ToHashSet());
         }
 
