@@ -4,22 +4,25 @@ using Paxos.Protocol.Store.Work;
 namespace Paxos.Protocol.FlowControl;
 
 /// <summary>
-/// Remembers the work of each shape of <see cref="RangeWrite"/>, as learners report it. Queues charge a visit like a byte, so the smallest
-/// window holds about 16 ms of a learner's time.
+/// Remembers the work of each shape of <see cref="RangeWrite"/>, as learners report it.
 /// </summary>
 internal sealed class RangeWriteCosts
 {
+    /// <summary>What queues charge for a visit. The smallest window then holds 4 ms of a learner's time, or 16 ms of sorting.</summary>
+    public const long BytesPerVisit = 4;
+
     /// <summary>Learners report no less, so that the responses to ordinary writes do not grow.</summary>
     public const long ReportedVisitsMin = WorkBudget.UsualVisits / 8;
 
     /// <summary>One such write fills the smallest window.</summary>
-    public const long CostlyVisits = InFlightWindow.BytesMin;
+    public const long CostlyVisits = InFlightWindow.BytesMin / BytesPerVisit;
 
     private const int ShapesMax = 4_096;
+    private const long NewShapeVisitsMin = CostlyVisits / 16;
 
     // Null while the first write of a shape is under way.
     private readonly Dictionary<ulong, long?> visitsByShape = [];
-    private long newShapeVisits = WorkBudget.UsualVisits;
+    private long newShapeVisits = NewShapeVisitsMin;
 
     /// <summary>
     /// How long a write is awaited at least. If a costly one left the window at its caller's deadline, impatient callers could send writes
@@ -28,7 +31,7 @@ internal sealed class RangeWriteCosts
     public static long FindPatienceMilliseconds(long expectedVisits) =>
         expectedVisits < CostlyVisits ? 0 : 5_000 + (8 * expectedVisits / WorkBudget.UsualVisits);
 
-    /// <summary>The cost of a write in the fair queue.</summary>
+    /// <summary>The visits that the fair queue charges for a write.</summary>
     public long Estimate(RangeWrite write) => visitsByShape.GetValueOrDefault(write.Shape) ?? newShapeVisits;
 
     /// <summary>The second write of a new shape fills any window, so that no more follow before the first is measured.</summary>
@@ -36,7 +39,7 @@ internal sealed class RangeWriteCosts
     {
         if (visitsByShape.TryGetValue(write.Shape, out var visits))
         {
-            write.ExpectedVisits = visits ?? InFlightWindow.BytesMax;
+            write.ExpectedVisits = visits ?? (InFlightWindow.BytesMax / BytesPerVisit);
             return;
         }
 
@@ -60,7 +63,7 @@ internal sealed class RangeWriteCosts
         visitsByShape[write.Shape] = Math.Max(write.Visits, (known ?? 0) * 3 / 4);
         if (known is null)
         {
-            newShapeVisits = Math.Max(Math.Max(write.Visits, newShapeVisits * 3 / 4), WorkBudget.UsualVisits);
+            newShapeVisits = Math.Max(Math.Max(write.Visits, newShapeVisits * 3 / 4), NewShapeVisitsMin);
         }
     }
 }

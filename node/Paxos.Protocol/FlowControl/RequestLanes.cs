@@ -47,10 +47,12 @@ public sealed class Lane(FastestAnswer fastest)
     // The few requests that a window always admits would be too many if they were costly.
     internal bool HasCapacity => Costs is null ? Window.HasCapacity : Window.IsBelowLimit;
 
+    internal static long SizeOf(ILaneRequest request, long? visits) => request.Bytes + (RangeWriteCosts.BytesPerVisit * (visits ?? 0));
+
     internal void Send(ILaneRequest request)
     {
         Costs?.OnSent(request.RangeWrite!);
-        Window.Add(request.Bytes + (request.RangeWrite?.ExpectedVisits ?? 0));
+        Window.Add(SizeOf(request, request.RangeWrite?.ExpectedVisits));
     }
 }
 
@@ -96,7 +98,7 @@ public sealed class RequestLanes
     public static void Finish(ILaneRequest request, bool isDone, TimeSpan now)
     {
         var lane = request.Lane!;
-        lane.Window.Remove(request.Bytes + (request.RangeWrite?.ExpectedVisits ?? 0));
+        lane.Window.Remove(Lane.SizeOf(request, request.RangeWrite?.ExpectedVisits));
         if (isDone)
         {
             lane.AnsweredAt = now;
@@ -105,7 +107,7 @@ public sealed class RequestLanes
             // Costly writes earn no larger window, because the latency of their own work would pass for distance.
             var visits = request.RangeWrite?.Visits ?? 0;
             var isHeldBack = lane.Waiting.Count > 0 && visits < RangeWriteCosts.CostlyVisits;
-            lane.Window.OnAnswer(request.Bytes + visits, request.Since, now, isHeldBack);
+            lane.Window.OnAnswer(Lane.SizeOf(request, visits), request.Since, now, isHeldBack);
         }
     }
 
@@ -144,7 +146,7 @@ public sealed class RequestLanes
         }
 
         added.Queued = null;
-        added.Place = lane.Waiting.Enqueue(added.Flow, added, added.Bytes + (lane.Costs?.Estimate(added.RangeWrite!) ?? 0));
+        added.Place = lane.Waiting.Enqueue(added.Flow, added, Lane.SizeOf(added, lane.Costs?.Estimate(added.RangeWrite!)));
         return Arrival.Waits;
     }
 

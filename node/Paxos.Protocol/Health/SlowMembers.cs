@@ -14,7 +14,7 @@ internal static class SlowMembers
     /// </summary>
     private const double SlowMilliseconds = 100;
 
-    /// <summary>With the default timeouts, a client node leaves such a learner if it has a better one.</summary>
+    /// <summary>With the default timeouts, a client node has left such a learner by then, if it has a better one.</summary>
     private const long LagMilliseconds = 2_000;
 
     /// <summary>Keeps the summary to one line. <c>paxosctl nodes</c> lists all members.</summary>

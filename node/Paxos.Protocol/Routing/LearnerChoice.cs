@@ -128,7 +128,7 @@ internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSe
            let member = node.Membership.Find(name)!
            where name != routes.Learner && !IsCutOff(name) && !node.Membership.Unreached.Contains(name)
            where !member.Health.Has(NodeCondition.Diverged) && !member.Health.Has(NodeCondition.NoLeader)
-           where node.Context.Lag.MillisecondsBehind(node.Now, member.Hints.Applied) + (2 * TimeoutMilliseconds) <= LagMilliseconds
+           where node.Context.Lag.MillisecondsBehind(node.Now, member.Hints.Applied) + TimeoutMilliseconds <= LagMilliseconds
            select name,
     ];
 
