@@ -20,6 +20,7 @@ public sealed class ReportTests : ExclusiveHostsTests
 
         Assert.True(code == 0, text);
         var (_, status) = await Shell.TryAsync("tar", "-xOf", bundle, "--wildcards", "*/pods/orders-acceptor2-0/status.json");
-        Assert.Contains("\"acceptor2\"", status, StringComparison.Ordinal);
+        var (_, manifest) = await Shell.TryAsync("tar", "-xOf", bundle, "--wildcards", "*/manifest.json");
+        Assert.True(status.Contains("\"acceptor2\"", StringComparison.Ordinal), $"{text}\n{manifest}");
     }
 }

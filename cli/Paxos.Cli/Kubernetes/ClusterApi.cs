@@ -149,8 +149,7 @@ internal sealed class ClusterApi : IDisposable
 #pragma warning disable CA5359 // The API server's own proxy does not verify a pod either.
             SslOptions = { RemoteCertificateValidationCallback = (_, _, _, _) => true },
 #pragma warning restore CA5359
-            ConnectCallback = async (_, token) => new PodTunnel(await connection.WebSocketNamespacedPodPortForwardAsync(
-                pod, Target.Namespace, [page.Port], PodTunnel.Protocol, cancellationToken: token)),
+            ConnectCallback = async (_, token) => await PodTunnel.OpenAsync(connection, Target, pod, page.Port, token),
         };
         using var http = new HttpClient(handler) { Timeout = api.Timeout, MaxResponseContentBufferSize = bytesMax };
         if (header is var (name, value))
