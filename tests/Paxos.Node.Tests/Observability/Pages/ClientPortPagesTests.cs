@@ -51,15 +51,18 @@ public sealed class ClientPortPagesTests
     [InlineData("NoSpace", "None", "Serves", "/livez /health /health?serializable=true /readyz/writable")]
     [InlineData("DiskStalled", "None", "ReadsOnly", "/livez /health /health?serializable=true /readyz")]
     [InlineData("NotServing", "Writes", "ReadsOnly", "/livez /health?serializable=true")]
+    [InlineData("NotServing", "Writes", "ReadsOnly", "/livez /health?serializable=true /readyz", true)]
     [InlineData("NoLeader", "LinearizableReads", "DoesNotServe", "/livez /health?serializable=true")]
     [InlineData("CatchingUp", "All", "DoesNotServe", "/livez")]
-    public async Task The_assessment_decides_which_probes_pass(string condition, string failure, string state, string expected)
+    public async Task The_assessment_decides_which_probes_pass(
+        string condition, string failure, string state, string expected, bool isLast = false)
     {
         await using var port = await StartAsync(
             new(Enum.Parse<NodeCondition>(condition), "secret", new(Enum.Parse<ClusterHealthState>(state), 0, "secret"))
             {
                 Failure = Enum.Parse<CallFailure>(failure),
                 CommitsFail = state != "Serves",
+                HasBetterClient = !isLast,
             });
         using var http = JsonGatewayTests.Client(port);
         await port.PutAsync("not blank", "");
