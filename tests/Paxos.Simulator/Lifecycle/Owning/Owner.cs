@@ -5,7 +5,7 @@ namespace Paxos.Simulator.Lifecycle.Owning;
 
 /// <summary>
 /// The administrator of a deployment: installs it, lives through random episodes, and follows the advice of its statuses in between. See
-/// docs/internals/testing-lifecycle.md.
+/// docs/internals/simulator.md#the-owner.
 /// </summary>
 internal sealed class Owner
 {
