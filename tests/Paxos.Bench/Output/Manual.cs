@@ -8,7 +8,7 @@ namespace Paxos.Bench.Output;
 internal sealed class Manual(string root)
 {
     private static readonly string[] Pages =
-        ["docs/reference/performance.md", "docs/internals/measurements.md", "docs/internals/speed.md", "docs/operate/sizing.md"];
+        ["docs/reference/performance.md", "docs/internals/measurements.md", "docs/internals/speed.md", "docs/reference/memory.md"];
 
     /// <param name="method">How the part was run, and on what.</param>
     /// <exception cref="NotSupportedException">A page lacks the comments of a result.</exception>

@@ -4,7 +4,7 @@ using Paxos.Processes;
 
 namespace Paxos.Node.Tests.Processes;
 
-/// <summary>The layouts of docs/operate/zones-and-regions.md. Each machine in turn is down for many snapshots' worth of writes.</summary>
+/// <summary>The layouts of docs/operate/machines.md. Each machine in turn is down for many snapshots' worth of writes.</summary>
 [Collection(ProcessCollection.Name)]
 [Trait("Area", "node")]
 public sealed class WitnessAndReplicaTests
