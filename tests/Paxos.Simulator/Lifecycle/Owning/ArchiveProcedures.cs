@@ -2,7 +2,7 @@ using Paxos.Simulator.Features;
 
 namespace Paxos.Simulator.Lifecycle.Owning;
 
-/// <summary>The procedures of docs/operate/backup.md, with a person's mistakes.</summary>
+/// <summary>The procedures of docs/operate/backup.md and restore.md, with a person's mistakes.</summary>
 internal sealed class ArchiveProcedures(Fleet fleet, Habits habits)
 {
     private DeploymentTimes Times => fleet.Deployment.Times;
