@@ -77,7 +77,7 @@ was_never_fenced() {
 puts_etcd_back() {
   end etcd
   type_block 4 && start_etcd restored && has_values 'green before' etcdctl || return
-  grep -E '"revision":1[0-9]{9}' <(etcdctl put other anew -w json) && grep compacted <(timeout 60 etcdctl watch other --rev 7 2>&1)
+  grep -E '"revision":[0-9]{13,14},' <(etcdctl put other anew -w json) && grep compacted <(timeout 60 etcdctl watch other --rev 7 2>&1)
 }
 
 is_replaced() {
