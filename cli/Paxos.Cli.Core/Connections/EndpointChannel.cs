@@ -27,6 +27,9 @@ internal sealed class EndpointChannel : IDisposable
     // The wait before the next address is tried in parallel. It allows for the few round trips of a connection setup.
     private static readonly TimeSpan ConnectionAttemptDelay = TimeSpan.FromMilliseconds(250);
 
+    // What a later connection may take beyond four times the first one's time, where another endpoint could take the call.
+    private static readonly TimeSpan ReconnectAllowance = TimeSpan.FromSeconds(1.5);
+
     // Pings detect a process that hangs but keeps its connections. etcd closes connections with more than one ping in five seconds.
     private static readonly TimeSpan PingDelay = TimeSpan.FromSeconds(6);
     private static readonly TimeSpan PingTimeout = TimeSpan.FromSeconds(3);
@@ -38,6 +41,7 @@ internal sealed class EndpointChannel : IDisposable
     private readonly ClientTls? tls;
     private readonly TimeSpan connectTimeout;
     private readonly TaskCompletionSource handshake = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private TimeSpan? firstConnectTime;
     private volatile string? connectError;
     private volatile string? handshakeError;
 
@@ -83,6 +87,12 @@ internal sealed class EndpointChannel : IDisposable
 
     public Endpoint Endpoint { get; }
 
+    /// <summary>
+    /// Whether a call can go to another endpoint. A reconnection then ends early: the address of a node that has closed its connection is
+    /// often gone, and would take all of the call's time.
+    /// </summary>
+    public bool HasAlternative { get; init; }
+
     public CallInvoker Invoker => channel.CreateCallInvoker();
 
     /// <summary>The calls of client.proto on the store.</summary>
@@ -117,8 +127,10 @@ internal sealed class EndpointChannel : IDisposable
 
     /// <summary>Explains a failed call. Without a connection the request was not sent, even if there were connections before.</summary>
     public CallFailure ToCallFailure(RpcException exception) =>
-        IsHandshakeDone
-            && exception.Status.DebugException is not HttpRequestException { HttpRequestError: HttpRequestError.ConnectionError }
+        IsHandshakeDone && exception.Status.DebugException is not HttpRequestException
+        {
+            HttpRequestError: HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError,
+        }
             ? CallFailure.FromException(Endpoint, exception)
             : CallFailure.NotConnected(Endpoint, handshakeError ?? connectError) with { WasClosedByServer = handshakeError is not null };
 
@@ -163,13 +175,16 @@ internal sealed class EndpointChannel : IDisposable
     private async ValueTask<Stream> ConnectAsync(CancellationToken cancellationToken)
     {
         using var timeoutSource = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        timeoutSource.CancelAfter(connectTimeout);
+        var reconnectTimeout = ReconnectAllowance + (4 * firstConnectTime);
+        timeoutSource.CancelAfter(HasAlternative && reconnectTimeout < connectTimeout ? reconnectTimeout.Value : connectTimeout);
         handshakeError = null;
+        var start = TimeProvider.System.GetTimestamp();
         try
         {
             var stream = Endpoint.Settings.Tunnel is { } tunnel
                 ? await ShakeHandsAsync(await tunnel($"{Endpoint.Host}:{Endpoint.Port}", timeoutSource.Token), timeoutSource.Token)
                 : await DialAsync(timeoutSource.Token);
+            firstConnectTime ??= TimeProvider.System.GetElapsedTime(start);
             handshake.TrySetResult();
             return stream;
         }

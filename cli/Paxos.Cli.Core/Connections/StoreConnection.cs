@@ -178,7 +178,8 @@ internal sealed class StoreConnection(IReadOnlyList<Endpoint> endpoints, TimeSpa
             });
     }
 
-    private EndpointChannel GetChannel(int index) => channels[index] ??= new EndpointChannel(endpoints[index], timeout);
+    private EndpointChannel GetChannel(int index) =>
+        channels[index] ??= new EndpointChannel(endpoints[index], timeout) { HasAlternative = endpoints.Count > 1 };
 
     private void MarkHealthy(int index)
     {
