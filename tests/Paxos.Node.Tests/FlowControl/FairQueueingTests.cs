@@ -163,6 +163,21 @@ public sealed class FairQueueingTests
         Assert.Equal(Large + 1, Assert.Single(Taken()).Operation.Length);
     }
 
+    [Theory]
+    [Trait("Rule", "S7")]
+    [InlineData(0, false)]
+    [InlineData(RangeWriteCosts.CostlyVisits, true)]
+    public void Write_of_a_costly_shape_may_outlast_its_deadline(long visits, bool hasOvertime)
+    {
+        var delete = new DeleteRangeOperation(new byte[1], new byte[1]);
+        Send(Requester.Of(null, delete), count: 1, bytes: 10);
+        requests.Complete(new ClientResponse(Assert.Single(Taken()).RequestId, ClientResponseKind.Done, default, "") { Visits = visits });
+
+        Send(Requester.Of(null, delete), count: 1, bytes: 10);
+
+        Assert.Equal(hasOvertime, Assert.Single(Taken()).OvertimeMilliseconds > 0);
+    }
+
     [Fact]
     public async Task Stopping_node_rejects_queued_requests_as_not_executed()
     {

@@ -46,6 +46,38 @@ public sealed class OverloadTests
     }
 
     [Fact]
+    [Trait("Rule", "S7")]
+    public async Task Summary_names_the_caller_of_costly_writes()
+    {
+        await using var cluster = await StartAsync();
+        var keys = new KV.KVClient(cluster.Clients[0].Channel);
+        var puts = Enumerable.Range(0, 40_000).Select(number => new RequestOp { RequestPut = Put($"q/{number}", 1) });
+        await Task.WhenAll(puts.Chunk(125).Select(part => keys.TxnAsync(new() { Success = { part } }).ResponseAsync));
+        var oldest = new RangeRequest
+        {
+            Key = ByteString.CopyFromUtf8("q/"),
+            RangeEnd = ByteString.CopyFromUtf8("q0"),
+            Limit = 1,
+            SortTarget = RangeRequest.Types.SortTarget.Create,
+        };
+        RequestOp[] steps = [new() { RequestPut = Put("q/new", 1) }, new() { RequestRange = oldest }];
+        var enqueue = new TxnRequest { Success = { steps } };
+        var node = new Protos.ClientNode.ClientNodeClient(cluster.Clients[0].Channel);
+
+        var named = cluster.UntilAsync("the caller is named", async () => (await node.StatusAsync(new())).Service.Sentence.Contains(
+            "costly writes from 127.0.0.1 delay other writes at client1", StringComparison.Ordinal));
+        await Task.WhenAll(Enumerable.Range(0, 8).Select(async _ =>
+        {
+            while (!named.IsCompleted)
+            {
+                await FailureOfAsync(keys.TxnAsync(enqueue));
+            }
+        }));
+
+        await named;
+    }
+
+    [Fact]
     public async Task Hundreds_of_renewals_on_one_stream_do_not_wait_for_each_others_commits()
     {
         const int Renewals = 500;

@@ -150,6 +150,21 @@ public sealed class ClientTests
     }
 
     [Fact]
+    [Trait("Rule", "S7")]
+    public void Costly_write_that_was_sent_is_awaited_beyond_its_deadline_for_a_bounded_time()
+    {
+        var client = Ready();
+        client.ReceiveFromHost(Write(1, "a") with { OvertimeMilliseconds = 3_000 });
+        client.TakeEffects();
+
+        Pass(client, 7_000);
+        Assert.Empty(client.Sent<ClientResponse>());
+        Pass(client, 1_000);
+
+        Assert.Equal(ClientResponseKind.ResultUnknown, Assert.Single(client.Sent<ClientResponse>()).Kind);
+    }
+
+    [Fact]
     public void Write_that_was_never_sent_is_certainly_not_stored_at_its_deadline()
     {
         var client = new Client(Context("client1", Role.Client), new Prng(5), carriesGossip: false);

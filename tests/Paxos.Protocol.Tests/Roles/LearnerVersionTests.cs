@@ -1,8 +1,11 @@
 using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Log;
+using Paxos.Protocol.Messages;
 using Paxos.Protocol.Sessions;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
+using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;
 
@@ -50,6 +53,24 @@ public sealed class LearnerVersionTests
         }
 
         Assert.InRange(admitted, 10_000, 29_000);
+    }
+
+    // A client node of 0.7.0 refuses a message with more fields than it knows.
+    [Theory]
+    [InlineData("0.7.0", false)]
+    [InlineData("0.8.0", true)]
+    public void The_work_of_a_write_is_reported_only_to_a_client_node_that_can_read_it(string version, bool isReported)
+    {
+        var details = new MemberDetails(RoleSet.Of(Role.Client), "client:1", "", "", version, 99);
+        var client = new Member(ClientNode.Name, details, 1, MemberState.Alive, 0, 0, 0, MemberHints.None);
+        learner.Node.Context.Membership.Receive(client.Name, new ExchangeResponse(client, []));
+        learner.Node.Receive(ClientNode, new SubscribeRequest(1, ClientIncarnation, [new(SessionId.Of(Slot.First, 0), 1)]));
+        learner.Do(1, [.. Enumerable.Range(0, 500).Select(number => new PutOperation(BitConverter.GetBytes(number), default))]);
+        learner.Node.TakeEffects();
+
+        learner.Do(2, new DeleteRangeOperation(new byte[1], new byte[1]));
+
+        Assert.Equal(isReported, Assert.Single(Assert.Single(learner.Node.Sent<CommandResponses>()).Responses).Visits > 0);
     }
 
     private void Execute(byte[] payload) => learner.Run(1, new Execute(SessionId.Of(Slot.First, 0), 1, 1, payload));

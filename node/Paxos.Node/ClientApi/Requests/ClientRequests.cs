@@ -51,8 +51,8 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, NodeGate node, 
 
     public int PendingWrites => Volatile.Read(ref writeCount);
 
-    /// <inheritdoc cref="RequestScheduler.FindCostlyCaller"/>
-    public string? CostlyCaller => scheduler.FindCostlyCaller();
+    /// <inheritdoc cref="CostlyCallers.Latest"/>
+    public string? CostlyCaller => scheduler.CostlyCallers.Latest;
 
     public long FailedWrites => Interlocked.Read(ref failedWrites);
 

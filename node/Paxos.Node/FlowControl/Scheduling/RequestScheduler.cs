@@ -59,15 +59,13 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
     // So that empty requests count too.
     private const int RequestOverheadBytes = 128;
 
-    // Longer than gossip needs to spread it.
-    private static readonly TimeSpan CostlyCallerMemory = TimeSpan.FromSeconds(5);
-
     private readonly Lock gate = new();
     private readonly RequestLanes lanes = new();
     private readonly long startedAt = timeProvider.GetTimestamp();
     private readonly RecentMinimum writeTime = new();
     private TimeSpan writeSampledAt;
-    private (Requester Requester, TimeSpan At)? costly;
+
+    public CostlyCallers CostlyCallers { get; } = new(timeProvider);
 
     /// <summary>How long the cluster has recently needed for a write, excluding queueing.</summary>
     public TimeSpan WriteTime => writeTime.Value;
@@ -132,12 +130,7 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
         {
             connection?.Requests -= 1;
             request.Requester.RangeWrite?.Visits = response.Visits;
-            var isFelt = lane.Waiting.Count > 0 || now - request.Since >= TimeSpan.FromSeconds(1);
-            if (isFelt && response.Visits >= RangeWriteCosts.CostlyVisits)
-            {
-                costly = (request.Requester, now);
-            }
-
+            CostlyCallers.Observe(request.Requester, now - request.Since, othersWait: lane.Waiting.Count > 0);
             RequestLanes.Finish(request, isDone: response.Kind == ClientResponseKind.Done, now);
             if (response.Kind == ClientResponseKind.Done)
             {
@@ -159,17 +152,6 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
 
     /// <summary>How long a request was queued, even if it was never sent.</summary>
     public TimeSpan FindQueueTime(ScheduledRequest request) => request.Queued ?? (Now - request.Since);
-
-    /// <summary>The user, or else the address, whose costly write has just made others wait; null if none has.</summary>
-    public string? FindCostlyCaller()
-    {
-        lock (gate)
-        {
-            return costly is var (requester, at) && Now - at < CostlyCallerMemory
-                ? requester.User.Length > 0 ? $"the user {requester.User}" : requester.Connection?.Address?.ToString()
-                : null;
-        }
-    }
 
     /// <summary>Every request that waits.</summary>
     public IReadOnlyList<ScheduledRequest> FindWaiting()

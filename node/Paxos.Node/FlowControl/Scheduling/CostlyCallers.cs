@@ -1,0 +1,29 @@
+using Paxos.Protocol.FlowControl;
+
+namespace Paxos.Node.FlowControl.Scheduling;
+
+/// <summary>Remembers whose costly write has last made others wait, for the health summary. May be used from any thread.</summary>
+internal sealed class CostlyCallers(TimeProvider timeProvider)
+{
+    // Longer than gossip needs to spread it.
+    private static readonly TimeSpan Memory = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan FeltLatency = TimeSpan.FromSeconds(1);
+
+    private volatile Sighting? last;
+
+    /// <summary>The user, or else the address; null if there has been none lately.</summary>
+    public string? Latest => last is (var requester, var at) && timeProvider.GetElapsedTime(at) < Memory
+        ? requester.User.Length > 0 ? $"the user {requester.User}" : requester.Connection?.Address?.ToString()
+        : null;
+
+    /// <summary>Takes note of a request that has finished.</summary>
+    public void Observe(Requester requester, TimeSpan latency, bool othersWait)
+    {
+        if (requester.RangeWrite?.Visits >= RangeWriteCosts.CostlyVisits && (othersWait || latency >= FeltLatency))
+        {
+            last = new(requester, timeProvider.GetTimestamp());
+        }
+    }
+
+    private sealed record Sighting(Requester Requester, long At);
+}
