@@ -6909,7 +6909,7 @@ spec:
                     format: int32
                     default: 0
                   summary:
-                    description: "Ready and desired replicas, such as 3/3."
+                    description: "Ready and desired nodes, such as 3/3."
                     type: string
                     default: ""
               proposers:
@@ -6937,7 +6937,7 @@ spec:
                     format: int32
                     default: 0
                   summary:
-                    description: "Ready and desired replicas, such as 3/3."
+                    description: "Ready and desired nodes, such as 3/3."
                     type: string
                     default: ""
               learners:
@@ -6987,7 +6987,7 @@ spec:
                     format: int32
                     default: 0
                   summary:
-                    description: "Ready and desired replicas, such as 3/3."
+                    description: "Ready and desired nodes, such as 3/3."
                     type: string
                     default: ""
               clients:
@@ -7015,7 +7015,7 @@ spec:
                     format: int32
                     default: 0
                   summary:
-                    description: "Ready and desired replicas, such as 3/3."
+                    description: "Ready and desired nodes, such as 3/3."
                     type: string
                     default: ""
               members:

@@ -6885,7 +6885,7 @@ spec:
                     format: int32
                     default: 0
                   summary:
-                    description: "Ready and desired replicas, such as 3/3."
+                    description: "Ready and desired nodes, such as 3/3."
                     type: string
                     default: ""
               proposers:
@@ -6913,7 +6913,7 @@ spec:
                     format: int32
                     default: 0
                   summary:
-                    description: "Ready and desired replicas, such as 3/3."
+                    description: "Ready and desired nodes, such as 3/3."
                     type: string
                     default: ""
               learners:
@@ -6963,7 +6963,7 @@ spec:
                     format: int32
                     default: 0
                   summary:
-                    description: "Ready and desired replicas, such as 3/3."
+                    description: "Ready and desired nodes, such as 3/3."
                     type: string
                     default: ""
               clients:
@@ -6991,7 +6991,7 @@ spec:
                     format: int32
                     default: 0
                   summary:
-                    description: "Ready and desired replicas, such as 3/3."
+                    description: "Ready and desired nodes, such as 3/3."
                     type: string
                     default: ""
               members:

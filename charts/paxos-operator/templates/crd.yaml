@@ -6890,7 +6890,7 @@ spec:
                     format: int32
                     default: 0
                   summary:
-                    description: "Ready and desired replicas, such as 3/3."
+                    description: "Ready and desired nodes, such as 3/3."
                     type: string
                     default: ""
               proposers:
@@ -6918,7 +6918,7 @@ spec:
                     format: int32
                     default: 0
                   summary:
-                    description: "Ready and desired replicas, such as 3/3."
+                    description: "Ready and desired nodes, such as 3/3."
                     type: string
                     default: ""
               learners:
@@ -6968,7 +6968,7 @@ spec:
                     format: int32
                     default: 0
                   summary:
-                    description: "Ready and desired replicas, such as 3/3."
+                    description: "Ready and desired nodes, such as 3/3."
                     type: string
                     default: ""
               clients:
@@ -6996,7 +6996,7 @@ spec:
                     format: int32
                     default: 0
                   summary:
-                    description: "Ready and desired replicas, such as 3/3."
+                    description: "Ready and desired nodes, such as 3/3."
                     type: string
                     default: ""
               members:

@@ -128,7 +128,7 @@ public record RoleStatus
     [Field("The number of nodes with the current pod template.")]
     public int Updated { get; init; }
 
-    [Field("Ready and desired replicas, such as 3/3.")]
+    [Field("Ready and desired nodes, such as 3/3.")]
     public string Summary { get; init; } = "";
 }
 
