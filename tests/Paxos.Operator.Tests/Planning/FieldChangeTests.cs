@@ -59,6 +59,7 @@ public sealed class FieldChangeTests
         var world = SimulatedClusters.Settled(_ => FieldChanges.Base.Spec);
         world.ClusterVersion = "0.8";
         world.Revision = 42;
+        world.Access = SimulatedUsers.None;
         return world;
     }
 
@@ -74,7 +75,10 @@ public sealed class FieldChangeTests
         world.Edit(_ => resource.Spec);
         for (var pass = 0; pass < passes && (pass == 0 || world.Plan().IsChanging); pass++)
         {
+            var done = world.Done.Count;
             world.Run(passes: 1);
+            var changes = world.Done.Skip(done).OfType<ChangeAccess>().SelectMany(action => action.Changes);
+            world.Access = changes.Aggregate(world.Access!, SimulatedUsers.Apply);
             Assert.Equal(store, world.Cluster.Status.ClusterId);
             Assert.Contains(world.PodsWith("learner"), pod => pod.State == PodState.Ready);
         }
@@ -97,6 +101,7 @@ public sealed class FieldChangeTests
         Assert.True(Apply(world, FieldChanges.Base with { Spec = spec }, passes: 200));
         world.PlanAndReport();
         Assert.True(world.Cluster.Status.Phase == "Ready", world.Condition("Ready").Message);
+        Assert.False(world.Access!.IsEnabled);
         Assert.Equal(spec.Acceptors.Replicas, world.Acceptors.Members.Values.Count(world.Acceptors.Answers));
         Assert.All(world.Objects.OfType<V1PersistentVolumeClaim>(), claim => Assert.Empty(claim.OwnerReferences() ?? []));
     }
