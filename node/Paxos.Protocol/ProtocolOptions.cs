@@ -68,7 +68,7 @@ public sealed partial record ProtocolOptions
     /// <summary>A learner waits for a missing slot this long before it requests it, because it may only be late. Default 20.</summary>
     public int MissingSlotDelayMilliseconds { get; init; } = 20;
 
-    /// <summary>A client node renews its subscription at a learner at this interval. Default 200.</summary>
+    /// <summary>A client node renews its subscription at a learner at this interval. Default 250.</summary>
     public int SubscribeMilliseconds { get; init; } = 250;
 
     /// <summary>A client node leaves a learner that was silent for this time. Default 1,000.</summary>

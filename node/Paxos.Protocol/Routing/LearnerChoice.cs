@@ -71,7 +71,7 @@ internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSe
         {
             SwitchTo(node.Context.Name);
         }
-        else if (LagMilliseconds > 0 && ListFarAhead() is [_, ..] ahead)
+        else if (LagMilliseconds >= TimeoutMilliseconds && ListAheadOf(response.AppliedTo) is [_, ..] ahead)
         {
             nearest.OnFailed(routes.Learner, node.Now);
             SwitchTo(PickPreferred(ahead));
@@ -121,14 +121,14 @@ internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSe
         return withStore.Count > 0 && routes.Leader.Length == 0 ? withStore : alive;
     }
 
-    // Gossip can only overstate the lag of the others, so no learner is left for one that is no better.
-    private List<string> ListFarAhead() =>
+    // The others' slots come from gossip and are old, so no learner is left for one that is no better.
+    private List<string> ListAheadOf(Slot applied) =>
     [
         .. from name in node.Membership.AliveWith(Role.Learner)
            let member = node.Membership.Find(name)!
            where name != routes.Learner && !IsCutOff(name) && !node.Membership.Unreached.Contains(name)
            where !member.Health.Has(NodeCondition.Diverged) && !member.Health.Has(NodeCondition.NoLeader)
-           where node.Context.Lag.MillisecondsBehind(node.Now, member.Hints.Applied) + TimeoutMilliseconds <= LagMilliseconds
+           where member.Hints.Applied > applied
            select name,
     ];
 

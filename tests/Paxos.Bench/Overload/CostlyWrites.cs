@@ -15,6 +15,9 @@ internal sealed class CostlyWrites(BenchArguments arguments, int seconds, TextWr
     private static readonly TimeSpan Cost = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
 
+    // For the slow learner to catch up, and for its client node to return to it.
+    private static readonly TimeSpan Respite = TimeSpan.FromSeconds(8);
+
     /// <exception cref="NotSupportedException">The machine allows no network namespaces.</exception>
     public async Task<IReadOnlyList<Figure>> MeasureAsync(IReadOnlyList<string> systems)
     {
@@ -85,13 +88,26 @@ internal sealed class CostlyWrites(BenchArguments arguments, int seconds, TextWr
         ];
     }
 
-    // Client nodes spread over the learners in the order of their names, so the first one uses the slow learner.
     private async Task<Figure> MeasureLagAsync(IsolatedCluster cluster)
+    {
+        var outages = new List<double>();
+        while (outages.Count < arguments.Rounds)
+        {
+            outages.Add(await TimeOutageAsync(cluster));
+            await Task.Delay(Respite);
+        }
+
+        var all = string.Join(", ", outages.Select(outage => Table.Text($"{outage:0.0}")));
+        return new("one learner falls behind: a client node does not serve for at most", outages.Max(), "s", AtMost: 5, Details: all);
+    }
+
+    // Client nodes spread over the learners in the order of their names, so the first one uses the slow learner.
+    private async Task<double> TimeOutageAsync(IsolatedCluster cluster)
     {
         var leader = await cluster.FindLeaderAsync();
         var slow = cluster.Members.FirstOrDefault(member => member.Name == "learner1") ?? cluster.Serving.First(it => it != leader);
         using var connection = Connect(slow.Client is null ? cluster.Serving.ElementAt(1) : leader!);
-        using var over = new CancellationTokenSource(TimeSpan.FromSeconds(seconds));
+        using var over = new CancellationTokenSource(TimeSpan.FromSeconds(seconds / 2.0));
         await using var stutter = new Stutter(slow.ProcessId, _ => (200, 30));
         var calling = QueueCallers.RunAsync([connection], callers: 1, Load.Timeout, over.Token);
         var gaps = await Task.WhenAll(cluster.Serving.Select(async member =>
@@ -107,6 +123,6 @@ internal sealed class CostlyWrites(BenchArguments arguments, int seconds, TextWr
             return longest.TotalSeconds;
         }));
         await calling;
-        return new("one learner falls behind: a client node does not serve for at most", gaps.Max(), "s", AtMost: 5);
+        return gaps.Max();
     }
 }

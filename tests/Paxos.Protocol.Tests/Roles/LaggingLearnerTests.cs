@@ -30,6 +30,17 @@ public sealed class LaggingLearnerTests
         Assert.Equal(expected, client.LearnerName);
     }
 
+    // A combined node learns of chosen slots at once, so all gossiped slots seem to lag.
+    [Theory]
+    [InlineData(20, "b")]
+    [InlineData(100, "a")]
+    public void A_lagging_learner_is_left_as_soon_as_old_gossip_shows_another_ahead(ulong rateOfA, string expected)
+    {
+        Run(seconds: 3, rateOfA, rateOfB: 100, HealthReport.None, gossipAge: 1_500);
+
+        Assert.Equal(expected, client.LearnerName);
+    }
+
     [Theory]
     [Trait("Rule", "J2")]
     [InlineData(false, 5, true)]
@@ -43,7 +54,7 @@ public sealed class LaggingLearnerTests
     }
 
     // The rates are slots a second.
-    private void Run(int seconds, ulong rateOfA, ulong rateOfB, HealthReport health)
+    private void Run(int seconds, ulong rateOfA, ulong rateOfB, HealthReport health, long gossipAge = 0)
     {
         while (now < seconds * 1_000)
         {
@@ -54,6 +65,11 @@ public sealed class LaggingLearnerTests
                 Gossip("b");
             }
 
+            if (gossipAge > 0)
+            {
+                client.Context.Lag.Observe(new Instant(now), AppliedBy("b"), []);
+            }
+
             client.Tick(new Instant(now));
             if (client.TakeEffects().All<SubscribeRequest>().LastOrDefault() is { } request)
             {
@@ -62,11 +78,12 @@ public sealed class LaggingLearnerTests
             }
         }
 
-        Slot AppliedBy(string learner) => new(1 + ((learner == "a" ? rateOfA : rateOfB) * (ulong)now / 1_000));
+        Slot AppliedBy(string learner, long age = 0) =>
+            new(1 + ((learner == "a" ? rateOfA : rateOfB) * (ulong)Math.Max(0, now - age) / 1_000));
 
         void Gossip(string learner)
         {
-            var hints = MemberHints.None with { Applied = AppliedBy(learner), Health = health };
+            var hints = MemberHints.None with { Applied = AppliedBy(learner, gossipAge), Health = health };
             var member = client.Context.Membership.Find(learner)! with { HintsVersion = (ulong)now, Hints = hints };
             client.Context.Membership.Receive(learner, new ExchangeResponse(member, []));
         }
