@@ -20,6 +20,12 @@ internal sealed class RangeWriteCosts
     private const int ShapesMax = 4_096;
     private const long NewShapeVisitsMin = CostlyVisits / 16;
 
+    // The learners' idle time, as a part of each round of costly writes.
+    private const double IdleFactor = 0.25;
+
+    // A longer latency may be an outage and not work.
+    private static readonly TimeSpan TurnMax = TimeSpan.FromMilliseconds(500);
+
     // Null while the first write of a shape is under way.
     private readonly Dictionary<ulong, long?> visitsByShape = [];
     private long newShapeVisits = NewShapeVisitsMin;
@@ -30,6 +36,10 @@ internal sealed class RangeWriteCosts
     /// </summary>
     public static long FindPatienceMilliseconds(long expectedVisits) =>
         expectedVisits < CostlyVisits ? 0 : 5_000 + (8 * expectedVisits / WorkBudget.UsualVisits);
+
+    /// <summary>The pause after a costly write: a turn for each other client node with such writes, and some idle time.</summary>
+    public static TimeSpan FindPause(TimeSpan latency, int costlyNodes) =>
+        (latency < TurnMax ? latency : TurnMax) * (((1 + IdleFactor) * Math.Max(1, costlyNodes)) - 1);
 
     /// <summary>The visits that the fair queue charges for a write.</summary>
     public long Estimate(RangeWrite write) => visitsByShape.GetValueOrDefault(write.Shape) ?? newShapeVisits;

@@ -44,8 +44,11 @@ public sealed class Lane(FastestAnswer fastest)
     /// <summary>Null unless this is the lane of range writes.</summary>
     internal RangeWriteCosts? Costs { get; init; }
 
+    /// <summary>Whether it sends nothing, so that learners can catch up. See <see cref="RequestLanes.PauseAfter"/>.</summary>
+    internal bool IsPaused { get; set; }
+
     // The few requests that a window always admits would be too many if they were costly.
-    internal bool HasCapacity => Costs is null ? Window.HasCapacity : Window.IsBelowLimit;
+    internal bool HasCapacity => Costs is null ? Window.HasCapacity : Window.IsBelowLimit && !IsPaused;
 
     internal static long SizeOf(ILaneRequest request, long? visits) => request.Bytes + (RangeWriteCosts.BytesPerVisit * (visits ?? 0));
 
@@ -148,6 +151,23 @@ public sealed class RequestLanes
         added.Queued = null;
         added.Place = lane.Waiting.Enqueue(added.Flow, added, Lane.SizeOf(added, lane.Costs?.Estimate(added.RangeWrite!)));
         return Arrival.Waits;
+    }
+
+    /// <summary>
+    /// Pauses the lane of a costly write that has just finished, if more wait. Client nodes go at the pace of their own learners, so
+    /// without idle time a slightly slower learner would fall ever further behind.
+    /// </summary>
+    /// <param name="costlyNodes">How many client nodes are known to have costly callers.</param>
+    /// <returns>The time after which the caller must end the pause; null if none has begun.</returns>
+    internal static TimeSpan? PauseAfter(ILaneRequest request, int costlyNodes, TimeSpan now)
+    {
+        if (request is not { RangeWrite.Visits: >= RangeWriteCosts.CostlyVisits, Lane: { IsPaused: false, Waiting.Count: > 0 } lane })
+        {
+            return null;
+        }
+
+        lane.IsPaused = true;
+        return RangeWriteCosts.FindPause(now - request.Since, costlyNodes);
     }
 
     private static Lane[] CreateLanes()

@@ -9,7 +9,7 @@ namespace Paxos.Bench.Overload;
 internal static class QueueCallers
 {
     private const int KeysMax = 1_000_000;
-    private const int KeysPerRound = 20_000;
+    private const int KeysPerRound = 10_000;
     private const int PutsPerTransaction = 125;
 
     private static readonly TimeSpan RetryPause = TimeSpan.FromMilliseconds(500);
@@ -70,7 +70,7 @@ internal static class QueueCallers
     private static async Task<TimeSpan> MeasureFastestAsync(Connection connection)
     {
         var times = new List<TimeSpan>();
-        while (times.Count < 3)
+        while (times.Count < 10)
         {
             var start = Stopwatch.GetTimestamp();
             await connection.Etcd.Keys.TxnAsync(Enqueue, deadline: Connection.Deadline);

@@ -179,6 +179,26 @@ public sealed class FairQueueingTests
     }
 
     [Fact]
+    [Trait("Rule", "S7")]
+    public void Queued_costly_writes_leave_the_learners_idle_time()
+    {
+        var delete = new DeleteRangeOperation(new byte[1], new byte[1]);
+        for (var count = 0; count < 3; count++)
+        {
+            Send(Requester.Of(null, delete), count: 1, bytes: 10);
+        }
+
+        clock.Advance(TimeSpan.FromMilliseconds(100));
+        Taken().ForEach(request => requests.Complete(
+            new ClientResponse(request.RequestId, ClientResponseKind.Done, default, "") { Visits = RangeWriteCosts.CostlyVisits }));
+
+        clock.Advance(TimeSpan.FromMilliseconds(24));
+        Assert.Empty(Taken());
+        clock.Advance(TimeSpan.FromMilliseconds(1));
+        Assert.Single(Taken());
+    }
+
+    [Fact]
     public async Task Stopping_node_rejects_queued_requests_as_not_executed()
     {
         var flood = Send(Connection(), InFlightWindow.CountMin + 1, Large);

@@ -8,17 +8,21 @@ namespace Paxos.Simulator.Flow;
 
 /// <summary>
 /// Hundreds of callers send transactions of 50 ms through the lanes of a few client nodes. Applying takes time and is serial, so whatever
-/// the lanes let through delays everybody (rule S7).
+/// the lanes let through delays everybody (rule S7). Each client node has a learner of its own, and that of the other callers may be the
+/// slowest.
 /// </summary>
 internal sealed class CostlyWrites(FlowRun run)
 {
     private const long CostMilliseconds = 50;
     private const long FloodMilliseconds = 20_000;
+    private const long GossipMilliseconds = 2_000;
 
     private readonly RequestLanes[] nodes = [.. Enumerable.Range(0, (int)run.Random.Next(1, 4)).Select(_ => new RequestLanes())];
     private readonly long roundTrip = run.Random.Next(1, 20);
     private readonly List<long> putTimes = [];
+    private readonly long slowCostMilliseconds = CostMilliseconds + run.Random.Next(0, 8);
     private long appliedUntil;
+    private long slowAppliedUntil;
     private long floodEnd;
     private long longestRenewal;
     private long longestLock;
@@ -46,9 +50,9 @@ internal sealed class CostlyWrites(FlowRun run)
             "flow-work",
             () => $"S7: a renewal took {longestRenewal} ms, a cheap lock {longestLock} ms, and every twentieth put {slowPut} ms.");
         FlowRun.Expect(
-            appliedUntil <= run.Agenda.Now && !nodes.Any(lanes => lanes.Waiting.Any()),
+            slowAppliedUntil <= run.Agenda.Now && !nodes.Any(lanes => lanes.Waiting.Any()),
             "flow-work",
-            () => $"S7: 2 s after the load, {appliedUntil - run.Agenda.Now} ms of work remain.");
+            () => $"S7: 2 s after the load, {slowAppliedUntil - run.Agenda.Now} ms of work remain.");
         FlowRun.Expect(
             transactions * CostMilliseconds >= FloodMilliseconds / 2,
             "flow-progress",
@@ -104,25 +108,43 @@ internal sealed class CostlyWrites(FlowRun run)
         write.Since = run.Now;
         if (lanes.Add(write, RequestKind.Write, write.Class, isAlone: true, isNodeFull: false) == Arrival.Sent)
         {
-            Send(write);
+            Send(lanes, write);
         }
     }
 
-    private void Send(Write write)
+    private void Send(RequestLanes lanes, Write write)
     {
+        var isCostly = write.Milliseconds > 0;
         appliedUntil = Math.Max(appliedUntil, run.Agenda.Now + roundTrip) + write.Milliseconds;
-        transactions += write.Milliseconds > 0 ? 1 : 0;
-        run.Agenda.After(appliedUntil - run.Agenda.Now, () =>
-        {
-            write.RangeWrite?.Visits = write.Milliseconds * WorkBudget.UsualVisits;
-            RequestLanes.Finish(write, isDone: true, run.Now);
-            while (RequestLanes.TakeDue(write.Lane!, run.Now) is Write next)
-            {
-                Send(next);
-            }
+        slowAppliedUntil = Math.Max(slowAppliedUntil, run.Agenda.Now + roundTrip) + (isCostly ? slowCostMilliseconds : 0);
+        transactions += isCostly ? 1 : 0;
+        run.Agenda.After((lanes == nodes[0] ? slowAppliedUntil : appliedUntil) - run.Agenda.Now, () => Finish(lanes, write));
+    }
 
-            write.OnDone!();
-        });
+    private void Finish(RequestLanes lanes, Write write)
+    {
+        write.RangeWrite?.Visits = write.Milliseconds * WorkBudget.UsualVisits;
+        RequestLanes.Finish(write, isDone: true, run.Now);
+        var hasGossiped = run.Agenda.Now >= floodEnd - FloodMilliseconds + GossipMilliseconds;
+        if (RequestLanes.PauseAfter(write, hasGossiped ? nodes.Length : 0, run.Now) is { } pause)
+        {
+            run.Agenda.After((long)pause.TotalMilliseconds, () =>
+            {
+                write.Lane!.IsPaused = false;
+                SendDue(lanes, write.Lane);
+            });
+        }
+
+        SendDue(lanes, write.Lane!);
+        write.OnDone!();
+    }
+
+    private void SendDue(RequestLanes lanes, Lane lane)
+    {
+        while (RequestLanes.TakeDue(lane, run.Now) is Write next)
+        {
+            Send(lanes, next);
+        }
     }
 
     private sealed record Write(ulong Caller, RequestClass Class, RangeWrite? RangeWrite, long Milliseconds) : ILaneRequest

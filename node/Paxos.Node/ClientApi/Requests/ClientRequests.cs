@@ -33,6 +33,7 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, NodeGate node, 
 
     private readonly RequestScheduler scheduler = new(timeProvider);
     private readonly ConcurrentDictionary<ulong, ScheduledRequest> pending = new();
+    private ITimer? pauseTimer;
     private ulong lastId;
     private int pendingCount;
     private int watchCount;
@@ -51,8 +52,7 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, NodeGate node, 
 
     public int PendingWrites => Volatile.Read(ref writeCount);
 
-    /// <inheritdoc cref="CostlyCallers.Latest"/>
-    public string? CostlyCaller => scheduler.CostlyCallers.Latest;
+    public CostlyCallers CostlyCallers => scheduler.CostlyCallers;
 
     public long FailedWrites => Interlocked.Read(ref failedWrites);
 
@@ -218,8 +218,25 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, NodeGate node, 
 
     private void Finish(ScheduledRequest request, ClientResponse response)
     {
-        var readyToSend = scheduler.Finish(request, response);
+        var readyToSend = scheduler.Finish(request, response, out var pause);
         request.TrySetResult(response);
+        if (pause is { } time)
+        {
+            StartPauseTimer(request.Lane!, time);
+        }
+
+        Send(readyToSend);
+    }
+
+    // Only one lane pauses, and only once at a time.
+    private void StartPauseTimer(Lane lane, TimeSpan pause)
+    {
+        pauseTimer?.Dispose();
+        pauseTimer = timeProvider.CreateTimer(_ => Send(scheduler.Resume(lane)), state: null, pause, Timeout.InfiniteTimeSpan);
+    }
+
+    private void Send(List<ScheduledRequest>? readyToSend)
+    {
         if (readyToSend is null)
         {
             return;
@@ -230,7 +247,7 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, NodeGate node, 
             if (readyToSend[index] is var next && !TryPost(next))
             {
                 var rejection = Reject(next, ClientResponseKind.Overloaded, InboxFullReason);
-                readyToSend.AddRange(scheduler.Finish(next, rejection) ?? []);
+                readyToSend.AddRange(scheduler.Finish(next, rejection, out _) ?? []);
                 next.TrySetResult(rejection);
             }
         }

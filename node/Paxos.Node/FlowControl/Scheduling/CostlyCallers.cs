@@ -1,8 +1,9 @@
 using Paxos.Protocol.FlowControl;
+using Paxos.Protocol.Gossip;
 
 namespace Paxos.Node.FlowControl.Scheduling;
 
-/// <summary>Remembers whose costly write has last made others wait, for the health summary. May be used from any thread.</summary>
+/// <summary>Remembers whose costly write has last made others wait, here and at other nodes. May be used from any thread.</summary>
 internal sealed class CostlyCallers(TimeProvider timeProvider)
 {
     // Longer than gossip needs to spread it.
@@ -16,6 +17,9 @@ internal sealed class CostlyCallers(TimeProvider timeProvider)
         ? requester.User.Length > 0 ? $"the user {requester.User}" : requester.Connection?.Address?.ToString()
         : null;
 
+    /// <summary>How many client nodes have lately had one, by their gossip.</summary>
+    public int NodeCount { get; private set; }
+
     /// <summary>Takes note of a request that has finished.</summary>
     public void Observe(Requester requester, TimeSpan latency, bool othersWait)
     {
@@ -24,6 +28,9 @@ internal sealed class CostlyCallers(TimeProvider timeProvider)
             last = new(requester, timeProvider.GetTimestamp());
         }
     }
+
+    public void Observe(IEnumerable<Member> members) =>
+        NodeCount = members.Count(member => member is { IsRunning: true, Health.CostlyCaller: not null });
 
     private sealed record Sighting(Requester Requester, long At);
 }

@@ -116,9 +116,11 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
     }
 
     /// <summary>Completes a request that was sent.</summary>
+    /// <param name="pause">If its lane pauses, the time after which the caller must <see cref="Resume"/> it.</param>
     /// <returns>The requests dequeued as a result, which the caller must send; null for none.</returns>
-    public List<ScheduledRequest>? Finish(ScheduledRequest request, ClientResponse response)
+    public List<ScheduledRequest>? Finish(ScheduledRequest request, ClientResponse response, out TimeSpan? pause)
     {
+        pause = null;
         if (request.Lane is not { } lane)
         {
             return null;
@@ -146,7 +148,18 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
                 }
             }
 
+            pause = RequestLanes.PauseAfter(request, CostlyCallers.NodeCount, now);
             return TakeDue(lane, now);
+        }
+    }
+
+    /// <summary>Ends a lane's pause, and returns the same as <see cref="Finish"/>.</summary>
+    public List<ScheduledRequest>? Resume(Lane lane)
+    {
+        lock (gate)
+        {
+            lane.IsPaused = false;
+            return TakeDue(lane, Now);
         }
     }
 

@@ -165,6 +165,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         {
             gossipedAt = now;
             lag.Observe(now, new Slot(current.ChosenSlot), membership.Members);
+            requests.Queue.CostlyCallers.Observe(membership.Members);
             disk = freeSpace?.Poll();
             diskFullIn = EstimateTimeUntilDiskFull(now);
             timings = timings.Follow(meters.MedianSync.Read(), ReadRoundTrip(current.Leader));
@@ -249,7 +250,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         RestoreMode = ownLearner?.RestoreMode,
         HasUsers = ownLearner is { Leader: "", Store.Access.State.IsEnabled: true },
         HasRestoreSource = options.RestoreFrom is not null,
-        CostlyCaller = client is null ? null : requests.Queue.CostlyCaller,
+        CostlyCaller = client is null ? null : requests.Queue.CostlyCallers.Latest,
         Timings = timings,
     };
 
