@@ -33,13 +33,14 @@ internal sealed record BenchArguments
           [--client PROGRAM]               a build of tests/Paxos.Bench/GoClient for loads (default: with Debian's client)
           [--loads update,pod,…]           some of the loads (default: all)
           [--workloads put,get,txn,watch]  (default: put,get)
+          [--value-bytes N]                of the puts in paired (default: 256)
           [--workers 1,64,256]             requests under way at once, a run for each
           [--curves acceptors,values,keys,watchers,connections]
                                            what grows in growth (default: all)
           [--steps N,N]                    the amounts of a single curve, such as 10000,10000000 for keys
           [--percents N,N]                 sizes in stalls; 100 is 300,000 keys and 20,000 watches (default: 100,1000)
           [--rounds N]                     repetitions, the systems in turns (default: 3; security runs three times as many)
-          [--seconds N]                    how long each run is measured (default: 3 to 30, by part)
+          [--seconds N]                    how long each run is measured (default: 3 to 30, by part); in paired, warmed up (default: 0)
           [--kills N]                      how often each leader is killed (default: 10)
           [--changes N]                    how often acceptors replaces, grows, shrinks or moves (default: 24)
           [--mebibytes N]                  how far behind catch-up begins, and the size of the snapshot in restore (default: 1024)
@@ -100,6 +101,8 @@ internal sealed record BenchArguments
 
     /// <summary>Null: as long as is usual for each part.</summary>
     public int? Seconds { get; private init; }
+
+    public int ValueBytes { get; private init; } = Load.ValueBytes;
 
     public int Kills { get; private init; } = 10;
 
@@ -164,6 +167,7 @@ internal sealed record BenchArguments
                 "--percents" => read with { Percents = [.. value.Split(',').Select(number => Number(word, number, 1_000))] },
                 "--rounds" => read with { Rounds = Number(word, value, 100) },
                 "--seconds" => read with { Seconds = Number(word, value, 600) },
+                "--value-bytes" => read with { ValueBytes = Number(word, value, 1_000_000) },
                 "--kills" => read with { Kills = Number(word, value, 1_000) },
                 "--changes" => read with { Changes = Number(word, value, 1_000) },
                 "--mebibytes" => read with { Mebibytes = Number(word, value, 100_000) },

@@ -55,8 +55,15 @@ internal sealed class Paired(BenchArguments arguments, TextWriter progress)
         return [.. runs.Values.SelectMany(results => results)];
     }
 
-    private static async Task MeasureAsync(Run run, IReadOnlyList<ISystem> systems, PairedResult[] results)
+    private async Task MeasureAsync(Run run, IReadOnlyList<ISystem> systems, PairedResult[] results)
     {
+        // A managed node needs it for its just-in-time compiler.
+        foreach (var system in arguments.Seconds is null ? [] : systems)
+        {
+            var warmup = TimeSpan.FromSeconds(arguments.Seconds!.Value);
+            await Load.On(system).RunAsync(run.Workload, run.Workers, TimeSpan.Zero, warmup, CancellationToken.None);
+        }
+
         var rates = new double[systems.Count];
         for (var turn = 0; turn < Turns; turn++)
         {
@@ -64,7 +71,7 @@ internal sealed class Paired(BenchArguments arguments, TextWriter progress)
             {
                 var all = system.Endpoints;
                 var first = turn % system.Endpoints.Count;
-                var load = new EtcdMeasurement([.. all.Skip(first), .. all.Take(first)], Load.Keys, Load.ValueBytes, Load.Timeout);
+                var load = new EtcdMeasurement([.. all.Skip(first), .. all.Take(first)], Load.Keys, arguments.ValueBytes, Load.Timeout);
                 var (counters, elapsed) = await load.RunAsync(run.Workload, run.Workers, Warmup, Turn, CancellationToken.None);
                 rates[index] += counters.Latencies.Count / elapsed.TotalSeconds / Turns;
                 results[index].Failed += counters.Failed;
