@@ -1,5 +1,6 @@
 using Paxos.Protocol.Replicating;
 using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Codecs;
 
 namespace Paxos.Protocol.Tests.Replicating;
 
@@ -80,6 +81,34 @@ public sealed class PartnerRulesTests
         var other = InTerm(6) with { SourceId = 1, Term = 1 << 20 };
 
         Assert.Equal(1 << 20, PartnerRules.FindDemotion(At(new()), ownId: 1, Probe(other), isStarting: false, date: 0)!.Term);
+    }
+
+    // The dates cover every position between two marks. The other cluster has written 1,000 revisions a second meanwhile.
+    [Theory]
+    [Trait("Rule", "Y9")]
+    [InlineData(1_000)]
+    [InlineData(4_000)]
+    [InlineData(60_000)]
+    public void A_failback_without_a_history_has_a_mark_above_the_other_clusters_revision(long millisecondsLater)
+    {
+        const long FirstDate = 1_800_000_000_000;
+        for (var date = FirstDate; date < FirstDate + 11_000; date += 5)
+        {
+            var promotedTo = RevisionJump.Above(highest: 40, date);
+            var superseded = new ReplicaState
+            {
+                Stage = ReplicaStage.Streaming,
+                SourceId = 2,
+                Term = LegacyReplica.MarkFailover(promotedTo)!.Term,
+                IsDemotedByFailover = true,
+                Report = new() { Kind = SourceKind.Paxos, AwaitsPromotion = true },
+            };
+            var evidence = new SourceEvidence(Probe: null, [], AgeMilliseconds: 0) { OwnId = 1, Date = date + millisecondsLater };
+
+            var plan = PromotionPlans.Promote(At(superseded), new(IsForced: true, PromotionKind.Failover), evidence);
+
+            Assert.InRange(Assert.IsType<ResumeSource>(plan.Mark).Term, promotedTo + millisecondsLater + 1, long.MaxValue);
+        }
     }
 
     private static ReplicaState InTerm(long term, ulong lineage = 1) => new()

@@ -73,6 +73,13 @@ internal static class LegacyReplica
     /// <summary>The mark of the last failover that a cluster has taken part in; 0 for none. A later jump must pass it.</summary>
     public static long FindFailoverMark(ReplicaState state) => MarkOf(state.Term);
 
+    /// <summary>
+    /// The lowest revision for a failover of a cluster without a history; 0 for any. Its mark must be above the revision of the cluster
+    /// that made the last mark, and the clock needs ten seconds from one mark to the next.
+    /// </summary>
+    public static long FindFailoverRevisionMin(ReplicaState state) =>
+        state.History.Last is null && MarkOf(state.Term) is > 0 and var mark ? mark + (2 * (FenceCountMask + 1)) : 0;
+
     /// <summary>The term in which a primary is superseded by its former standby's mark; null if it is not.</summary>
     public static long? FindFailover(ReplicaResult own, ulong ownId, ReplicaState other) =>
         other.SourceId == ownId && other.Rules.AcceptsWrites && MarkOf(other.Term) > Math.Max(own.Revision, own.State.Term)
