@@ -18,6 +18,9 @@ internal static class SwarmCommand
     private static readonly TimeSpan DeployTimeout = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan UpgradeTimeout = TimeSpan.FromMinutes(2);
 
+    // Docker may need seconds to open a tunnel while it starts the new nodes, and a failed call costs a whole new recovery.
+    private static readonly TimeSpan RestoreCallTimeout = TimeSpan.FromSeconds(30);
+
     public static Command Create(CommandBinder binder) => new("swarm", "Runs a cluster on Docker Swarm.")
     {
         Generate(binder), Deploy(binder, renews: false), Status(binder), Upgrade(binder), Scale(binder), Deploy(binder, renews: true),
@@ -146,7 +149,7 @@ internal static class SwarmCommand
     private static async Task RestoreAsync(
         CommandContext context, BackupIndex index, IReadOnlyList<Endpoint> endpoints, CancellationToken cancellationToken)
     {
-        using var target = new CommandContext(context.Environment, endpoints, OutputFormat.Table, timeout: null, advice: null);
+        using var target = new CommandContext(context.Environment, endpoints, OutputFormat.Table, RestoreCallTimeout, advice: null);
         try
         {
             context.WriteError($"{await SnapshotRestore.RestoreAsync(index, target, bumpBy: null, continues: false, cancellationToken)}.");
