@@ -370,7 +370,7 @@ internal sealed class SimulatedProcess
         {
             if (roleClock is not null)
             {
-                host.Node.Stalls.Observe(roleClock, newest);
+                host.Node.ObserveStalls(roleClock, newest);
             }
 
             host.Tick(newest);

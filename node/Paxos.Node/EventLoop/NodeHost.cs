@@ -111,7 +111,7 @@ internal sealed class NodeHost(
             Volatile.Write(ref nextTickAt, monotonic.Milliseconds + tickMilliseconds);
             foreach (var hosted in roles)
             {
-                hosted.Role.Stalls.Observe(clock, now);
+                hosted.Role.ObserveStalls(clock, now);
                 hosted.Role.Tick(now);
             }
         }

@@ -39,7 +39,7 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
     /// <summary>Why this role cannot do its work, for users; empty when it can.</summary>
     public abstract string NotReadyReason { get; }
 
-    /// <summary>The stalls of this process, which <see cref="Now"/> leaves out. The host records them before each tick.</summary>
+    /// <summary>The stalls of this process, which <see cref="Now"/> leaves out.</summary>
     internal StallHistory Stalls { get; } = new();
 
     /// <summary>The process this role runs in.</summary>
@@ -161,6 +161,13 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
             list.Clear();
             return items;
         }
+    }
+
+    /// <summary>Records the stalls of this process. The host calls it before each tick.</summary>
+    internal void ObserveStalls(RoleClock clock, Instant now)
+    {
+        Stalls.Observe(clock, now);
+        Context.Lag.StalledMilliseconds = clock.StalledMilliseconds;
     }
 
     /// <summary>One message for this role.</summary>

@@ -62,12 +62,12 @@ internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSe
             lastContact = node.Now;
         }
 
+        var isLocal = string.Equals(from.Name, node.Context.Name, StringComparison.Ordinal);
         node.Context.Lag.Observe(node.Now, response.AppliedTo, node.Membership.Members);
-        LagMilliseconds = node.Context.Lag.MillisecondsBehind(node.Now, response.AppliedTo);
+        LagMilliseconds = node.Context.Lag.MillisecondsBehind(node.Now, response.AppliedTo, isLocal);
 
         // Return to the local learner once it has caught up with the remote one.
-        if (!string.Equals(from.Name, node.Context.Name, StringComparison.Ordinal)
-            && node.Context.LocalRoles.IsLearnerReadyAt(response.AppliedTo))
+        if (!isLocal && node.Context.LocalRoles.IsLearnerReadyAt(response.AppliedTo))
         {
             SwitchTo(node.Context.Name);
         }

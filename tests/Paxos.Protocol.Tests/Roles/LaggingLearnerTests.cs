@@ -4,6 +4,7 @@ using Paxos.Protocol.Messages;
 using Paxos.Protocol.Reports;
 using Paxos.Protocol.Roles;
 using Paxos.Protocol.Routing;
+using Paxos.Protocol.Timing;
 using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;
@@ -39,6 +40,34 @@ public sealed class LaggingLearnerTests
         Run(seconds: 3, rateOfA, rateOfB: 100, HealthReport.None, gossipAge: 1_500);
 
         Assert.Equal(expected, client.LearnerName);
+    }
+
+    // Two seconds pass in four steps, of which the roles' clock counts 0.4 s.
+    [Theory]
+    [InlineData("a", "b")]
+    [InlineData("client1", "a")]
+    public void The_stalls_of_a_process_count_only_towards_the_lag_of_its_own_learner(string process, string expected)
+    {
+        NodeId[] others = [new("a", Role.Learner), new("b", Role.Learner)];
+        var role = process == "a" ? Role.Learner : Role.Client;
+        var context = Context(process, role, 1, [.. others.Where(other => other.Name != process)]);
+        var stalling = new Client(context, new Prng(5), carriesGossip: false);
+        Adopt(stalling);
+        var ahead = stalling.Context.Membership.Find("b")! with { HintsVersion = 1, Hints = MemberHints.None with { Applied = new(9) } };
+        stalling.Context.Membership.Receive("b", new ExchangeResponse(ahead, []));
+        var clock = new RoleClock(start: default);
+        var generation = 0UL;
+
+        for (var milliseconds = 500; milliseconds <= 2_000; milliseconds += 500)
+        {
+            var instant = clock.Tick(new Instant(milliseconds));
+            stalling.ObserveStalls(clock, instant);
+            stalling.Tick(instant);
+            generation = stalling.TakeEffects().All<SubscribeRequest>().LastOrDefault()?.Generation ?? generation;
+            stalling.Receive(new NodeId("a", Role.Learner), new SubscribeResponse(generation, new Slot(1), "p"));
+        }
+
+        Assert.Equal(expected, stalling.LearnerName);
     }
 
     [Theory]
