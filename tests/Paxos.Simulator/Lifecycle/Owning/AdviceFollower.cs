@@ -133,7 +133,8 @@ internal sealed class AdviceFollower(Fleet fleet, Habits habits)
     // The primary has lost its disks, and has copied a cluster that was a primary too.
     private void Adopt(KnownCluster other, Write? archived)
     {
-        if (Write.Includes(other.Newest, Write.ListAll(archived).LastOrDefault()) && !Write.Includes(other.Newest, archived))
+        var isOlder = Write.Includes(other.Newest, Write.ListAll(archived).LastOrDefault()) && !Write.Includes(other.Newest, archived);
+        if (isOlder && !other.IsUnrecordedExercise)
         {
             throw new ViolationException("durability", $"{fleet.Primary} has copied an older state, although its archive had {archived}");
         }

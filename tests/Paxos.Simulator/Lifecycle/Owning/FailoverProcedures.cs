@@ -134,6 +134,7 @@ internal sealed class FailoverProcedures(Fleet fleet, Habits habits, ReplicaProc
         fleet.Run(standby, OwnerCommand.Detach);
         fleet.Pass(2, 10);
         fleet.HealNetwork();
+        standby.IsUnrecordedExercise = standby.Status is { HasHistory: false, IsWritable: true };
         if (standby is { Status: { HasHistory: true, IsWritable: true }, Source: null } && standby.Manifest.Source == primary.Site)
         {
             throw new ViolationException(OnePrimary, $"{standby} is an exercise, and passes for the primary");

@@ -37,6 +37,9 @@ internal sealed class KnownCluster(string site, DateTimeOffset createdAt)
     /// <summary>Whether its standby was promoted by force while it was down.</summary>
     public bool IsReplaced { get; set; }
 
+    /// <summary>Whether it was detached at the initial cluster version, which cannot tell that from a failover.</summary>
+    public bool IsUnrecordedExercise { get; set; }
+
     /// <summary>The cluster of which it must learn before its first write, if its settings name that one.</summary>
     public KnownCluster? Successor { get; set; }
 
